@@ -1,5 +1,7 @@
 //! Keys and clicks become intents; keys by the one table that the help page shows.
 
+use crate::camera::pointer::DOUBLE;
+use crate::modes::Lesson;
 use std::collections::VecDeque;
 
 use bevy::ecs::message::MessageCursor;
@@ -140,8 +142,12 @@ fn read_clicks(
     mut clicks: MessageReader<Clicked>,
     around: Res<CurrentSurroundings>,
     (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
+    (page, selected, lesson, time): (Res<Page>, Res<Selected>, Res<State<Lesson>>, Res<Time<Real>>),
+    mut opened_at: Local<Option<f32>>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
+    // In Details and in labs, a click asks about a node, and a double click opens it.
+    let (opens, open) = (page.0.open_tab().is_none() && !lesson.is_active(), page.0.open_node);
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
         intents.write(IntentMessage(match (click.button, click.thing) {
             (MouseButton::Right, on) => {
@@ -154,6 +160,13 @@ fn read_clicks(
             {
                 Intent::ShowPod(pod)
             }
+            // The second half of a double click would hit whatever the moving camera has put there.
+            _ if opened_at.is_some_and(|at| time.elapsed_secs() - at < DOUBLE) => continue,
+            (_, Some(thing)) if opens && thing.node().is_some() && thing.node() != open => {
+                *opened_at = Some(time.elapsed_secs());
+                Intent::OpenNode(thing.node())
+            }
+            (_, None) if opens && open.is_some() && selected.0.is_empty() => Intent::OpenNode(None),
             // A miss must not lose what was collected.
             (_, None) if click.adds => continue,
             (_, thing) => Intent::Select(thing),

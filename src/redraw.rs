@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use bevy_window::WindowEvent;
 use egui::Event;
+use switchyard_view::layout::control::formation;
 
 use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
@@ -16,7 +17,9 @@ use crate::web::guest::CurrentSurroundings;
 const SETTLES: f64 = 2.0;
 /// After the last touch the panels are drawn with every frame for so long, in seconds.
 const FOLLOWS: f64 = 0.8;
-/// Then with every third one while the simulation runs, which is more often than figures can be read.
+/// The camera is at rest once it has stood still for this many seconds.
+const RESTS: f64 = 0.3;
+/// Otherwise, the panels are drawn every third frame while the simulation runs, which is more often than figures can be read.
 const PANELS_EVERY: u32 = 3;
 /// But with every frame on a machine that takes this long for one, in seconds: figures must fit the scene beside them.
 const SLOW: f32 = 0.5;
@@ -35,9 +38,17 @@ pub(crate) struct RedrawState {
     changed: f64,
     /// When a hand last touched the page.
     touched: f64,
+    /// When the camera or the replicas last moved.
+    moved: f64,
+    is_moving: bool,
 }
 
 impl RedrawState {
+    /// Whether time is passing or the camera is moving.
+    pub(crate) const fn is_moving(&self) -> bool {
+        self.is_moving
+    }
+
     /// Something on the page has changed in this frame.
     pub(crate) fn wake(&mut self) {
         self.is_woken = true;
@@ -82,6 +93,13 @@ fn decide_redraw(
         redraw.touched = now;
     }
     let playing = simulation.playback.playing;
+    // Text that is written on the scene has to keep up with it.
+    let is_gliding = || !scene.0.replicas.iter().map(|replica| replica.pose).eq(formation(&scene.0));
+    if sight.is_changed() || scene.is_changed() && is_gliding() {
+        redraw.moved = now;
+    }
+    let has_moved = now - redraw.moved < RESTS;
+    redraw.is_moving = playing || has_moved;
     // A text field has a cursor that blinks.
     let moves = sight.is_changed() || captured.keyboard;
     if std::mem::take(&mut redraw.is_woken) || playing || moves || scene.is_changed() || redraw.touched >= now
@@ -92,6 +110,7 @@ fn decide_redraw(
     redraw.stale += 1;
     redraw.panels = redraw.picture
         && (!playing
+            || has_moved
             || now - redraw.touched < FOLLOWS
             || redraw.stale >= PANELS_EVERY
             || time.delta_secs() > SLOW);

@@ -26,8 +26,8 @@
     :host([figure]) button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
-    .light { --ink: #1a2230; --ground: #e9e8e4; --bar: #fff }
-    .dark { --ink: #e9eef6; --ground: #0a0f18; --bar: #121a28 }
+    .light { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
+    .dark { --ink: #e9eef6; --ground: #090c13; --bar: #121a28 }
     img { top: 68px; height: calc(100% - 68px); object-fit: cover }
     img[src*="poster.svg?"] { opacity: .5 }
     span, p { position: absolute; inset: 0 0 auto; margin: 0; padding: 12px 16px; background: var(--bar); text-align: start; overflow-wrap: anywhere }

@@ -1,48 +1,35 @@
-// Draws the posters that are shown until the app is running. `node assets/poster/draw.mjs` rewrites the files named in scenes.mjs.
+// Draws the poster that is shown until the app is running. `node assets/poster/draw.mjs` rewrites poster.svg.
 
 import { writeFileSync } from 'node:fs';
-import { SIZE } from './camera.mjs';
 import { cluster } from './cluster.mjs';
-import { PAGE, rules, themed } from './colors.mjs';
-import { SCENES } from './scenes.mjs';
+import { RULES } from './colors.mjs';
+import { SIZE } from './shapes.mjs';
 
 /**
- * Neighbors of one name become one path.
- * @param {import('./shapes.mjs').Part[]} parts
+ * Neighbors with the same fill become one path.
+ * @param {import('./shapes.mjs').Shape[]} shapes
  */
-function paths(parts) {
-  /** @type {typeof parts} */
+function paths(shapes) {
+  /** @type {typeof shapes} */
   const joined = [];
-  for (const { name, path } of parts) {
+  for (const { fill, path } of shapes) {
     const last = joined.at(-1);
-    if (last?.name === name) last.path += path;
-    else joined.push({ name, path });
+    if (last?.fill === fill) last.path += path;
+    else joined.push({ fill, path });
   }
-  return joined.map(({ name, path }) => `<path class="p-${name}" d="${path}"/>`).join('\n');
+  return joined.map(({ fill, path }) => `<path ${fill.startsWith('#') ? `fill="${fill}"` : `class="p-${fill}"`} d="${path}"/>`).join('\n');
 }
 
-const pools = [
-  [1600, 860, 1500, 620, 'pool-wide'],
-  [1600, 700, 980, 330, 'pool'],
-  [1560, 1080, 720, 280, 'pool'],
-].map(([x, y, rx, ry, name]) => `<ellipse class="p-${name}" cx="${x}" cy="${y}" rx="${rx}" ry="${ry}"/>`);
-
-const lines =
-  `.p-track,.p-cable,.p-ring,.p-gold{fill:none;stroke:${themed(PAGE.line)};stroke-width:4}.p-ring{stroke-width:5}` +
-  `.p-gold{stroke:${themed(PAGE.accent)};stroke-width:7}` +
-  '.p-pool{fill:url(#p-glow);opacity:.75}.p-pool-wide{fill:url(#p-glow)}' +
-  `#p-glow stop{stop-color:${themed(PAGE.pool)}}.p-background{fill:${themed(PAGE.background)}}`;
-
-/** @param {import('./scenes.mjs').Scene} scene */
-const svg = (scene) => `<svg class="poster" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SIZE.join(' ')}" preserveAspectRatio="xMidYMid slice" aria-hidden="true">
-<style>${rules()}${lines}</style>
+const { floor, solids, tiles } = cluster();
+writeFileSync(new URL('poster.svg', import.meta.url), `<svg class="poster" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SIZE.join(' ')}" preserveAspectRatio="xMidYMid slice" aria-hidden="true">
+<style>${RULES}</style>
+<filter id="p-blur"><feGaussianBlur stdDeviation="16"/></filter>
 <g id="dark"><g id="light">
 <rect class="p-background" width="100%" height="100%"/>
-<radialGradient id="p-glow"><stop stop-opacity=".5"/><stop offset=".55" stop-opacity=".18"/><stop offset="1" stop-opacity="0"/></radialGradient>
-${pools.join('\n')}
-${paths(cluster(scene))}
+<g filter="url(#p-blur)" opacity=".5">${paths(floor)}</g>
+${paths(solids)}
+<g filter="url(#p-blur)" opacity=".55">${paths(tiles)}</g>
+${paths(tiles)}
 </g></g>
 </svg>
-`;
-
-for (const [path, scene] of Object.entries(SCENES)) writeFileSync(new URL(path, import.meta.url), svg(scene));
+`);

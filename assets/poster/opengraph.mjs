@@ -17,9 +17,9 @@ await page.setContent(`<!doctype html>
 <style>
   ${fonts.join('\n')}
   body { margin: 0; color: ${PAGE.ink[0]}; background: ${PAGE.background[0]}; font: 32px/1.2 Plex; }
-  .poster { position: fixed; top: 12px; width: 100%; }
-  header { position: fixed; right: 56px; bottom: 36px; text-align: right; }
-  h1 { margin: 0; font-size: 76px; font-weight: 600; }
+  .poster { position: fixed; top: 70px; left: 9%; width: 82%; }
+  header { position: fixed; top: 24px; width: 100%; display: flex; gap: 24px; justify-content: center; align-items: baseline; }
+  h1 { margin: 0; font-size: 64px; font-weight: 600; }
 </style>
 ${read('poster.svg')}
 <header><h1>Switchyard</h1>A GPU cluster simulator</header>`);

@@ -3,5 +3,5 @@ layout(location = 1) in vec4 normal;
 layout(location = 2) in vec4 look;
 
 void main() {
-    paint(at, normal.xyz, material_of(look), look.y, 1.0, dim_share(at));
+    paint(at, normal.xyz, material_of(look), vec3(0.0), 0.0);
 }

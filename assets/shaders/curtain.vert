@@ -5,17 +5,14 @@ layout(location = 1) in vec3 b;
 layout(location = 2) in vec3 measures;
 layout(location = 3) in vec4 look;
 
-// metres along with the slant, height from 0 to 1
+// metres along  the wall, height from 0 to 1
 out vec2 place;
 out vec3 colour;
-
-// Metres along for a metre up.
-const float SLANT = 0.6;
 
 void main() {
     bool at_b = (gl_VertexID & 1) == 1;
     float up = float(gl_VertexID >> 1);
-    place = vec2((at_b ? measures.y : measures.x) + up * measures.z * SLANT, up);
-    colour = encoded(paints.colour[material_of(look)].rgb);
+    place = vec2(at_b ? measures.y : measures.x, up);
+    colour = paints.color[material_of(look)].rgb;
     gl_Position = seen((at_b ? b : a) + vec3(0.0, up * measures.z, 0.0));
 }

@@ -1,4 +1,3 @@
-in vec3 world;
 in vec2 across;
 in vec4 colour;
 in vec2 dash;
@@ -7,5 +6,5 @@ out vec4 pixel;
 void main() {
     if (dash.y > 0.0 && fract(dash.x / dash.y) > 0.56) discard;
     float edge = clamp(across.y + 0.5 - abs(across.x), 0.0, 1.0);
-    pixel = vec4(colour.rgb, colour.a * edge * (1.0 - fog_share(world)));
+    pixel = vec4(colour.rgb, colour.a * edge);
 }

@@ -6,7 +6,6 @@ layout(location = 2) in vec4 measures;
 // material, opacity at both ends, share of a cap
 layout(location = 3) in vec4 look;
 
-out vec3 world;
 // across the line in pixels, half width in pixels
 out vec2 across;
 out vec4 colour;
@@ -20,7 +19,7 @@ void main() {
 
     vec4 clip_a = seen(a);
     vec4 clip_b = seen(b);
-    vec2 half_screen = eye.fog_and_half.zw;
+    vec2 half_screen = eye.half_size.xy;
     // The direction on the screen, also where one end lies behind the eye.
     vec2 way = (clip_b.xy * clip_a.w - clip_a.xy * clip_b.w) * half_screen;
     float size = length(way);
@@ -38,12 +37,8 @@ void main() {
     // A line wins against the surface that it lies on.
     gl_Position.z += 0.0008 * (gl_Position.z + gl_Position.w);
 
-    vec4 paint = paints.colour[material_of(look)];
-    world = at_b ? b : a;
+    vec4 paint = paints.color[material_of(look)];
     across = vec2(reach * side, half_width);
-    colour = vec4(encoded(paint.rgb), paint.a * (at_b ? look.z : look.y) * min(wanted / half_width, 1.0));
-    // Lines would compete with an arrow, so they fade more than surfaces. Walls and traffic are never background.
-    bool is_vivid = material_of(look) == WALL || material_of(look) == TRAFFIC || material_of(look) == TRAFFIC + 1;
-    if (!is_vivid) colour.a *= max(1.0 - 1.4 * max(dim_share(a), dim_share(b)), 0.0);
+    colour = vec4(paint.rgb, paint.a * (at_b ? look.z : look.y) * min(wanted / half_width, 1.0));
     dash = vec2(at_b ? measures.z : measures.y, measures.w);
 }

@@ -1,17 +1,23 @@
 //! Mouse, touch and keys that move the camera: drag turns, right or shift drag pans, the wheel and two fingers
 //! zoom, arrows turn, + and - zoom, Home shows everything, F frames the selection.
 
+use bevy::ecs::system::SystemParam;
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::{CursorMoved, Window};
+use switchyard_actions::intent::Intent;
+use switchyard_view::embed::Controls;
 use switchyard_view::layout::home::FOV_DEG;
+use switchyard_view::layout::pick::pick;
 
-use super::orbit::{Orbit, free_rect};
-use super::{FreeRect, InputCapture, LookAt};
+use super::orbit::Orbit;
+use super::steering::free_rect;
+use super::{FreeRect, InputCapture, LookAt, Sight};
 use crate::app::AppSystems;
+use crate::intents::IntentMessage;
 use crate::panels::Page;
-use crate::scene::Selected;
+use crate::scene::{CurrentScene, Selected};
 
 /// Degrees per pixel of a drag.
 const TURN_PER_PX: f32 = 0.25;
@@ -27,22 +33,41 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, (mouse, touch, keys).in_set(AppSystems::Input));
 }
 
-/// The canvas, and what turns pixels into shares of the distance.
-struct Screen {
-    middle: Vec2,
-    per_px: f32,
+/// Turns gestures on the canvas into movements of the camera.
+#[derive(SystemParam)]
+struct Screen<'w> {
+    sight: Res<'w, Sight>,
+    free: Res<'w, FreeRect>,
+    scene: Res<'w, CurrentScene>,
+    page: Res<'w, Page>,
+    intents: MessageWriter<'w, IntentMessage>,
 }
 
-impl Screen {
-    fn of(window: &Window, free: &FreeRect) -> Self {
-        let canvas = Vec2::new(window.width(), window.height()).max(Vec2::ONE);
-        let per_px = 2.0 * (FOV_DEG / 2.0).to_radians().tan() / canvas.y;
-        Self { middle: free_rect(free, canvas).center(), per_px }
-    }
-
+impl Screen<'_> {
     /// Pixels on the screen as shares of the distance, y up.
     fn shares(&self, px: Vec2) -> Vec2 {
-        Vec2::new(px.x, -px.y) * self.per_px
+        Vec2::new(px.x, -px.y) * 2.0 * (FOV_DEG / 2.0).to_radians().tan() / self.sight.canvas.y
+    }
+
+    /// Zooms toward what is at this point, or else in the middle. Zooming all the way in on a node opens it.
+    fn zoom(&mut self, orbit: &mut Orbit, factor: f32, at: Option<Vec2>) {
+        let is_open = self.page.0.open_node.is_some();
+        // The rest of the gesture that opened the node would stop the camera on its way there.
+        if is_open && factor < 1.0 && orbit.glide.is_some() {
+            return;
+        }
+        let ray = self.sight.ray(at.unwrap_or_else(|| free_rect(&self.free, self.sight.canvas).center()));
+        let hit = pick(&self.scene.0, &ray);
+        let node = hit
+            .and_then(|(thing, _)| thing.node())
+            .filter(|_| !is_open && self.page.0.controls != Controls::None);
+        if node.is_some() && factor < 1.0 && orbit.goal.distance <= orbit.nearest {
+            self.intents.write(IntentMessage(Intent::OpenNode(node)));
+        }
+        orbit.zoom(
+            factor,
+            ray.origin + ray.direction * hit.map_or(orbit.now.distance, |(_, distance)| distance),
+        );
     }
 }
 
@@ -50,7 +75,7 @@ impl Screen {
 fn mouse(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,
-    free: Res<FreeRect>,
+    mut screen: Screen,
     window: Single<&Window>,
     buttons: Res<ButtonInput<MouseButton>>,
     keys: Res<ButtonInput<KeyCode>>,
@@ -62,7 +87,7 @@ fn mouse(
     if buttons.any_just_pressed(used) && !captured.pointer {
         *held = true;
     }
-    let screen = Screen::of(&window, &free);
+
     let moved: Vec2 = motion.read().filter_map(|motion| motion.delta).sum();
     if *held && moved != Vec2::ZERO && buttons.any_pressed(used) {
         let shift = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
@@ -82,8 +107,7 @@ fn mouse(
         })
         .sum();
     if rolled.abs() > 0.0 && !captured.pointer {
-        let anchor = window.cursor_position().map_or(Vec2::ZERO, |at| screen.shares(at - screen.middle));
-        orbit.zoom((-rolled.clamp(-400.0, 400.0) * ZOOM_PER_PX).exp(), anchor);
+        screen.zoom(&mut orbit, (-rolled.clamp(-400.0, 400.0) * ZOOM_PER_PX).exp(), window.cursor_position());
     }
 }
 
@@ -91,8 +115,7 @@ fn mouse(
 fn touch(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,
-    free: Res<FreeRect>,
-    window: Single<&Window>,
+    mut screen: Screen,
     touches: Res<Touches>,
     mut held: Local<bool>,
 ) {
@@ -107,7 +130,7 @@ fn touch(
     if !*held {
         return;
     }
-    let screen = Screen::of(&window, &free);
+
     match fingers.as_slice() {
         [one] if one.delta() != Vec2::ZERO => {
             orbit.turn(-one.delta().x * TURN_PER_PX, one.delta().y * TURN_PER_PX);
@@ -117,7 +140,7 @@ fn touch(
             let after = a.position().distance(b.position()).max(1.0);
             let middle = (a.position() + b.position()) / 2.0;
             orbit.pan(-screen.shares((a.delta() + b.delta()) / 2.0));
-            orbit.zoom(before / after, screen.shares(middle - screen.middle));
+            screen.zoom(&mut orbit, before / after, Some(middle));
         }
         _ => {}
     }
@@ -126,7 +149,7 @@ fn touch(
 fn keys(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,
-    (selected, page): (Res<Selected>, Res<Page>),
+    (selected, mut screen): (Res<Selected>, Screen),
     time: Res<Time<Real>>,
     keys: Res<ButtonInput<KeyCode>>,
     mut requests: MessageWriter<LookAt>,
@@ -150,12 +173,12 @@ fn keys(
     let yaw = axis(&[KeyCode::ArrowLeft], &[KeyCode::ArrowRight]);
     let pitch = axis(&[KeyCode::ArrowDown], &[KeyCode::ArrowUp]);
     // In Present, the arrow keys turn the slides.
-    if yaw.abs() + pitch.abs() > 0.0 && !page.0.projector {
+    if yaw.abs() + pitch.abs() > 0.0 && !screen.page.0.projector {
         orbit.turn(yaw * TURN_PER_S * seconds, pitch * TURN_PER_S * seconds * 0.7);
     }
     let zoom = axis(&[KeyCode::Equal, KeyCode::NumpadAdd], &[KeyCode::Minus, KeyCode::NumpadSubtract]);
     if zoom.abs() > 0.0 {
-        orbit.zoom((zoom * ZOOM_PER_S * seconds).exp(), Vec2::ZERO);
+        screen.zoom(&mut orbit, (zoom * ZOOM_PER_S * seconds).exp(), None);
     }
     if keys.just_pressed(KeyCode::Home) {
         requests.write(LookAt::Home);

@@ -3,6 +3,7 @@
 mod controls;
 mod orbit;
 pub(crate) mod pointer;
+mod steering;
 
 use bevy::prelude::*;
 use switchyard_view::layout::sight;
@@ -41,7 +42,7 @@ pub(crate) struct Aiming;
 /// Asks the camera to go somewhere.
 #[derive(Message, Clone, Copy, Debug, PartialEq)]
 pub(crate) enum LookAt {
-    /// The whole yard.
+    /// What the caption is about, which is usually the whole cluster.
     Home,
     Thing(switchyard_actions::thing::Thing),
     /// A pod of the data hall, counted from 0.
@@ -52,5 +53,5 @@ pub(crate) enum LookAt {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<FreeRect>().init_resource::<InputCapture>().add_message::<LookAt>();
-    app.add_plugins((controls::plugin, orbit::plugin, pointer::plugin));
+    app.add_plugins((controls::plugin, steering::plugin, pointer::plugin));
 }

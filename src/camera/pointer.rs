@@ -15,7 +15,7 @@ use crate::scene::{CurrentScene, Hovered};
 /// How far the pointer may move between press and release of a click, in pixels.
 const STILL: f32 = 5.0;
 /// The longest pause within a double click, in seconds.
-const DOUBLE: f32 = 0.4;
+pub(crate) const DOUBLE: f32 = 0.4;
 /// A finger that rests this long, in seconds, asks what can be done: it stands in for the right button.
 const LONG: f32 = 0.5;
 

@@ -4,14 +4,16 @@ use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
-    Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_callouts,
-    paint_labels, paint_roles,
+    Annotations, GapPlace, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations,
+    paint_callouts, paint_inscriptions, paint_labels, paint_node_ties, paint_roles,
 };
 use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
-use switchyard_view::layout::labels::{Label, labels, overview_labels};
+use switchyard_view::layout::inscriptions::inscriptions;
+use switchyard_view::layout::labels::{Label, LabelKind, labels, overview_labels, state_labels};
+use switchyard_view::layout::measures::REPLICA;
 use switchyard_view::layout::pick::Bounds;
-use switchyard_view::scene_state::Role;
+use switchyard_view::scene_state::{Replica, Role};
 
 use super::Captions;
 use super::explain::Explanation;
@@ -21,7 +23,7 @@ use crate::camera::{FreeRect, Sight};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
-use crate::scene::{CurrentScene, Flights, Ringed, Sliding, Spotlight};
+use crate::scene::{CurrentScene, Flights, Ringed, Sliding, Subjects};
 use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
@@ -29,11 +31,15 @@ const ROOMY: f32 = 260.0;
 /// The width of the scene that each replica needs for its large label in Present.
 const ROLE_WIDTH: f32 = 170.0;
 
+/// More of the reserved nodes than this aren't named in the scene.
+const MOST_TIES: usize = 16;
+
 #[derive(Resource, Default)]
 pub(crate) struct Drawn {
     /// Where the caption is.
     pub(crate) band: Option<egui::Rect>,
     pub(crate) breadcrumb: Option<egui::Rect>,
+    pub(crate) gap: Vec<GapPlace>,
     notes: Vec<(String, egui::Rect)>,
     /// What the caption points at, by its label, and where that is if it exists.
     subjects: Vec<(String, egui::Rect)>,
@@ -48,7 +54,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
-    (scene, flights, spotlight): (Res<CurrentScene>, Res<Flights>, Res<Spotlight>),
+    (scene, flights, subjects): (Res<CurrentScene>, Res<Flights>, Res<Subjects>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
@@ -61,21 +67,28 @@ fn draw(
     let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
     let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));
     let scenery = if focus.notes.is_empty() { Vec::new() } else { scenery_bounds(&scene.0) };
-    let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
+    let (is_election, in_lab) =
+        (matches!(focus.shot, Shot::ControlPlane | Shot::Logs), labs.view().is_some());
     // The large role labels of Present can't move, so they come first and the notes keep off them.
-    let has_roles =
-        page.0.projector && is_election && free.width() >= ROLE_WIDTH * scene.0.replicas.len() as f32;
+    let has_roles = page.0.projector
+        && focus.shot == Shot::ControlPlane
+        && free.width() >= ROLE_WIDTH * scene.0.replicas.len() as f32;
     let role_labels = if has_roles {
         paint_roles(&painter.with_clip_rect(free), &roles(&scene, &sight))
     } else {
         Vec::new()
     };
-    let pins = hall.draw(&painter, free, &scene.0, &sight);
+    paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
+    let mut pins = if is_election { Vec::new() } else { hall.draw(&painter, free, &scene.0, &sight) };
+    let ties = drawn.gap.iter().take(MOST_TIES).filter_map(|place| {
+        Some((place, seen(Anchor::Thing(Thing::Node(place.node)))?, scene.0.find_node(place.node)?.0 == 0))
+    });
+    pins.extend(paint_node_ties(&painter, &ties.collect::<Vec<_>>()));
     let annotations = Annotations {
         labels: role_labels.iter().chain(&pins).map(|(_, rect)| *rect).collect(),
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
-        subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
+        subjects: subjects.0.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
         scenery: scenery.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
     };
     let subject = |note: &Note| (note.text.clone(), seen(note.anchor).unwrap_or(egui::Rect::ZERO));
@@ -96,28 +109,26 @@ fn draw(
         paint_callouts(&painter, (free, &obstacles), &callouts, &mut drawn.notes);
     }
 
-    // Beside a diagram, the scene is too small for names.
-    if labs.view().is_some_and(|lab| lab.diagram.is_some()) {
-        drawn.labels.clear();
-        return Ok(());
-    }
+    // Beside a diagram, the scene only has room for the names of its racks.
+    let has_diagram = labs.view().is_some_and(|lab| lab.diagram.is_some());
     // Racks and queue positions are named only for those who are reading about them, and only where there is room.
     let is_roomy = free.height() >= ROOMY;
-    let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.lit.is_empty());
-    let labels = if is_detailed && !is_election {
-        labels(&scene.0).into_iter().chain(flights.tag().cloned()).collect()
-    } else {
-        overview_labels(&scene.0, is_election || in_lab)
-    };
-    // While the caption points at something, only what it might name keeps its label.
-    let is_relevant = |label: &&Label| match label.thing {
-        _ if is_detailed && !is_election => true,
-        Some(_) => focus.lit.is_empty() || is_election || in_lab,
-        None => focus.lit.is_empty() && is_roomy,
-    };
+    let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.subjects.is_empty());
+    let is_plain = focus.subjects.is_empty() && !is_election;
     let labels = close_up.unwrap_or_else(|| {
-        let names = if focus.lit.is_empty() { node_names(&scene.0) } else { Vec::new() };
-        labels.iter().filter(is_relevant).cloned().chain(names).collect()
+        let mut labels = if has_diagram {
+            labels(&scene.0).into_iter().filter(|label| label.kind == LabelKind::Rack).collect()
+        } else if is_detailed && !is_election {
+            labels(&scene.0).into_iter().chain(flights.tag().cloned()).collect()
+        } else if is_plain && is_roomy {
+            overview_labels(&scene.0)
+        } else {
+            state_labels(&scene.0)
+        };
+        if is_plain {
+            labels.extend(node_names(&scene.0));
+        }
+        labels
     });
     let labels: Vec<ScreenLabel> = labels.iter().filter_map(|label| screen_label(label, &sight)).collect();
     let notes: Vec<egui::Rect> =
@@ -141,23 +152,22 @@ fn draw(
     Ok(())
 }
 
-/// Each replica's role, and the place of its usual label.
+/// Each replica's role, and a point below it.
 fn roles(scene: &CurrentScene, sight: &Sight) -> Vec<(egui::Pos2, char, Role)> {
-    let role = |label: &Label| {
-        let replica =
-            scene.0.replicas.iter().find(|replica| label.thing == Some(Thing::Replica(replica.id)))?;
-        Some((sight.on_page(label.at)?, replica.id.letter(), replica.role))
+    let role = |replica: &Replica| {
+        Some((
+            sight.on_page(replica.pose.world(Vec3::new(0.0, -0.25, REPLICA.z / 2.0)))?,
+            replica.id.letter(),
+            replica.role,
+        ))
     };
-    overview_labels(&scene.0, true).iter().filter_map(role).collect()
+    scene.0.replicas.iter().filter_map(role).collect()
 }
 
 /// The rectangle around a box, as the camera sees it.
 fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
-    let corners = (0..8).map(|corner: u8| {
-        let side = |bit: u8| f32::from(corner >> bit & 1);
-        bounds.pose.world(bounds.size * Vec3::new(side(0) - 0.5, side(1), side(2) - 0.5))
-    });
-    let points: Option<Vec<egui::Pos2>> = corners.map(|corner| sight.on_page(corner)).collect();
+    let points: Option<Vec<egui::Pos2>> =
+        bounds.corners().into_iter().map(|corner| sight.on_page(corner)).collect();
     Some(egui::Rect::from_points(&points?))
 }
 
@@ -165,12 +175,12 @@ fn screen_label(label: &Label, sight: &Sight) -> Option<ScreenLabel> {
     let at = sight.on_page(label.at)?;
     let until = label.until.and_then(|until| sight.on_page(until));
     let room = until.map_or(f32::INFINITY, |until| at.distance(until));
-    Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room })
+    Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target: until })
 }
 
 fn publish(
     (captions, drawn, explanation): (Res<Captions>, Res<Drawn>, Res<Explanation>),
-    (rings, spotlight, scene): (Res<Ringed>, Res<Spotlight>, Res<CurrentScene>),
+    (rings, subjects, scene): (Res<Ringed>, Res<Subjects>, Res<CurrentScene>),
     mut extras: ResMut<StateExtras>,
 ) {
     let edges = |rect: &egui::Rect| [rect.left(), rect.top(), rect.right(), rect.bottom()];
@@ -192,7 +202,7 @@ fn publish(
             "subjects": drawn.subjects.iter().map(note).collect::<Vec<_>>(),
             "labels": drawn.labels.iter().map(|(text, _)| text).collect::<Vec<_>>(),
             "placed_labels": drawn.labels.iter().map(note).collect::<Vec<_>>(),
-            "dimmed": !caption.focus.lit.is_empty() && !spotlight.boxes.is_empty(),
+            "dimmed": !caption.focus.subjects.is_empty() && !subjects.0.is_empty(),
             "hover": explanation.hover.as_ref().map(|tag| format!("{}: {}", tag.title, tag.about)),
             "ringed": rings.0,
             // Scripts from the time when captions floated over the scene still read these.

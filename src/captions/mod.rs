@@ -4,6 +4,7 @@ mod draw;
 mod explain;
 mod hall;
 
+use crate::camera::Orbit;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
@@ -12,8 +13,9 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed, story,
+    Caption, Context, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed, story,
 };
+use switchyard_view::cost::Cost;
 use switchyard_view::embed::Controls;
 
 use self::explain::Explanation;
@@ -21,7 +23,7 @@ use crate::access::Announce;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::baseline::Baseline;
 use crate::driver::{Notice, Simulation};
-use crate::intents::reactions::{Interacted, MovedOn, Picked, TimeJump};
+use crate::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
 use crate::labs::Labs;
 use crate::panels::{Page, Shown};
 use crate::present::Presenter;
@@ -52,6 +54,8 @@ pub(crate) struct Captions {
     is_selection_newer: bool,
     /// Whether the visitor has done something that calls for a new caption at once.
     is_interrupted: bool,
+    /// Whether the visitor has left the view that the last action brought up.
+    has_looked_away: bool,
     pub(crate) is_hovered: bool,
 }
 
@@ -62,6 +66,12 @@ impl Captions {
 
     pub(crate) const fn story(&self) -> &Caption {
         &self.story
+    }
+
+    /// Whether an action has brought up a view that stays until the visitor leaves it.
+    pub(crate) fn holds_view(&self) -> bool {
+        let Caption { topic, focus, .. } = self.shown();
+        topic.is_timed() && (focus.shows_gap || focus.shot != Shot::Cluster)
     }
 
     pub(crate) const fn cost(&self) -> Option<&Cost> {
@@ -100,7 +110,7 @@ fn notice_interruptions(
     (simulation, jumping, selected, page): (Res<Simulation>, Res<Jumping>, Res<Selected>, Res<Page>),
     (mut interactions, mut moved_on): (MessageReader<Interacted>, MessageReader<MovedOn>),
     (mut jumps, mut picks): (MessageReader<TimeJump>, MessageReader<Picked>),
-    mut notices: MessageReader<Notice>,
+    (mut notices, mut looked_away): (MessageReader<Notice>, MessageReader<LookedAway>),
     mut before: Local<Option<Position>>,
     mut captions: ResMut<Captions>,
 ) {
@@ -130,7 +140,11 @@ fn notice_interruptions(
     if acted || selects || dismisses {
         captions.notice = None;
     }
-    captions.is_interrupted |= jumped || acted || selects || dismisses;
+    let looks_away = looked_away.read().count() > 0;
+    captions.has_looked_away = (captions.has_looked_away || looks_away)
+        && now.interventions == before.interventions
+        && now.course == before.course;
+    captions.is_interrupted |= looks_away || jumped || acted || selects || dismisses;
     if let Some(Notice(text)) = notices.read().last() {
         let notice = Caption::of_text(Topic::Notice, text);
         let secs = notice.reading_secs().max(4.0);
@@ -141,7 +155,7 @@ fn notice_interruptions(
 fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
-    (time, window, scripting): (Res<Time<Real>>, Single<&Window>, Res<Scripting>),
+    (time, window, scripting, orbit): (Res<Time<Real>>, Single<&Window>, Res<Scripting>, Res<Orbit>),
     mut last: Local<f64>,
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
@@ -190,7 +204,18 @@ fn narrate(
             selection.or_else(inside).filter(|_| captions.is_selection_newer)
         })
         .or_else(|| scripting.state.caption(world, page.0.open_tab() == Some(Tab::Script), playing))
-        .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
+        .unwrap_or_else(|| {
+            if page.0.captions() { captions.story.clone() } else { without_words(&captions.story, headline) }
+        });
+    if wanted.topic.is_timed() {
+        wanted.focus.shows_gap &= !captions.has_looked_away;
+        if captions.has_looked_away || orbit.is_pinned() {
+            wanted.focus.shot = Shot::Cluster;
+        }
+        if page.0.open_node.is_some() && wanted.offers.len() < 3 {
+            wanted.offers.insert(0, Offer::new("Zoom out", Intent::Home));
+        }
+    }
     if controls == Controls::None {
         wanted.offers.clear();
     } else if !simulation.time().is_live()
@@ -203,9 +228,9 @@ fn narrate(
 
     let before = captions.shown().clone();
     // Only the consequences of an action wait their turn. What the visitor asked for comes and goes at once.
-    let is_asked =
-        |topic| matches!(topic, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection);
-    let changes_hands = before.topic != wanted.topic && (is_asked(before.topic) || is_asked(wanted.topic));
+
+    let changes_hands =
+        before.topic != wanted.topic && (before.topic.is_requested() || wanted.topic.is_requested());
     let is_of_script = [before.topic, wanted.topic].contains(&Topic::Script) && before.title != wanted.title;
     let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands || is_of_script;
     let is_new = captions.narrator.update(
@@ -215,13 +240,19 @@ fn narrate(
     );
     let caption = captions.shown();
     // Screen readers are told the others where they arise.
-    let is_story = !is_asked(caption.topic) && caption.topic != Topic::Headline;
+    let is_story = page.0.captions() && !caption.topic.is_requested() && caption.topic != Topic::Headline;
     if is_new && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
     if *caption != before || rings_changed {
         redraw.wake();
     }
+}
+
+/// With captions turned off, the scene still turns to the subject of the story.
+fn without_words(story: &Caption, headline: Caption) -> Caption {
+    let Focus { shot, shows_gap, secs, .. } = story.focus;
+    Caption { topic: story.topic, focus: Focus { shot, shows_gap, secs, ..Focus::default() }, ..headline }
 }
 
 /// A dropped scenario speaks for itself until something happens in it, and again at its end.
@@ -235,7 +266,7 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
     of_the_file.or_else(|| story(world, context))
 }
 
-/// While a step plays, the whole scene is worth watching, so nothing is dimmed.
+/// While a step plays, the whole scene is worth watching, so nothing is outlined.
 fn lab_step(lab: &LabView, playing: bool) -> Caption {
     let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
     Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }

@@ -1,5 +1,7 @@
 //! Carries out the intents that concern world, playback, selection and camera.
 
+use super::Playback;
+use crate::panels::{Page, PageMessage};
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
 use switchyard_actions::intent::{ImportIntent, Intent};
@@ -10,6 +12,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
+use switchyard_view::embed::Controls;
+use switchyard_view::layout::hall::Hall;
 
 use super::new_run::{self, Start};
 use super::playback::run_to;
@@ -29,6 +33,7 @@ pub(super) fn decide(
     mut notices: MessageWriter<Notice>,
     (lesson, browser): (Res<State<Lesson>>, Res<Browser>),
     mut opener: NonSendMut<Opener>,
+    (page, mut page_messages): (Res<Page>, MessageWriter<PageMessage>),
 ) {
     simulation.playback.searching_since = None;
     for DriverMessage(intent) in intents.read() {
@@ -38,6 +43,14 @@ pub(super) fn decide(
         // A lab decides how far its run goes.
         let intent = match *intent {
             Intent::GoTo { secs } if lesson.is_active() => &Intent::Seek { secs },
+            // Waiting for a write would run past a lab's step, or into the later actions of a run that was rewound.
+            Intent::PartitionDuringWrite
+                if lesson.is_active()
+                    || simulation.time.history().world().interventions().len()
+                        > simulation.world().interventions().len() =>
+            {
+                &Intent::PartitionNetwork
+            }
             _ => intent,
         };
         if *intent == Intent::Undo && lesson.is_active() {
@@ -48,7 +61,30 @@ pub(super) fn decide(
             carry_out(intent, &browser, &mut simulation, &mut selected, &mut look, &mut notices)
         {
             notices.write(Notice(error.to_string()));
+        } else if moves_camera(intent, page.0.open_node.is_some())
+            && !lesson.is_active()
+            && page.0.controls != Controls::None
+        {
+            page_messages.write(PageMessage::NodeOpened(None));
+            look.write(LookAt::Home);
+            // These would keep the network in view instead.
+            selected.0.retain(|thing| !matches!(thing, Thing::Job(_) | Thing::Part(_)));
         }
+    }
+}
+
+/// Whether the action's subject may be out of view. Whoever kills a particular thing already sees it, but not its whole job from
+/// inside a node.
+const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
+    match intent {
+        Intent::KillNode
+        | Intent::KillLeader
+        | Intent::PartitionNetwork
+        | Intent::PartitionDuringWrite
+        | Intent::Heal
+        | Intent::ToggleBackfill => true,
+        Intent::Kill(Thing::Node(_)) => is_in_node,
+        _ => false,
     }
 }
 
@@ -156,9 +192,22 @@ fn carry_out(
                     | Intent::Partition(_)
                     | Intent::CutSelected
                     | Intent::PartitionNetwork
+                    | Intent::PartitionDuringWrite
+                    | Intent::Heal
             );
             let is_slowed = may_depose && simulation.slow_down();
-            if !is_slowed && matches!(intent, Intent::KillNode | Intent::PartitionNetwork) {
+            let is_main_action =
+                matches!(intent, Intent::KillNode | Intent::PartitionNetwork | Intent::PartitionDuringWrite);
+            // At the speed of the hall, any other fault would be over within a second.
+            let is_too_fast = speed > Playback::default().speed
+                && matches!(
+                    intent,
+                    Intent::Kill(_) | Intent::KillOrRestartSelected | Intent::Do(Command::Inject(_))
+                );
+            if !is_slowed
+                && (is_main_action
+                    || is_too_fast && Hall::of(simulation.world().fleet().racks().len()).is_some())
+            {
                 simulation.playback.pace_the_lease(simulation.time.world());
             }
         }
@@ -176,6 +225,10 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
                     notices.write(Notice(refusal.to_string()));
                 }
             }
+        }
+        Action::ApplyAt(at, commands) => {
+            simulation.time.run_until(at, u64::MAX, simulation.playback.pace);
+            act(simulation, Action::Apply(commands), notices);
         }
         Action::Seek(at) => {
             simulation.time.seek(at);

@@ -37,9 +37,15 @@ pub(crate) struct FrameCost {
     rests: u32,
     /// All the rest, on average.
     page: f64,
+    /// The whole of this frame up to its painting, which may have to wait for the graphics hardware.
+    computed: f64,
 }
 
 impl FrameCost {
+    pub(crate) const fn computed_secs(&self) -> f64 {
+        self.computed
+    }
+
     /// What the simulation may take of a frame that comes `interval` after the last one.
     pub(super) fn budget(&mut self, interval: f64, is_large: bool, in_haste: bool) -> f64 {
         let frame = if is_large { LARGE_FRAME_SECS } else { FRAME_SECS };
@@ -74,10 +80,15 @@ pub(super) fn plugin(app: &mut App) {
         most_saved: 0.0,
         rests: 0,
         page,
+        computed: 0.0,
     });
     app.add_systems(First, |mut cost: ResMut<FrameCost>| {
         (cost.began, cost.before, cost.simulated) = (Instant::now(), cost.simulated, 0.0);
     });
+    app.add_systems(
+        Last,
+        (|mut cost: ResMut<FrameCost>| cost.computed = cost.began.elapsed().as_secs_f64()).before(Painting),
+    );
     app.add_systems(Last, end.after(Painting));
 }
 

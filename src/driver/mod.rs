@@ -8,31 +8,33 @@ mod memory;
 mod new_run;
 mod playback;
 mod reading;
+mod scene_update;
 mod swap;
 
 use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use frame::FrameCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
+pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
-use switchyard_actions::intent::{Colouring, Intent};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::layout::racks::has_far_racks;
-use switchyard_view::scene_builder::{SceneBuilder, Subject};
+
+use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 
 use crate::app::{AppSystems, InputSource};
 use crate::browser::{Browser, Command};
-use crate::captions::Captions;
+
 use crate::modes::LinkState;
-use crate::panels::Page;
-use crate::scene::{CurrentScene, Selected};
 
 /// Starts another run, before this frame's intents are carried out.
 #[derive(Message, Clone, Debug)]
@@ -134,6 +136,11 @@ impl Simulation {
         self.playback.slow_down(self.time.world())
     }
 
+    /// The same for a lab.
+    pub(crate) fn slow_down_with_pre_votes(&mut self) {
+        self.playback.slow_down_with_pre_votes(self.time.world());
+    }
+
     pub(crate) const fn time(&self) -> &Timeline {
         &self.time
     }
@@ -168,82 +175,12 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,
-        (playback::advance.run_if(in_state(LinkState::Idle)), check_cost::measure, update_scene)
+        (
+            playback::advance.run_if(in_state(LinkState::Idle)),
+            check_cost::measure,
+            scene_update::update_scene,
+        )
             .chain()
             .in_set(AppSystems::Simulate),
     );
-}
-
-/// What a scene state was made of.
-#[derive(PartialEq)]
-struct Source {
-    steps: u64,
-    now: SimTime,
-    interventions: usize,
-    run: u64,
-    branch: usize,
-    colours: Colouring,
-    subject: Subject,
-    messages: bool,
-}
-
-/// When time runs faster than this, nobody can follow every frame.
-const FAST: f64 = 600.0;
-
-/// Whether so many jobs start and end per second that nobody can follow a single one.
-pub(crate) fn is_hectic(racks: usize, pace: f64) -> bool {
-    racks > 16 && pace >= FAST / 2.0
-}
-
-/// How many frames the scene is kept while time runs. Rebuilding it is expensive on a large cluster.
-fn frames_per_scene(racks: usize, pace: f64) -> u32 {
-    match racks {
-        257.. => 12,
-        _ if has_far_racks(racks) || is_hectic(racks, pace) || pace > FAST => 4,
-        _ => 1,
-    }
-}
-
-/// The picture follows the world. It is not made anew while nothing changes.
-fn update_scene(
-    mut simulation: ResMut<Simulation>,
-    mut scene: ResMut<CurrentScene>,
-    (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
-    mut settled: Local<Option<Source>>,
-    mut frames: Local<u32>,
-    mut shown_run: Local<u64>,
-) {
-    let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
-    let (world, messages) = (time.world(), playback.shows_messages());
-    // A caption about a leaf or a spine brings the network into view, just as selecting one does.
-    let focus = &captions.shown().focus;
-    let pointed_at = focus.lit.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
-    let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
-    let looks_elsewhere = std::mem::replace(&mut scene_builder.subject, subject) != subject;
-    let source = Source {
-        steps: world.steps(),
-        now: world.now(),
-        interventions: world.interventions().len(),
-        run: *run,
-        branch: time.history().current(),
-        colours: scene_builder.job_colours().by,
-        subject,
-        messages,
-    };
-    if settled.as_ref() == Some(&source) {
-        return;
-    }
-    *frames = frames.wrapping_add(1);
-    let is_due = frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
-    // A link's camera looks for its thing in the first picture of the run.
-    let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
-    if !is_due && !is_new && !looks_elsewhere && playback.playing && !messages {
-        return;
-    }
-    let now = scene_builder.scene(world, messages);
-    // What glows fades for some frames after the last message.
-    *settled = (scene.0 == now).then_some(source);
-    if scene.0 != now {
-        scene.0 = now;
-    }
 }

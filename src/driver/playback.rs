@@ -119,15 +119,22 @@ impl Playback {
         self.slow.is_some()
     }
 
-    /// Fast-forwards, or slows down, to the requeue if the last action has killed or cut off nodes.
+    /// The same for a lab.
+    pub(super) fn slow_down_with_pre_votes(&mut self, world: &World) {
+        self.slow = if self.speed > 1.0 { SlowMotion::with_pre_votes(world) } else { None };
+    }
+
+    /// Fast-forwards, or slows down, through the requeue and the restart if the last action has broken or cut off nodes.
     pub(super) fn pace_the_lease(&mut self, world: &World) {
         let silences_nodes = world.interventions().last().is_some_and(|last| match &last.command {
             Command::Partition(side) => side.iter().any(|host| !matches!(host, Endpoint::Replica(_))),
+            Command::Inject(fault) => fault.part().is_some(),
             command => matches!(command, Command::CrashNode(_)),
         });
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
-        let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
+        let restart = world.reliability().map_or(SimDuration::ZERO, |reliability| reliability.restart);
+        let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50) + restart;
         self.lease_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
     }
 

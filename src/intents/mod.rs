@@ -148,6 +148,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Restart(_)
         | Intent::KillOrRestartSelected
         | Intent::PartitionNetwork
+        | Intent::PartitionDuringWrite
         | Intent::Partition(_)
         | Intent::CutSelected
         | Intent::Heal

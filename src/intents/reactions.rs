@@ -23,6 +23,10 @@ pub(crate) struct PlayRequested;
 #[derive(Message)]
 pub(crate) struct MovedOn;
 
+/// The visitor wants to see the whole cluster, whatever the caption is about.
+#[derive(Message)]
+pub(crate) struct LookedAway;
+
 /// The visitor left the moment that was shown.
 #[derive(Message, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TimeJump {
@@ -57,6 +61,7 @@ pub(super) fn plugin(app: &mut App) {
     app.add_message::<Interacted>()
         .add_message::<PlayRequested>()
         .add_message::<MovedOn>()
+        .add_message::<LookedAway>()
         .add_message::<TimeJump>()
         .add_message::<Picked>()
         .add_message::<Confirmation>();
@@ -69,6 +74,9 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
     }
     if moves_on(intent) {
         send(world, MovedOn);
+    }
+    if matches!(intent, Intent::Home | Intent::TakePen(Some(_))) {
+        send(world, LookedAway);
     }
     if ends_tour(intent) {
         send(world, TourMessage::End);

@@ -386,7 +386,7 @@ fn direct(
                 playback.set_speed(speed);
                 (playback.playing, playback.seek, playback.stop_at) = (true, None, Some(until));
                 if simulation.world().now() > SimTime::ZERO {
-                    simulation.slow_down();
+                    simulation.slow_down_with_pre_votes();
                 }
             }
             Effect::Notice(words) => drop(notices.write(Notice(words))),

@@ -9,6 +9,7 @@ use switchyard_model::{Price, SimTime};
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
+use switchyard_view::backfill_gap::BackfillGap;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::diagram::DiagramView;
@@ -63,6 +64,7 @@ struct Made {
     /// What the past may take.
     bound: u32,
     price: Option<Price>,
+    shows_gap: bool,
     at: f64,
 }
 
@@ -91,6 +93,7 @@ pub(super) fn refresh(
         typed: terminal.0.changes(),
         bound: simulation.time().bound(),
         price: world.price(),
+        shows_gap: captions.shown().focus.shows_gap,
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {
@@ -114,9 +117,9 @@ pub(super) fn refresh(
             let accounts = simulation.scene_builder.accounts();
             let inspector = InspectorView::of_selection(world, accounts, &selected.0);
             let subject = Subject { open: page.0.open_node, thing: selected.thing() };
-            let lit = &captions.story().focus.lit;
+            let subjects = &captions.story().focus.subjects;
             let in_caption =
-                lit.iter().find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+                subjects.iter().find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
             let before = view.take().and_then(|view| view.tab);
             *view = Some(PageView {
                 state: page.0,
@@ -167,6 +170,10 @@ pub(super) fn refresh(
                     }
                     view
                 }),
+                gap: now
+                    .shows_gap
+                    .then(|| BackfillGap::of(world, &|job| simulation.scene_builder.colour_of(world, job)))
+                    .flatten(),
                 inspector,
                 cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
                 import,
@@ -186,6 +193,7 @@ pub(super) fn refresh(
     }
     view.bar.can_check = simulation.source.has_recorded_waits();
     view.baseline_progress = baseline.progress();
+    view.metrics.lab = captions.story().lab.filter(|_| labs.view().is_none());
     if view.metrics.cost.as_ref() != captions.cost() {
         view.metrics.cost = captions.cost().cloned();
     }

@@ -114,7 +114,7 @@ fn carry_out(
     mut messages: MessageReader<PageMessage>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
+    (scene, sight, orbit, captions): (Res<CurrentScene>, Res<Sight>, Res<Orbit>, Res<Captions>),
     lesson: Res<State<Lesson>>,
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
@@ -166,6 +166,7 @@ fn carry_out(
                 let next = match page.0.open_node {
                     _ if reported => Intent::CloseImport,
                     Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
+                    None if selected.0.is_empty() && captions.holds_view() => Intent::Home,
                     None if selected.0.is_empty()
                         && orbit.is_zoomed()
                         && Hall::of(scene.0.racks.len()).is_some() =>
@@ -252,6 +253,7 @@ fn draw(
     let free = drawn.free;
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
     (drawn_caption.breadcrumb, scripting.room) = (drawn.breadcrumb, drawn.editor);
+    drawn_caption.gap = drawn.gap;
     if let Some(how) = drawn.enlarge {
         enlarge(&browser, how);
     }

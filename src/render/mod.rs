@@ -5,6 +5,7 @@
 
 mod arena;
 mod picture;
+mod quality;
 mod record;
 mod uniforms;
 #[cfg(target_arch = "wasm32")]
@@ -12,9 +13,9 @@ mod webgl;
 
 use bevy::prelude::*;
 
-pub(crate) use self::picture::{DrawList, FrameEnvironment, Picture, Zone};
-pub(crate) use self::record::{Block, Curtain, Halo, Pen, Segment, Triangle};
-pub(crate) use self::uniforms::{Dimming, MOST_SPOTS, Materials};
+pub(crate) use self::picture::{DrawList, Picture, Zone};
+pub(crate) use self::record::{Block, Curtain, Glow, Opacity, Pen, Segment, Triangle};
+pub(crate) use self::uniforms::Materials;
 
 /// The end of a frame: the picture and the panels are drawn.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -27,9 +27,12 @@ pub(crate) trait Record: Pod {
     const FIELDS: &'static [Field];
 }
 
-/// Material and opacity, as bytes.
-fn look(material: MaterialId, alpha: f32) -> [u8; 4] {
-    [material.index() as u8, byte(alpha), 0, 0]
+fn look(material: MaterialId) -> [u8; 4] {
+    [material.index() as u8, 0, 0, 0]
+}
+
+fn packed(turn: Quat) -> [i16; 4] {
+    turn.to_array().map(|part| (part * 32767.0).round() as i16)
 }
 
 fn byte(share: f32) -> u8 {
@@ -54,21 +57,19 @@ impl Record for Block {
 
 impl Block {
     /// Sizes in metres.
-    pub(crate) fn new(
-        at: Vec3,
-        turn: Quat,
-        size: Vec3,
-        chamfer: f32,
-        material: MaterialId,
-        alpha: f32,
-    ) -> Self {
+    pub(crate) fn new(at: Vec3, turn: Quat, size: Vec3, chamfer: f32, material: MaterialId) -> Self {
         Self {
             at: at.to_array(),
             size: size.to_array(),
             chamfer: chamfer.min(size.min_element() / 2.0).max(0.0),
-            turn: turn.to_array().map(|part| (part * 32767.0).round() as i16),
-            look: look(material, alpha),
+            turn: packed(turn),
+            look: look(material),
         }
+    }
+
+    #[cfg(test)]
+    pub(super) fn is_lit_tile(&self) -> bool {
+        (MaterialId::Run(0).index()..MaterialId::Block(0).index()).contains(&self.look[0].into())
     }
 
     /// The same, with this share of its brightness gone at its foot.
@@ -100,7 +101,7 @@ impl Triangle {
     /// Its corners go counter-clockwise as seen from outside.
     pub(crate) fn new(corners: [Vec3; 3], normal: Vec3, material: MaterialId) -> Self {
         let [x, y, z] = normal.to_array().map(|part| (part * 127.0).round() as i8);
-        Self(corners.map(|at| Corner { at: at.to_array(), normal: [x, y, z, 0], look: look(material, 1.0) }))
+        Self(corners.map(|at| Corner { at: at.to_array(), normal: [x, y, z, 0], look: look(material) }))
     }
 }
 
@@ -131,7 +132,7 @@ pub(crate) struct Pen {
     pub material: MaterialId,
     /// Its width in logical pixels.
     pub px: f32,
-    /// Its opacity, on top of the material's own.
+    /// Its opacity.
     pub alpha: f32,
     /// Period of its dashes in metres; 0 for none.
     pub dash: f32,
@@ -168,23 +169,41 @@ impl Segment {
     }
 }
 
-/// A soft disc that faces the camera and adds light.
+/// The opacity of a [`Glow`] in the light and in the dark theme.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Opacity(pub f32, pub f32);
+
+/// A rounded rectangle with a blurred edge: a shadow, a pool of light, a reflection or a halo.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, Pod, Zeroable)]
-pub(crate) struct Halo {
+pub(crate) struct Glow {
     at: [f32; 3],
-    radius: f32,
+    /// Half its width and height, and the width of its edge.
+    measures: [f32; 3],
+    turn: [i16; 4],
     look: [u8; 4],
 }
 
-impl Record for Halo {
-    const FIELDS: &'static [Field] = &[Field::Floats(3), Field::Floats(1), Field::Unorm8x4];
+impl Record for Glow {
+    const FIELDS: &'static [Field] = &[Field::Floats(3), Field::Floats(3), Field::Snorm16x4, Field::Unorm8x4];
 }
 
-impl Halo {
-    /// Radius in metres, strength up to 1.
-    pub(crate) fn new(at: Vec3, radius: f32, material: MaterialId, strength: f32) -> Self {
-        Self { at: at.to_array(), radius, look: look(material, strength) }
+impl Glow {
+    /// It lies in the horizontal plane of `turn`, or faces the camera without one.
+    pub(crate) fn new(
+        at: Vec3,
+        turn: Option<Quat>,
+        size: Vec2,
+        blur: f32,
+        material: MaterialId,
+        opacity: Opacity,
+    ) -> Self {
+        Self {
+            at: at.to_array(),
+            measures: (size / 2.0).extend(blur).to_array(),
+            turn: packed(turn.unwrap_or_default()),
+            look: [material.index() as u8, byte(opacity.0), byte(opacity.1), byte(turn.is_none().into())],
+        }
     }
 }
 
@@ -210,7 +229,7 @@ impl Curtain {
             a: a.to_array(),
             b: b.to_array(),
             measures: [along, along + a.distance(b), height],
-            look: look(MaterialId::CutWall, 1.0),
+            look: look(MaterialId::CutWall),
         }
     }
 }

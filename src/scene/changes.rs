@@ -48,7 +48,7 @@ fn draw(
         *before = Some(states);
     }
     let worn: Vec<Outline> = fresh.iter().flat_map(|(thing, _)| outlines(&scene.0, *thing)).collect();
-    show_outlines(&mut zone, worn, MaterialId::CableBusy);
+    show_outlines(&mut zone, worn, MaterialId::Traffic);
 }
 
 /// How replicas and nodes stand.

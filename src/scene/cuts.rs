@@ -1,95 +1,60 @@
-//! The curtain along a partition: it rises from a line about the striped floor of those who are cut off.
+//! The walls of a partition, which rise from a line on the floor.
 
 use bevy::prelude::*;
-use switchyard_view::layout::cut::{cut_arrows, cut_lines, cut_stripes};
-use switchyard_view::layout::hall::rack_scale;
-use switchyard_view::layout::measures::WALL_HEIGHT;
+use switchyard_view::layout::cut::{Wall, arrows, walls};
 
-use super::draw_list::{DrawList, Pen};
-use super::{CurrentScene, ReducedMotion, ease_out};
+use super::draw_list::{CachedZone, DrawList, Pen};
+use super::{CurrentScene, ReducedMotion, approach, ease_out};
 use crate::app::AppSystems;
-use crate::render::{Curtain, Picture, Zone};
+use crate::render::Curtain;
 use crate::theme::palette::MaterialId;
 
-/// Seconds in which the curtain rises.
-const RISE: f32 = 0.3;
-/// The curtain shrinks with a hall's racks, but not below this share, so that it stays visible around the replicas.
-const LOWEST: f32 = 0.4;
-/// Half the length of an arrow on the floor, where one way is open.
+const RISE_SECS: f32 = 0.6;
+/// Half the length of an arrow that shows the direction that still works.
 const ARROW: f32 = 0.2;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(AppSystems::Mirror));
 }
 
-#[derive(Default)]
-struct View {
-    line: Zone,
-    curtain: Zone,
-    lines: Vec<Vec<Vec3>>,
+#[derive(PartialEq)]
+struct Shown {
+    walls: Vec<Wall>,
     arrows: Vec<(Vec3, Vec3)>,
-    begin: f32,
-    risen: bool,
+    risen: f32,
 }
 
 fn draw(
-    scene: Res<CurrentScene>,
-    reduced: Res<ReducedMotion>,
-    time: Res<Time<Real>>,
-    mut picture: ResMut<Picture>,
-    mut view: Local<View>,
+    (scene, reduced, time): (Res<CurrentScene>, Res<ReducedMotion>, Res<Time<Real>>),
+    mut risen: Local<Option<f32>>,
+    mut zone: CachedZone<Shown>,
 ) {
-    let now = time.elapsed_secs();
-    if scene.is_changed() {
-        let lines = cut_lines(&scene.0);
-        let arrows = cut_arrows(&scene.0, &lines);
-        if lines != view.lines || arrows != view.arrows {
-            view.lines = lines;
-            view.arrows = arrows;
-            view.begin = now;
-            view.risen = false;
-            draw_lines(&mut picture, &mut view, &cut_stripes(&scene.0));
-        }
-    }
-    if view.risen {
+    let step = if reduced.0 { 1.0 } else { time.delta_secs() / RISE_SECS };
+    if !risen.as_mut().is_some_and(|risen| approach(risen, 1.0, step)) && !scene.is_changed() {
         return;
     }
-    let share = if reduced.0 { 1.0 } else { ((now - view.begin) / RISE).min(1.0) };
-    view.risen = share >= 1.0;
-    let height = WALL_HEIGHT * rack_scale(scene.0.racks.len()).max(LOWEST);
-    let draw_list =
-        DrawList { curtains: curtain(&view.lines, height * ease_out(share)), ..DrawList::default() };
-    picture.print(&mut view.curtain, &draw_list);
+    let walls = walls(&scene.0);
+    *risen = (!walls.is_empty()).then(|| risen.unwrap_or(0.0));
+    zone.show(
+        Shown { arrows: arrows(&scene.0, &walls), walls, risen: ease_out(risen.unwrap_or(0.0)) },
+        paint,
+    );
 }
 
-fn draw_lines(picture: &mut Picture, view: &mut View, stripes: &[Vec<Vec3>]) {
-    let mut draw_list = DrawList::default();
-    for stripe in stripes {
-        draw_list.path(stripe, Pen::new(MaterialId::CutWall, 2.2).alpha(0.4));
-    }
-    for line in &view.lines {
-        let floor: Vec<Vec3> = line.iter().map(|point| point.with_y(0.012)).collect();
-        draw_list.path(&floor, Pen::new(MaterialId::CutWall, 3.0));
-    }
-    for &(middle, way) in &view.arrows {
-        let (at, side) = (middle.with_y(0.014), way.cross(Vec3::Y));
-        let (tail, tip) = (at - way * ARROW, at + way * ARROW);
-        let barb = |side: Vec3| tip - (way + side) * ARROW * 0.6;
-        draw_list.path(&[tail, tip], Pen::new(MaterialId::CutWall, 3.0));
-        draw_list.path(&[barb(side), tip, barb(-side)], Pen::new(MaterialId::CutWall, 3.0));
-    }
-    picture.print(&mut view.line, &draw_list);
-}
-
-/// The pieces of the curtain over all lines.
-fn curtain(lines: &[Vec<Vec3>], height: f32) -> Vec<Curtain> {
-    let mut pieces = Vec::new();
-    for line in lines {
+fn paint(draw_list: &mut DrawList, shown: &Shown) {
+    let pen = Pen::new(MaterialId::CutWall, 3.4);
+    for wall in &shown.walls {
+        draw_list.path(&wall.points, pen);
         let mut along = 0.0;
-        for pair in line.windows(2) {
-            pieces.push(Curtain::new(pair[0], pair[1], along, height));
+        for pair in wall.points.windows(2) {
+            draw_list.curtains.push(Curtain::new(pair[0], pair[1], along, wall.height * shown.risen));
             along += pair[0].distance(pair[1]);
         }
     }
-    pieces
+    for &(middle, way) in &shown.arrows {
+        let (tip, side) = (middle + way * ARROW, way.cross(Vec3::Y));
+        let barb = |side: Vec3| tip - (way + side) * ARROW * 0.6;
+        draw_list.path(&[middle - way * ARROW, tip], pen);
+        draw_list.path(&[barb(side), tip, barb(-side)], pen);
+    }
 }

@@ -113,7 +113,7 @@ impl Shown {
     fn traffic(&self, draw_list: &mut DrawList, scene: &SceneState) {
         let (network, racks) = (&self.network, placed_racks(scene));
         let pen = |flows: u8, is_bottleneck: bool| {
-            let material = if is_bottleneck { MaterialId::Bottleneck } else { MaterialId::Traffic };
+            let material = if is_bottleneck { MaterialId::CutWall } else { MaterialId::Traffic };
             Pen::new(material, 0.9 + 1.3 * f32::from(flows.min(4)))
         };
         let mut trunks: BTreeMap<(usize, u32), (u8, u8, bool)> = BTreeMap::new();
@@ -159,7 +159,7 @@ fn switch(draw_list: &mut DrawList, bounds: &Bounds, lit: usize, is_dead: bool) 
     );
     for port in 0..PORTS {
         let x = (f32::from(port) - f32::from(PORTS - 1) / 2.0) * 0.105 * size.x;
-        let material = if usize::from(port) < lit { MaterialId::PortLit } else { MaterialId::FacePanel };
+        let material = if usize::from(port) < lit { MaterialId::StatusLight } else { MaterialId::Recess };
         let at = frame.moved(Vec3::new(x, 0.09 * size.y, size.z / 2.0));
         draw_list.block(&at, Vec3::new(0.07 * size.x, 0.19 * size.y, 0.012), 0.0, material);
     }

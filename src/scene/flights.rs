@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bevy::prelude::*;
 use switchyard_model::{JobId, NodeId};
 use switchyard_view::layout::labels::{Label, tag};
-use switchyard_view::layout::lane::lane_pose;
-use switchyard_view::layout::measures::GPU;
+use switchyard_view::layout::lane::Lane;
+
 use switchyard_view::layout::paths::{Way, slot_pose};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::{Animation, SceneState};
@@ -18,8 +18,10 @@ use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
-/// Seconds of a flight.
-const FLIGHT: f32 = 0.9;
+/// In seconds: the flight of one cube, the time between two of them, and the time within which all of a job's leave.
+const FLIGHT: f32 = 0.62;
+const APART: f32 = 0.045;
+const ALL_LEAVE: f32 = 0.28;
 /// Seconds for which it is told who flies where.
 const TOLD: f32 = 1.8;
 /// Starts per second above which nothing flies.
@@ -63,7 +65,8 @@ struct Block {
     goal: (NodeId, u8),
     colour: u8,
     begin: f32,
-    from_yaw: f32,
+    /// Whether it is the first of its job, which leaves a trail.
+    leads: bool,
 }
 
 fn take_off(
@@ -81,6 +84,7 @@ fn take_off(
         let Animation::Started { job, colour, slots } = animation else { continue };
         flights.recent.push_back(now);
         if reduced.0
+            || scene.0.staging.hides_queue
             || flights.recent.len() > MOST_PER_SECOND
             || flights.blocks.len() + slots.len() > MOST_BLOCKS
         {
@@ -88,20 +92,17 @@ fn take_off(
         }
         let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(&scene.0, *job, slots)));
         flights.tag = label.map(|label| (label, now + TOLD));
-        let from = lane_pose(places.of(*job).unwrap_or(0.0));
+        let from = Lane::of(&scene.0).pose(places.of(*job).unwrap_or(-0.3));
         for (i, &(node, slot)) in slots.iter().enumerate() {
             let Some(to) = slot_pose(&scene.0, node, slot) else { continue };
-            // The block unpacks: its parts leave in a 3 x 3 pattern, one sheet for each node.
-            let (column, layer) = (i % 8, i / 8);
-            let offset = Vec3::new(column as f32 % 3.0 - 1.0, 0.0, (column / 3) as f32 - 1.0) * 0.26;
-            let start = from.world(offset + Vec3::Y * (0.3 + 0.18 * layer as f32));
+            let start = from.world(Vec3::Y * 0.15);
             flights.blocks.push(Block {
                 way: Way::of_flight(start, to.at),
                 to,
                 goal: (node, slot),
                 colour: *colour,
-                begin: now + 0.025 * layer as f32,
-                from_yaw: from.yaw,
+                begin: now + i as f32 * APART.min(ALL_LEAVE / slots.len() as f32),
+                leads: i == 0,
             });
             flights.awaited.insert((node, slot), *colour);
         }
@@ -141,17 +142,17 @@ pub(super) fn fly(
         !lands
     });
     let mut draw_list = DrawList::default();
-    for (i, block) in flights.blocks.iter().enumerate() {
+    for block in flights.blocks.iter().filter(|block| now >= block.begin) {
         let t = ((now - block.begin) / FLIGHT).clamp(0.0, 1.0);
         let t = t * t * (3.0 - 2.0 * t);
         let at = block.way.at(t);
-        let yaw = block.from_yaw + (block.to.yaw - block.from_yaw) * t;
-        let frame = Frame::from(Pose { at, yaw, scale: 1.0 + (block.to.scale - 1.0) * t });
-        draw_list.block(&frame, GPU, 0.01, MaterialId::Run(block.colour));
-        let tail: Vec<Vec3> = (0..8).map(|k| block.way.at((t - 0.025 * k as f32).max(0.0))).collect();
-        draw_list.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
-        if i % 8 == 0 {
-            draw_list.halo(at, frame.length(0.7), MaterialId::Run(block.colour), 0.3);
+        let frame = Frame::from(Pose { at, scale: 0.75.lerp(1.1 * block.to.scale, t), ..block.to });
+        let tumbling = frame.turned(Quat::from_scaled_axis(Vec3::new(0.6, 1.2, 1.5) * (1.0 - t)));
+        draw_list.block(&tumbling, Vec3::splat(0.11), 0.013, MaterialId::Block(block.colour));
+        if block.leads {
+            let trail: Vec<Vec3> = (0..=20_u8).map(|step| block.way.at(t * f32::from(step) / 20.0)).collect();
+            draw_list.fading(&trail, Pen::new(MaterialId::Mark(block.colour), 2.6), (0.05, 1.0));
+            draw_list.halo(at, frame.length(0.4), MaterialId::Run(block.colour), 0.4);
         }
     }
     picture.print(&mut zone, &draw_list);

@@ -2,13 +2,13 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Palette;
-use switchyard_panels::Theme;
+use switchyard_panels::{Theme, UiColours};
 
 use super::CurrentScene;
 use crate::app::AppSystems;
 use crate::render::{Materials, Picture};
 use crate::theme::Look;
-use crate::theme::palette::{ambience, linear, table};
+use crate::theme::palette::table;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, repaint.in_set(AppSystems::Mirror));
@@ -28,21 +28,12 @@ fn repaint(
 }
 
 fn materials(theme: Theme, palette: Palette) -> Materials {
-    let table = table(theme, palette);
-    let ambience = ambience(theme);
-    let mut pools = [[0.0; 4]; 8];
-    for (i, pool) in ambience.pools.iter().enumerate().take(4) {
-        pools[2 * i] = [pool.at.0, pool.at.1, pool.radius.0, pool.radius.1];
-        pools[2 * i + 1] = linear(pool.rgb).extend(pool.alpha).to_array();
+    let mut materials =
+        Materials { background: UiColours::of_theme(theme).backdrop.to_normalized_gamma_f32(), ..default() };
+    materials.background[3] = f32::from(theme == Theme::Dark);
+    for (index, (finish, color)) in table(theme, palette).enumerate() {
+        materials.color[index] = color.extend(1.0).to_array();
+        materials.finish[index][0] = f32::from(finish as u8);
     }
-    Materials {
-        colour: table.map(|paint| paint.linear().to_array()),
-        part: table.map(|paint| [paint.lit, paint.glow, 0.0, 0.0]),
-        ambient: (linear(ambience.ambient.0) * ambience.ambient.1)
-            .extend(f32::from(u8::from(ambience.adds_light)))
-            .to_array(),
-        key: (linear(ambience.key.0) * ambience.key.1).extend(ambience.shadow).to_array(),
-        grid: linear(ambience.grid.0).extend(ambience.grid.1).to_array(),
-        pools,
-    }
+    materials
 }

@@ -4,8 +4,8 @@ use std::f32::consts::{FRAC_PI_2, TAU};
 
 use bevy::prelude::*;
 use switchyard_sim::Endpoint;
-use switchyard_view::layout::control::LogLevels;
-use switchyard_view::layout::cut::{crossing, cut_lines};
+
+use switchyard_view::layout::cut::{crossing, walls};
 use switchyard_view::layout::hall::rack_scale;
 use switchyard_view::layout::paths::Way;
 use switchyard_view::scene_state::{Animation, Kind, Message, SceneState, Tint};
@@ -57,9 +57,9 @@ fn draw(
     mut view: Local<View>,
 ) {
     let now = time.elapsed_secs();
-    let levels = LogLevels::of(&scene.0);
+
     if scene.is_changed() {
-        for burst in lost(&scene.0, &levels, now) {
+        for burst in lost(&scene.0, now) {
             let is_apart = |other: &Burst| other.at().distance(burst.at()) > BURSTS_APART;
             if view.bursts.len() < MOST_BURSTS && view.bursts.iter().all(is_apart) {
                 view.bursts.push(burst);
@@ -73,7 +73,7 @@ fn draw(
     }
     let mut draw_list = DrawList::default();
     for (place, message) in scene.0.messages.iter().enumerate() {
-        match Way::of_message(&scene.0, &levels, message.from, message.to) {
+        match Way::of_message(&scene.0, message.from, message.to) {
             Some(way) if place < SHAPED && scale_of(&scene.0, message) >= SMALLEST_SHAPED => {
                 draw_message(&mut draw_list, message, &way);
             }
@@ -90,15 +90,15 @@ fn draw(
 }
 
 /// What was lost since the last scene state: on the curtain, if there is one in its way.
-fn lost(scene: &SceneState, levels: &LogLevels, begin: f32) -> Vec<Burst> {
+fn lost(scene: &SceneState, begin: f32) -> Vec<Burst> {
     let is_lost = |animation: &Animation| matches!(animation, Animation::Lost(_));
     if !scene.animations.iter().any(is_lost) {
         return Vec::new();
     }
-    let curtain = cut_lines(scene);
+    let curtain = walls(scene);
     let burst = |animation: &Animation| {
         let Animation::Lost(message) = animation else { return None };
-        let way = Way::of_message(scene, levels, message.from, message.to)?;
+        let way = Way::of_message(scene, message.from, message.to)?;
         let progress = crossing(&curtain, way.at(0.0), way.at(1.0)).unwrap_or(message.progress);
         Some(Burst { way, progress: progress.clamp(0.05, 0.95), begin, scale: scale_of(scene, message) })
     };
@@ -113,9 +113,8 @@ fn scale_of(scene: &SceneState, message: &Message) -> f32 {
 
 fn material(message: &Message) -> MaterialId {
     match message.tint {
-        Tint::Term(term) => MaterialId::of_term(term),
-        Tint::Job(colour) => MaterialId::Run(colour),
-        Tint::Plain => MaterialId::Heartbeat,
+        Tint::Job(colour) => MaterialId::Block(colour),
+        Tint::Plain => MaterialId::Message,
     }
 }
 
@@ -124,11 +123,8 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let (at, heading, material) = (way.at(t), way.heading(t), material(message));
     let trail: Vec<Vec3> = (0..10).map(|k| way.at((t - 0.022 * k as f32).max(0.0))).collect();
     draw_list.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
-    if matches!((message.from, message.to), (Endpoint::Replica(_), Endpoint::Replica(_))) {
-        let rest: Vec<Vec3> = (0..=12).map(|k| way.at(t + (1.0 - t) * k as f32 / 12.0)).collect();
-        draw_list.path(&rest, Pen::new(MaterialId::MessagePath, 1.1).alpha(0.7));
-    }
-    let ahead = Frame::towards(at, heading);
+
+    let ahead = Frame::towards(at, heading).scaled(0.7);
     // The frame's y points forward: prisms and rings stand across the way.
     let forward = ahead.turned(Quat::from_rotation_x(-FRAC_PI_2));
     match message.kind {
@@ -139,7 +135,7 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
                 draw_list.block(&slab, Vec3::new(0.16, 0.034, 0.16), 0.006, material);
             }
         }
-        Kind::Heartbeat => draw_list.ball(at, 0.048, material),
+        Kind::Heartbeat => draw_list.ball(at, 0.03, material),
         Kind::Answer => draw_list.prism(&forward, 3, (0.06, 0.0), 0.1, material),
         Kind::Vote => draw_list.ring(&forward, 4, 0.085, 0.02, material),
         Kind::Snapshot => {
@@ -163,7 +159,7 @@ impl Burst {
     /// Short rays that fly apart and fade; the way that was not made is dashed.
     fn draw(&self, draw_list: &mut DrawList, t: f32) {
         let (at, out) = (self.at(), ease_out(t));
-        let pen = Pen::new(MaterialId::Burst, 2.2).alpha(1.0 - t * t);
+        let pen = Pen::new(MaterialId::CutWall, 2.2).alpha(1.0 - t * t);
         for i in 0..8 {
             let angle = i as f32 / 8.0 * TAU;
             let tilt = if i % 2 == 0 { 0.35 } else { -0.2 };

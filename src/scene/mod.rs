@@ -5,24 +5,25 @@
 
 mod changes;
 mod control;
+mod crown;
 mod cuts;
 mod draw_list;
 mod drawer;
 mod fabric;
 mod flights;
+mod floor;
+mod leases;
 mod materials;
 mod messages;
 mod network;
 mod power;
 mod queue;
 mod racks;
-mod replica_links;
-mod reservation_path;
 mod selection;
 mod services;
-mod spotlight;
+mod stall_wave;
+
 mod tiles;
-mod yard;
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
@@ -31,7 +32,7 @@ use switchyard_view::scene_state::SceneState;
 
 pub(crate) use self::drawer::Sliding;
 pub(crate) use self::flights::Flights;
-pub(crate) use self::spotlight::Spotlight;
+pub(crate) use self::selection::Subjects;
 
 /// What the picture shows now; whoever drives the simulation replaces it.
 #[derive(Resource, Default)]
@@ -68,8 +69,8 @@ pub(crate) fn plugin(app: &mut App) {
         .init_resource::<ReducedMotion>();
     app.add_plugins((
         materials::plugin,
-        (power::plugin, reservation_path::plugin, replica_links::plugin, changes::plugin, spotlight::plugin),
-        yard::plugin,
+        (power::plugin, leases::plugin, stall_wave::plugin, changes::plugin),
+        floor::plugin,
         network::plugin,
         flights::plugin,
         (racks::plugin, drawer::plugin, fabric::plugin),

@@ -13,7 +13,7 @@ use crate::app::AppSystems;
 use crate::theme::palette::MaterialId;
 
 /// Ports on the front of a leaf switch.
-const LEAF_PORTS: usize = 14;
+const LEAF_PORTS: usize = 12;
 /// Ports on the front of a spine switch.
 const SPINE_PORTS: usize = 16;
 
@@ -56,12 +56,7 @@ impl Shown {
         };
         Self {
             leaves: full_racks(scene).map(leaf).collect(),
-            spines: scene
-                .spines
-                .iter()
-                .filter(|_| scene.shows_gantry())
-                .map(|&traffic| step(traffic))
-                .collect(),
+            spines: scene.spines.iter().map(|&traffic| step(traffic)).collect(),
         }
     }
 }
@@ -73,12 +68,13 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Shown>) {
 fn switches(draw_list: &mut DrawList, now: &Shown) {
     let spines = spine_poses(now.spines.len());
     for (pose, &traffic) in spines.iter().zip(&now.spines) {
+        draw_list.block(&Frame::from(*pose), SPINE, 0.014, MaterialId::SwitchBox);
         ports(draw_list, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
     }
     for &Leaf { place, shape, traffic, cut, dead } in &now.leaves {
         let (rack, switch) = (Frame::from(place.pose), shape.top_switch());
         let leaf = rack.moved(Vec3::Y * (switch.middle.y - switch.size.y / 2.0));
-        ports(draw_list, &leaf, switch.size.extend(shape.size.z + 0.02), LEAF_PORTS, traffic);
+        ports(draw_list, &leaf, switch.size.extend(shape.size.z), LEAF_PORTS, traffic);
         if dead {
             draw_list.cross(&rack.moved(switch.point(0.04)), (0.16, 0.08), 0.035);
         }
@@ -96,9 +92,15 @@ fn ports(draw_list: &mut DrawList, frame: &Frame, size: Vec3, count: usize, traf
     let lit = (usize::from(traffic) * count).div_ceil(16);
     for i in 0..count {
         let x = (i as f32 - (count - 1) as f32 / 2.0) * pitch;
-        let at = frame.moved(Vec3::new(x, size.y * 0.36, size.z / 2.0));
-        let material = if i < lit { MaterialId::PortLit } else { MaterialId::PortDark };
-        draw_list.block(&at, Vec3::new(pitch * 0.55, size.y * 0.26, 0.012), 0.0, material);
+        let at = frame.moved(Vec3::new(x, size.y * 0.4, size.z / 2.0 + 0.003));
+        draw_list.rectangle(&at, Vec2::new(pitch * 0.7, size.y * 0.3), MaterialId::Recess);
+        if i < lit {
+            draw_list.rectangle(
+                &at.moved(Vec3::Y * size.y * 0.28),
+                Vec2::new(pitch * 0.4, size.y * 0.09),
+                MaterialId::StatusLight,
+            );
+        }
     }
 }
 
@@ -115,6 +117,6 @@ fn strand(draw_list: &mut DrawList, plug: Vec3, socket: Vec3, traffic: u8, cut: 
     draw_list.path(&points, Pen::new(MaterialId::Cable, 1.3).alpha(0.75));
     if traffic > 0 {
         let share = f32::from(traffic) / 16.0;
-        draw_list.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(share * 0.9));
+        draw_list.path(&points, Pen::new(MaterialId::Traffic, 1.6).alpha(share * 0.9));
     }
 }

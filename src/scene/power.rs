@@ -19,8 +19,10 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Feed>>) {
-    zone.show(scene.0.feeds.clone(), |draw_list, feeds| {
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Feed>, usize)>) {
+    let shows_all = scene.0.staging.shows_cables && !has_far_racks(scene.0.racks.len());
+    let feeds = scene.0.feeds.iter().filter(|feed| shows_all || !feed.is_live).cloned().collect();
+    zone.show((feeds, scene.0.racks.len()), |draw_list, (feeds, _)| {
         feeds.iter().for_each(|feed| rails(draw_list, &scene.0, feed));
     });
 }
@@ -28,9 +30,8 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Feed>>) {
 /// The rail of a feed; one for each row, where its racks stand in two.
 fn rails(draw_list: &mut DrawList, scene: &SceneState, feed: &Feed) {
     let places = rack_places(scene.racks.len());
-    // In a large hall, only a feed that has failed is worth the clutter.
-    let Some(own) = places.get(feed.racks.clone()).filter(|_| !feed.is_live || !has_far_racks(places.len()))
-    else {
+
+    let Some(own) = places.get(feed.racks.clone()) else {
         return;
     };
     for racks in own.chunk_by(|one, next| (one.pod, one.row) == (next.pod, next.row)) {
@@ -44,7 +45,7 @@ fn rail(draw_list: &mut DrawList, racks: &[RackPlace], is_live: bool) {
     };
     let points: Vec<Vec3> = racks.iter().flat_map(ends).collect();
     let pose = racks[0].pose;
-    let material = if is_live { MaterialId::RackPost } else { MaterialId::TrayDown };
+    let material = if is_live { MaterialId::Handle } else { MaterialId::GpuDead };
     points.windows(2).for_each(|piece| draw_list.bar(piece[0], piece[1], THICK * pose.scale, material));
     let middle = points[racks.len() - 1].midpoint(points[racks.len()]);
     let middle = Frame::from(Pose { at: middle, yaw: 0.0, ..pose });

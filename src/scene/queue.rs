@@ -1,15 +1,13 @@
-//! Pending jobs: coloured blocks on their lane, in priority order.
+//! Pending jobs: pallets on their lane, in priority order.
 
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose, unsubmitted_blocks};
-use switchyard_view::layout::measures::SLICE;
-use switchyard_view::scene_state::Waiting;
+use switchyard_view::layout::lane::{Block, GPU, Lane, PALLET, lane_blocks, unsubmitted_blocks};
 
-use super::draw_list::{DrawList, Frame, Pen};
+use super::draw_list::{DrawList, Frame, Opacity, Pen};
 use super::flights::fly;
 use super::{CurrentScene, Hovered, ReducedMotion, Ringed};
 use crate::app::AppSystems;
@@ -41,7 +39,7 @@ impl LanePlaces {
 #[derive(Default)]
 struct View {
     zone: Zone,
-    drawn: Option<(Vec<Waiting>, Option<JobId>)>,
+    drawn: Option<(Vec<Block>, Option<JobId>)>,
     unsubmitted: Vec<Block>,
 }
 
@@ -54,13 +52,13 @@ fn draw(
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
-    let queue = &scene.0.queue;
+    let (lane, blocks) = (Lane::of(&scene.0), lane_blocks(&scene.0));
     let lifted = match hovered.0 {
         Some(Thing::Job(job)) => Some(job),
         _ => None,
     };
-    let same = view.drawn.as_ref().is_some_and(|drawn| drawn.0 == *queue && drawn.1 == lifted);
-    let blocks = lane_blocks(queue);
+    let same = view.drawn.as_ref().is_some_and(|drawn| drawn.0 == blocks && drawn.1 == lifted);
+
     let settled =
         blocks.iter().all(|block| places.of(block.job).is_some_and(|at| (at - block.along).abs() < 1e-4));
     let unsubmitted = unsubmitted_blocks(&scene.0);
@@ -71,33 +69,27 @@ fn draw(
     let share = 1.0 - (-seconds * 3.5 / CLOSE_UP).exp();
     let mut now = BTreeMap::new();
     let mut draw_list = DrawList::default();
-    for (i, block) in blocks.iter().enumerate() {
+    for block in &blocks {
         // A new job comes in from the left.
         let before = places.of(block.job).unwrap_or(block.along + 0.8);
         let missing = block.along - before;
         let along = if missing.abs() < 0.003 { block.along } else { before + missing * share };
         now.insert(block.job, along);
         let lift = if lifted == Some(block.job) { LIFT } else { 0.0 };
-        let frame = Frame::from(lane_pose(along)).moved(Vec3::Y * lift);
+        let frame = Frame::from(lane.pose(along)).moved(Vec3::Y * lift);
         draw_block(&mut draw_list, &frame, block);
         if ringed.0.contains(&block.job) {
-            draw_ring(&mut draw_list, &Frame::from(lane_pose(along)), block);
-        }
-        if i == 0 {
-            let margin = Vec3::new(0.05, 0.04, 0.05);
-            draw_list.outline(&frame, block.size + margin, Pen::new(MaterialId::Reserved(block.colour), 2.0));
+            draw_ring(&mut draw_list, &Frame::from(lane.pose(along)), block);
         }
     }
     for block in &unsubmitted {
-        let (frame, material) = (Frame::from(block.pose()), MaterialId::Block(block.colour));
-        draw_list.ghost(&frame, block.size, material, 0.45);
-        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Reserved(block.colour), 2.0).dashed(0.08));
-        draw_ring(&mut draw_list, &frame, block);
+        let frame = Frame::from(block.pose);
+        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Mark(block.colour), 2.0).dashed(0.08));
     }
     view.unsubmitted = unsubmitted;
     places.0 = now;
     picture.print(&mut view.zone, &draw_list);
-    view.drawn = Some((queue.clone(), lifted));
+    view.drawn = Some((blocks, lifted));
 }
 
 /// A dashed ring about the foot of a block: rounder than its corners, squarer than an ellipse, which those would pierce.
@@ -107,24 +99,25 @@ fn draw_ring(draw_list: &mut DrawList, foot: &Frame, block: &Block) {
         let at = round.signum() * round.abs().powf(0.6) * block.ring_radii();
         foot.point(Vec3::new(at.x, 0.01, at.y))
     };
-    draw_list
-        .path(&(0..=32).map(point).collect::<Vec<_>>(), Pen::new(MaterialId::CableBusy, 2.8).dashed(0.14));
+    draw_list.path(&(0..=32).map(point).collect::<Vec<_>>(), Pen::new(MaterialId::Traffic, 2.8).dashed(0.14));
 }
 
-/// A block of slices, one per node, with a groove for each GPU.
-pub(super) fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
-    let material = MaterialId::Block(block.colour);
-    let slice = Vec3::new(SLICE - 0.02, block.size.y, block.size.z);
-    for i in 0..block.slices {
-        let x = (i as f32 - (block.slices - 1) as f32 / 2.0) * SLICE;
-        let at = frame.moved(Vec3::new(x, 0.0, 0.0));
-        draw_list.block(&at, slice, 0.014, material);
-        for k in 1..block.slots {
-            let z = block.size.z * (f32::from(k) / f32::from(block.slots) - 0.5);
-            let y = block.size.y + 0.001;
-            let edge = slice.x / 2.0 - 0.008;
-            let groove = (at.point(Vec3::new(-edge, y, z)), at.point(Vec3::new(edge, y, z)));
-            draw_list.segment(groove.0, groove.1, Pen::new(MaterialId::Pip, 1.5).alpha(0.55));
-        }
+/// A pallet with one column for each GPU.
+fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
+    draw_list.shadow(frame, block.size - 0.03);
+    draw_list.block(&frame.moved(Vec3::Y * 0.01), block.size.with_y(PALLET - 0.01), 0.011, MaterialId::Rack);
+    for gpu in 0..block.gpus {
+        draw_list.block(
+            &frame.moved(block.column(gpu)),
+            Vec3::new(GPU, block.size.y - PALLET, GPU),
+            0.009,
+            MaterialId::Block(block.colour),
+        );
     }
+    draw_list.reflections.push(frame.moved(Vec3::Z * 0.3).glow(
+        block.size.xz(),
+        0.14,
+        MaterialId::Run(block.colour),
+        Opacity(0.0, 0.16),
+    ));
 }

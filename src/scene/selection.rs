@@ -1,9 +1,12 @@
-//! The outline of what is selected; a running job is outlined on each of its GPUs.
+//! The outlines of what is selected or pointed at. A running job is outlined on each of its GPUs.
 
+use crate::captions::Captions;
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_view::captions::{Caption, Topic, subject_bounds};
+use switchyard_view::layout::face::RELIEF;
 use switchyard_view::layout::parts::slots_of_job;
-use switchyard_view::layout::pick::bounds_of;
+use switchyard_view::layout::pick::{Bounds, bounds_of};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::SceneState;
 
@@ -12,7 +15,12 @@ use super::{CurrentScene, Selected};
 use crate::app::AppSystems;
 use crate::theme::palette::MaterialId;
 
+/// The boxes around what the caption is about.
+#[derive(Resource, Default)]
+pub(crate) struct Subjects(pub(crate) Vec<Bounds>);
+
 pub(super) fn plugin(app: &mut App) {
+    app.init_resource::<Subjects>().add_systems(Update, outline_subjects.in_set(AppSystems::Present));
     app.add_systems(
         Update,
         draw.in_set(AppSystems::Mirror)
@@ -35,6 +43,25 @@ fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<
         .flat_map(|thing| outlines(&scene.0, *thing))
         .collect();
     show_outlines(&mut zone, outlines, MaterialId::Selected);
+}
+
+/// Frames the nodes that a lab, a slide or a tour points at. In other captions, the nodes' own states do that.
+fn outline_subjects(
+    (scene, captions): (Res<CurrentScene>, Res<Captions>),
+    mut things: Local<Vec<Thing>>,
+    mut subjects: ResMut<Subjects>,
+    mut zone: CachedZone<Vec<Outline>>,
+) {
+    let Caption { topic, focus, .. } = captions.shown();
+    if *things == focus.subjects && !scene.is_changed() {
+        return;
+    }
+    things.clone_from(&focus.subjects);
+    subjects.0 = subject_bounds(&scene.0, &things);
+    let is_framed =
+        (topic.is_requested() || *topic == Topic::Restarted) && !focus.shows_gap && scene.0.stalls.is_empty();
+    let faces = subjects.0.iter().filter(|bounds| is_framed && bounds.size.z <= RELIEF);
+    show_outlines(&mut zone, faces.map(|bounds| (bounds.pose, bounds.size)).collect(), MaterialId::Lamp);
 }
 
 /// A box about something: its underside, and its size.

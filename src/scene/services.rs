@@ -1,42 +1,40 @@
 //! Storage and accounting beside the control plane: barrels and a box, with the pipes that lead there and what waits in them.
 
 use bevy::prelude::*;
-use switchyard_view::layout::measures::{CONTROL_RADIUS, PLATFORM_DEPTH, PLATFORM_HEIGHT};
+
 use switchyard_view::layout::pick::Bounds;
-use switchyard_view::layout::services::{service_pipe, service_solids, services_platform};
+use switchyard_view::layout::services::{service_bounds, service_pipe, service_solids};
 use switchyard_view::scene_state::{SceneState, Service, ServiceKind, ServiceState};
 
 use super::CurrentScene;
 use super::draw_list::{CachedZone, DrawList, Frame, Pen};
-use super::yard::platform;
+
 use crate::app::AppSystems;
 use crate::theme::palette::MaterialId;
 
 /// Sides of a barrel.
 const SIDES: u32 = 20;
 /// Thickness of a pipe in metres.
-const PIPE: f32 = 0.05;
+const PIPE: f32 = 0.025;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Service>, usize)>) {
-    zone.show((scene.0.services.clone(), scene.0.replicas.len()), |draw_list, (services, replicas)| {
-        if !services.is_empty() && *replicas > 0 {
-            // A little smaller than the platform of the replicas.
-            let half = PLATFORM_DEPTH * 0.42;
-            let radii = (CONTROL_RADIUS - half, CONTROL_RADIUS + half);
-            platform(draw_list, radii, services_platform(&scene.0), PLATFORM_HEIGHT);
-        }
-        services.iter().for_each(|service| draw_service(draw_list, &scene.0, service));
-    });
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Service>, Bounds)>) {
+    zone.show(
+        (scene.0.services.clone(), service_bounds(&scene.0, ServiceKind::Storage)),
+        |draw_list, (services, _)| {
+            services.iter().for_each(|service| draw_service(draw_list, &scene.0, service));
+        },
+    );
 }
 
 fn draw_service(draw_list: &mut DrawList, scene: &SceneState, service: &Service) {
     let solids = service_solids(scene, service.kind);
     for (i, solid) in solids.iter().enumerate() {
         let frame = Frame::from(solid.pose);
+        draw_list.shadow(&frame, 0.8 * solid.size);
         // The first of the accounting's two is its daemon.
         if service.kind == ServiceKind::Accounting && i == 0 {
             draw_list.block(&frame, solid.size, 0.02, MaterialId::SwitchBox);
@@ -55,7 +53,7 @@ fn barrel(draw_list: &mut DrawList, frame: &Frame, size: Vec3) {
     let radius = size.x.min(size.z) / 2.0;
     let (rings, seam) = (3, 0.012);
     let height = (size.y - seam * (rings - 1) as f32) / rings as f32;
-    draw_list.prism(frame, SIDES, (radius - 0.02, radius - 0.02), size.y - 0.01, MaterialId::RackBack);
+    draw_list.prism(frame, SIDES, (radius - 0.02, radius - 0.02), size.y - 0.01, MaterialId::Vent);
     for ring in 0..rings {
         let at = frame.moved(Vec3::Y * (height + seam) * ring as f32);
         draw_list.prism(&at, SIDES, (radius, radius), height, MaterialId::SwitchBox);
@@ -75,15 +73,14 @@ fn pipe(draw_list: &mut DrawList, line: &[Vec3], queue: f32) {
             pair[0] - along,
             pair[1] + along,
             PIPE,
-            if waits { MaterialId::Warn } else { MaterialId::Mast },
+            if waits { MaterialId::Warn } else { MaterialId::SwitchBox },
         );
     }
 }
 
 /// The mark above a service that doesn't do what it is for: two bars, a closed lid, a cross.
 fn trouble(draw_list: &mut DrawList, solid: &Bounds, state: ServiceState) {
-    // It looks at the viewer, not at the signal.
-    let above = Frame::at(solid.pose.at + Vec3::Y * (solid.size.y + 0.26));
+    let above = Frame::at(solid.pose.at + Vec3::Y * (solid.size.y / 2.0) + Vec3::Z * 0.2).scaled(0.8);
     match state {
         ServiceState::Up => {}
         ServiceState::Frozen => {

@@ -1,13 +1,15 @@
 //! The racks of a data hall that are too small on screen for their hardware: each has a tile for every node, or every GPU.
 
+use super::stall_wave::{StallWave, before_stall, spread};
 use bevy::prelude::*;
+use switchyard_model::JobId;
 use switchyard_view::layout::face::{Patch, RELIEF, RackShape};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{PlacedRack, RackDetail, placed_racks};
-use switchyard_view::scene_state::{Health, Node, Slot};
+use switchyard_view::scene_state::{Health, Node, Run, Slot};
 
 use super::CurrentScene;
-use super::draw_list::{DrawList, Frame};
+use super::draw_list::{DrawList, Frame, Opacity};
 use crate::app::AppSystems;
 use crate::camera::Sight;
 use crate::render::{Picture, Zone};
@@ -17,8 +19,10 @@ use crate::theme::palette::MaterialId;
 const TOGETHER: usize = 16;
 
 pub(super) fn plugin(app: &mut App) {
-    let has_changed = resource_changed::<CurrentScene>.or_eager(resource_changed::<Sight>);
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(has_changed));
+    let has_changed = resource_changed::<CurrentScene>
+        .or_eager(resource_changed::<Sight>)
+        .or_eager(resource_changed::<StallWave>);
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(spread).run_if(has_changed));
 }
 
 /// Some neighboring racks as they were last drawn.
@@ -29,13 +33,14 @@ struct Group {
 }
 
 struct Drawn {
-    look: (Pose, RackShape, RackDetail),
+    /// With the stalled job that is still lit here.
+    look: (Pose, RackShape, RackDetail, Option<JobId>),
     nodes: Vec<Node>,
 }
 
 fn draw(
     scene: Res<CurrentScene>,
-    sight: Res<Sight>,
+    (sight, wave): (Res<Sight>, Res<StallWave>),
     mut picture: ResMut<Picture>,
     mut groups: Local<Vec<Group>>,
 ) {
@@ -44,7 +49,9 @@ fn draw(
     let kept = groups.len().min(count);
     groups.drain(kept..).for_each(|group| picture.remove(group.zone));
     groups.resize_with(count, Group::default);
-    let look = |placed: &PlacedRack<'_>| (placed.place.pose, placed.shape, placed.detail(&sight));
+    let look = |placed: &PlacedRack<'_>| {
+        (placed.place.pose, placed.shape, placed.detail(&sight), wave.ahead_at(placed.place.pose))
+    };
     let is_same = |(drawn, placed): (&Drawn, &PlacedRack<'_>)| {
         let has_tiles = matches!(drawn.look.2, RackDetail::Nodes | RackDetail::Gpus);
         drawn.look == look(placed) && (!has_tiles || !scene.is_changed() || drawn.nodes == placed.rack.nodes)
@@ -63,49 +70,84 @@ fn draw(
     }
 }
 
-fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail), nodes }: &Drawn) {
+fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit), nodes }: &Drawn) {
     if matches!(detail, RackDetail::Hardware | RackDetail::Hidden) {
         return;
     }
-    let frame = Frame::from(*pose);
-    draw_list.block(&frame, shape.size, 0.0, MaterialId::Cabinet);
+    let (frame, size, nodes) = (Frame::from(*pose), shape.size, before_stall(nodes, *still_lit));
+    draw_list.block(&frame, size.with_x(size.x + 0.08), 0.04, MaterialId::Rack);
+    draw_list.shadows.push(frame.glow(size.xz() + 0.1, 0.16, MaterialId::Shadow, Opacity(0.4, 0.8)));
+    let front = Patch { middle: Vec2::Y * (size.y / 2.0 - 0.05), size: size.xy() - Vec2::new(0.06, 0.26) };
+    draw_list.decal(&frame, &front, RELIEF / 3.0, MaterialId::Recess);
     for (place, node) in nodes.iter().enumerate() {
         let face = shape.face(place);
-        let mut plate = |patch: &Patch, depth, material| draw_list.plate(&frame, patch, depth, 0.0, material);
         match (health_material(node.health), detail) {
-            (Some(material), RackDetail::Nodes) => plate(&node_tile(&face.0), RELIEF, material),
-            (None, RackDetail::Nodes) => {
-                // GPUs of one color form a stripe, so that a node that is half idle looks half idle.
+            (Some(material), _) if node.runs().next().is_none() => {
+                draw_list.decal(&frame, &node_tile(&face.0), RELIEF, material)
+            }
+            (_, RackDetail::Nodes) => {
+                // GPUs that look alike form a stripe, so that a node that is half idle looks half idle.
                 let (count, mut from) = (node.slots.len() as u8, 0);
                 for stripe in node.slots.chunk_by(|a, b| slot_material(a) == slot_material(b)) {
                     let to = from + stripe.len() as u8;
-                    plate(&node_tile(&face.0).columns(from..to, count), RELIEF, slot_material(&stripe[0]));
+                    tile(draw_list, &frame, &node_tile(&face.0).columns(from..to, count), &stripe[0]);
                     from = to;
                 }
             }
-            (health, _) => {
-                plate(&face.0, RELIEF / 2.0, health.unwrap_or(MaterialId::Tray));
+            _ => {
                 for (index, slot) in node.slots.iter().enumerate() {
-                    let material =
-                        if node.health == Health::Down { MaterialId::GpuDead } else { slot_material(slot) };
-                    plate(&face.tile(index, node.slots.len()), RELIEF, material);
+                    tile(draw_list, &frame, &face.tile(index, node.slots.len()), slot);
                 }
             }
         }
+        let outline = if node.health == Health::Suspect {
+            Some(MaterialId::Warn)
+        } else {
+            node.reserved.map(MaterialId::Mark)
+        };
+        if let Some(material) = outline {
+            draw_list.hollow_rectangle(
+                &frame.moved(face.0.point(2.0 * RELIEF)),
+                face.0.size,
+                0.1 * face.0.size.y,
+                material,
+            );
+        }
+    }
+    if let Some(run) = nodes.first().and_then(|node| node.runs().find(Run::is_lit)) {
+        draw_list.reflections.push(frame.moved(Vec3::Z * size.z).glow(
+            Vec2::new(size.x, 0.6),
+            0.35,
+            MaterialId::Run(run.colour),
+            Opacity(0.2, 0.24),
+        ));
+        draw_list.halos.push(frame.out_of(&front, 3.0 * RELIEF).glow(
+            front.size,
+            0.2,
+            MaterialId::Run(run.colour),
+            Opacity(0.2, 0.3),
+        ));
+    }
+}
+
+fn tile(draw_list: &mut DrawList, frame: &Frame, patch: &Patch, slot: &Slot) {
+    match slot_material(slot) {
+        paused @ MaterialId::Mark(_) => draw_list.pause_mark(frame, patch, RELIEF, paused),
+        material => draw_list.decal(frame, patch, RELIEF, material),
     }
 }
 
 /// A little smaller than the node's face, so that the gaps between nodes are at least a pixel wide.
 fn node_tile(face: &Patch) -> Patch {
-    face.part(Vec2::ZERO, Vec2::new(0.95, 0.84))
+    face.part(Vec2::ZERO, Vec2::new(0.92, 0.8))
 }
 
 const fn health_material(health: Health) -> Option<MaterialId> {
     match health {
         Health::Up | Health::Draining => None,
-        Health::Drained => Some(MaterialId::TrayDown),
+        Health::Drained => Some(MaterialId::GpuDead),
         Health::Suspect => Some(MaterialId::Warn),
-        Health::Fenced => Some(MaterialId::Fence),
+        Health::Fenced => Some(MaterialId::Lamp),
         Health::Down => Some(MaterialId::Bad),
     }
 }
@@ -113,8 +155,8 @@ const fn health_material(health: Health) -> Option<MaterialId> {
 fn slot_material(slot: &Slot) -> MaterialId {
     match (slot.fault, slot.run, slot.held) {
         (Some(_), ..) => MaterialId::Bad,
-        (_, Some(run), _) => MaterialId::Run(run.colour),
-        (_, _, Some(held)) => MaterialId::Reserved(held.colour),
-        _ => MaterialId::GpuIdle,
+        (_, Some(run), _) if run.is_lit() => MaterialId::Run(run.colour),
+        (_, Some(held), _) | (_, _, Some(held)) => MaterialId::Mark(held.colour),
+        _ => MaterialId::Rack,
     }
 }

@@ -5,6 +5,7 @@ mod fake_browser;
 mod intents;
 mod links_and_files;
 mod modes;
+mod random_actions;
 mod scripts;
 
 use std::sync::Arc;

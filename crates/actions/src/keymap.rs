@@ -43,7 +43,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('k'), Intent::KillLeader, "Kill the leader"),
     row(Key::Char('a'), Intent::OpenMenu, "Open the actions menu for the selection"),
     row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart the selection"),
-    row(Key::Char('p'), Intent::PartitionNetwork, "Partition the network, or isolate the selection"),
+    row(Key::Char('p'), Intent::PartitionDuringWrite, "Partition the network, or isolate the selection"),
     row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a network partition"),
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
     row(Key::Char('b'), Intent::ToggleBackfill, "Turn backfill on or off"),
@@ -114,7 +114,7 @@ pub fn intent_of(key: Key) -> Option<Intent> {
 /// The label of the key for this intent.
 pub fn key_for(intent: &Intent) -> Option<String> {
     // With a selection, the two do the same.
-    let intent = if *intent == Intent::CutSelected { &Intent::PartitionNetwork } else { intent };
+    let intent = if *intent == Intent::CutSelected { &Intent::PartitionDuringWrite } else { intent };
     ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key.label())
 }
 

@@ -96,6 +96,8 @@ pub enum Camera {
     Home,
     On(Thing),
     At(View),
+    /// A view of the floor plan that the scene had up to version 0.3.
+    OnFirstPlan(View),
 }
 
 impl Display {

@@ -141,14 +141,22 @@ pub(super) fn move_text(one: &Move) -> String {
     }
 }
 
+/// The version of the scene's floor plan, which a camera's coordinates refer to.
+const FLOOR_PLAN: f32 = 2.0;
+
 /// The camera keeps angles, distance and target within its own, narrower bounds.
 pub(super) fn camera(text: &str) -> Option<Camera> {
     let numbers: Option<Vec<f32>> =
         text.split(',').map(|part| Some(number(part)?.clamp(-1e3, 1e3) as f32)).collect();
     match numbers.as_deref() {
-        Some(&[yaw_deg, pitch_deg, distance, x, y, z]) => {
+        Some(&[yaw_deg, pitch_deg, distance, x, y, z, ref plan @ ..]) => {
             let distance = distance.clamp(1.0, DISTANCE.1);
-            Some(Camera::At(View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance }))
+            let view = View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance };
+            match plan {
+                [] => Some(Camera::OnFirstPlan(view)),
+                [FLOOR_PLAN] => Some(Camera::At(view)),
+                _ => None,
+            }
         }
         _ if text == "home" => Some(Camera::Home),
         _ => value_of(text).map(Camera::On),
@@ -159,10 +167,13 @@ pub(super) fn camera_text(camera: Camera) -> String {
     match camera {
         Camera::Home => "home".to_owned(),
         Camera::On(thing) => text_of(&thing),
-        Camera::At(View { target, yaw_deg, pitch_deg, distance }) => {
-            // Adding zero turns -0 into 0.
-            let rounded = |number: f32| ((f64::from(number) * 100.0).round() / 100.0 + 0.0).to_string();
-            [yaw_deg, pitch_deg, distance, target.x, target.y, target.z].map(rounded).join(",")
-        }
+        Camera::At(view) => format!("{},{FLOOR_PLAN}", view_text(view)),
+        Camera::OnFirstPlan(view) => view_text(view),
     }
+}
+
+fn view_text(View { target, yaw_deg, pitch_deg, distance }: View) -> String {
+    // Adding zero turns -0 into 0.
+    let rounded = |number: f32| ((f64::from(number) * 100.0).round() / 100.0 + 0.0).to_string();
+    [yaw_deg, pitch_deg, distance, target.x, target.y, target.z].map(rounded).join(",")
 }

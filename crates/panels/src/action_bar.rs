@@ -192,7 +192,7 @@ fn actions_ui(ui: &Ui, view: &ActionBarView, room: Rect, out: &mut Outbox) {
             "Partition the network",
             "Partition",
             Icon::Partition,
-            Intent::PartitionNetwork,
+            Intent::PartitionDuringWrite,
             "Split the network in two. Press again to cut off a rack, and then every node",
         ),
     ];

@@ -17,7 +17,7 @@ const BALLOT: f32 = 16.0;
 pub struct Annotations<'a> {
     pub notes: Vec<(&'a Note, Rect)>,
     pub arrows: Vec<(Rect, Rect, Tone)>,
-    /// Everything that is lit. Labels keep off it.
+    /// What the caption is about. Labels keep off it.
     pub subjects: Vec<Rect>,
     /// Racks, replicas and jobs. Labels keep off them where there is room.
     pub scenery: Vec<Rect>,
@@ -63,8 +63,17 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
         else {
             continue;
         };
-        painter.line_segment(leader_line(rect, *subject), Stroke::new(1.2, ink.gamma_multiply(0.8)));
-        painter.rect_filled(rect, 5.0, colors.backdrop.gamma_multiply(0.88));
+        // The line has to show against both the racks and the background.
+        painter
+            .line_segment(leader_line(rect, *subject), Stroke::new(3.0, colors.backdrop.gamma_multiply(0.7)));
+        painter.line_segment(leader_line(rect, *subject), Stroke::new(1.2, ink));
+        painter.rect(
+            rect,
+            6.0,
+            colors.backdrop.gamma_multiply(0.95),
+            Stroke::new(1.0, ink.gamma_multiply(0.6)),
+            StrokeKind::Inside,
+        );
         if let Some((votes, needed)) = note.votes {
             for vote in 0..needed {
                 let middle = rect.left_center() + vec2(PADDING.x + 6.0 + vote as f32 * BALLOT, 0.0);

@@ -15,7 +15,7 @@ use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
-use crate::ui_colours::UiColours;
+use crate::ui_colours::{GOLD, UiColours};
 use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, tooltip};
 
 const RADIUS: f32 = 6.0;
@@ -155,7 +155,7 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         (false, false) => 0.0,
     };
     let (fill, edge) = match look {
-        Look::Gold => (colors.accent.lerp_to_gamma(Color32::WHITE, 2.0 * lift), Stroke::NONE),
+        Look::Gold => (GOLD.lerp_to_gamma(Color32::WHITE, 2.0 * lift), Stroke::NONE),
         Look::Raised if ui.visuals().dark_mode => {
             (colors.raised.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line))
         }

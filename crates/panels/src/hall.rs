@@ -58,7 +58,7 @@ pub fn pod_button(
     pins: &[Rect],
     out: &mut Outbox,
 ) {
-    let rect = Rect::from_min_size(corner - vec2(4.0, 0.9 * BUTTON_HEIGHT), vec2(60.0, BUTTON_HEIGHT));
+    let rect = Rect::from_min_size(corner + vec2(4.0, -0.9 * BUTTON_HEIGHT), vec2(60.0, BUTTON_HEIGHT));
     if !free.contains_rect(rect) || pins.iter().any(|pin| pin.intersects(rect)) {
         return;
     }

@@ -1,6 +1,7 @@
 //! The scene's labels, painted flat over the picture and under all panels. A label that has no room is left out.
 
 use std::sync::Arc;
+use switchyard_view::layout::inscriptions::{Ink, Inscription};
 
 use egui::{
     Align2, Color32, CornerRadius, Galley, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2,
@@ -26,6 +27,8 @@ pub struct ScreenLabel {
     pub kind: LabelKind,
     /// How wide it may be, in logical pixels.
     pub room: f32,
+    /// What a pointer's line leads to.
+    pub target: Option<Pos2>,
 }
 
 /// Where labels may go.
@@ -45,6 +48,7 @@ struct Placed {
     kind: LabelKind,
     text: Arc<Galley>,
     rect: Rect,
+    target: Option<Pos2>,
 }
 
 /// Paints the labels that fit, and returns the text and place of each.
@@ -54,14 +58,15 @@ pub fn paint_labels(
     labels: &[ScreenLabel],
     colors: &UiColours,
 ) -> Vec<(String, Rect)> {
-    let (letters, others): (Vec<_>, Vec<_>) =
-        labels.iter().partition(|label| matches!(label.kind, LabelKind::Leader | LabelKind::Replica));
-    let mut candidates = replica_labels(painter, space, &letters);
-    candidates.extend(others.iter().filter_map(|label| {
-        // A part that is too small for "NVSwitch 2" may have room for "2".
-        let last_word = label.words.rsplit_once(' ').filter(|_| matches!(label.kind, LabelKind::OnPart(_)));
-        place(painter, space, label, &label.words).or_else(|| place(painter, space, label, last_word?.1))
-    }));
+    let mut candidates: Vec<Placed> = labels
+        .iter()
+        .filter_map(|label| {
+            // A part that is too small for "NVSwitch 2" may have room for "2".
+            let last_word =
+                label.words.rsplit_once(' ').filter(|_| matches!(label.kind, LabelKind::OnPart(_)));
+            place(painter, space, label, &label.words).or_else(|| place(painter, space, label, last_word?.1))
+        })
+        .collect();
     // In a small picture, the less important labels make way.
     candidates.sort_by_key(|label| match label.kind {
         LabelKind::Tag | LabelKind::Trouble(_) => 0,
@@ -80,20 +85,17 @@ pub fn paint_labels(
     painted
 }
 
-/// The replicas' labels in full, or their letters alone if those would collide, or else none.
-fn replica_labels(painter: &Painter, space: LabelSpace<'_>, labels: &[&ScreenLabel]) -> Vec<Placed> {
-    let forms: [fn(&str) -> &str; 2] = [|words| words, |words| words.split(' ').next().unwrap_or(words)];
-    for form in forms {
-        let row: Vec<Placed> =
-            labels.iter().filter_map(|label| place(painter, space, label, form(&label.words))).collect();
-        let collides = |(index, label): (usize, &Placed)| {
-            row[..index].iter().any(|other| other.rect.intersects(label.rect))
+pub fn paint_inscriptions(painter: &Painter, inscriptions: &[Inscription]) {
+    let colors = UiColours::of_theme(egui::Theme::Dark);
+    for Inscription { at, size, text, ink } in inscriptions {
+        let color = match ink {
+            Ink::Light => colors.text,
+            Ink::Dark => colors.on_term,
+            Ink::Gold => colors.accent,
+            Ink::Fault => colors.bad,
         };
-        if !row.iter().enumerate().any(collides) {
-            return row;
-        }
+        painter.text(pos2(at.x, at.y), Align2::CENTER_CENTER, text, strong_font(*size), color);
     }
-    Vec::new()
 }
 
 /// Measures a label and finds its rectangle, unless it would cover part of the scene.
@@ -101,10 +103,13 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
     let (free, kind, at) = (space.free, label.kind, label.at);
     let is_narrow = free.width() < ASIDES;
     let font = match kind {
+        LabelKind::Leader | LabelKind::Replica if !is_narrow => strong_font(14.0),
+        LabelKind::Majority | LabelKind::Minority if free.width() > 700.0 => medium_font(16.0),
         LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
         LabelKind::OnPart(_) => strong_font(if label.room > 52.0 { 14.0 } else { 12.0 }),
-        LabelKind::Part => medium_font(14.0),
-        LabelKind::Row | LabelKind::Aside if !is_narrow => medium_font(14.0),
+        LabelKind::Part | LabelKind::Pointer | LabelKind::Row | LabelKind::Aside if !is_narrow => {
+            medium_font(14.0)
+        }
         _ => medium_font(12.0),
     };
     let text = painter.layout_no_wrap(words.to_owned(), font, Color32::PLACEHOLDER);
@@ -113,18 +118,19 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
     let centered = Rect::from_center_size(at, size);
     let covered = |rect: Rect| space.replicas.iter().filter(move |replica| replica.intersects(rect));
     let rect = match kind {
-        LabelKind::Leader | LabelKind::Replica => {
-            let top = covered(centered).map(Rect::bottom).fold(centered.top(), f32::max);
-            centered.translate(vec2(0.0, top - centered.top()))
-        }
-        LabelKind::Committed | LabelKind::Services if is_narrow => return None,
-        LabelKind::Committed | LabelKind::Services | LabelKind::Aside => {
+        LabelKind::Pointer => Align2::RIGHT_BOTTOM.anchor_size(at + vec2(6.0, 2.0), size),
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => {
             Align2::LEFT_CENTER.anchor_size(at, size)
         }
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
-        LabelKind::More => Rect::from_center_size(more_position(free, at), size),
+        LabelKind::More | LabelKind::Services => centered.translate(vec2(
+            (free.left() - centered.left()).max(0.0) + (free.right() - centered.right()).min(0.0),
+            0.0,
+        )),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
-        LabelKind::Part | LabelKind::Rack | LabelKind::Head => centered,
+        LabelKind::Part | LabelKind::Rack | LabelKind::Head | LabelKind::Majority | LabelKind::Minority => {
+            centered
+        }
         LabelKind::OnPart(_) => Some(centered).filter(|_| size.x <= 2.0 * label.room)?,
         LabelKind::Tag => {
             let size = text.size() + 2.0 * TAG_PADDING;
@@ -137,19 +143,16 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
         }
     };
     let names_a_part = matches!(kind, LabelKind::Row | LabelKind::Aside | LabelKind::Part);
-    (!names_a_part || covered(rect).next().is_none()).then_some(Placed { kind, text, rect })
-}
-
-/// Where "and 6 more" goes: at its place, unless that is off the page.
-fn more_position(free: Rect, at: Pos2) -> Pos2 {
-    const HALF_WIDTH: f32 = 40.0;
-    // The lane falls to the right, and the label stays in front of it.
-    let right = (free.left() + HALF_WIDTH - at.x).max(0.0);
-    at + vec2(right, (0.27 * right).min(free.bottom() - 9.0 - at.y).max(0.0))
+    (!names_a_part || covered(rect).next().is_none()).then_some(Placed {
+        kind,
+        text,
+        rect,
+        target: label.target,
+    })
 }
 
 fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours) {
-    let Placed { kind, text, rect } = label;
+    let Placed { kind, text, rect, target } = label;
     let mut corner = rect.center() - text.size() / 2.0;
     let frame = |radius, fill, line| {
         painter.rect(*rect, CornerRadius::same(radius), fill, Stroke::new(1.0, line), StrokeKind::Inside);
@@ -164,20 +167,34 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
                 paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colors);
             }
         }
+        LabelKind::Pointer if let Some(target) = *target => {
+            let foot = rect.right_bottom() + vec2(-6.0, 2.0);
+            painter.line(
+                vec![foot, pos2(foot.x, target.y), target],
+                Stroke::new(1.2, UiColours::of_theme(egui::Theme::Dark).muted),
+            );
+        }
         LabelKind::OnPart(_) => {}
         // A thin outline in the background's color keeps the text readable over lines.
         _ => {
             for offset in [Vec2::LEFT, Vec2::RIGHT, Vec2::UP, Vec2::DOWN] {
-                painter.galley(corner + offset, Arc::clone(text), colors.panel.gamma_multiply(0.55));
+                painter.galley(corner + offset, Arc::clone(text), colors.backdrop.gamma_multiply(0.7));
             }
         }
     }
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
-        LabelKind::OnPart(Surface::Plain) => colors.text,
+        LabelKind::OnPart(Surface::Plain) => UiColours::of_theme(egui::Theme::Dark).text,
+        LabelKind::Minority => colors.bad,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
-        LabelKind::OnPart(Surface::Job(color)) => ink_on(colors.job(palette, *color)),
-        LabelKind::Replica | LabelKind::Head | LabelKind::Tag | LabelKind::Trouble(_) => colors.text,
+        LabelKind::OnPart(Surface::Job(color)) => {
+            ink_on(UiColours::of_theme(egui::Theme::Dark).job(palette, *color))
+        }
+        LabelKind::Replica
+        | LabelKind::Majority
+        | LabelKind::Head
+        | LabelKind::Tag
+        | LabelKind::Trouble(_) => colors.text,
         _ => colors.muted,
     };
     painter.galley(corner, Arc::clone(text), ink);
@@ -208,11 +225,11 @@ mod tests {
             words: words.to_owned(),
             kind,
             room: f32::INFINITY,
+            target: None,
         };
         let labels = [
-            label(x(0), 101.0, "A", LabelKind::Replica),
-            label(x(1), 101.0, "B (leader)", LabelKind::Leader),
-            label(x(2), 101.0, "C", LabelKind::Replica),
+            label(x(0), 60.0, "Down", LabelKind::Replica),
+            label(x(1), 60.0, "Leader", LabelKind::Leader),
             label(x(0) - 10.0, 80.0, "Control plane", LabelKind::Row),
         ];
         let ctx = egui::Context::default();
@@ -232,11 +249,9 @@ mod tests {
     }
 
     #[test]
-    fn labels_keep_off_the_replicas_and_get_shorter_as_the_scene_shrinks() {
+    fn labels_keep_off_the_replicas_and_make_way_for_the_leader() {
         let texts = |step| painted(step).into_iter().map(|(text, _)| text).collect::<Vec<_>>();
-        assert_eq!(texts(60.0), ["B (leader)", "A", "C"]);
-        assert_eq!(texts(20.0), ["B", "A", "C", "Control plane"]);
-        assert_eq!(texts(5.0), ["Control plane"]);
-        assert!(painted(60.0).iter().all(|(_, rect)| rect.top() >= 100.0));
+        assert_eq!(texts(60.0), ["Leader", "Down"]);
+        assert_eq!(texts(20.0), ["Leader", "Control plane"]);
     }
 }

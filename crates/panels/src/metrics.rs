@@ -1,81 +1,129 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
 use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::words::grouped;
-use switchyard_drawing::{Axis, Color, Label, Plot};
-use switchyard_view::captions::Cost;
-use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
+use switchyard_view::captions::LabLink;
+use switchyard_view::cost::Cost;
+use switchyard_view::metrics::{Metric, MetricsView};
 
 use crate::access::Accessible;
-use crate::action_bar::grid;
-use crate::control::{Control, Look, text_width, wrapped};
-use crate::drawing;
+
+use crate::control::{Control, Look, take_bottom, take_left, take_top, text_width, wrapped};
+use crate::metric_charts::{AXIS, paint_cost_chart, paint_sparkline};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
-/// Room to the right of a sparkline, for the labels of its axis.
-const AXIS: f32 = 38.0;
+/// The size of the numbers in a full-height column.
+const LARGE: f32 = 36.0;
+/// A narrower metric has no room for the labels of its axis.
+const NARROW: f32 = 135.0;
 
-/// In a column if the room is upright, else in a row.
+/// In a column if the room is upright, else in a row. The cost of the last action comes first.
 pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     let room = ui.max_rect();
-    let metrics = [&view.pending, &view.utilization];
-    let third = view.cost.as_ref().or(view.model_replicas.as_ref());
-    if room.width() > 1.5 * room.height() {
-        // A phone has room for two, and its caption states the cost.
-        let cost = third.filter(|_| room.width() >= 600.0);
-        let columns = if room.width() >= 600.0 { 3 } else { 2 };
-        // Except on a phone, the timeline reaches into the bottom of the room.
-        let bottom = room.bottom() - if room.width() >= 600.0 { 8.0 } else { 3.0 };
-        let cells = grid(room.shrink2(vec2(16.0, 3.0)).with_max_y(bottom), columns, columns);
-        let gap = if room.width() >= 600.0 { 24.0 } else { 10.0 };
-        let size = if room.height() < 60.0 { 18.0 } else { 26.0 };
-        for (place, (metric, cell)) in metrics.into_iter().zip(&cells).enumerate() {
-            if let Some(replicas) = view.model_replicas.as_ref().filter(|_| place + 1 == columns) {
-                cost_ui(ui, replicas, *cell, size);
-                continue;
-            }
-            metric_ui(ui, metric, view.other, cell.with_max_x(cell.right() - gap), size);
-        }
-        if let Some((cost, cell)) = cost.zip(cells.get(2)) {
-            cost_ui(ui, cost, *cell, size);
-        } else if let Some((down, cell)) = view.down.zip(cells.get(2)) {
-            down_ui(ui, down, *cell, size, out);
-        }
-        return;
+    let count = 2 + usize::from(
+        view.cost.is_some() || view.model_replicas.is_some() || view.down.is_some() && !is_small_row(room),
+    );
+    let (cells, size) = if is_row(room) { row(room, count) } else { column(ui, room, view, count, out) };
+    let mut cells = cells.into_iter();
+    if let Some(cost) = &view.cost
+        && let Some(cell) = cells.next()
+    {
+        cost_ui(ui, cost, cell, size);
     }
+    for (metric, cell) in [&view.pending, &view.utilization].into_iter().zip(&mut cells) {
+        metric_ui(ui, metric, view.other, cell, size);
+    }
+    match (cells.next(), &view.model_replicas, view.down) {
+        (Some(cell), Some(replicas), _) => cost_ui(ui, replicas, cell, size),
+        (Some(cell), None, Some(down)) => down_ui(ui, down, cell, size, out),
+        _ => {}
+    }
+}
+
+fn is_row(room: Rect) -> bool {
+    room.width() > 1.5 * room.height()
+}
+
+fn is_small_row(room: Rect) -> bool {
+    is_row(room) && room.width() < 600.0
+}
+
+/// The places of the metrics, and the size of their numbers.
+fn row(room: Rect, count: usize) -> (Vec<Rect>, f32) {
+    // Except on a phone, the timeline reaches into the bottom of the room.
+    let (bottom, gap) = if is_small_row(room) { (3.0, 4.0) } else { (8.0, 24.0) };
+    let mut rest = room.shrink2(vec2(16.0, 3.0)).with_max_y(room.bottom() - bottom);
+    let width = rest.width();
+    let shares: &[f32] = if count == 2 { &[0.5, 0.5] } else { &[0.42, 0.27, 0.31] };
+    let cells = shares.iter().map(|share| {
+        let cell = take_left(&mut rest, share * width);
+        cell.with_max_x(cell.right() - gap - 4.0)
+    });
+    (
+        cells.collect(),
+        if room.height() < 60.0 || width < 115.0 * count as f32 {
+            18.0
+        } else if is_small_row(room) && count > 2 {
+            22.0
+        } else {
+            26.0
+        },
+    )
+}
+
+/// The same for a column, which ends with the legend and the link to the lab if it is high enough.
+fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbox) -> (Vec<Rect>, f32) {
     let is_large = room.height() >= 460.0 && room.width() >= 240.0;
-    let (size, inset) = if is_large { (40.0, vec2(16.0, 32.0)) } else { (22.0, vec2(10.0, 6.0)) };
-    let (cost_height, gap) = if is_large { (132.0, 24.0) } else { (64.0, 8.0) };
-    // Two rows of lab buttons can leave too little room for the cost, which the caption states too.
-    let cost_height = if room.height() < 180.0 { 0.0 } else { cost_height };
-    let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 8.0, 8.0));
-    let height = ((rest.height() - cost_height) / 2.0).min(182.0);
-    for metric in metrics {
-        metric_ui(ui, metric, view.other, rest.with_max_y(rest.top() + height - gap), size);
-        rest.min.y += height;
+    let (size, inset, gap) = if is_large {
+        (LARGE, vec2(20.0, 18.0), if view.lab.is_some() { 10.0 } else { 24.0 })
+    } else {
+        (22.0, vec2(10.0, 6.0), 4.0)
+    };
+    let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 4.0, 10.0));
+    if let Some(lab) = view.lab.filter(|_| is_large) {
+        lab_ui(ui, lab, take_bottom(&mut rest, 52.0), out);
     }
-    if let Some(cost) = third.filter(|_| cost_height > 0.0) {
-        cost_ui(ui, cost, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size);
-    } else if let Some(down) = view.down.filter(|_| cost_height > 0.0) {
-        down_ui(ui, down, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size, out);
-    }
+    let height = ((rest.height() - if is_large { 20.0 } else { 0.0 }) / count as f32).min(182.0);
+    let cells = (0..count)
+        .map(|_| {
+            let cell = take_top(&mut rest, height);
+            cell.with_max_y(cell.bottom() - gap)
+        })
+        .collect();
     if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {
-        let colors = UiColours::of(ui);
+        let color = UiColours::of(ui).info;
         let text = wrapped(
             ui,
             legend,
-            FontId::proportional(13.0),
-            colors.info,
-            vec2(rest.width() - 24.0, 36.0),
+            FontId::proportional(12.0),
+            color,
+            vec2(rest.width() - 10.0, 32.0),
             Align::Min,
         );
-        let at = pos2(rest.left() + 24.0, rest.top() + cost_height - 34.0);
-        paint_dashes(ui.painter(), at + vec2(-6.0, 9.0), colors.info);
-        ui.painter().galley(at, text, colors.info);
+        let at = rest.min + vec2(24.0, 4.0 - text.size().y / 2.0);
+        paint_dashes(ui.painter(), at + vec2(-6.0, 8.0), color);
+        ui.painter().galley(at, text, color);
     }
+    (cells, size)
+}
+
+fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect, out: &mut Outbox) {
+    let colors = UiColours::of(ui);
+    ui.painter().hline(rect.x_range(), rect.top(), Stroke::new(1.0, colors.line));
+    ui.painter().text(
+        rect.min + vec2(0.0, 7.0),
+        Align2::LEFT_TOP,
+        lab.question,
+        FontId::proportional(14.0),
+        colors.muted,
+    );
+    let label = format!("Lab: {}", lab.title);
+    let link = Control::new(&label, Look::Link).size(15.0);
+    let place = Rect::from_min_size(rect.min + vec2(-12.0, 25.0), vec2(link.width(ui), 24.0));
+    link.sends(ui, place, Intent::Lab(LabIntent::Open(lab.name.to_owned())), lab.question, out);
 }
 
 /// The dashes that stand for the baseline, ending at `right`.
@@ -85,7 +133,7 @@ fn paint_dashes(painter: &Painter, right: Pos2, color: Color32) {
 
 /// Paints a label with a large value below it, and returns where the value is.
 fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color: Color32) -> Rect {
-    let label_size = if size >= 26.0 { 14.0 } else { 12.0 };
+    let label_size = if size >= 26.0 && rect.width() >= NARROW { 14.0 } else { 12.0 };
     let label = ui.painter().text(
         rect.min,
         Align2::LEFT_TOP,
@@ -106,32 +154,40 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     let (colors, painter) = (UiColours::of(ui), ui.painter());
     let value = paint_number(ui, rect, &metric.label, &metric.value, size, colors.text);
     let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
-    if let Some(baseline) = &baseline {
+    if let Some((long, short)) = baseline.as_ref().zip(metric.baseline.as_ref()) {
+        let fits = value.right() + 4.0 + text_width(ui, long, medium_font(12.0)) <= rect.right();
+        let baseline = if fits { long.clone() } else { format!("vs. {short}") };
         let at = pos2(rect.right(), value.bottom() - 0.19 * size);
         let text = painter.text(
             at,
             Align2::RIGHT_BOTTOM,
             baseline,
-            medium_font(if size >= 40.0 { 14.0 } else { 12.0 }),
+            medium_font(if size >= LARGE { 14.0 } else { 12.0 }),
             colors.info,
         );
         if text.left() - 30.0 > value.right() {
             paint_dashes(painter, text.left_center() - vec2(6.0, 0.0), colors.info);
         }
     }
-    let has_time_axis = size >= 40.0;
+    let has_time_axis = size >= LARGE;
     let plot = Rect::from_min_max(
         pos2(rect.left(), value.bottom() + 0.15 * size),
-        rect.max - vec2(AXIS, if has_time_axis { 22.0 } else { 6.0 }),
+        rect.max
+            - vec2(if rect.width() < NARROW { 4.0 } else { AXIS }, if has_time_axis { 22.0 } else { 6.0 }),
     );
     if plot.height() >= 16.0 {
-        paint_sparkline(ui, plot, &metric.sparkline, has_time_axis);
+        paint_sparkline(ui, plot, metric, (has_time_axis, rect.width() >= NARROW));
     }
     let spoken = || {
         format!(
-            "{}: {}{}",
+            "{}: {}{}{}",
             metric.label,
             metric.value,
+            metric
+                .split
+                .as_ref()
+                .map(|[working, stuck]| format!(" ({working}, {stuck})"))
+                .unwrap_or_default(),
             baseline.map(|text| format!(", {text}")).unwrap_or_default()
         )
     };
@@ -143,16 +199,20 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
     let at = value.right_bottom() + vec2(8.0, -0.17 * size);
-    let font = medium_font(if size >= 40.0 { 16.0 } else { 13.0 });
+    let font = medium_font(if size >= LARGE { 16.0 } else { 13.0 });
     // Dollars that don't fit after the unit go on a second line.
     let fits = at.x + text_width(ui, &cost.unit, font.clone()) <= rect.right() + 8.0;
     let unit = if fits { cost.unit.clone() } else { cost.unit.replace(" (", "\n(") };
     ui.painter().text(at, Align2::LEFT_BOTTOM, unit, font, color);
     if value.bottom() + 15.0 <= rect.bottom() {
-        let font = FontId::proportional(if size >= 40.0 { 13.0 } else { 12.0 });
+        let font = FontId::proportional(if size >= LARGE { 13.0 } else { 12.0 });
         let detail =
             wrapped(ui, &cost.detail, font, colors.muted, vec2(rect.width() + 8.0, 18.0), Align::Min);
         ui.painter().galley(value.left_bottom() - vec2(0.0, 2.0), detail, colors.muted);
+    }
+    let plot = rect.with_min_y(value.bottom() + 22.0).with_max_x(rect.right() - 4.0);
+    if let Some(chart) = cost.chart.as_ref().filter(|_| plot.height() >= 20.0) {
+        paint_cost_chart(ui, plot, chart, cost.tone);
     }
     let spoken = || format!("{}: {} {}. {}", cost.label, cost.value, cost.unit, cost.detail);
     ui.interact(rect, ui.id().with("cost"), Sense::hover()).reads(spoken).explained(cost.about);
@@ -187,21 +247,4 @@ fn down_ui(ui: &Ui, (down, all): (u64, u64), rect: Rect, size: f32, out: &mut Ou
             out,
         );
     }
-}
-
-fn paint_sparkline(ui: &Ui, rect: Rect, line: &Sparkline, has_time_axis: bool) {
-    let (mut canvas, axis) =
-        (drawing::canvas(ui, rect.expand(2.0 * AXIS)), Axis::linear(0.0, 1.0, Vec::new()));
-    let plot = Plot::new(rect.into(), axis.clone(), axis);
-    line.drawing().draw(&mut canvas, &plot);
-    if let Some([low, high, begin]) = &line.labels {
-        let area = plot.area;
-        canvas.label("high", Label::start(area.right() + 9.0, area.top + 2.0).plain(high, Color::Muted));
-        canvas.label("low", Label::start(area.right() + 9.0, area.bottom() - 1.0).plain(low, Color::Muted));
-        if has_time_axis {
-            canvas.label("begin", Label::start(area.left, area.bottom() + 13.0).plain(begin, Color::Muted));
-            canvas.label("now", Label::end(area.right(), area.bottom() + 13.0).plain("now", Color::Muted));
-        }
-    }
-    drawing::paint(ui, canvas);
 }

@@ -2,6 +2,7 @@
 //!
 //! Views go in; intents come out, with the room that is left to the scene.
 
+use crate::backfill_gap::{GapPlace, gap_area};
 use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
@@ -10,6 +11,7 @@ use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::backfill_gap::BackfillGap;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
@@ -67,6 +69,8 @@ pub struct PageView {
     pub selected: Option<Thing>,
     pub inspector: Option<InspectorView>,
     pub cards: Cards,
+    /// Only while the caption asks for its strip.
+    pub gap: Option<BackfillGap>,
     /// The view in Details; none while that is closed.
     pub tab: Option<TabView>,
     pub baseline: Option<BaselineView>,
@@ -92,12 +96,14 @@ pub struct Stage {
 }
 
 /// The result of drawing the page.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Drawn {
     /// What is left to the scene.
     pub free: Rect,
     pub caption: Option<Rect>,
     pub breadcrumb: Option<Rect>,
+    /// The nodes in the time strip of backfill.
+    pub gap: Vec<GapPlace>,
     /// The room for the script editor, while that is open.
     pub editor: Option<Rect>,
     pub is_caption_hovered: bool,
@@ -149,6 +155,7 @@ impl PageUi {
                 })
             }),
             diagram: view.diagram.is_some(),
+            racks_above_diagram: view.diagram.as_ref().is_some_and(DiagramView::keeps_racks),
             wide_diagram: view.diagram.as_ref().is_some_and(DiagramView::is_wide),
             // A diagram always leaves room for a verdict, so that it doesn't move when one appears.
             verdict: has_strip
@@ -229,6 +236,7 @@ impl PageUi {
         if has_tools {
             free = scene_tools_ui(ctx, view, free, out);
         }
+        let gap = if caption.focus.shows_gap { gap_area(ctx, view, &mut free) } else { Vec::new() };
         let breadcrumb = cards_ui(
             ctx,
             (shown_cards, view.legend.by.palette()),
@@ -250,6 +258,7 @@ impl PageUi {
             free,
             caption: band,
             breadcrumb,
+            gap,
             editor,
             is_caption_hovered,
             is_animated,

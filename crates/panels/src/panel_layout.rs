@@ -66,6 +66,8 @@ pub(crate) struct Contents {
     pub diagram: bool,
     /// Whether that diagram does without the small scene and the metrics.
     pub wide_diagram: bool,
+    /// Whether the racks stay in view above that diagram, where there is room.
+    pub racks_above_diagram: bool,
     /// Whether the verdict on a guess, which is above the action bar, needs room.
     pub verdict: bool,
     /// Whether the worksheet is a lab's closing question, which covers the scene.
@@ -171,7 +173,10 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         });
     }
     layout.verdict = contents.verdict.then(|| take_bottom(&mut layout.free, VERDICT_HEIGHT));
-    if contents.diagram {
+    if contents.racks_above_diagram && layout.free.height() >= 330.0 {
+        let height = (0.6 * layout.free.height()).max(230.0).round();
+        layout.diagram = Some(take_bottom(&mut layout.free, height));
+    } else if contents.diagram {
         layout.diagram = Some(layout.free);
         let column = layout.metrics.as_mut().or(layout.worksheet.as_mut());
         // The scene moves to the top of the right column, unless the worksheet needs that room.
@@ -237,6 +242,7 @@ mod tests {
                 many_buttons: false,
                 worksheet: None,
                 diagram: false,
+                racks_above_diagram: false,
                 wide_diagram: false,
                 verdict: false,
                 quiz: false,

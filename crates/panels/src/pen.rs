@@ -56,6 +56,8 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             let side = parted(&points(&stroke), &hosts(view));
             if response.dragged() {
                 paint(ui.painter(), &stroke, view, &side, UiColours::of(ui));
+            } else {
+                paint_example(ui.painter(), free, UiColours::of(ui));
             }
             if response.drag_stopped() && !side.is_empty() {
                 out.push(cut(&side, direction));
@@ -67,6 +69,15 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
         })
         .inner;
     hint(ctx, free, view, (direction, side), out);
+}
+
+/// A dashed arrow that shows the gesture.
+fn paint_example(painter: &Painter, free: Rect, colours: &UiColours) {
+    let [from, to] = [Vec2::new(0.39, 0.06), Vec2::new(0.42, 0.76)].map(|share| free.lerp_inside(share));
+    let (stroke, way) = (Stroke::new(3.0, colours.bad), (to - from).normalized());
+    painter.extend(Shape::dashed_line(&[from, to], stroke, 8.0, 7.0));
+    painter.circle(from, 8.0, colours.panel, stroke);
+    painter.line(vec![to - 12.0 * way + 8.0 * way.rot90(), to, to - 12.0 * way - 8.0 * way.rot90()], stroke);
 }
 
 const fn other(direction: CutDirection) -> CutDirection {
@@ -134,7 +145,7 @@ fn hint(
                 mark_ui(ui, Mark::Cut);
                 ui.label(match &side {
                     Some(side) if !side.is_empty() => words(&(view.name)(side), direction),
-                    _ => "Draw a line between hosts, or circle a group of them.".to_owned(),
+                    _ => "Drag a line between hosts, or circle a group of them.".to_owned(),
                 });
             };
             if free.width() >= ONE_LINE {

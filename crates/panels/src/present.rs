@@ -1,5 +1,6 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
+use crate::backfill_gap::gap_area;
 use egui::{Align, Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
@@ -71,11 +72,13 @@ impl PageUi {
                 }
             }
         });
+        let gap = if caption.focus.shows_gap { gap_area(ctx, view, &mut free) } else { Vec::new() };
         self.dialogs(ctx, view, out);
         Drawn {
             free,
             caption: Some(band),
             breadcrumb: None,
+            gap,
             editor: None,
             is_caption_hovered: false,
             is_animated: false,
@@ -183,6 +186,7 @@ pub fn paint_roles(painter: &Painter, replicas: &[(Pos2, char, Role)]) -> Vec<(S
     let paint = |&(at, letter, role): &(Pos2, char, Role)| {
         let (name, ink) = match role {
             Role::Leader => ("leader", colors.ok),
+            Role::StaleLeader => ("old leader", colors.muted),
             Role::Candidate => ("candidate", colors.info),
             Role::Down => ("down", colors.bad),
             Role::Follower => ("follower", colors.muted),

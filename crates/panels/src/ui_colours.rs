@@ -54,10 +54,13 @@ const fn rgb(hex: u32) -> Color32 {
     Color32::from_rgb(r, g, b)
 }
 
+/// The fill of the suggested button, in both themes.
+pub(crate) const GOLD: Color32 = rgb(0xF4_C550);
+
 static DARK: UiColours = UiColours {
     theme: Theme::Dark,
-    backdrop: rgb(0x0A_0F18),
-    panel: rgb(0x12_1A28),
+    backdrop: rgb(0x09_0C13),
+    panel: rgb(0x11_1622),
     panel_alt: rgb(0x18_2233),
     raised: rgb(0x1F_2B3F),
     line: rgb(0x2A_374D),
@@ -79,12 +82,12 @@ static DARK: UiColours = UiColours {
 
 static LIGHT: UiColours = UiColours {
     theme: Theme::Light,
-    backdrop: rgb(0xE9_E8E4),
+    backdrop: rgb(0xF6_F7F9),
     panel: rgb(0xFF_FFFF),
-    panel_alt: rgb(0xF5_F4F0),
-    raised: rgb(0xEC_EAE4),
-    line: rgb(0xDA_D7CE),
-    line_strong: rgb(0xBD_B9AE),
+    panel_alt: rgb(0xF3_F5F8),
+    raised: rgb(0xEC_EFF4),
+    line: rgb(0xD9_DDE5),
+    line_strong: rgb(0xB4_BCCA),
     text: rgb(0x1A_2230),
     muted: rgb(0x56_5F6E),
     faint: rgb(0x85_8B95),
@@ -141,10 +144,12 @@ impl UiColours {
         if number == INFERENCE {
             return self.text;
         }
-        rgb(colours::jobs(self.theme, palette)[usize::from(number) % colours::ACCOUNTS])
+        rgb(colours::jobs(palette)[usize::from(number) % colours::ACCOUNTS])
     }
 
     pub fn term(&self, term: u64) -> Color32 {
-        rgb(colours::terms(self.theme)[(term % colours::TERMS as u64) as usize])
+        // Ivory and slate are too pale for an outline on a white panel.
+        let colors = if self.theme == Theme::Dark { colours::TERM_COLORS } else { [0xCD_B26E, 0x8E_9CB8] };
+        rgb(colors[(term % colours::TERMS as u64) as usize])
     }
 }

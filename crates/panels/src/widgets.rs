@@ -14,7 +14,7 @@ use crate::fonts::{MEDIUM, STRONG};
 use crate::marks::{Icon, mark_ui, paint_icon};
 use crate::outbox::Outbox;
 use crate::style::{CARD_RADIUS, CONTROL_RADIUS, shadow};
-use crate::ui_colours::UiColours;
+use crate::ui_colours::{GOLD, UiColours};
 
 /// The semibold font.
 pub(crate) fn strong_font(size: f32) -> FontId {
@@ -103,7 +103,7 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
     let colours = UiColours::of(ui);
     let size = egui::TextStyle::Button.resolve(ui.style()).size;
     let text = strong(words, size + 0.5).color(colours.on_accent);
-    let button = Button::new(text).fill(colours.accent).stroke(Stroke::NONE);
+    let button = Button::new(text).fill(GOLD).stroke(Stroke::NONE);
     button_with_key(ui, button, (strong_font(12.0), colours.on_accent), intent, out)
 }
 

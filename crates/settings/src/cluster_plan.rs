@@ -61,7 +61,9 @@ impl ClusterPlan {
         let mut plan = Self::first();
         let spec = &mut plan.spec;
         (spec.nodes, spec.failure_rate) = (Some(LLAMA3_NODES), Some(Reliability::LLAMA3_RATE));
-        (spec.mix, spec.run_nodes, spec.run_days) = (Some(MixKind::Training), Some(1_792), Some(54));
+        // The mix has a limited number of small jobs. Over a few days, there are enough of them to form a queue.
+        (spec.mix, spec.run_nodes, spec.run_days) = (Some(MixKind::Training), Some(1_792), Some(3));
+        (spec.load, spec.restart) = (Some(LoadScale::GpuPercent(100.0)), Some(SimDuration::from_secs(600)));
         (spec.checkpoint, spec.spares) = (Some(Some(SimDuration::from_secs(1_800))), Some(16));
         plan
     }

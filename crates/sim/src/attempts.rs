@@ -73,6 +73,10 @@ impl Attempts {
         found
     }
 
+    pub(crate) fn running_jobs(&self) -> impl Iterator<Item = JobId> {
+        self.running.keys().copied()
+    }
+
     /// The attempts of one job from the place `first` on.
     pub(crate) fn of_job(&self, job: JobId, first: usize) -> impl Iterator<Item = &Attempt> {
         let later = (first < self.all.len()).then(|| self.all.focus().narrow(first..));

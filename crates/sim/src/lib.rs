@@ -81,7 +81,7 @@ pub use cluster_state::{
 pub use command::{Command, CommandError, Intervention};
 pub use compat::HardwareSettings;
 pub use context::Loss;
-pub use control::{LeaderController, Replica};
+pub use control::{LeaderController, Overwrite, Replica};
 pub use deprecated::*;
 pub use disk::{Damage, Disk, DiskFault, DiskRule, WriteError};
 pub use draws::{Split, swizzle};
@@ -104,4 +104,7 @@ pub use stranding::Stranded;
 pub use switchyard_scheduler::metrics::{CutOff, Goodput, OutcomeCounts, ResourceTime, UsageLedger};
 pub use timing::Timing;
 pub use wire::MessageKind;
-pub use world::{LateStart, NodeFailure, Progress, ProgressStrip, Stretch, StretchKind, World};
+pub use world::{
+    LateStart, NodeFailure, Progress, ProgressStrip, Stall, StallCause, Stretch, StretchKind, StuckUnits,
+    World,
+};

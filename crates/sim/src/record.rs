@@ -16,6 +16,7 @@ use crate::queue_log::QueueLog;
 use crate::sabotage::Broken;
 use crate::stranding::Stranded;
 use crate::usage_totals::UsageTotals;
+use crate::world::StuckUnits;
 
 /// The maximum length of the event log. Older events are dropped and counted.
 const EVENTS_KEPT: usize = 20_000;
@@ -87,6 +88,8 @@ pub(crate) struct Recorder {
     pub(crate) dropped: u64,
     pub(crate) landmarks: Vector<Record>,
     pub(crate) samples: Vector<Sample>,
+    /// What stalled jobs held, at each sample where that changed.
+    stuck: OrdMap<SimTime, StuckUnits>,
     next_sample: SimTime,
     step: SimDuration,
     cluster_state: ClusterState,
@@ -110,6 +113,7 @@ impl Recorder {
             dropped: 0,
             landmarks: Vector::new(),
             samples: Vector::new(),
+            stuck: OrdMap::new(),
             next_sample: SimTime::ZERO,
             step: SimDuration::from_secs(10),
             cluster_state,
@@ -299,6 +303,17 @@ impl Recorder {
     pub(crate) fn figures(&self, at: SimTime, usage: Usage) -> Sample {
         let (Counts { running, pending, .. }, Usage { busy, carved }) = (self.counts, usage);
         Sample { at, busy, running, pending, carved, mean_wait: self.mean_wait().unwrap_or_default() }
+    }
+
+    /// Notes what stalled jobs hold, for the samples that are about to be taken.
+    pub(crate) fn sample_stuck(&mut self, stuck: StuckUnits) {
+        if stuck != self.stuck_at(self.next_sample) {
+            self.stuck.insert(self.next_sample, stuck);
+        }
+    }
+
+    pub(crate) fn stuck_at(&self, at: SimTime) -> StuckUnits {
+        self.stuck.get_prev(&at).map(|(_, stuck)| *stuck).unwrap_or_default()
     }
 
     /// Takes the samples that are due before `now`, with the metrics as they stand.

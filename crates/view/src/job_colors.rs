@@ -19,7 +19,7 @@ const STATES: [(u8, &str); 5] =
 /// Busy shares of a node, in quarters; the last one is all of it.
 const FILLS: [&str; 5] = ["up to 25%", "up to 50%", "up to 75%", "up to 99%", "100%"];
 /// Terms that the legend names.
-const TERMS_NAMED: usize = 6;
+const TERMS_NAMED: usize = 2;
 
 /// Gives jobs the numbers of their colours.
 #[derive(Clone, Debug, Default)]

@@ -1,5 +1,7 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
 
+use crate::captions::LabLink;
+use crate::cost::Cost;
 use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::selection::nodes_down;
 use switchyard_actions::words::{grouped, span, unit};
@@ -8,11 +10,10 @@ use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
-use crate::captions::Cost;
 use crate::layout::hall::Hall;
 
 /// After an action, sparklines show this much of the past.
-const WINDOW: SimDuration = SimDuration::from_secs(300);
+const WINDOW: SimDuration = SimDuration::from_secs(600);
 /// In a long run samples are far apart, so the window grows until it has this many.
 const LEAST_POINTS: usize = 12;
 /// Before an action, they show at most this many of the latest samples.
@@ -24,7 +25,9 @@ pub struct Sparkline {
     pub shown: Vec<[f32; 2]>,
     /// Empty without a baseline.
     pub baseline: Vec<[f32; 2]>,
-    /// Labels for the bottom and the top of the axis, and for its left end. Only a comparison has them.
+    /// The top of the stuck GPUs, which are stacked on the working ones. Empty if there are none.
+    pub stuck: Vec<[f32; 2]>,
+    /// Labels for the bottom and the top of the axis, and for its left end.
     pub labels: Option<[String; 3]>,
     pub higher_is_worse: bool,
 }
@@ -35,7 +38,7 @@ impl Sparkline {
         let [shown, baseline] =
             [&self.shown, &self.baseline].map(|line| steps(line.iter().map(|&[x, y]| (x.into(), y.into()))));
         let (one, other) = if self.higher_is_worse { (&shown, &baseline) } else { (&baseline, &shown) };
-        let areas = match baseline.is_empty() {
+        let areas = match baseline.is_empty() || !self.stuck.is_empty() {
             true => vec![Area::under(&shown, Color::Ink, 0.06)],
             false => vec![
                 Area::between(one, other, Color::Failed, 0.32),
@@ -56,6 +59,8 @@ pub struct Metric {
     /// Its definition.
     pub about: String,
     pub sparkline: Sparkline,
+    /// While GPUs are stuck: `224 working` and `32 stuck`.
+    pub split: Option<[String; 2]>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -64,6 +69,7 @@ pub struct MetricsView {
     pub utilization: Metric,
     /// What the last action cost. The page fills it in from the caption.
     pub cost: Option<Cost>,
+    pub lab: Option<LabLink>,
     /// In a run with services, how many model replicas are ready, and how many are needed.
     pub model_replicas: Option<Cost>,
     /// In a data hall, how many nodes are down, and how many there are.
@@ -97,17 +103,20 @@ impl Quantity {
     }
 }
 
-/// One run over time, with a value for each [`Quantity`].
-type Series = Vec<(SimTime, [f64; 2])>;
+/// One run over time, with a value for each [`Quantity`], and then the percentage of GPUs that are stuck.
+type Series = Vec<(SimTime, [f64; 3])>;
 
 impl MetricsView {
     pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
         let (unit, all) = (unit(world.fleet()), world.units());
-        let values =
-            |pending: u32, busy: u32| [f64::from(pending), 100.0 * f64::from(busy) / f64::from(all.max(1))];
+        let percent = |units: u32| 100.0 * f64::from(units) / f64::from(all.max(1));
+        let values = |pending: u32, working, stuck| [f64::from(pending), percent(working), percent(stuck)];
         let (shown, other): (Series, Series) = if let Some(view) = baseline {
             let series = |curve: &[Point]| {
-                recent(curve).iter().map(|point| (point.at, values(point.waiting, point.busy))).collect()
+                recent(curve)
+                    .iter()
+                    .map(|point| (point.at, values(point.waiting, point.working, point.stuck)))
+                    .collect()
             };
             let [shown, other] = view.courses();
             (series(&shown.curve), series(&other.curve))
@@ -117,11 +126,21 @@ impl MetricsView {
             let mut series: Series = [&now]
                 .into_iter()
                 .chain(samples)
-                .map(|sample| (sample.at, values(sample.pending, sample.busy)))
+                .map(|sample| {
+                    let stuck = world.stuck_at(sample.at);
+                    (sample.at, values(sample.pending, sample.busy.saturating_sub(stuck.busy), stuck.all))
+                })
                 .collect();
             series.reverse();
             (series, Vec::new())
         };
+        let count = |percent: f64, state| {
+            format!("{} {state}", grouped((percent * f64::from(all) / 100.0).round() as u64))
+        };
+        let split = shown
+            .last()
+            .filter(|(_, [.., stuck])| *stuck > 0.0)
+            .map(|(_, [_, working, stuck])| [count(*working, "working"), count(*stuck, "stuck")]);
         let metric = |quantity: Quantity, label: String, about: String| {
             let latest =
                 |series: &Series| series.last().map(|(_, values)| quantity.format(values[quantity as usize]));
@@ -130,6 +149,7 @@ impl MetricsView {
                 about,
                 value: latest(&shown).unwrap_or_default(),
                 baseline: latest(&other),
+                split: split.clone().filter(|_| quantity == Quantity::Utilization),
                 sparkline: sparkline(&shown, &other, quantity),
             }
         };
@@ -145,11 +165,12 @@ impl MetricsView {
                 Quantity::Utilization,
                 format!("{unit} utilization"),
                 format!(
-                    "The share of all {} {unit}s that are currently allocated to jobs, including stalled jobs. Nodes that are down count as idle.",
+                    "The share of all {} {unit}s that are doing useful work. The hatched area is what stuck or restarting jobs hold.",
                     grouped(all.into())
                 ),
             ),
             cost: None,
+            lab: None,
             model_replicas: crate::inference::headline_number(world),
             down: Hall::of(world.fleet().racks().len())
                 .map(|_| (nodes_down(world).count() as u64, world.fleet().nodes().len() as u64)),
@@ -183,12 +204,19 @@ fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
     let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
         return Sparkline::default();
     };
-    let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
+    let has_stuck = quantity == Quantity::Utilization && shown.iter().any(|(_, [.., stuck])| *stuck > 0.0);
+    let stuck: Series = shown
+        .iter()
+        .filter(|_| has_stuck)
+        .map(|&(at, [pending, working, stuck])| (at, [pending, (working + stuck).min(100.0), 0.0]))
+        .collect();
+    let values = || shown.iter().chain(other).chain(&stuck).map(|(_, values)| values[which]);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
     let (low, high) = match (other.is_empty(), quantity) {
         (true, Quantity::Pending) => (0.0, most.max(1.0)),
         (true, Quantity::Utilization) => (0.0, 100.0),
         (false, Quantity::Pending) => ((least - 1.0).max(0.0), most.max(least + 1.0)),
+        (false, Quantity::Utilization) if has_stuck => (if least > 70.0 { 50.0 } else { 0.0 }, 100.0),
         (false, Quantity::Utilization) => {
             let high = ((most / 5.0).ceil() * 5.0).max(5.0);
             (((least / 5.0).floor() * 5.0).min(high - 5.0), high)
@@ -206,8 +234,8 @@ fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
     Sparkline {
         shown: curve(shown),
         baseline: curve(other),
-        labels: (!other.is_empty())
-            .then(|| [quantity.format(low), quantity.format(high), format!("{} ago", span(minutes))]),
+        stuck: curve(&stuck),
+        labels: Some([quantity.format(low), quantity.format(high), format!("{} ago", span(minutes))]),
         higher_is_worse: quantity == Quantity::Pending,
     }
 }

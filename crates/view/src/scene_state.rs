@@ -7,20 +7,29 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Palette;
-use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, Thing};
+use switchyard_actions::thing::Thing;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
-use switchyard_sim::Endpoint;
+use switchyard_sim::{Endpoint, Stall};
 
+use crate::layout::pose::Pose;
 use crate::scene_hardware::HardwareState;
+use crate::staging::Staging;
 
-/// Log entries drawn under a replica's head.
-pub const SLABS_SHOWN: usize = 11;
+/// The log entries on a replica's front.
+pub const LOG_CELLS: usize = 4;
 /// A model replica's GPUs fill in this many steps while it loads.
 pub const LOADING_STEPS: u8 = 12;
 
 /// Everything that the picture shows at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SceneState {
+    pub staging: Staging,
+    /// The log index of every replica's first cell.
+    pub first_index: u64,
+    /// The jobs that hold GPUs without working.
+    pub stalls: Vec<Stall>,
+    /// The leases that are running out, because their nodes are down or cut off.
+    pub leases: Vec<Lease>,
     /// The family of the jobs' colours.
     pub palette: Palette,
     /// Racks in the order of their ids.
@@ -46,8 +55,7 @@ pub struct SceneState {
     pub feeds: Vec<Feed>,
     /// Which way messages still pass a cut that stops them the other way.
     pub passes: Option<Passes>,
-    /// What passes between each replica and the others, 0 to 1, while single messages are not shown.
-    pub replica_traffic: Vec<f32>,
+
     /// Spine switches: each one's traffic, 0 to 1.
     pub spines: Vec<f32>,
     /// The first pending jobs in priority order; the first of them stands at the signal.
@@ -74,20 +82,19 @@ impl SceneState {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
     }
 
-    /// Whether the switches that carry heartbeats between the racks are drawn. They make way for close-ups of the hardware,
-    /// and a data hall has none.
-    pub const fn shows_gantry(&self) -> bool {
-        self.racks.len() <= RACKS_IN_FIRST_ROW
-            && self.hardware.network.is_none()
-            && self.hardware.open.is_none()
-    }
-
     /// Whether a cut separates two groups of hosts.
     pub fn is_cut(&self) -> bool {
         let hosts = self.racks.iter().flat_map(|rack| rack.nodes.iter().map(|node| node.apart));
         let mut sides = hosts.chain(self.replicas.iter().map(|replica| replica.apart));
-        let Some(first) = sides.next() else { return false };
-        sides.any(|side| side != first)
+        sides.any(|is_apart| is_apart)
+    }
+
+    pub fn lease(&self, node: NodeId) -> Option<&Lease> {
+        self.leases.get(self.leases.binary_search_by_key(&node, |lease| lease.node).ok()?)
+    }
+
+    pub fn replica(&self, id: ReplicaId) -> Option<&Replica> {
+        self.replicas.iter().find(|replica| replica.id == id)
     }
 
     pub fn node(&self, id: NodeId) -> Option<&Node> {
@@ -103,6 +110,22 @@ impl SceneState {
         // Nodes are numbered rack by rack, mostly: the rack is the last one that does not begin after the node. Else it is any.
         let begins = self.racks.partition_point(|rack| rack.nodes.first().is_none_or(|node| node.id <= id));
         place(begins.saturating_sub(1)).or_else(|| (0..self.racks.len()).find_map(place))
+    }
+}
+
+/// The time that a silent node has left.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Lease {
+    pub node: NodeId,
+    pub secs: u32,
+    /// The same as a share of a whole lease.
+    pub share: f32,
+}
+
+impl Lease {
+    /// `4:05`.
+    pub fn text(&self) -> String {
+        format!("{}:{:02}", self.secs / 60, self.secs % 60)
     }
 }
 
@@ -158,6 +181,16 @@ pub struct Node {
 }
 
 impl Node {
+    pub fn runs(&self) -> impl Iterator<Item = Run> {
+        self.slots.iter().filter_map(|slot| slot.run)
+    }
+
+    /// Whether some of its GPUs are exchanging data with each other.
+    pub fn has_nvlink_traffic(&self) -> bool {
+        let has_peer = |run: &Run| self.runs().filter(|other| other.job == run.job).count() > 1;
+        self.runs().any(|run| run.communicates && run.is_lit() && has_peer(&run))
+    }
+
     /// The colour of the job for which all of it or some GPUs are kept free, if they are.
     pub fn kept_for(&self) -> Option<u8> {
         self.reserved.or_else(|| self.slots.iter().find_map(|slot| slot.reserved))
@@ -203,12 +236,18 @@ pub struct Run {
     /// The number of its colour.
     pub colour: u8,
     pub phase: Phase,
+    /// Whether its GPUs exchange data.
+    pub communicates: bool,
 }
 
 impl Run {
     /// A job that is at work.
     pub const fn new(job: JobId, colour: u8) -> Self {
-        Run { job, colour, phase: Phase::Working }
+        Run { job, colour, phase: Phase::Working, communicates: false }
+    }
+
+    pub const fn is_lit(&self) -> bool {
+        !matches!(self.phase, Phase::Stuck)
     }
 }
 
@@ -220,9 +259,11 @@ pub enum Phase {
     Loading(u8),
     /// It was preempted, and is in its grace period.
     Evicting,
+    /// It makes no progress.
+    Stuck,
 }
 
-/// A replica of the control plane, standing on its log.
+/// A replica of the control plane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replica {
     pub id: ReplicaId,
@@ -230,14 +271,16 @@ pub struct Replica {
     pub role: Role,
     /// Its current term.
     pub term: u64,
-    /// Index of its last log entry; 0 with an empty log.
-    pub last: u64,
-    /// The last entries of its log, oldest first; at most [`SLABS_SHOWN`].
-    pub log: Vec<Slab>,
+    /// Its entries from [`SceneState::first_index`] on.
+    pub log: [Option<LogEntry>; LOG_CELLS],
+    /// Where it is, which may be on the way to its place in the formation.
+    pub pose: Pose,
     /// What is left of its election timeout, 0 to 1; not shown for a leader.
     pub timer: f32,
     /// Whether its process stands still.
     pub paused: bool,
+    /// Whether it is cut off, or its log is still being repaired after that.
+    pub is_in_minority: bool,
     /// Whether it is in the group that a partition cut off.
     pub apart: bool,
 }
@@ -293,6 +336,8 @@ pub enum Role {
     Candidate,
     /// Leads its term.
     Leader,
+    /// Still believes that it leads, but can't reach a majority.
+    StaleLeader,
     /// Follows without a vote, until it has caught up.
     Learner,
     /// A host on which nothing runs yet.
@@ -303,11 +348,13 @@ pub enum Role {
 
 /// One log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slab {
+pub struct LogEntry {
     /// The term in which a leader wrote it.
     pub term: u64,
     /// Whether this replica knows it as committed.
     pub committed: bool,
+    /// Whether it has just replaced an entry of an older term.
+    pub is_replacement: bool,
 }
 
 /// A pending job in the queue lane.
@@ -316,11 +363,8 @@ pub struct Waiting {
     pub job: JobId,
     /// The number of its colour.
     pub colour: u8,
-    /// Nodes it asks for: slices of the block.
     pub nodes: u32,
-    /// How many nodes one slice stands for: 1, or 8 in a hall of several pods.
-    pub nodes_per_slice: u32,
-    /// Slots it asks for on each node, 1 to 8: depth of the block.
+    /// The slots that it needs on each node, 1 to 8.
     pub slots_per_node: u8,
     /// Time limit in minutes: height of the block.
     pub limit_min: u32,
@@ -370,11 +414,8 @@ pub enum Kind {
 /// The colour of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tint {
-    /// The colour of a term.
-    Term(u64),
     /// The colour of a job.
     Job(u8),
-    /// Neither.
     Plain,
 }
 

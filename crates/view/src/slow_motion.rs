@@ -1,63 +1,123 @@
-//! Slow motion: the vote of an election takes a few hundredths of a second, and whoever caused it should see it.
+//! Slow motion. The vote of an election and the repair of a log take a few hundredths of a second, and whoever caused them should
+//! see them.
 //!
-//! A copy of the world runs ahead to the new leader. So the length of each phase is known, and the election is spread over a fixed
-//! time on the visitor's clock, whatever the frame rate.
+//! A copy of the world runs ahead to the outcome. That gives the length of each beat, which is then spread over a fixed time on the
+//! visitor's clock, whatever the frame rate.
 
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::timeline::Timeline;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, MessageKind, World};
 
-/// Wall-clock seconds for the wait for election timeouts, at most, and for the votes.
-const WAITING_SECS: f64 = 3.5;
-const VOTING_SECS: f64 = 4.0;
-/// The wait is stretched so that its caption can be read, but not below this speed.
-const SLOWEST_WAIT: f64 = 0.4;
-/// A vote that has arrived is written to a disk before the next one leaves.
+use crate::captions::{LEAST_SECS, has_new_term};
+use crate::log_conflict::{LogConflict, REPLACEMENT_SHOWN};
+
+/// A beat lasts a little longer than its caption has to stay.
+const BEAT_SECS: f64 = LEAST_SECS + 0.4;
+/// A vote or an entry that has arrived is written to a disk before the next one leaves.
 const WRITING: SimDuration = SimDuration::from_millis(20);
-/// An election that takes longer is not slowed down.
+/// An outcome that takes longer is not slowed down.
 const LOOK_AHEAD: SimDuration = SimDuration::from_secs(30);
 const MOST_EVENTS: u64 = 50_000;
 
-/// The speeds from a leader's death to the election of the next.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SlowMotion {
     phases: Vec<Phase>,
-    /// Simulated seconds per second.
-    waiting_speed: f64,
-    voting_speed: f64,
+    /// Another action makes the phases obsolete.
+    actions: usize,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Phase {
     from: SimTime,
     until: SimTime,
-    voting: bool,
+    beat: Beat,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Beat {
+    Waiting,
+    Voting,
+    /// The wait for another timeout after a round that had no winner.
+    Retrying,
+    Outcome,
 }
 
 impl SlowMotion {
-    /// Begins now, if nobody leads and somebody will soon.
+    /// Begins now, if a leader is about to be elected or a stranded entry to be replaced.
     pub fn begin(world: &World) -> Option<Self> {
-        let phases = election_phases(world.clone())?;
-        let secs = |voting| {
-            let phases = phases.iter().filter(|phase| phase.voting == voting);
-            phases.map(|phase| phase.until.since(phase.from).as_secs_f64()).sum::<f64>()
+        let mut ahead = world.clone();
+        let is_healed = world.interventions().last().is_some_and(|last| last.command == Command::Heal);
+        let mut slow = match Quorum::of(world) {
+            Quorum::Led(_) if is_healed => {
+                Self::until(&mut ahead, false, |world| LogConflict::stranded(world).is_none())?
+            }
+            _ => Self::until(&mut ahead, false, |world| Quorum::of(world) != Quorum::Electing)?,
         };
-        let (waiting_speed, voting_speed) =
-            ((secs(false) / WAITING_SECS).max(SLOWEST_WAIT), secs(true) / VOTING_SECS);
-        Some(SlowMotion { phases, waiting_speed, voting_speed })
+        let outcome = if LogConflict::just_replaced(&ahead).is_some() {
+            Some(REPLACEMENT_SHOWN)
+        } else {
+            LogConflict::stranded(&ahead).map(|_| WRITING + WRITING)
+        };
+        slow.phases.extend(outcome.map(|length| Phase {
+            from: ahead.now(),
+            until: ahead.now() + length,
+            beat: Beat::Outcome,
+        }));
+        Some(slow)
     }
 
-    /// Where the world is to stand after a frame of `wall_secs`, and the speed there; nothing once the election is over or off.
+    /// An election for a lab, which shows the pre-votes too and sets its own pace afterward.
+    pub fn with_pre_votes(world: &World) -> Option<Self> {
+        Self::until(&mut world.clone(), true, |world| Quorum::of(world) != Quorum::Electing)
+    }
+
+    fn until(world: &mut World, shows_pre_votes: bool, is_over: fn(&World) -> bool) -> Option<Self> {
+        let (limit, last_event, actions) =
+            (world.now() + LOOK_AHEAD, world.steps() + MOST_EVENTS, world.interventions().len());
+        let (mut phases, mut voting_until) = (Vec::<Phase>::new(), None);
+        while !is_over(world) {
+            let from = world.now();
+            let is_vote = |kind| matches!(kind, MessageKind::VoteRequest | MessageKind::Vote);
+            let has_votes = world.raft_flights().iter().any(|(flight, _)| is_vote(flight.kind));
+            if has_votes && shows_pre_votes
+                || (has_votes || voting_until.is_none())
+                    && Quorum::of(world) == Quorum::Electing
+                    && has_new_term(world)
+            {
+                voting_until = Some(from + WRITING);
+            }
+            let next = world.next_at().filter(|next| *next <= limit && world.steps() < last_event)?;
+            let (beat, until) = match voting_until {
+                None => (Beat::Waiting, next),
+                Some(until) if from < until => (Beat::Voting, next.min(until)),
+                Some(_) => (Beat::Retrying, next),
+            };
+            world.run_until(until, u64::MAX);
+            match phases.last_mut().filter(|last| last.beat == beat) {
+                Some(last) => last.until = until,
+                None => phases.push(Phase { from, until, beat }),
+            }
+        }
+        (!phases.is_empty() && world.leader().is_some()).then_some(SlowMotion { phases, actions })
+    }
+
+    /// In simulated seconds per second.
+    fn speed(&self, beat: Beat) -> f64 {
+        let phases = self.phases.iter().filter(|phase| phase.beat == beat);
+        let secs: f64 = phases.map(|phase| phase.until.since(phase.from).as_secs_f64()).sum();
+        secs.max(1e-6) / if beat == Beat::Retrying { 1.0 } else { BEAT_SECS }
+    }
+
+    /// Where the world is to stand after a frame of `wall_secs`, and the speed there. `None` once the slow motion is over.
     pub fn advance(&self, world: &World, mut wall_secs: f64) -> Option<(SimTime, f64)> {
-        if Quorum::of(world) != Quorum::Electing {
+        if world.interventions().len() != self.actions && Quorum::of(world) != Quorum::Electing {
             return None;
         }
         let now = world.now();
         let mut reached = None;
         for phase in self.phases.iter().skip_while(|phase| !(phase.from..phase.until).contains(&now)) {
-            let speed = if phase.voting { self.voting_speed } else { self.waiting_speed };
-            let from = phase.from.max(now);
+            let (speed, from) = (self.speed(phase.beat), phase.from.max(now));
             let takes = phase.until.since(from).as_secs_f64() / speed;
             if wall_secs < takes {
                 return Some((
@@ -77,32 +137,10 @@ pub fn next_fault(time: &Timeline) -> Option<SimTime> {
     let mut coming = time.history().world().interventions().iter().skip(time.world().interventions().len());
     coming
         .find(|act| {
-            matches!(act.command, Command::CrashReplica(_) | Command::Partition(_))
+            matches!(act.command, Command::CrashReplica(_) | Command::Partition(_) | Command::Heal)
                 && act.at > time.world().now()
         })
         .map(|act| act.at)
-}
-
-fn election_phases(mut world: World) -> Option<Vec<Phase>> {
-    let (limit, last_event) = (world.now() + LOOK_AHEAD, world.steps() + MOST_EVENTS);
-    let mut phases: Vec<Phase> = Vec::new();
-    let mut voting_until = SimTime::ZERO;
-    while Quorum::of(&world) == Quorum::Electing {
-        let from = world.now();
-        let is_vote = |kind| matches!(kind, MessageKind::VoteRequest | MessageKind::Vote);
-        if world.raft_flights().iter().any(|(flight, _)| is_vote(flight.kind)) {
-            voting_until = from + WRITING;
-        }
-        let voting = from < voting_until;
-        let next = world.next_at().filter(|next| *next <= limit && world.steps() < last_event)?;
-        let until = if voting { next.min(voting_until) } else { next };
-        world.run_until(until, u64::MAX);
-        match phases.last_mut().filter(|last| last.voting == voting) {
-            Some(last) => last.until = until,
-            None => phases.push(Phase { from, until, voting }),
-        }
-    }
-    (!phases.is_empty() && world.leader().is_some()).then_some(phases)
 }
 
 #[cfg(test)]

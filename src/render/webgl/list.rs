@@ -57,13 +57,13 @@ impl List {
         Ok(Self { buffer, array, shape, corners, room: 0, count: 0 })
     }
 
-    /// Writes what changed; says whether anything did.
-    pub(super) fn follow<T: Record + Zeroable>(&mut self, gl: &Gl, arena: &mut Arena<T>) -> bool {
+    /// Writes what changed.
+    pub(super) fn follow<T: Record + Zeroable>(&mut self, gl: &Gl, arena: &mut Arena<T>) {
         let changes = arena.take_changes();
         let (gl, items, size) = (&gl.context, arena.items(), size_of::<T>());
-        let before = std::mem::replace(&mut self.count, items.len() as i32);
+        self.count = items.len() as i32;
         if changes.is_empty() {
-            return before != self.count;
+            return;
         }
         gl.bind_buffer(Context::ARRAY_BUFFER, Some(&self.buffer));
         if items.len() > self.room {
@@ -73,7 +73,6 @@ impl List {
         } else {
             changes.into_iter().for_each(|range| write(gl, range.start * size, &items[range]));
         }
-        true
     }
 
     /// Draws all records with the program in use.
@@ -88,12 +87,6 @@ impl List {
             Shape::Cube => gl.draw_arrays_instanced(Context::TRIANGLES, 0, self.corners, self.count),
             Shape::Strip => gl.draw_arrays_instanced(Context::TRIANGLE_STRIP, 0, self.corners, self.count),
         }
-    }
-
-    /// Draws one rectangle that needs no record.
-    pub(super) fn draw_bare(gl: &Gl) {
-        gl.context.bind_vertex_array(None);
-        gl.context.draw_arrays(Context::TRIANGLE_STRIP, 0, STRIP);
     }
 }
 

@@ -1,4 +1,4 @@
-//! Paints the [`Picture`] with WebGL2: shadows, opaque surfaces, transparent ones, and then the panels.
+//! Paints the [`Picture`] with WebGL2, and then the panels.
 
 mod cube;
 mod first_picture;
@@ -14,16 +14,21 @@ use self::first_picture::{Painted, is_due};
 use self::gl::Gl;
 use self::panels::PanelPainter;
 use self::scene::ScenePainter;
+use super::quality::{Governor, Quality};
 use super::{Painting, Picture};
 use crate::browser::{Browser, Command};
 use crate::camera::Sight;
-use crate::redraw::is_awake;
+use crate::driver::FrameCost;
+use crate::redraw::{RedrawState, is_awake};
 
 /// Everything that draws.
 struct Painters {
     gl: Gl,
     scene: ScenePainter,
     panels: PanelPainter,
+    governor: Governor,
+    /// The level that a test or a benchmark has asked for.
+    pinned: Option<Quality>,
 }
 
 pub(super) fn plugin(app: &mut App) {
@@ -43,7 +48,11 @@ fn open() -> Result<Painters, (&'static str, String)> {
     let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
     let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));
     let (scene, panels) = painters().map_err(|why| ("start", why))?;
-    Ok(Painters { gl, scene, panels })
+    let level = js_sys::Reflect::get(&js_sys::global(), &"switchyardQuality".into())
+        .ok()
+        .and_then(|level| level.as_f64());
+    let pinned = level.and_then(|level| Quality::ALL.get(level as usize).copied());
+    Ok(Painters { gl, scene, panels, governor: Governor::default(), pinned })
 }
 
 fn paint(
@@ -51,13 +60,24 @@ fn paint(
     mut picture: ResMut<Picture>,
     sight: Res<Sight>,
     painted: Res<Painted>,
+    (redraw, time, cost): (Res<RedrawState>, Res<Time<Real>>, Res<FrameCost>),
     window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
-    let Painters { gl, scene, panels: panel_painter } = painters.into_inner();
-    let size = gl.fit(window.physical_size());
+    let Painters { gl, scene, panels: panel_painter, governor, pinned } = painters.into_inner();
+    // A still picture has no frame rate to keep up.
+    let quality = pinned.unwrap_or_else(|| {
+        if redraw.is_moving() {
+            governor.count(time.delta_secs_f64(), cost.computed_secs());
+            governor.quality
+        } else {
+            Quality::Full
+        }
+    });
+    let share = (quality.density() / window.resolution.base_scale_factor()).min(1.0);
+    let size = gl.fit((window.physical_size().as_vec2() * share).round().as_uvec2());
     if painted.is_shown() {
-        scene.paint(gl, &mut picture, &sight, size);
+        scene.paint(gl, &mut picture, &sight, size, quality);
     }
     for (mut output, settings) in &mut panels {
         panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);

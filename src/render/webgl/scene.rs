@@ -1,49 +1,42 @@
-//! Paints the scene: the shadow map where it no longer fits, what hides, then what one sees through.
+//! Paints the scene in three passes: the mirrored copy below the floor, the solids, and whatever is translucent.
 
 use bevy::prelude::UVec2;
 use bytemuck::Pod;
-use egui::ecolor::gamma_from_linear;
-use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlFramebuffer, WebGlProgram, WebGlTexture};
+use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram};
 
 use super::gl::Gl;
 use super::list::{List, Shape};
 use crate::camera::Sight;
 use crate::render::picture::Picture;
-use crate::render::record::{Block, Curtain, Halo, Segment, Triangle};
-use crate::render::uniforms::{Dimming, Eye, MOST_SPOTS, Materials, SHADOW_MAP};
-use crate::theme::palette::{MATERIAL_COUNT, MaterialId};
+use crate::render::quality::Quality;
+use crate::render::record::{Block, Curtain, Glow, Segment, Triangle};
+use crate::render::uniforms::{Eye, Materials};
+use crate::theme::palette::{Finish, MATERIAL_COUNT};
 
-/// Where the shaders find eye and paints.
+/// The binding points of the uniform blocks.
 const EYE: u32 = 0;
 const MATERIALS: u32 = 1;
-const DIMMING: u32 = 2;
 
 pub(super) struct ScenePainter {
     blocks: List,
     triangles: List,
-    ghosts: List,
+    shadows: List,
+    reflections: List,
     curtains: List,
     segments: List,
     halos: List,
     programs: Programs,
     eye: Uniform<Eye>,
     materials: Uniform<Materials>,
-    dimming: Uniform<Dimming>,
-    shadows: Shadows,
-    /// Whether the shadow map no longer fits the scene.
-    stale: bool,
 }
 
-/// One program for each list and pass.
 struct Programs {
     block: WebGlProgram,
+    mirrored_block: WebGlProgram,
     corner: WebGlProgram,
-    ground: WebGlProgram,
     curtain: WebGlProgram,
     line: WebGlProgram,
-    halo: WebGlProgram,
-    block_shadow: WebGlProgram,
-    corner_shadow: WebGlProgram,
+    glow: WebGlProgram,
 }
 
 /// The text of a shader: what all share, and its own parts.
@@ -55,31 +48,33 @@ macro_rules! shader {
 
 impl Programs {
     fn new(gl: &Gl) -> Result<Self, String> {
-        let head = format!(
-            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define SPOTS {MOST_SPOTS}\n#define FLOOR {}\n#define WALL {}\n#define TRAFFIC {}\n",
-            MaterialId::Floor.index(),
-            MaterialId::CutWall.index(),
-            MaterialId::Traffic.index()
-        );
-        let text = |parts: &[&str]| head.clone() + &parts.concat();
-        let program = |vertex: &[&str], fragment: &[&str]| gl.program(&text(vertex), &text(fragment));
-        let nothing: &[&str] = &["precision highp float;\nvoid main() {}\n"];
-        let programs = Self {
-            block: program(
-                shader!("matte.vert", "block.glsl", "block.vert"),
-                shader!("matte.frag", "solid.frag"),
-            )?,
-            corner: program(shader!("matte.vert", "corner.vert"), shader!("matte.frag", "solid.frag"))?,
-            ground: program(shader!("matte.vert", "ground.vert"), shader!("matte.frag", "ground.frag"))?,
-            curtain: program(shader!("curtain.vert"), shader!("curtain.frag"))?,
-            line: program(shader!("line.vert"), shader!("line.frag"))?,
-            halo: program(shader!("halo.vert"), shader!("halo.frag"))?,
-            block_shadow: program(shader!("block.glsl", "block_shadow.vert"), nothing)?,
-            corner_shadow: program(shader!("corner_shadow.vert"), nothing)?,
+        let mut head = format!("#version 300 es\n#define MATERIALS {MATERIAL_COUNT}\n");
+        for (name, finish) in
+            [("METAL", Finish::Metal), ("TILE", Finish::Tile), ("JOB", Finish::Job), ("GOLD", Finish::Gold)]
+        {
+            head += &format!("#define {name} {}\n", finish as u8);
+        }
+        let program = |defines: &str, vertex: &[&str], fragment: &[&str]| {
+            let [vertex, fragment] =
+                [vertex, fragment].map(|parts| format!("{head}{defines}{}", parts.concat()));
+            gl.program(&vertex, &fragment)
         };
-        for program in programs.all() {
+        let programs = Self {
+            block: program("", shader!("solid.vert", "block.vert"), shader!("solid.frag"))?,
+            mirrored_block: program(
+                "#define MIRROR\n",
+                shader!("solid.vert", "block.vert"),
+                shader!("solid.frag"),
+            )?,
+            corner: program("", shader!("solid.vert", "corner.vert"), shader!("solid.frag"))?,
+            curtain: program("", shader!("curtain.vert"), shader!("curtain.frag"))?,
+            line: program("", shader!("line.vert"), shader!("line.frag"))?,
+            glow: program("", shader!("glow.vert"), shader!("glow.frag"))?,
+        };
+        let Self { block, mirrored_block, corner, curtain, line, glow } = &programs;
+        for program in [block, mirrored_block, corner, curtain, line, glow] {
             gl.check(program)?;
-            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS), ("Dimming", DIMMING)] {
+            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS)] {
                 let index = gl.context.get_uniform_block_index(program, name);
                 if index != Context::INVALID_INDEX {
                     gl.context.uniform_block_binding(program, index, place);
@@ -88,11 +83,6 @@ impl Programs {
         }
         Ok(programs)
     }
-
-    fn all(&self) -> [&WebGlProgram; 8] {
-        let Self { block, corner, ground, curtain, line, halo, block_shadow, corner_shadow } = self;
-        [block, corner, ground, curtain, line, halo, block_shadow, corner_shadow]
-    }
 }
 
 impl ScenePainter {
@@ -100,90 +90,91 @@ impl ScenePainter {
         Ok(Self {
             blocks: List::new::<Block>(gl, Shape::Cube)?,
             triangles: List::new::<Triangle>(gl, Shape::Triangle)?,
-            ghosts: List::new::<Block>(gl, Shape::Cube)?,
+            shadows: List::new::<Glow>(gl, Shape::Strip)?,
+            reflections: List::new::<Glow>(gl, Shape::Strip)?,
             curtains: List::new::<Curtain>(gl, Shape::Strip)?,
             segments: List::new::<Segment>(gl, Shape::Strip)?,
-            halos: List::new::<Halo>(gl, Shape::Strip)?,
+            halos: List::new::<Glow>(gl, Shape::Strip)?,
             programs: Programs::new(gl)?,
             eye: Uniform::new(gl, EYE)?,
             materials: Uniform::new(gl, MATERIALS)?,
-            dimming: Uniform::new(gl, DIMMING)?,
-            shadows: Shadows::new(gl)?,
-            stale: true,
         })
     }
 
     /// Paints all of it onto an empty canvas of this size.
-    pub(super) fn paint(&mut self, gl: &Gl, picture: &mut Picture, sight: &Sight, size: UVec2) {
+    pub(super) fn paint(
+        &mut self,
+        gl: &Gl,
+        picture: &mut Picture,
+        sight: &Sight,
+        size: UVec2,
+        quality: Quality,
+    ) {
         self.follow(gl, picture, sight, size);
-        let context = &gl.context;
-        context.enable(Context::DEPTH_TEST);
-        context.enable(Context::CULL_FACE);
-        context.disable(Context::BLEND);
-        context.depth_mask(true);
-        if std::mem::take(&mut self.stale) {
-            self.cast(gl);
-        }
-        context.bind_texture(Context::TEXTURE_2D, Some(&self.shadows.map));
+        let (context, programs) = (&gl.context, &self.programs);
+        let draw = |program, list: &List| {
+            context.use_program(Some(program));
+            list.draw(gl);
+        };
         context.viewport(0, 0, size.x as i32, size.y as i32);
-        // The nearest has the greatest depth.
+        context.enable(Context::DEPTH_TEST);
+        // The nearest point has the greatest depth.
         context.depth_func(Context::GEQUAL);
         context.clear_depth(0.0);
-        let [red, green, blue] = picture.environment.background.to_array().map(gamma_from_linear);
+        let [red, green, blue, _] = picture.materials.background;
         context.clear_color(red, green, blue, 1.0);
+        opaque(context);
         context.clear(Context::COLOR_BUFFER_BIT | Context::DEPTH_BUFFER_BIT);
-        self.draw(gl, &self.programs.block, &self.blocks);
-        self.draw(gl, &self.programs.corner, &self.triangles);
-        context.use_program(Some(&self.programs.ground));
-        List::draw_bare(gl);
-        // What one sees through hides nothing.
-        context.depth_mask(false);
-        context.enable(Context::BLEND);
+
+        if quality == Quality::Full {
+            context.cull_face(Context::FRONT);
+            draw(&programs.mirrored_block, &self.blocks);
+            context.cull_face(Context::BACK);
+            context.clear(Context::DEPTH_BUFFER_BIT);
+        }
+        draw(&programs.block, &self.blocks);
+        draw(&programs.corner, &self.triangles);
+
+        translucent(context);
+        context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_ALPHA);
+        if quality == Quality::Full {
+            draw(&programs.glow, &self.reflections);
+        }
+        draw(&programs.glow, &self.shadows);
+        if quality > Quality::NoHalos {
+            context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_COLOR);
+            draw(&programs.glow, &self.halos);
+        }
         context.blend_func(Context::SRC_ALPHA, Context::ONE_MINUS_SRC_ALPHA);
-        self.draw(gl, &self.programs.block, &self.ghosts);
-        context.disable(Context::CULL_FACE);
-        self.draw(gl, &self.programs.curtain, &self.curtains);
-        self.draw(gl, &self.programs.line, &self.segments);
-        context.blend_func(Context::ONE, Context::ONE);
-        self.draw(gl, &self.programs.halo, &self.halos);
+        draw(&programs.curtain, &self.curtains);
+        draw(&programs.line, &self.segments);
     }
 
-    /// Writes what changed since the last frame.
+    /// Uploads what changed since the last frame.
     fn follow(&mut self, gl: &Gl, picture: &mut Picture, sight: &Sight, size: UVec2) {
-        self.stale |=
-            self.blocks.follow(gl, &mut picture.blocks) | self.triangles.follow(gl, &mut picture.triangles);
-        self.ghosts.follow(gl, &mut picture.ghosts);
+        self.blocks.follow(gl, &mut picture.blocks);
+        self.triangles.follow(gl, &mut picture.triangles);
+        self.shadows.follow(gl, &mut picture.shadows);
+        self.reflections.follow(gl, &mut picture.reflections);
         self.curtains.follow(gl, &mut picture.curtains);
         self.segments.follow(gl, &mut picture.segments);
         self.halos.follow(gl, &mut picture.halos);
+
         self.materials.set(gl, &picture.materials);
-        self.dimming.set(gl, &picture.dimming);
-        let eye = Eye::new(sight, &picture.environment, size);
-        self.stale |= self.eye.value.is_none_or(|old| !old.is_lit_as(&eye));
-        self.eye.set(gl, &eye);
+        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, size));
     }
+}
 
-    fn draw(&self, gl: &Gl, program: &WebGlProgram, list: &List) {
-        gl.context.use_program(Some(program));
-        list.draw(gl);
-    }
+fn opaque(context: &Context) {
+    context.enable(Context::CULL_FACE);
+    context.disable(Context::BLEND);
+    context.depth_mask(true);
+}
 
-    /// Draws the shadow map: what the light sees first.
-    fn cast(&self, gl: &Gl) {
-        let context = &gl.context;
-        context.bind_texture(Context::TEXTURE_2D, None);
-        context.bind_framebuffer(Context::FRAMEBUFFER, Some(&self.shadows.frame));
-        context.viewport(0, 0, SHADOW_MAP as i32, SHADOW_MAP as i32);
-        context.depth_func(Context::LEQUAL);
-        context.clear_depth(1.0);
-        context.clear(Context::DEPTH_BUFFER_BIT);
-        context.enable(Context::POLYGON_OFFSET_FILL);
-        context.polygon_offset(1.5, 2.0);
-        self.draw(gl, &self.programs.block_shadow, &self.blocks);
-        self.draw(gl, &self.programs.corner_shadow, &self.triangles);
-        context.disable(Context::POLYGON_OFFSET_FILL);
-        context.bind_framebuffer(Context::FRAMEBUFFER, None);
-    }
+fn translucent(context: &Context) {
+    context.disable(Context::CULL_FACE);
+    context.enable(Context::BLEND);
+    context.depth_mask(false);
 }
 
 /// Values that all shaders read.
@@ -213,39 +204,5 @@ impl<T: Pod + PartialEq> Uniform<T> {
         gl.context.bind_buffer(Context::UNIFORM_BUFFER, Some(&self.buffer));
         let bytes = bytemuck::bytes_of(value);
         gl.context.buffer_sub_data_with_i32_and_u8_array(Context::UNIFORM_BUFFER, 0, bytes);
-    }
-}
-
-/// The shadow map.
-struct Shadows {
-    map: WebGlTexture,
-    frame: WebGlFramebuffer,
-}
-
-impl Shadows {
-    fn new(gl: &Gl) -> Result<Self, String> {
-        let gl = &gl.context;
-        let map = gl.create_texture().ok_or("the WebGL context was lost")?;
-        let kind = Context::TEXTURE_2D;
-        gl.bind_texture(kind, Some(&map));
-        gl.tex_storage_2d(kind, 1, Context::DEPTH_COMPONENT24, SHADOW_MAP as i32, SHADOW_MAP as i32);
-        for (name, value) in [
-            // WebGL leaves linear filtering of a depth texture undefined, so the shader blends the samples.
-            (Context::TEXTURE_MIN_FILTER, Context::NEAREST),
-            (Context::TEXTURE_MAG_FILTER, Context::NEAREST),
-            (Context::TEXTURE_WRAP_S, Context::CLAMP_TO_EDGE),
-            (Context::TEXTURE_WRAP_T, Context::CLAMP_TO_EDGE),
-            (Context::TEXTURE_COMPARE_MODE, Context::COMPARE_REF_TO_TEXTURE),
-            (Context::TEXTURE_COMPARE_FUNC, Context::LEQUAL),
-        ] {
-            gl.tex_parameteri(kind, name, value as i32);
-        }
-        let frame = gl.create_framebuffer().ok_or("the WebGL context was lost")?;
-        gl.bind_framebuffer(Context::FRAMEBUFFER, Some(&frame));
-        let depth = Context::DEPTH_ATTACHMENT;
-        gl.framebuffer_texture_2d(Context::FRAMEBUFFER, depth, kind, Some(&map), 0);
-        gl.bind_framebuffer(Context::FRAMEBUFFER, None);
-        gl.bind_texture(kind, None);
-        Ok(Self { map, frame })
     }
 }

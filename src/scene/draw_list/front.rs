@@ -34,6 +34,18 @@ impl DrawList {
         self.fin(&rack.out_of(patch, 0.0), Vec3::new(patch.size.x, depth, patch.size.y), 0.004, material);
     }
 
+    /// A flat patch of color.
+    pub(crate) fn decal(&mut self, rack: &Frame, patch: &Patch, depth: f32, material: MaterialId) {
+        self.rectangle(&rack.moved(patch.point(depth)), patch.size, material);
+    }
+
+    /// The two bars of a pause.
+    pub(crate) fn pause_mark(&mut self, rack: &Frame, tile: &Patch, depth: f32, material: MaterialId) {
+        for side in [-0.13, 0.13] {
+            self.decal(rack, &tile.part(Vec2::X * side, Vec2::new(0.125, 0.48)), depth, material);
+        }
+    }
+
     pub(crate) fn border(&mut self, rack: &Frame, patch: &Patch, depth: f32, pen: Pen) {
         let corners = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5), (-0.5, -0.5)];
         let corners = corners.map(|(x, y)| rack.point(patch.part(Vec2::new(x, y), Vec2::ZERO).point(depth)));

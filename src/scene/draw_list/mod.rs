@@ -4,6 +4,7 @@
 //! lists; one that did not is not touched.
 
 mod front;
+mod light;
 mod line;
 mod solid;
 
@@ -11,9 +12,8 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 
 pub(super) use self::solid::Frame;
-pub(super) use crate::render::{DrawList, Pen};
-use crate::render::{Halo, Picture, Zone};
-use crate::theme::palette::MaterialId;
+pub(super) use crate::render::{DrawList, Opacity, Pen};
+use crate::render::{Picture, Zone};
 
 /// A system's own zone of the picture, and the value that it was last drawn from.
 #[derive(SystemParam)]
@@ -31,12 +31,5 @@ impl<T: PartialEq + Send + Sync> CachedZone<'_, '_, T> {
             draw(&mut draw_list, self.shown.insert(value));
             self.picture.print(&mut self.zone, &draw_list);
         }
-    }
-}
-
-impl DrawList {
-    /// A soft disc that faces the camera, with a radius in meters and a strength of up to 1.
-    pub(crate) fn halo(&mut self, at: Vec3, radius: f32, material: MaterialId, strength: f32) {
-        self.halos.push(Halo::new(at, radius, material, strength));
     }
 }

@@ -5,7 +5,7 @@ use std::f32::consts::TAU;
 use bevy::prelude::*;
 use switchyard_view::layout::pose::Pose;
 
-use crate::render::{Block, DrawList, Triangle};
+use crate::render::{Block, DrawList, Glow, Opacity, Triangle};
 use crate::theme::palette::MaterialId;
 
 /// A frame to build in: y is up, the origin is the middle of the underside.
@@ -54,8 +54,17 @@ impl Frame {
         local * self.scale
     }
 
-    fn block(&self, size: Vec3, chamfer: f32, material: MaterialId, alpha: f32) -> Block {
-        Block::new(self.at, self.turn, size * self.scale, chamfer * self.scale, material, alpha)
+    fn block(&self, size: Vec3, chamfer: f32, material: MaterialId) -> Block {
+        Block::new(self.at, self.turn, size * self.scale, chamfer * self.scale, material)
+    }
+
+    /// A blurred rectangle in the frame's horizontal plane.
+    pub(crate) fn glow(&self, size: Vec2, blur: f32, material: MaterialId, opacity: Opacity) -> Glow {
+        Glow::new(self.at, Some(self.turn), size * self.scale, blur * self.scale, material, opacity)
+    }
+
+    pub(crate) fn scaled(&self, by: f32) -> Self {
+        Self { scale: self.scale * by, ..*self }
     }
 
     /// Corner `i` of a regular polygon around the frame's y axis, at height `y`.
@@ -68,17 +77,12 @@ impl Frame {
 impl DrawList {
     /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
     pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.blocks.push(frame.block(size, chamfer, material, 1.0));
+        self.blocks.push(frame.block(size, chamfer, material));
     }
 
     /// A box that darkens toward its foot, as a fin does between its neighbors.
     pub(crate) fn fin(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.blocks.push(frame.block(size, chamfer, material, 1.0).with_dark_foot(0.84));
-    }
-
-    /// A see-through box with this opacity.
-    pub(crate) fn ghost(&mut self, frame: &Frame, size: Vec3, material: MaterialId, alpha: f32) {
-        self.ghosts.push(frame.block(size, 0.0, material, alpha));
+        self.blocks.push(frame.block(size, chamfer, material).with_dark_foot(0.6));
     }
 
     /// A flat convex face; its winding is turned so that it looks away from `inside`.
@@ -89,6 +93,51 @@ impl DrawList {
         for i in 1..points.len() - 1 {
             let (b, c) = if outward { (i, i + 1) } else { (i + 1, i) };
             self.triangles.push(Triangle::new([0, b, c].map(|k| points[k]), normal, material));
+        }
+    }
+
+    /// A flat rectangle around the frame's origin that faces along its z axis. It is much cheaper to draw than a box.
+    pub(crate) fn rectangle(&mut self, frame: &Frame, size: Vec2, material: MaterialId) {
+        let [middle, right, up] = [
+            frame.at,
+            frame.turn * Vec3::X * (0.5 * size.x * frame.scale),
+            frame.turn * Vec3::Y * (0.5 * size.y * frame.scale),
+        ];
+        let (low, high, normal) = (middle - right - up, middle + right + up, frame.turn * Vec3::Z);
+        self.triangles.extend(
+            [[low, middle + right - up, high], [low, high, middle - right + up]]
+                .map(|corners| Triangle::new(corners, normal, material)),
+        );
+    }
+
+    /// The outline of such a rectangle.
+    pub(crate) fn hollow_rectangle(&mut self, frame: &Frame, size: Vec2, width: f32, material: MaterialId) {
+        for reach in [(size - width) / 2.0, (width - size) / 2.0] {
+            self.rectangle(&frame.moved(Vec3::Y * reach.y), Vec2::new(size.x - width, width), material);
+            self.rectangle(&frame.moved(Vec3::X * reach.x), Vec2::new(width, size.y - width), material);
+        }
+    }
+
+    /// A flat ring that faces the same way. It covers `share` of a turn, counterclockwise from the top.
+    pub(crate) fn dial(
+        &mut self,
+        frame: &Frame,
+        (inner, outer): (f32, f32),
+        share: f32,
+        material: MaterialId,
+    ) {
+        let (steps, normal) = ((32.0 * share).ceil() as u8, frame.turn * Vec3::Z);
+        let spoke = |step: u8| {
+            let way = Vec2::from_angle(share * TAU * f32::from(step) / f32::from(steps)).perp().extend(0.0);
+            [inner, outer].map(|radius| frame.point(way * radius))
+        };
+        let mut last = spoke(0);
+        for next in (1..=steps).map(spoke) {
+            self.triangles.extend(
+                [[last[0], last[1], next[1]], [last[0], next[1], next[0]]]
+                    .map(|corners| Triangle::new(corners, normal, material)),
+            );
+            last = next;
         }
     }
 
@@ -170,25 +219,6 @@ impl DrawList {
         for side in [-1.0, 1.0] {
             let half = Vec3::new(x, side * y, 0.0);
             self.bar(frame.point(-half), frame.point(half), frame.length(thick), MaterialId::Bad);
-        }
-    }
-
-    /// A slab between two lines of equal length on the floor, for instance two arcs, from its underside to `top`.
-    pub(crate) fn slab(&mut self, inner: &[Vec3], outer: &[Vec3], top: f32, material: MaterialId) {
-        let up = |point: Vec3| point.with_y(top);
-        for i in 1..inner.len().min(outer.len()) {
-            let (a, b, c, d) = (inner[i - 1], inner[i], outer[i], outer[i - 1]);
-            let inside = (a + b + c + d) / 4.0;
-            self.face(&[up(a), up(b), up(c), up(d)], inside, material);
-            self.face(&[a, b, up(b), up(a)], inside, material);
-            self.face(&[d, c, up(c), up(d)], inside, material);
-        }
-        if let (Some(&a), Some(&b), Some(&c), Some(&d)) =
-            (inner.first(), outer.first(), inner.last(), outer.last())
-        {
-            let inside = (a + b + c + d) / 4.0;
-            self.face(&[a, b, up(b), up(a)], inside, material);
-            self.face(&[c, d, up(d), up(c)], inside, material);
         }
     }
 }

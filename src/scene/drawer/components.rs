@@ -7,7 +7,7 @@ use switchyard_fabric::Part;
 use switchyard_model::GpuFault;
 use switchyard_view::layout::drawer::{CPUS, Component};
 use switchyard_view::scene_hardware::{Condition, Instance, MIG_SLOTS};
-use switchyard_view::scene_state::Slot;
+use switchyard_view::scene_state::{Run, Slot};
 
 use super::Inside;
 use crate::scene::draw_list::{DrawList, Frame, Pen};
@@ -47,12 +47,16 @@ pub(super) fn draw(draw_list: &mut DrawList, inside: &Inside) {
     }
     for cpu in (0..CPUS).map(|index| drawer.cpu(index)).filter(|cpu| inside.shows(cpu.at)) {
         let at = inside.frame().moved(cpu.at);
-        draw_list.block(&at, (cpu.size * 1.2).with_y(0.007), 0.002, MaterialId::Tray);
-        draw_list.block(&at, cpu.size, 0.006, MaterialId::RackPost);
+        draw_list.block(&at, (cpu.size * 1.2).with_y(0.007), 0.002, MaterialId::Bezel);
+        draw_list.block(&at, cpu.size, 0.006, MaterialId::Handle);
         for x in [-0.175, -0.15, -0.125, -0.1, 0.1, 0.125, 0.15, 0.175] {
             draw_list.fin(&at.moved(Vec3::X * x), Vec3::new(0.009, 0.034, 0.17), 0.002, MaterialId::Chassis);
         }
     }
+}
+
+const fn sink_material(run: Run) -> MaterialId {
+    if run.is_lit() { MaterialId::Block(run.colour) } else { MaterialId::GpuIdle }
 }
 
 fn socket(draw_list: &mut DrawList, inside: &Inside, gpu: &Component) {
@@ -72,7 +76,7 @@ fn whole_gpu(draw_list: &mut DrawList, inside: &Inside, index: usize, slot: &Slo
         condition == Some(Condition::Dead) || slot.fault.is_some_and(|fault| fault != GpuFault::Unavailable);
     let (material, height) = match slot.run {
         _ if is_broken => (MaterialId::Bad, IDLE),
-        Some(run) => (MaterialId::Run(run.colour), 1.0),
+        Some(run) => (sink_material(run), 1.0),
         None if inside.is_down() => (MaterialId::GpuDead, IDLE),
         None => (MaterialId::GpuIdle, IDLE),
     };
@@ -90,8 +94,15 @@ fn whole_gpu(draw_list: &mut DrawList, inside: &Inside, index: usize, slot: &Slo
         0.003,
         material,
     );
-    if let Some(color) = slot.held.map(|held| held.colour).or(slot.reserved).or(inside.node.reserved) {
-        draw_list.outline(&at, gpu.size + 0.012, Pen::new(MaterialId::Reserved(color), 1.6).alpha(0.8));
+    if let Some(color) = slot
+        .run
+        .filter(|run| !run.is_lit())
+        .or(slot.held)
+        .map(|held| held.colour)
+        .or(slot.reserved)
+        .or(inside.node.reserved)
+    {
+        draw_list.outline(&at, gpu.size + 0.012, Pen::new(MaterialId::Mark(color), 1.6).alpha(0.8));
     }
     let condition = if is_broken { Some(Condition::Dead) } else { condition };
     if condition == Some(Condition::Slow) {
@@ -112,8 +123,8 @@ fn split_gpu(draw_list: &mut DrawList, inside: &Inside, gpu: &Component, instanc
         let Component { at, size } = inside.drawer.instance(instance);
         let (material, height) = match instance.run {
             _ if instance.is_broken => (MaterialId::Bad, 0.4),
-            Some(run) => (MaterialId::Run(run.colour), 1.0),
-            None => (MaterialId::RackPost, 0.4),
+            Some(run) => (sink_material(run), 1.0),
+            None => (MaterialId::Handle, 0.4),
         };
         draw_list.fin(&frame.moved(at), size.with_y(size.y * height), 0.004, material);
     }
@@ -128,7 +139,7 @@ fn nic(draw_list: &mut DrawList, inside: &Inside, index: usize, silver: Material
     draw_list.block(&at.moved(Vec3::Z * -size.z / 4.0), cage, 0.004, part_material(condition, silver));
     for fin in 0..5_u8 {
         let fin = at.moved(Vec3::new((f32::from(fin) - 2.0) * size.x / 5.5, 0.0, size.z / 4.0));
-        draw_list.fin(&fin, Vec3::new(size.x / 10.0, 0.026, 0.4 * size.z), 0.001, MaterialId::RackPost);
+        draw_list.fin(&fin, Vec3::new(size.x / 10.0, 0.026, 0.4 * size.z), 0.001, MaterialId::Handle);
     }
     mark(draw_list, inside, &Component { at: nic.at - Vec3::Z * size.z / 4.0, size: cage }, condition);
 }
@@ -147,7 +158,7 @@ fn mark(draw_list: &mut DrawList, inside: &Inside, component: &Component, condit
         let length = 0.9 * component.size.x.min(component.size.z);
         for turn in [0.5 * FRAC_PI_2, -0.5 * FRAC_PI_2] {
             let bar: Frame = top.turned(Quat::from_rotation_y(turn));
-            draw_list.block(&bar, Vec3::new(length, 0.007, 0.14 * length), 0.0, MaterialId::Pip);
+            draw_list.block(&bar, Vec3::new(length, 0.007, 0.14 * length), 0.0, MaterialId::Recess);
         }
     }
 }

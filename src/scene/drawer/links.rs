@@ -33,7 +33,7 @@ pub(super) fn draw(draw_list: &mut DrawList, inside: &Inside) {
             let (pen, lift) = match (condition(inside, slot, &bundle), traffic) {
                 (Some(Condition::Dead), _) => (Pen::new(MaterialId::Bad, 1.6).dashed(0.03), 0.004),
                 (Some(Condition::Slow), _) => (Pen::new(MaterialId::Warn, 1.5), 0.004),
-                (None, Some(color)) => (Pen::new(MaterialId::Reserved(color), 1.3).alpha(0.85), 0.002),
+                (None, Some(color)) => (Pen::new(MaterialId::Mark(color), 1.3).alpha(0.85), 0.002),
                 (None, None) => (Pen::new(MaterialId::Cable, 1.1).alpha(0.6), 0.0),
             };
             for link in 0..bundle.links {
@@ -54,7 +54,7 @@ fn cable(draw_list: &mut DrawList, inside: &Inside, index: usize) {
     let (frame, nic) = (inside.frame(), inside.drawer.nic(index));
     let from = nic.at + Vec3::new(0.0, 0.02, -nic.size.z / 2.0);
     let traffic = inside.open.nic_traffic.get(index).copied().flatten();
-    let healthy = traffic.map_or(MaterialId::RackPost, MaterialId::Run);
+    let healthy = traffic.map_or(MaterialId::Handle, MaterialId::Block);
     let material = part_material(inside.condition(Part::Nic(inside.node.id, index as u32)), healthy);
     let plug = Vec3::new(0.4 * nic.size.x, 0.022, 0.05);
     draw_list.block(&frame.moved(from - Vec3::new(0.0, 0.011, 0.02)), plug, 0.003, material);

@@ -136,7 +136,7 @@ fn draw_beads(
     let size = inside.map_or(0.0, |inside| inside.frame().length(0.012));
     zone.show(inside.map(|inside| links::beads(inside, *phase)).unwrap_or_default(), |draw_list, beads| {
         for bead in beads {
-            draw_list.block(&Frame::at(*bead), Vec3::splat(size), size / 3.0, MaterialId::Selected);
+            draw_list.block(&Frame::at(*bead), Vec3::splat(size), size / 3.0, MaterialId::Lamp);
         }
     });
 }
@@ -148,17 +148,17 @@ fn chassis(draw_list: &mut DrawList, inside: &Inside) {
         (frame.moved(Vec3::new(x, y, f32::midpoint(from, to))), to - from)
     };
     let (floor, depth) = along(0.0, -BOARD, from, length);
-    draw_list.block(&floor, Vec3::new(WIDTH, BOARD - 0.004, depth), 0.0, MaterialId::Tray);
+    draw_list.block(&floor, Vec3::new(WIDTH, BOARD - 0.004, depth), 0.0, MaterialId::Bezel);
     draw_list.block(&floor, Vec3::new(WIDTH - 0.05, BOARD, depth), 0.0, MaterialId::Board);
     for side in [-1.0, 1.0] {
         let (wall, depth) = along(side * (WIDTH / 2.0 - 0.008), -BOARD, from, length);
         draw_list.block(&wall, Vec3::new(0.016, 0.062, depth), 0.004, MaterialId::Chassis);
         let (rail, depth) = along(side * (WIDTH / 2.0 + 0.008), -0.022, from, from.max(0.55 * length));
-        draw_list.block(&rail, Vec3::new(0.014, 0.026, depth), 0.004, MaterialId::RackPost);
+        draw_list.block(&rail, Vec3::new(0.014, 0.026, depth), 0.004, MaterialId::Handle);
         let handle = |y: f32, z: f32| frame.point(Vec3::new(side * (WIDTH / 2.0 - 0.02), y, length + z));
         let bend = [handle(0.0, 0.0), handle(0.0, 0.06), handle(0.11, 0.06), handle(0.11, 0.0)];
         bend.windows(2)
-            .for_each(|piece| draw_list.bar(piece[0], piece[1], frame.length(0.013), MaterialId::RackPost));
+            .for_each(|piece| draw_list.bar(piece[0], piece[1], frame.length(0.013), MaterialId::Handle));
     }
     let wall = frame.moved(Vec3::new(0.0, -BOARD, length - 0.03));
     draw_list.block(&wall, Vec3::new(WIDTH, FAN_WALL + BOARD, 0.06), 0.008, MaterialId::Chassis);
@@ -167,7 +167,7 @@ fn chassis(draw_list: &mut DrawList, inside: &Inside) {
             Vec3::new((f32::from(fan) - f32::from(FANS - 1) / 2.0) * 0.16, (FAN_WALL - BOARD) / 2.0, length);
         let fan = frame.moved(middle).turned(Quat::from_rotation_x(std::f32::consts::FRAC_PI_2));
         draw_list.prism(&fan, 16, (0.07, 0.07), 0.002, MaterialId::GpuDead);
-        draw_list.prism(&fan, 10, (0.02, 0.016), 0.012, MaterialId::RackPost);
+        draw_list.prism(&fan, 10, (0.02, 0.016), 0.012, MaterialId::Handle);
         for blade in 0..5_u8 {
             let blade = fan.turned(Quat::from_rotation_y(f32::from(blade) * std::f32::consts::TAU / 5.0));
             let blade = blade.moved(Vec3::X * 0.04).turned(Quat::from_rotation_y(0.5));

@@ -1,15 +1,16 @@
-//! A node as seen from the front. A busy GPU is solid, an idle one has a gray outline, and a reserved one a colored outline.
+//! A node as seen from the front. A working GPU is lit, a stuck one has a pause mark, and an idle or reserved one is an outline.
 
 use bevy::prelude::*;
 use switchyard_actions::accounts::INFERENCE;
 use switchyard_fabric::Part;
 use switchyard_model::GpuFault;
 use switchyard_view::layout::face::{Face, Patch, RELIEF};
+use switchyard_view::layout::racks::EJECTED;
 use switchyard_view::scene_hardware::{Condition, Instance};
 use switchyard_view::scene_state::{Health, Node, Phase, Run, Slot};
 
-use super::{Drawn, NodeView, SlotView, marks, part_material};
-use crate::scene::draw_list::{DrawList, Frame, Pen};
+use super::{Drawn, NodeView, SlotView, chip_material, marks, part_material};
+use crate::scene::draw_list::{DrawList, Frame, Opacity, Pen};
 use crate::scene::ease_out;
 use crate::theme::palette::MaterialId;
 
@@ -20,6 +21,8 @@ const PANEL: f32 = 0.016;
 const LINE: f32 = 0.019;
 /// How much farther the GPUs of the job under the pointer stand out.
 const LIFT: f32 = 0.035;
+/// The floor reflects the tiles up to this height.
+const REFLECTED: f32 = 1.0;
 /// One fin for each of a GPU's compute slices.
 const FINS: u8 = 7;
 
@@ -34,6 +37,10 @@ pub(super) struct NodeFace<'a> {
 impl NodeFace<'_> {
     pub(super) fn draw(&self, draw_list: &mut DrawList) {
         self.chassis(draw_list);
+        if self.is_down() {
+            return marks::draw(draw_list, self);
+        }
+        self.glow(draw_list);
         for (index, (view, slot)) in self.view.slots.iter().zip(&self.node.slots).enumerate() {
             let tile = self.face.tile(index, self.node.slots.len());
             let mut instances = self.instances(index).peekable();
@@ -45,9 +52,21 @@ impl NodeFace<'_> {
             }
         }
         self.switches_and_nics(draw_list);
-        if let Some(color) = self.node.reserved {
-            let frame = self.face.0.shrunk(Vec2::new(0.012, 0.03 * self.face.0.size.y));
-            draw_list.border(&self.frame, &frame, RELIEF, Pen::new(MaterialId::Reserved(color), 2.4));
+        let is_stuck = self.node.runs().any(|run| !run.is_lit());
+        let outline = if is_stuck {
+            Some((MaterialId::Bad, 0.014))
+        } else {
+            self.node
+                .reserved
+                .map(|color| (MaterialId::Mark(color), if self.rack.shows_gap { 0.03 } else { 0.012 }))
+        };
+        if let Some((material, width)) = outline {
+            draw_list.hollow_rectangle(
+                &self.frame.moved(self.face.0.point(RELIEF)),
+                self.face.0.size,
+                f32::min(width, 0.1 * self.face.0.size.y),
+                material,
+            );
         }
         if let Some(area) = self.evicting_area() {
             draw_list.border(
@@ -82,13 +101,19 @@ impl NodeFace<'_> {
 
     fn chassis(&self, draw_list: &mut DrawList) {
         let (frame, face) = (&self.frame, &self.face.0);
-        let body = frame.moved(Vec3::Y * (face.middle.y - 0.48 * face.size.y));
-        let size = Vec3::new(face.size.x - 0.02, 0.96 * face.size.y, self.rack.shape.size.z);
-        draw_list.block(&body, size, 0.0, MaterialId::Tray);
-        let plate = if self.is_down() { MaterialId::TrayDown } else { MaterialId::Chassis };
-        draw_list.plate(frame, face, PLATE, 0.008, plate);
-        let panel = if self.is_down() { MaterialId::GpuDead } else { MaterialId::FacePanel };
-        draw_list.plate(frame, &self.face.panel(), PANEL, 0.0, panel);
+        let depth = 0.08 + EJECTED * self.view.fall;
+        draw_list.block(
+            &frame.out_of(face, PLATE - depth),
+            Vec3::new(face.size.x, depth, face.size.y),
+            0.011,
+            MaterialId::Bezel,
+        );
+        draw_list.decal(
+            frame,
+            &self.face.panel(),
+            PANEL,
+            if self.is_down() { MaterialId::DeadPanel } else { MaterialId::Recess },
+        );
         let light = match self.node.health {
             Health::Up | Health::Draining | Health::Drained => Some(MaterialId::StatusLight),
             Health::Suspect => Some(MaterialId::Warn),
@@ -96,55 +121,36 @@ impl NodeFace<'_> {
             Health::Down => None,
         };
         if let Some(light) = light {
-            draw_list.plate(frame, &self.face.status_light(), LINE, 0.0, light);
+            draw_list.decal(frame, &self.face.status_light(), LINE, light);
         }
         if self.face.is_slim() {
             return;
         }
         for side in [-1.0, 1.0] {
-            let handle = face.part(Vec2::new(side * 0.462, 0.04), Vec2::new(0.018, 0.56));
-            draw_list.plate(
-                frame,
-                &handle,
-                0.05,
-                0.004,
-                if self.is_down() { plate } else { MaterialId::RackPost },
-            );
+            let handle = face.part(Vec2::new(side * 0.462, 0.04), Vec2::new(0.018, 0.46));
+            draw_list.plate(frame, &handle, 0.04, 0.006, MaterialId::Handle);
             for end in [-0.42, 0.42].into_iter().filter(|_| self.rack.is_close) {
                 let screw =
                     Patch { size: Vec2::splat(0.016), ..face.part(Vec2::new(side * 0.468, end), Vec2::ZERO) };
-                draw_list.plate(frame, &screw, PANEL, 0.005, MaterialId::FacePanel);
+                draw_list.plate(frame, &screw, PANEL, 0.005, MaterialId::Recess);
             }
         }
     }
 
     fn idle(&self, draw_list: &mut DrawList, tile: &Patch) {
         let width = if self.rack.is_close { 1.9 } else { 1.3 };
-        let pen = Pen::new(MaterialId::IdleOutline, width).alpha(if self.is_down() { 0.3 } else { 1.0 });
+        let pen = Pen::new(MaterialId::IdleOutline, width);
         draw_list.border(&self.frame, &tile.shrunk(Vec2::splat(0.004)), LINE, pen);
     }
 
     fn busy(&self, draw_list: &mut DrawList, tile: &Patch, run: Run, fins: u8) {
         let (frame, material) = (&self.frame, MaterialId::Run(run.colour));
         let depth = RELIEF + if self.rack.lifted == Some(run.job) { LIFT } else { 0.0 };
-        if self.node.health == Health::Suspect {
-            // The scheduler doesn't know whether the job still runs here.
-            draw_list.ghost(
-                &frame.out_of(tile, 0.0),
-                Vec3::new(tile.size.x, depth, tile.size.y),
-                material,
-                0.38,
-            );
-            draw_list.border(frame, tile, depth, Pen::new(MaterialId::Reserved(run.colour), 1.2).alpha(0.9));
-        } else if run.colour == INFERENCE {
+        if !run.is_lit() {
+            return marks::paused(draw_list, frame, tile, run.colour);
+        }
+        if run.colour == INFERENCE {
             marks::model_replica(draw_list, frame, tile, depth, run.phase);
-        } else if run.phase == Phase::Evicting {
-            draw_list.ghost(
-                &frame.out_of(tile, 0.0),
-                Vec3::new(tile.size.x, depth, tile.size.y),
-                material,
-                0.45,
-            );
         } else if self.rack.is_close && !self.face.is_slim() {
             draw_list.fin_plate(frame, &tile.shrunk(Vec2::splat(0.003)), depth - 0.012, material);
             for fin in 0..fins {
@@ -157,7 +163,41 @@ impl NodeFace<'_> {
                 );
             }
         } else {
-            draw_list.plate(frame, tile, depth, 0.008, material);
+            draw_list.plate(frame, tile, depth, 0.011, material);
+        }
+        let blur = 0.36 * tile.size.min_element();
+        draw_list.halos.push(frame.out_of(tile, LINE).glow(tile.size, blur, material, Opacity(0.4, 0.4)));
+        let height = tile.middle.y;
+        if height < REFLECTED {
+            let (mirrored, strength) =
+                (Patch { middle: tile.middle.with_y(-height), ..*tile }, (-3.5 * height).exp());
+            draw_list.reflections.push(frame.out_of(&mirrored, 0.0).glow(
+                tile.size * Vec2::new(1.0, 1.2),
+                0.02 + 0.075 * height,
+                material,
+                Opacity(0.52 * strength, 0.6 * strength),
+            ));
+        }
+    }
+
+    /// The light that the working GPUs cast on their node, and on the floor.
+    fn glow(&self, draw_list: &mut DrawList) {
+        let Some(run) = self.view.slots.iter().find_map(|slot| slot.run) else { return };
+        let lit = self.view.slots.iter().map(|slot| slot.level).sum::<f32>() / self.view.slots.len() as f32;
+        let (panel, material) = (self.face.panel(), MaterialId::Run(run.colour));
+        draw_list.halos.push(self.frame.out_of(&panel, RELIEF + 0.02).glow(
+            0.74 * panel.size,
+            0.4 * panel.size.y,
+            material,
+            Opacity(0.15 * lit, 0.25 * lit),
+        ));
+        if panel.middle.y < 0.2 + panel.size.y {
+            draw_list.reflections.push(self.frame.moved(panel.point(0.45).with_y(0.0)).glow(
+                Vec2::new(0.8, 0.7),
+                0.4,
+                material,
+                Opacity(0.1 * lit, 0.15 * lit),
+            ));
         }
     }
 
@@ -171,10 +211,11 @@ impl NodeFace<'_> {
             None => {}
         }
         let reserved = view.awaits.or(slot.reserved);
-        if view.level < 1.0 && reserved.is_none() {
+        let paused = slot.run.filter(|run| !run.is_lit()).or(slot.held);
+        if view.level < 1.0 && reserved.is_none() && paused.is_none() {
             self.idle(draw_list, tile);
         }
-        match (view.run.filter(|_| view.level > 0.0), slot.held) {
+        match (view.run.filter(|_| view.level > 0.0), paused) {
             (Some(run), _) => {
                 let filled = ease_out(view.level);
                 self.busy(
@@ -184,11 +225,11 @@ impl NodeFace<'_> {
                     FINS,
                 );
             }
-            (None, Some(held)) => marks::held(draw_list, frame, tile, held.colour),
+            (None, Some(held)) => marks::paused(draw_list, frame, tile, held.colour),
             (None, None) => {}
         }
         if let Some(color) = reserved {
-            draw_list.border(frame, tile, RELIEF + 0.012, Pen::new(MaterialId::Reserved(color), 2.0));
+            draw_list.border(frame, tile, RELIEF + 0.012, Pen::new(MaterialId::Mark(color), 2.0));
         }
     }
 
@@ -219,33 +260,24 @@ impl NodeFace<'_> {
 
     fn switches_and_nics(&self, draw_list: &mut DrawList) {
         let (id, build, gpus) = (self.node.id, &self.rack.build, self.node.slots.len());
-        let silver = if self.is_down() { MaterialId::TrayDown } else { MaterialId::NvSwitch };
+        let silver = chip_material(self.node.has_nvlink_traffic());
         let count = build.links.len();
         let mut parts = Vec::new();
         for index in 0..count {
             let patch = self.face.switch(index, count, gpus);
-            parts.extend(patch.map(|patch| (Part::NvSwitch(id, index as u32), patch, silver, RELIEF)));
+            parts
+                .extend(patch.map(|patch| (Part::NvSwitch(id, index as u32), patch, silver, RELIEF - 0.008)));
         }
-        if let (Some(first), Some(last)) = (parts.first(), parts.last()) {
-            let size = Vec2::new(self.face.panel().size.x * 0.9, 0.006);
-            let bus = Patch { middle: first.1.middle.midpoint(last.1.middle), size };
-            draw_list.plate(&self.frame, &bus, LINE, 0.0, MaterialId::SwitchBox);
-        }
-        let port = |nic: u8| {
-            (Part::Nic(id, nic.into()), self.face.nic(nic, build.nics), MaterialId::FacePanel, PANEL)
-        };
+
+        let port =
+            |nic: u8| (Part::Nic(id, nic.into()), self.face.nic(nic, build.nics), MaterialId::Recess, PANEL);
         parts.extend((0..build.nics).map(port));
         for (part, patch, material, depth) in parts {
             let condition = self.rack.condition(part);
             let color = part_material(condition, material);
-            draw_list.plate(
-                &self.frame,
-                &patch,
-                if condition.is_some() { RELIEF } else { depth },
-                0.005,
-                color,
-            );
+            draw_list.decal(&self.frame, &patch, depth, color);
             if condition.is_some() {
+                draw_list.plate(&self.frame, &patch.shrunk(Vec2::splat(-0.012)), RELIEF + 0.01, 0.005, color);
                 draw_list.halo(self.frame.point(patch.point(0.08)), self.frame.length(0.28), color, 0.55);
             }
         }

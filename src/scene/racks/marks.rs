@@ -7,7 +7,7 @@ use switchyard_view::layout::face::{Patch, RELIEF};
 use switchyard_view::scene_state::{Health, LOADING_STEPS, Phase};
 
 use super::face::NodeFace;
-use crate::scene::draw_list::{DrawList, Frame, Pen};
+use crate::scene::draw_list::{DrawList, Frame, Opacity, Pen};
 use crate::scene::ease_out;
 use crate::theme::palette::MaterialId;
 
@@ -29,8 +29,21 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
         }
         Health::Fenced => fence(draw_list, frame, face),
         Health::Down => {
-            let reach = 0.15 * scale * ease_out(node.view.fall);
-            draw_list.cross(&middle, (reach, reach), 0.045 * scale);
+            let ([cross, _], reach) =
+                (node.face.countdown(), 0.055 * scale.max(0.8) * ease_out(node.view.fall));
+            draw_list.cross(&frame.moved(cross.point(RELIEF)), (reach, reach), 0.026);
+            draw_list.hollow_rectangle(
+                &frame.moved(face.point(RELIEF)),
+                face.size,
+                0.022 * scale,
+                MaterialId::Bad,
+            );
+            draw_list.halos.push(frame.out_of(face, DEPTH).glow(
+                0.9 * face.size,
+                0.13,
+                MaterialId::Bad,
+                Opacity(0.2, 0.2),
+            ));
         }
     }
     if node.node.apart != node.rack.is_apart {
@@ -38,13 +51,10 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
     }
 }
 
-/// A pod holds this GPU without working: the two bars of a pause, in a frame of the job's color.
-pub(super) fn held(draw_list: &mut DrawList, frame: &Frame, tile: &Patch, color: u8) {
-    draw_list.border(frame, tile, RELIEF, Pen::new(MaterialId::Run(color), 2.2));
-    for side in [-1.0, 1.0] {
-        let bar = tile.part(Vec2::X * side * 0.17, Vec2::new(0.18, 0.66));
-        draw_list.plate(frame, &bar, RELIEF, 0.003, MaterialId::Warn);
-    }
+/// A job holds this GPU without working.
+pub(super) fn paused(draw_list: &mut DrawList, frame: &Frame, tile: &Patch, color: u8) {
+    draw_list.border(frame, tile, RELIEF, Pen::new(MaterialId::Mark(color), 1.3).alpha(0.5));
+    draw_list.pause_mark(frame, tile, RELIEF, MaterialId::Mark(color));
 }
 
 /// A GPU of a model replica is a disk, which fills clockwise while the model loads.
@@ -81,7 +91,7 @@ fn question(draw_list: &mut DrawList, at: &Frame, size: f32, is_bright: bool) {
     let point = |(x, y): (f32, f32)| at.point(Vec3::new(x * size, y * size, 0.0));
     let backing =
         at.moved(Vec3::Z * -0.012).turned(Quat::from_rotation_x(PI / 2.0) * Quat::from_rotation_y(PI / 4.0));
-    draw_list.block(&backing, Vec3::new(1.4 * size, 0.004, 1.4 * size), 0.0, MaterialId::FacePanel);
+    draw_list.block(&backing, Vec3::new(1.4 * size, 0.004, 1.4 * size), 0.0, MaterialId::Recess);
     let pen = Pen::new(MaterialId::Warn, 2.0).alpha(if is_bright { 1.0 } else { 0.3 });
     let diamond = [(0.0, 1.0), (1.0, 0.0), (0.0, -1.0), (-1.0, 0.0), (0.0, 1.0)].map(point);
     diamond.windows(2).for_each(|side| draw_list.segment(side[0], side[1], pen));
@@ -111,7 +121,7 @@ fn cone(draw_list: &mut DrawList, at: &Frame, scale: f32, is_hollow: bool) {
         return;
     }
     for (from, to, material) in
-        [(0.0, 0.4, MaterialId::Cone), (0.4, 0.68, MaterialId::ConeBand), (0.68, 1.0, MaterialId::Cone)]
+        [(0.0, 0.4, MaterialId::Cone), (0.4, 0.68, MaterialId::Lamp), (0.68, 1.0, MaterialId::Cone)]
     {
         let piece = base.moved(Vec3::Y * height * from);
         draw_list.prism(&piece, 12, (radius(from), radius(to)), height * (to - from), material);
@@ -122,10 +132,10 @@ fn cone(draw_list: &mut DrawList, at: &Frame, scale: f32, is_hollow: bool) {
 fn fence(draw_list: &mut DrawList, frame: &Frame, face: &Patch) {
     let point = |x: f32, y: f32| frame.point(face.part(Vec2::new(x, y), Vec2::ZERO).point(DEPTH));
     for y in [-0.2, 0.12] {
-        draw_list.bar(point(-0.48, y), point(0.48, y), frame.length(0.016), MaterialId::Fence);
+        draw_list.bar(point(-0.48, y), point(0.48, y), frame.length(0.016), MaterialId::Lamp);
     }
     for x in (-4..=4_i8).map(|post| 0.11 * f32::from(post)) {
-        draw_list.bar(point(x, -0.48), point(x, 0.26), frame.length(0.016), MaterialId::Fence);
+        draw_list.bar(point(x, -0.48), point(x, 0.26), frame.length(0.016), MaterialId::Lamp);
     }
 }
 

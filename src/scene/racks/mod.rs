@@ -4,6 +4,7 @@ mod cabinet;
 mod face;
 mod marks;
 
+use super::stall_wave::{StallWave, before_stall, spread};
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
@@ -12,7 +13,7 @@ use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId};
 use switchyard_view::layout::face::RackShape;
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::layout::racks::{PlacedRack, RackDetail, placed_racks};
+use switchyard_view::layout::racks::{EJECTED, PlacedRack, RackDetail, placed_racks};
 use switchyard_view::scene_hardware::{Build, Condition, Instance};
 use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
 
@@ -20,25 +21,25 @@ use self::face::NodeFace;
 use super::draw_list::{DrawList, Frame};
 use super::drawer::{Sliding, slide};
 use super::flights::{Flights, fly};
-use super::{CurrentScene, Hovered, ReducedMotion, approach};
+use super::{CurrentScene, Hovered, ReducedMotion, approach, ease_out};
 use crate::app::AppSystems;
 use crate::camera::Sight;
 use crate::driver::{Simulation, is_hectic};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
-/// How long a GPU takes to fill and to drain, and a dead node's cross to appear, in seconds.
+/// How long a GPU takes to fill and to drain, and a dead node to slide out, in seconds.
 const RISE: f32 = 0.26;
 const SINK: f32 = 0.32;
 const FALL: f32 = 0.5;
 /// Part of each second for which the mark of a suspect is bright.
 const BRIGHT: f32 = 0.6;
 /// A rack gets its fine details at the first of these widths, in pixels, and loses them at the second. The gap prevents flicker.
-const CLOSE: (f32, f32) = (160.0, 138.0);
+const CLOSE: (f32, f32) = (260.0, 230.0);
 
 pub(super) fn plugin(app: &mut App) {
     // A slot must not show a job while its block is still in the air.
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly).after(slide));
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly).after(slide).after(spread));
 }
 
 /// A rack as it was drawn last.
@@ -59,6 +60,8 @@ struct Drawn {
     faults: Vec<(Part, Condition)>,
     instances: Vec<Instance>,
     is_apart: bool,
+    /// Whether reservations are the subject, and so get wider frames.
+    shows_gap: bool,
     /// The node whose bay is empty, because its drawer is out.
     open: Option<NodeId>,
     /// The job under the pointer.
@@ -92,6 +95,7 @@ impl Drawn {
             faults: faults.copied().collect(),
             instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
             is_apart: rack.is_apart(),
+            shows_gap: scene.staging.shows_gap,
             open: around.open.filter(is_here),
             lifted: around.lifted.filter(|job| runs_here(rack, *job)),
             bright: around.bright || !rack.nodes.iter().any(|node| node.health == Health::Suspect),
@@ -113,11 +117,16 @@ pub(super) const fn part_material(condition: Option<Condition>, healthy: Materia
     }
 }
 
+/// An NVSwitch lights up while a job communicates through it.
+const fn chip_material(has_traffic: bool) -> MaterialId {
+    if has_traffic { MaterialId::Lamp } else { MaterialId::IdleOutline }
+}
+
 /// A node between two states.
 #[derive(Clone, Default)]
 struct NodeView {
     slots: Vec<SlotView>,
-    /// How far the cross of a dead node has appeared, 0 to 1.
+    /// How far a dead node has slid out, 0 to 1.
     fall: f32,
 }
 
@@ -135,7 +144,7 @@ struct SlotView {
 fn draw(
     (scene, sight, sliding): (Res<CurrentScene>, Res<Sight>, Res<Sliding>),
     (hovered, flights, reduced): (Res<Hovered>, Res<Flights>, Res<ReducedMotion>),
-    (time, simulation): (Res<Time<Real>>, Res<Simulation>),
+    (time, simulation, wave): (Res<Time<Real>>, Res<Simulation>, Res<StallWave>),
     mut picture: ResMut<Picture>,
     mut views: Local<BTreeMap<RackId, RackView>>,
     mut before: Local<Option<Surroundings>>,
@@ -143,17 +152,21 @@ fn draw(
     // A rack is redrawn in every frame of an animation.
     let playback = &simulation.playback;
     let is_instant = reduced.0 || playback.playing && is_hectic(scene.0.racks.len(), playback.pace);
-    let seconds = if is_instant { f32::INFINITY } else { time.delta_secs().min(0.1) };
+    let seconds = if is_instant { f32::INFINITY } else { time.delta_secs() };
     let around = Surroundings {
         open: sliding.node(),
         lifted: hovered_job(&scene.0, hovered.0),
         bright: reduced.0 || time.elapsed_secs().fract() < BRIGHT,
     };
-    let may_differ = before.replace(around) != Some(around) || scene.is_changed();
+    let may_differ = before.replace(around) != Some(around) || scene.is_changed() || wave.is_changed();
     let mut gone = std::mem::take(&mut *views);
     for placed in
         placed_racks(&scene.0).into_iter().filter(|placed| placed.detail(&sight) == RackDetail::Hardware)
     {
+        let earlier = wave
+            .ahead_at(placed.place.pose)
+            .map(|job| Rack { nodes: before_stall(&placed.rack.nodes, Some(job)), ..placed.rack.clone() });
+        let placed = PlacedRack { rack: earlier.as_ref().unwrap_or(placed.rack), ..placed };
         let mut view = gone.remove(&placed.rack.id).unwrap_or_default();
         let was_close = view.drawn.as_ref().map(|drawn| drawn.is_close);
         let moves =
@@ -204,6 +217,7 @@ impl RackView {
         cabinet::draw(&mut draw_list, &frame, rack);
         for (place, (node, view)) in rack.nodes.iter().zip(&self.nodes).enumerate() {
             if rack.open != Some(node.id) {
+                let frame = frame.moved(Vec3::Z * EJECTED * ease_out(view.fall));
                 NodeFace { frame, rack, face: rack.shape.face(place), node, view }.draw(&mut draw_list);
             }
         }
@@ -214,7 +228,7 @@ impl RackView {
 impl SlotView {
     fn step(&mut self, slot: &Slot, awaits: Option<u8>, seconds: f32) -> bool {
         let mut moved = std::mem::replace(&mut self.awaits, awaits) != awaits;
-        let target = if awaits.is_some() { None } else { slot.run };
+        let target = if awaits.is_some() { None } else { slot.run.filter(Run::is_lit) };
         match target {
             Some(run) if self.run.is_none_or(|shown| shown.job != run.job) => {
                 // Another job at once: it rises from low, so that the change is seen.

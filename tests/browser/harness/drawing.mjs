@@ -8,15 +8,13 @@
 export function deferDrawing() {
   const DRAWS = /^(clear$|clearBuffer|blitFramebuffer|draw(Arrays|Elements|RangeElements))/;
   const SETS_STATE = /^((en|dis)able$|activeTexture|bind(?!Attrib)|blend|clear|colorMask|cullFace|depth|frontFace|polygonOffset|scissor|stencil|uniform|useProgram|viewport)/;
-  /** @typedef {{ run: () => unknown, drawsOnCanvas: boolean }} Call */
-  /** @type {Call[]} */
+  /** @type {(() => unknown)[]} */
   let frame = [];
-  /** @type {Call[]} The last frame that drew the shadow map, which later frames reuse. */
-  let shadowFrame = [];
   let inFrame = false;
-  let offscreen = false;
+  // Tests skip time, which the app would take for slow frames.
+  Reflect.set(window, 'switchyardQuality', 4);
 
-  /** @param {Call} call */
+  /** @param {() => unknown} call */
   function record(call) {
     if (!inFrame) {
       frame = [];
@@ -34,19 +32,15 @@ export function deferDrawing() {
       /** @param {unknown[]} args */
       value(...args) {
         const run = () => native.apply(this, args);
-        if (name === 'bindFramebuffer') offscreen = args[1] instanceof WebGLFramebuffer;
-        record({ run, drawsOnCanvas: draws && !offscreen });
+        record(run);
         if (!draws) run();
-        else if (offscreen) shadowFrame = frame;
       },
     });
   }
 
   window.deferredDrawing = {
     draw() {
-      const shadows = shadowFrame === frame ? [] : shadowFrame.filter((call) => !call.drawsOnCanvas);
-      for (const call of [...shadows, ...frame]) call.run();
-      shadowFrame = [];
+      for (const run of frame) run();
     },
   };
 }

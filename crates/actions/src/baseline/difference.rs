@@ -47,6 +47,10 @@ pub struct Course {
     pub best_gain: Option<(JobId, SimDuration)>,
     /// Jobs that have started here and still wait in the other course, with their starts; the first few.
     pub started: Vec<(JobId, SimTime)>,
+    /// The GPUs of jobs that are running here, but are still pending in the other course.
+    pub early_units: u32,
+    /// The GPUs of jobs that are running here, but have already ended there.
+    pub late_units: u32,
     /// Jobs that the other course has refused, or was never given. Waits leave them out.
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
@@ -65,8 +69,13 @@ pub struct Point {
     pub waiting: u32,
     pub running: u32,
     pub busy: u32,
+    /// The GPUs that do useful work, and those that stalled jobs hold.
+    pub working: u32,
+    pub stuck: u32,
     /// By all jobs together, since the act.
     pub waited: SimDuration,
+    /// The GPU-seconds of useful work since the act, estimated from all samples.
+    pub worked_secs: u64,
 }
 
 impl Difference {
@@ -96,6 +105,8 @@ struct Side<'a> {
     own_jobs: u32,
     /// How long each job has waited since the act.
     by_job: BTreeMap<JobId, SimDuration>,
+    /// [`Point::worked_secs`] at each sample.
+    worked: BTreeMap<SimTime, u64>,
 }
 
 impl<'a> Side<'a> {
@@ -109,14 +120,48 @@ impl<'a> Side<'a> {
         let (there, all) = (submissions(other), by_job.len());
         by_job.retain(|job, _| there.contains_key(job));
         let shared = waits.iter().filter(|wait| by_job.contains_key(&wait.job)).copied().collect();
-        Side { world, since, from, waits, shared, own_jobs: (all - by_job.len()) as u32, by_job }
+        Side {
+            world,
+            since,
+            from,
+            waits,
+            shared,
+            own_jobs: (all - by_job.len()) as u32,
+            by_job,
+            worked: work_since(world, since),
+        }
     }
 
     fn point(&self, &Sample { at, running, busy, .. }: &Sample) -> Point {
         let waiting = self.waits.iter().filter(|wait| wait.lasts_at(at)).count() as u32;
         let waited =
             self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
-        Point { at, waiting, running, busy, waited }
+        let stuck = self.world.stuck_at(at);
+        Point {
+            at,
+            waiting,
+            running,
+            busy,
+            working: busy.saturating_sub(stuck.busy),
+            stuck: stuck.all,
+            waited,
+            worked_secs: self.worked.get(&at).copied().unwrap_or(0),
+        }
+    }
+
+    /// The GPUs of the jobs that are running here, and have a matching state on the other side.
+    fn units_of_jobs(&self, other: &Side<'_>, matches: fn(JobState) -> bool) -> u32 {
+        let (world, attempts) = (self.world, self.world.attempts());
+        let running = attempts
+            .since(world.now())
+            .into_iter()
+            .filter_map(|index| world.cluster_state().job(attempts.get(index)?.job));
+        running
+            .filter(|job| {
+                other.world.cluster_state().job(job.spec.id).is_some_and(|there| matches(there.state))
+            })
+            .map(|job| crate::words::units_of(world.fleet(), &job.placement.total()))
+            .sum()
     }
 
     fn course(&self, other: &Side<'_>, jobs: u32) -> Course {
@@ -145,6 +190,8 @@ impl<'a> Side<'a> {
             gainers: gains.clone().count() as u32,
             best_gain: gains.max_by_key(|(_, gain)| *gain),
             started: started.take(JOBS_NAMED).collect(),
+            early_units: self.units_of_jobs(other, |state| state == JobState::Pending),
+            late_units: self.units_of_jobs(other, |state| matches!(state, JobState::Finished(_))),
             own_jobs: self.own_jobs,
             failed: world.ledger().jobs.failed,
             scheduler: crate::kubernetes::scheduler_name(&world.policy()).to_owned(),
@@ -157,4 +204,16 @@ impl<'a> Side<'a> {
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }
     }
+}
+
+fn work_since(world: &World, since: SimTime) -> BTreeMap<SimTime, u64> {
+    let (mut total, mut before) = (0.0, since);
+    let samples = world.samples().iter().copied().chain([world.figures()]).filter(|sample| sample.at > since);
+    samples
+        .map(|Sample { at, busy, .. }| {
+            total += f64::from(busy.saturating_sub(world.stuck_at(at).busy))
+                * at.since(std::mem::replace(&mut before, at)).as_secs_f64();
+            (at, total as u64)
+        })
+        .collect()
 }

@@ -65,6 +65,8 @@ pub enum Intent {
     KillNode,
     /// What is selected is cut off. Without a selection, each press replaces the partition with one that teaches the next idea.
     PartitionNetwork,
+    /// The same, but when it is the replicas' turn, the leader is cut off just as it sends its next log entry.
+    PartitionDuringWrite,
     /// The run goes back to just before the visitor's last action, which stays available as a branch.
     Undo,
     /// The dialog for a new cluster appears or goes away.

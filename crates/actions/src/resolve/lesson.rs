@@ -1,6 +1,8 @@
 //! What each press of "Partition the network" does. Each puts up one wall and teaches one idea.
 
+use super::cut::usual_minority;
 use std::collections::BTreeSet;
+use switchyard_model::{SimDuration, SimTime};
 
 use switchyard_model::ReplicaId;
 use switchyard_sim::{Command, Endpoint, World};
@@ -8,6 +10,10 @@ use switchyard_sim::{Command, Endpoint, World};
 use super::has_power;
 use super::power::is_busy;
 use crate::thing::Thing;
+
+/// How far to look ahead for the leader's next entry, in time and in events.
+const LONGEST_WAIT: SimDuration = SimDuration::from_secs(300);
+const MOST_EVENTS: u64 = 30_000;
 
 /// Whether any part of the network is cut.
 pub fn is_partitioned(world: &World) -> bool {
@@ -53,4 +59,30 @@ fn busy_rack(world: &World) -> BTreeSet<Endpoint> {
     let rack =
         racks.iter().find(|rack| rack.nodes.iter().any(|node| is_busy(world, *node))).or(racks.first());
     rack.into_iter().flat_map(|rack| &rack.nodes).copied().map(Endpoint::Node).collect()
+}
+
+/// When the leader next appends an entry, and a minority that includes it. A partition at that moment strands the entry, while
+/// at almost any other the leader steps down before it has anything to write.
+pub(super) fn during_next_write(world: &World) -> Option<(SimTime, BTreeSet<Endpoint>)> {
+    let mut side = next_side(world);
+    if is_partitioned(world) || side.iter().any(|host| !matches!(host, Endpoint::Replica(_))) {
+        return None;
+    }
+    let leader = world.leader()?.0.id();
+    if !side.contains(&Endpoint::Replica(leader)) {
+        side = usual_minority(world).map(|index| Endpoint::Replica(ReplicaId(index as u32))).collect();
+    }
+    let last_index = |world: &World| Some(world.replicas().get(leader.index())?.raft()?.log().last_index());
+    let mut ahead = world.clone();
+    while last_index(&ahead) == last_index(world) {
+        match ahead.next_at() {
+            Some(next)
+                if next.since(world.now()) <= LONGEST_WAIT && ahead.steps() - world.steps() < MOST_EVENTS =>
+            {
+                ahead.run_until(next, u64::MAX)
+            }
+            _ => return Some((world.now(), side)),
+        };
+    }
+    Some((ahead.now(), side))
 }

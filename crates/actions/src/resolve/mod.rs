@@ -34,6 +34,8 @@ pub use power::{has_power, is_busy};
 pub enum Action {
     /// To the world, in this order: part of the run's identity.
     Apply(Vec<Command>),
+    /// The same, after running on to a moment in the near future.
+    ApplyAt(SimTime, Vec<Command>),
     /// Time passes from now on, or does not.
     SetPlaying(bool),
     /// Time stops at the next moment of this kind.
@@ -69,7 +71,9 @@ pub struct Situation<'a> {
 pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
     match action_of(intent, now) {
         // Even a refusal could tell what is broken.
-        Ok(Some(Action::Apply(_))) | Err(_) if now.world.has_hidden_faults() && !only_looks(intent) => {
+        Ok(Some(Action::Apply(_) | Action::ApplyAt(..))) | Err(_)
+            if now.world.has_hidden_faults() && !only_looks(intent) =>
+        {
             Err(IntentError::OnlyLooking)
         }
         action => action,
@@ -102,10 +106,15 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
             let node = selected.or_else(|| victim::node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
             Action::Apply(vec![Command::CrashNode(node)])
         }
-        Intent::PartitionNetwork if now.selection.iter().any(|thing| side_of(now.world, *thing).is_ok()) => {
+        Intent::PartitionNetwork | Intent::PartitionDuringWrite
+            if now.selection.iter().any(|thing| side_of(now.world, *thing).is_ok()) =>
+        {
             return action_of(&Intent::CutSelected, now);
         }
-        Intent::PartitionNetwork => {
+        Intent::PartitionDuringWrite if let Some((at, side)) = lesson::during_next_write(now.world) => {
+            Action::ApplyAt(at, vec![Command::Partition(side)])
+        }
+        Intent::PartitionNetwork | Intent::PartitionDuringWrite => {
             let heal = is_partitioned(now.world).then_some(Command::Heal);
             Action::Apply(
                 heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect(),

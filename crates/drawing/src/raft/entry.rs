@@ -1,6 +1,7 @@
 //! One entry of a Raft log. It is filled once it is committed, and only outlined until then.
 
 use crate::canvas::SMALL_TEXT;
+use crate::point;
 use crate::{Canvas, Color, Dash, Label, Rect};
 
 /// How safe an entry is on a replica.
@@ -27,15 +28,28 @@ pub struct Entry {
     pub texts: Vec<String>,
     /// Facts that are added as far as there is room, such as its term.
     pub details: Vec<String>,
+    /// The entry that this one has overwritten, which is struck out next to it.
+    pub replaces: Option<String>,
 }
 
 impl Entry {
     /// An entry without details.
     pub const fn new(color: Color, safety: Option<Safety>, texts: Vec<String>) -> Entry {
-        Entry { color, is_yours: false, safety, texts, details: Vec::new() }
+        Entry { color, is_yours: false, safety, texts, details: Vec::new(), replaces: None }
     }
 
-    pub(crate) fn draw(&self, canvas: &mut Canvas, key: &str, rect: Rect) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, key: &str, mut rect: Rect) {
+        if let Some(text) = &self.replaces {
+            let (key, old) =
+                (format!("{key}.old"), Rect::new(rect.left, rect.top, 0.34 * rect.width, rect.height));
+            canvas.rect(&key, old, 3.0).stroke(Color::Failed, 1.5, 1.0).dash(Dash::Dashed);
+            canvas
+                .line(&format!("{key}.strike"), &[point(old.left, old.bottom()), point(old.right(), old.top)])
+                .stroke(Color::Failed, 1.5, 1.0);
+            let label = Label::middle(old.center().x, old.center().y).size(SMALL_TEXT).within(old);
+            canvas.label(&format!("{key}.text"), label.plain(text, Color::Failed));
+            rect = Rect::between(old.right() + 3.0, rect.top, rect.right(), rect.bottom());
+        }
         let (color, is_yours) = (self.color, self.is_yours);
         let state = if self.safety == Some(Safety::Committed) { "committed" } else { "uncommitted" };
         let tags = format!("{} {state}", if is_yours { "yours" } else { "entry" });

@@ -48,6 +48,9 @@ pub struct Lab {
     /// Hides the metrics, and on a narrow page the tabs of Details.
     #[serde(default)]
     pub(super) focused: bool,
+    /// What the scene leaves out.
+    #[serde(default)]
+    pub(super) hide: Vec<ScenePart>,
     /// Only while the file is read. It then becomes the diagram of every step that has none.
     diagram: Option<Diagram>,
     pub(super) sweep: Option<Sweep>,
@@ -399,4 +402,12 @@ const fn is_allowed(intent: &Intent) -> bool {
             | OpenMenu
             | CloseBaseline
     )
+}
+
+/// A part of the scene that a lab can leave out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ScenePart {
+    Replicas,
+    Queue,
 }

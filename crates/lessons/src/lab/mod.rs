@@ -24,7 +24,7 @@ mod view;
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
 pub use expression::{Condition, Text};
-pub use file::{Lab, Measured};
+pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use player::Player;

@@ -191,7 +191,7 @@ impl Player {
     pub(super) fn commands_of(&self, intent: &Intent) -> Result<Option<Vec<Command>>, String> {
         let situation = Situation { world: &self.world, selection: &[], playing: false, speed: 1.0 };
         Ok(match resolve(intent, &situation).map_err(|error| error.to_string())? {
-            Some(Action::Apply(commands)) => Some(commands),
+            Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) => Some(commands),
             _ => None,
         })
     }

@@ -90,6 +90,8 @@ pub struct LabView {
     pub highlight: Vec<String>,
     /// Whether the page hides its metrics, and on a narrow page the tabs of Details.
     pub is_focused: bool,
+    /// What the scene leaves out.
+    pub hidden: Vec<super::ScenePart>,
     /// The first and the last rack that the camera shows.
     pub frame: Option<(RackId, RackId)>,
     /// How much of the step's time has passed, from 0 to 1.
@@ -168,6 +170,7 @@ impl Player {
             verdict: guess.filter(|answer| is_graded && answer.reply.is_some()).map(Button::is_correct),
             highlight: step.highlight.clone(),
             is_focused: self.lab.focused,
+            hidden: self.lab.hide.clone(),
             frame: step.frame,
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),

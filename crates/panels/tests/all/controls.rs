@@ -122,7 +122,7 @@ fn heal_is_in_sight_after_a_cut_with_a_long_description() {
     pass(&mut world, 10);
     for size in SIZES {
         let page = page(world.clone(), size, with_tab(Tab::Charts));
-        let caption = page.state().drawn.unwrap().caption.unwrap();
+        let caption = page.state().drawn.as_ref().unwrap().caption.unwrap();
         assert!(caption.contains_rect(page.get_by_label("Heal").rect()), "{size:?}");
     }
 }
@@ -135,7 +135,7 @@ fn the_main_controls_are_there_at_every_width() {
         let controls = [
             ("Kill a node", Intent::KillNode),
             ("Kill the leader", Intent::KillLeader),
-            ("Partition the network", Intent::PartitionNetwork),
+            ("Partition the network", Intent::PartitionDuringWrite),
             ("Backfill", Intent::ToggleBackfill),
             ("Play", Intent::PlayPause),
             ("Restart", Intent::SameStartAgain),

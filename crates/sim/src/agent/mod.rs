@@ -135,6 +135,11 @@ impl Agent {
         })
     }
 
+    /// Whether the part is running here, or has ended and is still to be reported.
+    pub(crate) fn has(&self, part: Part) -> bool {
+        self.parts.contains_key(&part)
+    }
+
     const fn endpoint(&self) -> Endpoint {
         Endpoint::Node(self.node)
     }

@@ -4,6 +4,7 @@ use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, Stream, stream};
 use switchyard_raft::{Config, Index, Payload, PeerId, RawNode, Role, Snapshot, Term};
 
+use super::Overwrite;
 use super::controller::LeaderController;
 use crate::cluster_state::{ClusterState, Entry, peer_id, replica_of};
 use crate::context::{ScheduledEvent, SimContext};
@@ -32,6 +33,7 @@ pub struct Replica {
     process: Option<Process>,
     disk: Disk,
     disk_chance: Stream,
+    last_overwrite: Option<Overwrite>,
 }
 
 /// What a crash wipes out.
@@ -53,6 +55,7 @@ impl Replica {
             life: 0,
             epoch: 0,
             process: None,
+            last_overwrite: None,
             disk: Disk::new(id, seed),
             disk_chance: stream(seed, &format!("disk {}", id.letter())),
         }
@@ -86,6 +89,11 @@ impl Replica {
     /// Its disk.
     pub const fn disk(&self) -> &Disk {
         &self.disk
+    }
+
+    /// The last time that a leader replaced one of its entries.
+    pub const fn last_overwrite(&self) -> Option<Overwrite> {
+        self.last_overwrite
     }
 
     /// Its applied state, while the process runs.
@@ -273,7 +281,12 @@ impl Replica {
                 if message.to == process.node.id() {
                     context.checker.hears(&message, process.node.term());
                 }
+                let overwrite =
+                    Overwrite::by(&message, context.now, |index| process.node.log().term_at(index));
                 drop(process.node.step(message));
+                if overwrite.is_some_and(|old| process.node.log().term_at(old.index) != Some(old.term)) {
+                    self.last_overwrite = overwrite;
+                }
             }
             // Without a leader there is no answer; who wants to know asks again.
             Wire::Ask { question, by } => drop(process.node.read(question, by)),

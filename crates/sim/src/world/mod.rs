@@ -22,6 +22,7 @@ mod scripts;
 mod sensors;
 mod services;
 mod setup;
+mod stalls;
 mod weight;
 mod workload;
 
@@ -37,6 +38,7 @@ use self::fingerprint::fingerprint;
 pub(crate) use self::heartbeats::MOST_NODES_WITH_ALL_HEARTBEATS;
 pub use self::late_start::LateStart;
 pub use self::progress_strip::{ProgressStrip, Stretch, StretchKind};
+pub use self::stalls::{Stall, StallCause, StuckUnits};
 use self::workload::limit_model;
 use crate::agent::Agent;
 use crate::client::Login;
@@ -188,7 +190,8 @@ impl World {
         if at > self.context.now {
             self.look_at_expectations(at);
             if self.context.recorder.sample_is_due(at) {
-                let usage = self.usage();
+                let (usage, stuck) = (self.usage(), self.stuck_at(at));
+                self.context.recorder.sample_stuck(stuck);
                 self.context.recorder.sample(at, usage);
             }
             self.context.now = at;

@@ -1,5 +1,6 @@
 //! One caption: its words, its buttons, and what it points at.
 
+use crate::cost::Cost;
 use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
@@ -8,7 +9,7 @@ use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 
 use crate::inspector::InspectorView;
 
-/// How long the scene stays dimmed for something that has already happened, in seconds of play.
+/// How long a caption points at something that has already happened, in seconds of play.
 const FOCUS_SECS: f64 = 12.0;
 /// A first sentence with more characters than this is too long for a title.
 const LONGEST_TITLE: usize = 90;
@@ -28,8 +29,13 @@ pub enum Topic {
     Finished,
     Baseline,
     NoQuorum,
+    /// The three beats of an election.
     Electing,
+    Voting,
     Elected,
+    /// The network has healed, and the leader is about to replace a stranded log entry.
+    Healing,
+    Replaced,
     /// A node is dead or cut off, and the leader is waiting for its lease to expire.
     Waiting,
     Requeued,
@@ -43,11 +49,33 @@ pub enum Topic {
     Inference,
 }
 
+impl Topic {
+    /// Whether the visitor asked for the caption, so that it comes and goes at once.
+    pub const fn is_requested(self) -> bool {
+        matches!(self, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection)
+    }
+
+    /// Whether the caption follows the run, and has to stay until it can have been read.
+    pub const fn is_timed(self) -> bool {
+        !self.is_requested() && !matches!(self, Topic::Headline | Topic::Script)
+    }
+}
+
 /// A place in the scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Anchor {
     Thing(Thing),
     Point(Vec3),
+    /// The entry at this index of a replica's log.
+    Entry(ReplicaId, u64),
+}
+
+/// The lab that explains an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LabLink {
+    pub name: &'static str,
+    pub title: &'static str,
+    pub question: &'static str,
 }
 
 /// A button in the caption.
@@ -98,8 +126,8 @@ pub enum Shot {
     #[default]
     Cluster,
     ControlPlane,
-    /// One rack of a large cluster, together with the front of the queue.
-    Rack(RackId),
+    /// The replicas in one column for each side of a partition.
+    Logs,
     /// The racks from the first to the last of these, and nothing else.
     Racks(RackId, RackId),
     /// The inside of the open node.
@@ -111,41 +139,30 @@ pub enum Shot {
 /// How the scene points at the subject of a caption.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Focus {
-    /// What stays lit while everything else is dimmed. If it is empty, nothing is dimmed.
-    pub lit: Vec<Thing>,
+    /// What the caption is about. Labels keep off it, and its nodes are outlined.
+    pub subjects: Vec<Thing>,
     pub notes: Vec<Note>,
     pub arrows: Vec<(Thing, Thing, Tone)>,
     pub shot: Shot,
+    /// Whether the time strip of backfill is open.
+    pub shows_gap: bool,
     /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
     pub secs: Option<f64>,
 }
 
 impl Focus {
-    pub(super) fn briefly(lit: Vec<Thing>, notes: Vec<Note>) -> Self {
-        Focus { lit, notes, secs: Some(FOCUS_SECS), ..Focus::default() }
+    pub(super) fn briefly(subjects: Vec<Thing>, notes: Vec<Note>) -> Self {
+        Focus { subjects, notes, secs: Some(FOCUS_SECS), ..Focus::default() }
     }
 
     /// The things that a lab points at, each with its label.
-    pub fn of_pointers(pointers: &[(Thing, String)], dims: bool) -> Self {
+    pub fn of_pointers(pointers: &[(Thing, String)], outlines: bool) -> Self {
         Focus {
-            lit: pointers.iter().filter(|_| dims).map(|(thing, _)| *thing).collect(),
+            subjects: pointers.iter().filter(|_| outlines).map(|(thing, _)| *thing).collect(),
             notes: pointers.iter().map(|(thing, text)| Note::at(*thing, Tone::Plain, text)).collect(),
             ..Focus::default()
         }
     }
-}
-
-/// What the last action cost, shown as a third metric.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cost {
-    pub label: &'static str,
-    pub value: String,
-    pub unit: String,
-    /// How the number comes about.
-    pub detail: String,
-    /// Its definition.
-    pub about: &'static str,
-    pub tone: Tone,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -159,6 +176,9 @@ pub struct Caption {
     pub offers: Vec<Offer>,
     pub focus: Focus,
     pub cost: Option<Cost>,
+    /// Why a live number has moved the unexpected way. The narrator shows it in place of the supporting line.
+    pub reversal: Option<&'static str>,
+    pub lab: Option<LabLink>,
 }
 
 impl Caption {
@@ -202,9 +222,9 @@ impl Caption {
 
     /// Explains a kind of object, and points at one of them.
     pub(super) fn explanation((name, what): (&str, &str), anchor: Anchor) -> Self {
-        let lit = if let Anchor::Thing(thing) = anchor { vec![thing] } else { Vec::new() };
+        let subjects = if let Anchor::Thing(thing) = anchor { vec![thing] } else { Vec::new() };
         let notes = vec![Note { anchor, text: name.to_owned(), tone: Tone::Plain, votes: None }];
-        Self::new(Topic::Explanation, name, what).pointing(Focus { lit, notes, ..Focus::default() })
+        Self::new(Topic::Explanation, name, what).pointing(Focus { subjects, notes, ..Focus::default() })
     }
 
     pub(super) fn pointing(self, focus: Focus) -> Self {
@@ -218,6 +238,11 @@ impl Caption {
     /// All its words.
     pub fn text(&self) -> String {
         format!("{} {}", self.title, self.body).trim().to_owned()
+    }
+
+    /// Its words without the numbers, which may change while it is being read.
+    pub fn wording(&self) -> String {
+        self.text().replace(|letter: char| !letter.is_alphabetic(), "")
     }
 
     /// How long it takes to read: a second to notice it, then 240 words a minute.

@@ -1,6 +1,8 @@
-//! Captions about the replicas: an election step by step, the two sides of a partition, and a lost quorum.
+//! Captions about the replicas: an election in three beats, the two sides of a partition, and a lost quorum.
 
-use glam::Vec3;
+use crate::cost::{Cost, CostChart};
+use switchyard_sim::Command;
+
 use switchyard_actions::quorum::{Quorum, electable, reaches};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, listed};
@@ -8,9 +10,9 @@ use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 
-use super::caption::{Anchor, Caption, Cost, Focus, Note, Shot, Tone, Topic, replicas};
-use crate::layout::control::replica_pose;
-use crate::layout::measures::COLUMN;
+use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
+use super::logs;
+
 use crate::tape::leader_changes;
 
 /// How long the camera stays with a new leader, in seconds.
@@ -26,7 +28,7 @@ pub(crate) fn majority(world: &World) -> (usize, usize) {
 }
 
 /// `Replicas D and E`. A bare "A" would read as an article.
-fn letters(replicas: &[ReplicaId]) -> String {
+pub(super) fn letters(replicas: &[ReplicaId]) -> String {
     let letters: Vec<String> = replicas.iter().map(|id| id.letter().to_string()).collect();
     format!("{} {}", if replicas.len() == 1 { "Replica" } else { "Replicas" }, listed(&letters))
 }
@@ -42,82 +44,77 @@ pub(crate) fn status_of(world: &World, id: ReplicaId) -> Option<Status> {
     Some(world.replicas().get(id.index())?.raft()?.status())
 }
 
-pub(crate) fn is_asking_for_votes(world: &World, id: ReplicaId) -> bool {
-    status_of(world, id).is_some_and(|status| matches!(status.role, Role::PreCandidate | Role::Candidate))
-}
-
 /// Frames the control plane with the votes that `candidate` has, and an arrow from each replica that gave one.
 pub(crate) fn tally(world: &World, candidate: &Status, mut notes: Vec<Note>) -> Focus {
     let (id, needed) = (replica_of(candidate.id), majority(world).0);
     let voters = candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id);
     let arrows: Vec<_> =
         voters.map(|voter| (Thing::Replica(voter), Thing::Replica(id), Tone::Good)).collect();
-    let (votes, kind) =
-        (arrows.len() + 1, if candidate.role == Role::Candidate { "votes" } else { "pre-votes" });
-    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} {kind}"));
+    let votes = arrows.len() + 1;
+    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} votes"));
     notes.insert(0, Note { votes: Some((votes, needed)), ..note });
-    Focus { arrows, ..control_plane(world, notes) }
+    let focus = control_plane(world, notes);
+    // In a column, arrows would cross the logs.
+    if focus.shot == Shot::Logs { focus } else { Focus { arrows, ..focus } }
 }
 
-/// Frames the control plane, and labels both sides of a partition.
+/// Frames the control plane. During a partition, it lines up the logs and points at the entry that can't commit.
 pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
-    let others = electable(world);
-    let (apart, voters) = (minority(world, &others), majority(world).1);
-    if let Some(last) = apart.last().filter(|_| apart.len() < majority(world).0) {
-        let text = format!("Minority: {} of {voters}", apart.len());
-        // A cut-off replica that has timed out raises a flag, which needs a label of its own.
-        let asking = apart.iter().rfind(|id| is_asking_for_votes(world, **id));
-        let other = apart.iter().rfind(|id| Some(*id) != asking).unwrap_or(last);
-        notes.push(Note::at(Thing::Replica(*other), Tone::Bad, text));
-        notes.extend(asking.map(|id| Note::at(Thing::Replica(*id), Tone::Plain, "Can't get enough votes")));
-        let is_unlabeled =
-            |id: &&ReplicaId| notes.iter().all(|note| note.anchor != Anchor::Thing(Thing::Replica(**id)));
-        let farthest = others.iter().filter(is_unlabeled).max_by_key(|id| id.0.abs_diff(last.0));
-        let text = format!("Majority: {} of {voters}", others.len());
-        notes.extend(farthest.map(|id| Note::at(Thing::Replica(*id), Tone::Plain, text)));
-    }
     let all: Vec<ReplicaId> = world.replicas().iter().map(Replica::id).collect();
-    Focus { lit: replicas(&all), notes, shot: Shot::ControlPlane, ..Focus::default() }
+    let is_split = all
+        .windows(2)
+        .any(|pair| world.network().separates(Endpoint::Replica(pair[0]), Endpoint::Replica(pair[1])));
+    notes.extend(logs::stranded_note(world));
+    Focus {
+        subjects: replicas(&all),
+        notes,
+        shot: if is_split { Shot::Logs } else { Shot::ControlPlane },
+        ..Focus::default()
+    }
 }
 
-/// The election that is under way.
+/// Whether a candidate has begun a term that has no entry yet. A pre-vote begins none.
+pub(crate) fn has_new_term(world: &World) -> bool {
+    let mut cores = electable(world).into_iter().filter_map(|id| world.replicas().get(id.index())?.raft());
+    cores.any(|core| core.log().term_at(core.log().last_index()) < Some(core.term()))
+}
+
+/// The first two beats of an election. Their wording stays the same throughout, so that it can be read.
 pub(super) fn under_way(world: &World) -> Caption {
-    let all: Vec<Status> = electable(world).into_iter().filter_map(|id| status_of(world, id)).collect();
-    let title = match world.leader() {
-        Some((leader, _)) => {
-            let is_cut_off = minority(world, &electable(world)).contains(&leader.id());
-            format!(
-                "Leader {} is {}, so the majority holds an election.",
-                leader.id().letter(),
-                if is_cut_off { "cut off" } else { "silent" }
+    let (side, (needed, voters)) = (electable(world), majority(world));
+    let cost = Some(outage(world, outage_began(world), None));
+    if !has_new_term(world) {
+        let title = match minority(world, &side).is_empty() {
+            _ if voters == 1 => "The only replica is about to elect itself.",
+            true => "There is no leader, so the heartbeats have stopped.",
+            false => "The majority side hears no heartbeats from a leader.",
+        };
+        let body = "Each ring is a randomized election timer, which now runs down.";
+        return Caption::new(Topic::Electing, title, body)
+            .pointing(control_plane(world, Vec::new()))
+            .costing(cost);
+    }
+    let candidates =
+        side.iter().filter_map(|id| status_of(world, *id)).filter(|status| status.role == Role::Candidate);
+    let focus = match candidates.clone().max_by_key(|status| (status.term, status.granted.len())) {
+        Some(leading) => {
+            let rivals = candidates.filter(|status| status.id != leading.id);
+            tally(
+                world,
+                &leading,
+                rivals
+                    .map(|rival| {
+                        Note::at(Thing::Replica(replica_of(rival.id)), Tone::Plain, "Also a candidate")
+                    })
+                    .collect(),
             )
         }
-        None if majority(world).1 == 1 => "The only replica is about to elect itself.".to_owned(),
-        None if !minority(world, &electable(world)).is_empty() => {
-            "The majority side has no leader, so it holds an election.".to_owned()
-        }
-        None => "There is no leader, so the Raft replicas hold an election.".to_owned(),
+        None => control_plane(world, Vec::new()),
     };
-    let candidates = all.iter().filter(|status| matches!(status.role, Role::PreCandidate | Role::Candidate));
-    let rivals = candidates.clone().count().saturating_sub(1);
-    let leading =
-        candidates.max_by_key(|status| (status.term, status.role == Role::Candidate, status.granted.len()));
-    let Some(candidate) = leading else {
-        let body = "Each ring is a randomized election timer. The first follower to time out asks for votes.";
-        return Caption::new(Topic::Electing, title, body).pointing(control_plane(world, Vec::new()));
-    };
-    let (id, needed) = (replica_of(candidate.id), majority(world).0);
-    let body = if candidate.role == Role::Candidate {
-        format!("Replica {} is a candidate. It needs {needed} votes, including its own.", id.letter())
-    } else {
-        format!("Replica {} timed out. In a pre-vote, it checks whether it could win.", id.letter())
-    };
-    let body = match rivals {
-        0 => body,
-        1 => format!("{body} Another replica is competing with it."),
-        _ => format!("{body} Others are competing with it."),
-    };
-    Caption::new(Topic::Electing, title, body).pointing(tally(world, candidate, Vec::new()))
+    let body = format!("It needs {needed} of the {voters} votes, including its own.");
+    Caption::new(Topic::Voting, "A replica has timed out, and asks for votes.", body)
+        .pointing(focus)
+        .costing(cost)
 }
 
 /// When `leader` was elected, if it won the first election after `since` and that came soon enough to be a consequence.
@@ -137,7 +134,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
     let (needed, voters) = majority(world);
     let (letter, apart) = (leader.letter(), minority(world, &[leader]));
     let Some(elected) = elected_at(world, leader, since) else { return unaffected(world, leader, &apart) };
-    let cost = scheduling_paused(elected.since(since), "Until a new leader was elected");
+    let cost = outage(world, since, Some((elected, leader)));
     let pause = format!("{} {}", cost.value, cost.unit);
     let (title, body) = if apart.is_empty() {
         let elsewhere = if switchyard_actions::kubernetes::is_in_force(world) {
@@ -150,44 +147,59 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
             format!("Scheduling paused for {pause}, but running jobs continued. {elsewhere}"),
         )
     } else {
-        let (they, _) = pronouns(&apart);
         (
-            "The majority side elected a new leader and kept going.".to_owned(),
+            format!("The majority elected {letter}. {} can't commit.", letters(&apart)),
             format!(
-                "Scheduling paused for {pause}. {} can't reach a quorum of {needed}, so {they} can't commit anything.",
-                letters(&apart)
+                "Committing an entry takes {needed} of the {voters} replicas. Running jobs aren't affected."
             ),
         )
     };
-    let mut notes = vec![Note::at(Thing::Replica(leader), Tone::Good, "New leader")];
-    // The logs change color with the new term, which would otherwise look like a change in health.
-    let followers = world.voters().filter(|replica| replica.is_up() && apart.is_empty()).map(Replica::id);
-    let farthest = followers.filter(|id| *id != leader).max_by_key(|id| id.index().abs_diff(leader.index()));
-    if let Some(id) = farthest {
-        let log = replica_pose(id.index(), world.replicas().len()).at + Vec3::new(0.0, 0.15, COLUMN / 2.0);
-        let text = "Log entries, colored by term".to_owned();
-        notes.push(Note { anchor: Anchor::Point(log), text, tone: Tone::Plain, votes: None });
-    }
-    let focus = control_plane(world, notes);
+    let notes = apart.is_empty().then(|| Note::at(Thing::Replica(leader), Tone::Good, "New leader"));
     Some(
         Caption::new(Topic::Elected, title, body)
-            .pointing(Focus { secs: Some(RESULT_SECS), ..focus })
+            .pointing(result(world, notes.into_iter().collect()))
             .costing(Some(cost)),
     )
 }
 
-fn scheduling_paused(duration: SimDuration, detail: &str) -> Cost {
-    let (value, unit) = match duration.as_secs_f64() {
+/// The camera stays with the logs as long as they are partitioned, and otherwise returns to the cluster.
+fn result(world: &World, notes: Vec<Note>) -> Focus {
+    let focus = control_plane(world, notes);
+    Focus { secs: (focus.shot != Shot::Logs).then_some(RESULT_SECS), ..focus }
+}
+
+/// When the current outage began.
+fn outage_began(world: &World) -> SimTime {
+    let left =
+        leader_changes(world).last().filter(|(_, term)| term.is_none()).map_or(world.now(), |(at, _)| at);
+    // A leader that is cut off takes a while to notice, and commits nothing meanwhile.
+    let notices = world.timing().election_timeout_max();
+    let cause = world.interventions().iter().rfind(|one| {
+        one.at <= left
+            && left.since(one.at) <= notices
+            && matches!(one.command, Command::Partition(_) | Command::Mute(_) | Command::CrashReplica(_))
+    });
+    cause.map_or(left, |one| one.at)
+}
+
+/// The time without commits from `since` until now, or until the election that ended it.
+fn outage(world: &World, since: SimTime, end: Option<(SimTime, ReplicaId)>) -> Cost {
+    let (value, unit) = match end.map_or(world.now(), |(at, _)| at).since(since).as_secs_f64() {
         secs if secs < 100.0 => (format!("{secs:.1}"), "seconds"),
         secs => (grouped((secs / 60.0).round() as u64), "minutes"),
     };
+    let before = world.landmarks().iter().rev().find_map(|record| match record.event {
+        Event::LeaderElected { replica, .. } if record.at <= since => Some(replica.letter()),
+        _ => None,
+    });
     Cost {
-        label: "Scheduling paused",
+        label: "Time unable to commit",
         value,
         unit: unit.to_owned(),
-        detail: detail.to_owned(),
+        detail: if end.is_some() { "Until a new leader was elected" } else { "So far" }.to_owned(),
         about: "How long the cluster went without a working leader. No job can start without one.",
-        tone: Tone::Plain,
+        tone: if end.is_some() { Tone::Plain } else { Tone::Bad },
+        chart: Some(CostChart::Outage { before, after: end.map(|(_, leader)| leader.letter()) }),
     }
 }
 
@@ -207,8 +219,13 @@ fn unaffected(world: &World, leader: ReplicaId, apart: &[ReplicaId]) -> Option<C
         "Leader {} can still reach {reached} of {voters} replicas, and Raft needs only {needed}.",
         leader.letter()
     );
-    let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };
-    Some(Caption::new(Topic::Change, title, body).pointing(focus))
+    let cost = Cost {
+        detail: "The leader kept its quorum".to_owned(),
+        chart: None,
+        tone: Tone::Plain,
+        ..outage(world, world.now(), None)
+    };
+    Some(Caption::new(Topic::Change, title, body).pointing(result(world, Vec::new())).costing(Some(cost)))
 }
 
 pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
@@ -225,7 +242,7 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
         }
     };
     let body = format!("{why} {}", crate::status::running_jobs_now(world).unwrap_or_default());
-    let focus = Focus { secs: Some(RESULT_SECS), shot: Shot::Cluster, ..control_plane(world, Vec::new()) };
+    let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };
     let title = if crate::status::have_all_jobs_stopped(world) {
         match world.services() {
             Some(_) => "There is no quorum, so all training has stopped.",
@@ -234,8 +251,6 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     } else {
         "There is no quorum, so no new job can start."
     };
-    let leaderless_since = leader_changes(world).last().filter(|(_, term)| term.is_none()).map(|(at, _)| at);
-    let cost = leaderless_since
-        .map(|at| Cost { tone: Tone::Bad, ..scheduling_paused(world.now().since(at), "So far") });
+    let cost = Some(outage(world, outage_began(world), None));
     Some(Caption::new(Topic::NoQuorum, title, body.trim_end()).pointing(focus).costing(cost))
 }

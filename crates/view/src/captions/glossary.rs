@@ -12,13 +12,12 @@ use crate::scene_state::{Health, Kind, SceneState};
 /// The name of a thing's kind, and what that is.
 pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
-        Thing::Job(_) => (
-            "Job",
-            "In the queue, a job's width shows its node count, depth its GPUs per node, and height its time limit.",
-        ),
+        Thing::Job(_) => {
+            ("Job", "In the queue, a job has one column for each GPU. Their height shows its time limit.")
+        }
         Thing::Slot(..) => (
             "GPU",
-            "A busy GPU has its job's color, and an idle one is a gray outline. Nodes without GPUs show their CPUs.",
+            "A working GPU is lit in its job's color, and an idle one is a gray outline. Nodes without GPUs show their CPUs.",
         ),
         Thing::Node(_) => {
             ("Node", "A node is a server that runs jobs. It sends the leader a heartbeat every few seconds.")
@@ -55,11 +54,11 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
         ),
         Thing::Replica(_) => (
             "Raft replica",
-            "Each brick is an entry in this replica's log. It is hollow until committed, and its color shows the term.",
+            "This server keeps a copy of the log of decisions. The cells on its front are the latest entries.",
         ),
         Thing::Signal => (
             "Scheduler",
-            "The light is yellow when jobs are pending, green when the queue is empty, and off when there is no leader.",
+            "The light is at the bottom while jobs are pending, at the top when the queue is empty, and off without a leader.",
         ),
         Thing::Storage => (
             "Storage",
@@ -77,7 +76,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
     match detail {
         Detail::Crown => (
             "Leader",
-            "The crown marks the leader, which schedules jobs. A decision is committed once a majority has stored it.",
+            "The crown marks the leader, which schedules jobs. It is hollow if that leader can't reach a majority.",
         ),
         Detail::Flag => (
             "Candidate",
@@ -87,14 +86,14 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
             "Election timer",
             "Each message from the leader resets this timer. If it runs out, the replica starts an election.",
         ),
-        Detail::CommittedLine => (
-            "Commit index",
-            "The squares mark the commit index. Every log entry below them is stored on a majority of the replicas, so it is committed and final.",
+        Detail::Log => (
+            "Raft log",
+            "A solid entry is committed, an outlined one isn't yet, and a dark one is missing. The shade changes with each term.",
         ),
         Detail::Message(kind) => ("Message", about_message(kind)),
         Detail::ReplicaLink => (
-            "Messages from the leader",
-            "At this speed, messages are too fast to see, so their path glows. Slow down to watch them one by one.",
+            "Replica network",
+            "The replicas exchange messages over this line. Slow down to watch them one by one.",
         ),
         Detail::Reservation => (
             "Reservation",
@@ -103,7 +102,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (
             "Network partition",
-            "The striped area is isolated. Sparks are lost messages, and arrows show a direction that still works.",
+            "No message crosses this wall. Sparks are lost messages, and arrows show a direction that still works.",
         ),
         Detail::Cable => (
             "Network cable",
@@ -116,9 +115,10 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
             "Service connection",
             "This pipe links the control plane to storage or accounting. Records pile up in it when accounting is down.",
         ),
-        Detail::Track => {
-            ("Track", "Jobs travel along this track from the queue, past the control plane, to a rack.")
-        }
+        Detail::Stuck => (
+            "Stuck GPUs",
+            "Pause marks mean that a job holds these GPUs without making progress. It is waiting for a node, hung, or restarting.",
+        ),
         Detail::Lane => (
             "Queue",
             "Pending jobs wait here, with the first one next to the signal light. A larger block is a larger job.",
@@ -155,9 +155,10 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
             "The hollow cone means that this node is finishing its jobs and accepts no new ones.",
         ),
         Health::Drained => ("Drained node", "The cone means that this node was taken out of service."),
-        Health::Down => {
-            ("Dead node", "The X means that this node is down. Any work in progress on it was lost.")
-        }
+        Health::Down => (
+            "Dead node",
+            "The X means that this node is down. The ring counts down its lease, and then its jobs are requeued.",
+        ),
     }
 }
 

@@ -1,7 +1,9 @@
 //! The caption before anything has been done: it says what the page is.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::RACKS_PER_POD;
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
 use switchyard_model::{NodeId, Reliability};
 use switchyard_settings::cluster_plan::LLAMA3_NODES;
@@ -66,13 +68,19 @@ fn llama3(world: &World) -> Option<Caption> {
     }
     let hours = 24_000.0 / (reliability.failure_rate * f64::from(LLAMA3_NODES));
     let title = format!("Among Llama 3's 16,384 GPUs, a node fails every {hours:.0} hours.");
-    let body = "That is Meta's published rate. The jobs, racks, checkpoints, spares and repair times here are our assumptions.";
+    let body = "That is Meta's published rate. The jobs, racks, checkpoints, spares, and restart and repair times here are our assumptions.";
     (world.units() == 8 * LLAMA3_NODES).then(|| Caption::new(Topic::Headline, title, body))
 }
 
 /// The caption of an open node in which nothing is selected.
 pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
     let (name, click) = (node_name(world.fleet(), node), if has_touch { "Tap" } else { "Click" });
+    let thing = Thing::Node(node);
+    let power = if has_power(world, thing) {
+        Offer::new("Kill node", Intent::Kill(thing))
+    } else {
+        Offer::new("Restart node", Intent::Restart(thing))
+    };
     let hint = format!("{click} a part to see what it does, or to break it.");
     let (title, body) = match world.fabric().map(switchyard_fabric::Fabric::hardware) {
         Some(hardware) if !hardware.has_nvlink() => {
@@ -89,7 +97,7 @@ pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
         ),
     };
     Caption {
-        offers: vec![Offer::new("Close", Intent::OpenNode(None))],
+        offers: vec![power, Offer::new("Close", Intent::OpenNode(None))],
         ..Caption::new(Topic::Selection, title, body)
     }
 }

@@ -1,12 +1,13 @@
 //! The jobs that a fault interrupted, and the work that they lost.
 
+use crate::cost::{Cost, CostChart};
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime, with_cost};
 use switchyard_sim::{JobState, World};
 
-use super::caption::{Cost, Tone};
+use super::caption::Tone;
 
 /// A job that was running on a node when that node failed or was cut off.
 #[derive(Clone, Debug)]
@@ -82,10 +83,42 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
     (found, ended)
 }
 
-/// What these jobs have lost so far, by the ledger.
-fn lost_hours(world: &World, victims: &[Victim]) -> f64 {
-    let requeued = victims.iter().filter(|victim| victim.requeued.is_some());
-    requeued.map(|victim| world.lost_by(victim.job).as_hours_f64()).sum()
+/// What these jobs had lost by `at`. Until a job is requeued, that is the time since the fault. Then the ledger adds its unsaved work.
+fn lost_hours(world: &World, victims: &[Victim], at: SimTime) -> f64 {
+    let lost = |victim: &Victim| match victim.requeued {
+        Some(requeued) if requeued <= at => world.lost_by(victim.job).as_hours_f64(),
+        _ => unit_hours(victim.units, at.since(victim.hit)),
+    };
+    victims.iter().map(lost).sum()
+}
+
+fn unit_hours(units: u32, time: SimDuration) -> f64 {
+    f64::from(units) * time.as_secs_f64() / 3_600.0
+}
+
+/// The chart of a total that began to grow at `since`.
+fn chart(world: &World, since: SimTime, total: impl Fn(SimTime) -> f64) -> Option<CostChart> {
+    const STEPS: u64 = 60;
+    let times = (0..=STEPS)
+        .map(|step| since + SimDuration::from_micros(world.now().since(since).as_micros() * step / STEPS));
+    CostChart::total(&times.map(|at| (at, total(at))).collect::<Vec<_>>())
+}
+
+/// The cost of nodes that have been unavailable since `at`, when no job lost any work.
+pub(super) fn lost_capacity(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Cost {
+    let (fleet, time) = (world.fleet(), world.now().since(at));
+    let units: u32 =
+        nodes.iter().filter_map(|node| Some(units_of(fleet, &fleet.node(*node)?.capacity))).sum();
+    let lost = unit_hours(units, time);
+    Cost {
+        label: "Lost capacity",
+        value: hours(lost),
+        unit: hours_unit(world, lost),
+        detail: format!("{} × {}", counted(units.into(), unit(fleet)), exact_minutes(time)),
+        about: "The time for which these nodes have been unable to start jobs.",
+        tone: Tone::Bad,
+        chart: chart(world, at, |until| unit_hours(units, until.since(at))),
+    }
 }
 
 /// `9.1`, or `554` where a decimal would say nothing.
@@ -95,7 +128,7 @@ pub(crate) fn hours(amount: f64) -> String {
 
 /// `9.1 GPU-hours`.
 pub(super) fn lost_work(world: &World, victims: &[Victim]) -> String {
-    let lost = lost_hours(world, victims);
+    let lost = lost_hours(world, victims, world.now());
     format!("{} {}", hours(lost), hours_unit(world, lost))
 }
 
@@ -119,13 +152,18 @@ pub(crate) fn has_checkpoints(world: &World) -> bool {
     world.reliability().is_some_and(|reliability| reliability.checkpoint.is_some())
 }
 
-/// Nothing until the first of them is requeued.
+/// The work that these jobs have lost so far.
 pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     let unit = unit(world.fleet());
     let requeued: Vec<&Victim> = victims.iter().filter(|victim| victim.requeued.is_some()).collect();
-    let lost = lost_hours(world, victims);
+    let lost = lost_hours(world, victims, world.now());
     let detail = match requeued[..] {
-        [] => return None,
+        [] => {
+            let units: u64 = victims.iter().map(|victim| u64::from(victim.units)).sum();
+            let time = SimDuration::from_secs_f64(lost * 3_600.0 / units.max(1) as f64)?;
+            format!("{} × {} so far", counted(units, unit), exact_minutes(time))
+        }
+        _ if requeued.len() < victims.len() => format!("{} so far", counted(victims.len() as u64, "job")),
         [only] if has_checkpoints(world) && world.cluster_state().job(only.job)?.attempt <= 2 => {
             let each = SimDuration::from_secs_f64(lost * 3_600.0 / f64::from(only.units.max(1)))?;
             format!("{} × {} not yet saved", counted(only.units.into(), unit), exact_minutes(each))
@@ -147,8 +185,11 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
         value: hours(lost),
         unit: hours_unit(world, lost),
         detail,
-        about: "The work that the affected jobs had done since their last checkpoint. Without checkpoints, all of their work is lost.",
+        about: "The time that the affected jobs were stuck and, once they are requeued, the work since their last checkpoint. Without checkpoints, all of their work is lost.",
         tone: Tone::Bad,
+        chart: chart(world, victims.iter().map(|victim| victim.hit).min()?, |at| {
+            lost_hours(world, victims, at)
+        }),
     })
 }
 

@@ -3,7 +3,7 @@
 use super::caption::{Caption, Focus, Topic};
 
 /// A caption stays at least this long, in seconds.
-const LEAST_SECS: f64 = 4.0;
+pub const LEAST_SECS: f64 = 4.0;
 
 /// What the reader is doing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,26 +19,41 @@ pub struct Reader {
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     shown: Caption,
-    shown_secs: f64,
+    /// How long its topic and its wording have been on screen.
+    topic_secs: f64,
+    wording_secs: f64,
 }
 
 impl Narrator {
     /// Offers the caption that fits the world `wall_secs` after the last call. Returns whether a new topic began.
-    pub fn update(&mut self, wanted: Caption, reader: Reader, wall_secs: f64) -> bool {
+    pub fn update(&mut self, mut wanted: Caption, reader: Reader, wall_secs: f64) -> bool {
         if reader.playing {
-            self.shown_secs += wall_secs;
+            self.topic_secs += wall_secs;
+            self.wording_secs += wall_secs;
         }
         let is_new = reader.interrupts || wanted.topic != self.shown.topic;
-        let is_read = self.shown_secs >= LEAST_SECS && !reader.hovering;
+        if let Some(reversal) =
+            wanted.reversal.filter(|_| !reader.playing || !is_new && self.topic_secs >= LEAST_SECS)
+        {
+            reversal.clone_into(&mut wanted.body);
+        }
+        let is_reworded = is_new || wanted.topic.is_timed() && wanted.wording() != self.shown.wording();
+        let is_read = self.wording_secs >= LEAST_SECS && !reader.hovering;
         let may_go = is_read || reader.interrupts || !reader.playing || self.shown.topic == Topic::Headline;
         if is_new && !may_go {
             return false;
         }
         if is_new {
-            self.shown_secs = 0.0;
+            self.topic_secs = 0.0;
+        }
+        if is_reworded && may_go {
+            self.wording_secs = 0.0;
+        } else if is_reworded {
+            (wanted.title, wanted.body) =
+                (std::mem::take(&mut self.shown.title), std::mem::take(&mut self.shown.body));
         }
         self.shown = wanted;
-        if self.shown.focus.secs.is_some_and(|secs| self.shown_secs >= secs) {
+        if self.shown.focus.secs.is_some_and(|secs| self.topic_secs >= secs) {
             self.shown.focus = Focus::default();
         }
         is_new

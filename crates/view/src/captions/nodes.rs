@@ -1,6 +1,10 @@
 //! Captions about nodes that were killed or cut off: why the leader waits, and what becomes of their jobs.
 
+use super::losses::lost_capacity;
+use crate::cost::Cost;
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_actions::thing::RACKS_PER_POD;
+use switchyard_actions::words::unit;
 
 use switchyard_actions::quorum::reaches;
 use switchyard_actions::resolve::is_busy;
@@ -9,7 +13,7 @@ use switchyard_actions::words::{counted, minute, node_name, rack_name, span};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
-use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
+use super::caption::{Caption, Focus, Note, Tone, Topic};
 use super::inference;
 use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, victims_of_each, whole_minutes};
 use crate::status::KEEP_SERVING;
@@ -80,15 +84,6 @@ fn jobs(world: &World, victims: &[Victim]) -> (String, bool) {
     }
 }
 
-fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
-    let mut racks =
-        world.fleet().racks().iter().filter(|rack| rack.nodes.iter().any(|node| nodes.contains(node)));
-    match (racks.next(), racks.next()) {
-        (Some(only), None) => Shot::Rack(only.id),
-        _ => Shot::Cluster,
-    }
-}
-
 /// The node nearest to the top of its rack, whose label can go above the racks.
 pub(super) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let fleet = world.fleet();
@@ -110,7 +105,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
     };
     let killed = Note::at(subject.thing, Tone::Bad, format!("{} killed{when}", subject.short));
     let (victims, ended) = victims_of_each(world, kills);
-    let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
+    let mut subjects: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     if victims.is_empty() {
         let replicas = inference::replicas_on(world, kills);
         let body = match replicas {
@@ -128,33 +123,42 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
             _ => format!("{name} {is} down, and {} ended without being requeued.", counted(ended, "job")),
         };
         let caption = Caption::new(Topic::Change, title, body);
-        return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
+        return Some(
+            caption
+                .pointing(Focus::briefly(subjects, vec![killed]))
+                .costing(Some(lost_capacity(world, nodes, at))),
+        );
     }
     let stuck: Vec<Victim> = victims.iter().filter(|victim| victim.requeued.is_none()).cloned().collect();
     if let Some(largest) = stuck.first() {
         let (jobs, is_one) = jobs(world, &stuck);
-        let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
+        let title = match stuck.iter().map(|victim| u64::from(victim.units)).sum() {
+            units if units > 2 => format!(
+                "{name} {is} down, and all {} of {jobs} are stuck.",
+                counted(units, unit(world.fleet()))
+            ),
+            _ => format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" }),
+        };
         let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
             "With leases turned off, the scheduler requeues jobs as soon as a node misses its heartbeats."
                 .to_owned()
         } else {
             let lease = span(world.timing().lease());
             format!(
-                "An unresponsive node might still be running, so the scheduler waits {lease} to requeue its jobs."
+                "A silent node might still be running, so the scheduler waits {lease} for its lease to expire."
             )
         };
-        lit.extend(stuck.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
+        subjects.extend(stuck.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
         let mut notes = vec![killed];
         let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
-        notes.extend(survivor.map(|node| {
-            let text = format!(
-                "{} stuck for {}",
-                world.names().job_title(largest.job),
-                whole_minutes(world.now().since(largest.hit))
-            );
+        // A job that fills a hall has a label of its own.
+        let is_labeled = world.fleet().racks().len() > RACKS_PER_POD
+            && 2 * largest.nodes.len() > world.fleet().nodes().len();
+        notes.extend(survivor.filter(|_| !is_labeled).map(|node| {
+            let text = format!("{} is waiting for {}", world.names().job_title(largest.job), subject.short);
             Note::at(Thing::Node(node), Tone::Plain, text)
         }));
-        let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
+        let focus = Focus { subjects, notes, ..Focus::default() };
         return Some(
             Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
         );
@@ -182,7 +186,7 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         parts.any(|part| world.is_model_replica(part.job) == is_replica)
     };
     let serving = if runs(true) { format!(" {KEEP_SERVING}") } else { String::new() };
-    let lit: Vec<Thing> = match subject.thing {
+    let subjects: Vec<Thing> = match subject.thing {
         Thing::Rack(_) => vec![subject.thing],
         _ => nodes.iter().copied().map(Thing::Node).collect(),
     };
@@ -192,7 +196,11 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
             format!("{name} {is} cut off from the leader."),
             format!("No job can start there until the network heals.{serving}"),
         );
-        return Some(caption.pointing(Focus::briefly(lit, vec![note])));
+        return Some(
+            caption
+                .pointing(Focus::briefly(subjects, vec![note]))
+                .costing(Some(lost_capacity(world, nodes, at))),
+        );
     }
     let stopped = format!(
         "{name} lost {its} {} and stopped {its} jobs.",
@@ -208,12 +216,16 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
                 "If {it} can't reach the leader for {lease}, {it} must stop {its} jobs, so that no job runs twice.{serving}"
             )
         };
-        let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };
+        let focus = Focus { subjects, notes: vec![note], ..Focus::default() };
         let title =
             if is_running { format!("{name} {is} cut off, but {its} jobs keep running.") } else { stopped };
-        return Some(
-            Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
-        );
+        let at_risk = |cost| Cost {
+            label: "Work at risk",
+            about: "The work that these jobs have done since the partition. They lose it, and any other unsaved work, if the lease expires.",
+            ..cost
+        };
+        let cost = cost(world, &victims).map(|cost| if is_running { at_risk(cost) } else { cost });
+        return Some(Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost));
     }
     Some(aftermath(world, stopped, &victims, (nodes, note)))
 }
@@ -227,7 +239,7 @@ fn aftermath(
 ) -> Caption {
     let (jobs, is_one) = jobs(world, victims);
     let lost = lost_work(world, victims);
-    let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
+    let mut subjects: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let caption = if let Some(pending) = victims.iter().find(|victim| victim.is_pending(world)) {
         let body = if is_one {
             format!("{} lost {lost} and is back in the queue.", switchyard_actions::words::capitalised(&jobs))
@@ -237,7 +249,7 @@ fn aftermath(
         let job = Thing::Job(pending.job);
         let when = pending.requeued.map(|at| minute(at, world.now())).unwrap_or_default();
         let from = nodes.iter().find(|node| pending.nodes.contains(node)).copied().map(Thing::Node);
-        lit.extend(
+        subjects.extend(
             victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)),
         );
         let mut notes = vec![
@@ -253,12 +265,12 @@ fn aftermath(
         if let Some(node) = highest(world, idle.iter().copied()) {
             notes.push(Note::at(Thing::Node(node), Tone::Plain, why_idle(world, pending, idle.len())));
         }
-        lit.extend(idle.into_iter().map(Thing::Node));
+        subjects.extend(idle.into_iter().map(Thing::Node));
         let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
         Caption::new(Topic::Requeued, title, body).pointing(Focus {
             arrows,
-            shot: shot(world, nodes),
-            ..Focus::briefly(lit, notes)
+
+            ..Focus::briefly(subjects, notes)
         })
     } else if let Some((victim, at)) = victims.iter().find_map(|victim| Some((victim, victim.restarted?))) {
         let (job, when) = (Thing::Job(victim.job), minute(at, world.now()));

@@ -1,5 +1,6 @@
 //! Captions about a hardware fault: which job it aborted or slowed down.
 
+use crate::cost::Cost;
 use std::collections::BTreeSet;
 
 use switchyard_actions::fault_display;
@@ -11,7 +12,7 @@ use switchyard_model::{JobId, Rate, SimDuration, SimTime};
 use switchyard_sim::World;
 use switchyard_sim::faults::Fault;
 
-use super::caption::{Caption, Cost, Focus, Offer, Tone, Topic};
+use super::caption::{Caption, Focus, Offer, Tone, Topic};
 use super::losses::{cost, lost_work, victims};
 use crate::hardware_words::{longer, step_time};
 
@@ -35,8 +36,9 @@ pub(super) fn broken(world: &World, fault: &Fault, at: SimTime) -> Option<Captio
         let body = fault.kind.entry().caption.map_or(rule.text.to_owned(), |[_, body]| {
             fault_display::text(world.fleet(), world.names(), fault, body)
         });
-        let lit = thing.node().map(Thing::Node).into_iter().chain([thing]).collect();
-        Caption::new(Topic::Change, format!("{happened}."), body).pointing(Focus::briefly(lit, Vec::new()))
+        let subjects = thing.node().map(Thing::Node).into_iter().chain([thing]).collect();
+        Caption::new(Topic::Change, format!("{happened}."), body)
+            .pointing(Focus::briefly(subjects, Vec::new()))
     }))
 }
 
@@ -71,11 +73,11 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
         capitalised(if why.is_empty() { they } else { &jobs }),
         lost_work(world, &victims)
     );
-    let mut lit: Vec<Thing> = victims.iter().map(|victim| Thing::Job(victim.job)).collect();
-    lit.extend(nodes.into_iter().map(Thing::Node));
+    let mut subjects: Vec<Thing> = victims.iter().map(|victim| Thing::Job(victim.job)).collect();
+    subjects.extend(nodes.into_iter().map(Thing::Node));
     let topic = if is_pending { Topic::Requeued } else { Topic::Restarted };
     let caption = Caption::new(topic, format!("{happened}, so {jobs} aborted."), body);
-    Some(caption.pointing(Focus::briefly(lit, Vec::new())).costing(cost(world, &victims)))
+    Some(caption.pointing(Focus::briefly(subjects, Vec::new())).costing(cost(world, &victims)))
 }
 
 /// The largest job that waits for this part.
@@ -98,6 +100,7 @@ fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<
         fabric.rule(part, fabric.health(part)).text,
     );
     let cost = Cost {
+        chart: None,
         label: "Time per step",
         value: step_time(&traffic.now),
         unit: String::new(),

@@ -1,12 +1,12 @@
 //! What a repair could not bring back: the work that jobs had lost by then.
 
+use crate::cost::Cost;
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::counted;
 use switchyard_model::{NodeId, SimTime};
 use switchyard_sim::{Command, Endpoint, Intervention, World};
 
-use super::caption::Cost;
 use super::losses::{cost, lost_work, victims_of_each};
 use crate::tape::leader_changes;
 

@@ -1,6 +1,10 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
+use super::caption::Focus;
+use crate::backfill_gap::BackfillGap;
+use crate::cost::{Cost, CostChart};
 use switchyard_actions::baseline::BaselineView;
+use switchyard_actions::baseline::Point;
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
@@ -8,7 +12,7 @@ use switchyard_actions::words::{capitalised, counted, grouped, unit};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::World;
 
-use super::caption::{Caption, Cost, Offer, Tone, Topic};
+use super::caption::{Caption, Offer, Tone, Topic};
 use super::losses::{hours, hours_unit};
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
@@ -16,7 +20,68 @@ use crate::scene_state::SceneState;
 /// A smaller difference in total wait time is the jitter of messages, not another schedule.
 const LEAST_HOURS: f64 = 0.05;
 
-pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
+/// Backfill was just turned on or off. The time strip shows the gap that it fills.
+pub(super) fn backfill(world: &World, on: bool, baseline: Option<&BaselineView>) -> Caption {
+    let skips = || {
+        let (title, body) = BackfillGap::of(world, &|_| 0).filter(|_| on)?.sentences?;
+        Some(Caption::new(Topic::Compared, title, body))
+    };
+    let caption = skips().or_else(|| compared(world, baseline?)).unwrap_or_else(|| backfill_set(world, on));
+    let cost = if on { work_gained(world, baseline) } else { wait_added(baseline) };
+    caption.pointing(Focus { shows_gap: true, ..Focus::default() }).costing(Some(cost))
+}
+
+/// The same moments in the run and in its baseline, from the action on.
+fn pairs(view: Option<&BaselineView>) -> impl Iterator<Item = (&Point, &Point)> {
+    view.into_iter().flat_map(|view| {
+        let [shown, other] = view.courses();
+        shown.curve.iter().zip(&other.curve).filter(|(point, _)| point.at >= view.since)
+    })
+}
+
+fn work_gained(world: &World, view: Option<&BaselineView>) -> Cost {
+    let values: Vec<_> = pairs(view)
+        .map(|(shown, other)| (shown.at, (shown.worked_secs as f64 - other.worked_secs as f64) / 3_600.0))
+        .collect();
+    let gained = values.last().map_or(0.0, |(_, total)| *total);
+    let is_behind = gained <= -LEAST_HOURS;
+    Cost {
+        label: if is_behind { "Less work done with backfill" } else { "Work gained by backfill" },
+        value: hours(gained.abs()),
+        unit: hours_unit(world, gained.abs()),
+        detail: "Since you turned it on".to_owned(),
+        about: "The work that jobs have done since your change, compared with the baseline.",
+        tone: if is_behind { Tone::Bad } else { Tone::Plain },
+        chart: CostChart::total(&values),
+    }
+}
+
+fn wait_added(view: Option<&BaselineView>) -> Cost {
+    let extra = view.map_or(0.0, extra_wait);
+    let is_saved = 60.0 * extra <= -0.5;
+    let sign = if is_saved { -1.0 } else { 1.0 };
+    let values: Vec<_> = pairs(view)
+        .map(|(shown, other)| {
+            (shown.at, sign * (shown.waited.as_secs_f64() - other.waited.as_secs_f64()) / 3_600.0)
+        })
+        .collect();
+    let (value, unit) = if extra.abs() < 1.0 {
+        (format!("{:.0}", 60.0 * extra.abs()), "minutes")
+    } else {
+        (hours(extra.abs()), "hours")
+    };
+    Cost {
+        label: if is_saved { "Wait time saved" } else { "Extra wait time" },
+        unit: if value == "1" { "minute" } else { unit }.to_owned(),
+        value,
+        detail: "Summed over all jobs".to_owned(),
+        about: "The total time that jobs have spent pending since your change, compared with the baseline.",
+        tone: if is_saved { Tone::Good } else { Tone::Bad },
+        chart: CostChart::total(&values),
+    }
+}
+
+fn backfill_set(world: &World, on: bool) -> Caption {
     let (title, body) = if on {
         (
             "Backfill is on, so small jobs can skip ahead.",
@@ -91,6 +156,7 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         sentences.push("Circled jobs would have started by now.".to_owned());
     }
     let failures = Cost {
+        chart: None,
         label: if shown.failed > other.failed { "Extra failed jobs" } else { "Failures prevented" },
         value: grouped(shown.failed.abs_diff(other.failed)),
         unit: String::new(),
@@ -98,22 +164,10 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         about: "The difference in the number of failed jobs. When a job fails, the queue gets shorter, but the job's work is lost.",
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };
-    let (value, time_unit) = if extra.abs() < 1.0 {
-        (format!("{:.0}", 60.0 * extra.abs()), "minutes")
-    } else {
-        (hours(extra.abs()), "hours")
-    };
-    let waiting = Cost {
-        label: if extra > 0.0 { "Extra wait time" } else { "Wait time saved" },
-        value,
-        unit: time_unit.to_owned(),
-        detail: "Summed over all jobs".to_owned(),
-        about: "The total time that jobs have spent pending since your change, compared with the baseline.",
-        tone: if extra > 0.0 { Tone::Bad } else { Tone::Good },
-    };
+
     Some(
         Caption::new(Topic::Compared, title, sentences.join(" "))
-            .costing(Some(if shown.failed == other.failed { waiting } else { failures })),
+            .costing(Some(if shown.failed == other.failed { wait_added(Some(view)) } else { failures })),
     )
 }
 
@@ -122,6 +176,7 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let time = world.ledger().stranded.as_hours_f64();
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
+chart: None,
         label: "Allocated but idle",
         value: hours(time),
         unit: hours_unit(world, time),
@@ -133,6 +188,6 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
 
 /// The jobs drawn in the queue that have already `started` in the baseline.
 pub fn ringed(scene: &SceneState, started: &[(JobId, SimTime)]) -> Vec<JobId> {
-    let drawn = lane_blocks(&scene.queue).into_iter().map(|block| block.job);
+    let drawn = lane_blocks(scene).into_iter().map(|block| block.job);
     drawn.filter(|job| started.iter().any(|(other, _)| other == job)).collect()
 }

@@ -1,6 +1,9 @@
 //! Words the consequences of the last action, from the state of the world.
 
+use super::caption::{LabLink, Shot};
+use super::{logs, reversal};
 use std::collections::BTreeMap;
+use switchyard_actions::intent::CutDirection;
 
 use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_actions::events::sentence;
@@ -85,10 +88,38 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     let has_main = caption.offers.iter().any(|offer| offer.is_main);
     let repair = offers::repair(world, action);
     caption.offers.extend(repair.map(|offer| Offer { is_main: offer.is_main && !has_main, ..offer }));
+    if let Some(last) =
+        action.last().filter(|_| !matches!(caption.topic, Topic::Violation | Topic::Inference))
+    {
+        let is_beat = matches!(caption.topic, Topic::Electing | Topic::Voting);
+        caption.reversal = context
+            .baseline
+            .filter(|view| !is_beat && view.since == last.at)
+            .and_then(|view| reversal::explain(&last.command, view));
+        caption.lab = lab_for(&last.command);
+        if matches!(last.command, Command::Partition(_)) && caption.offers.len() < 2 {
+            caption.offers.push(Offer::new("Draw your own", Intent::TakePen(Some(CutDirection::Both))));
+        }
+    }
     if is_visitors {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
     }
     Some(caption)
+}
+
+fn lab_for(action: &Command) -> Option<LabLink> {
+    let (name, title, question) = match action {
+        Command::Partition(side) if side.iter().all(|host| matches!(host, Endpoint::Replica(_))) => {
+            ("minority", "A leader in the minority", "Why does it take a majority?")
+        }
+        Command::CrashNode(_) | Command::Partition(_) => {
+            ("partition", "Network partitions", "Why wait for the lease?")
+        }
+        Command::CrashReplica(_) => ("leader-lost", "Raft leader election", "How many replicas can fail?"),
+        Command::SetBackfill(_) => ("backfill", "Backfill", "Which jobs can skip ahead?"),
+        _ => return None,
+    };
+    Some(LabLink { name, title, question })
 }
 
 fn violation(world: &World) -> Option<Caption> {
@@ -104,12 +135,27 @@ fn violation(world: &World) -> Option<Caption> {
 fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> Option<Caption> {
     let last = action.last()?;
     let of_the_action = match Quorum::of(world) {
+        Quorum::Led(_) if let Command::SetBackfill(on) = last.command => {
+            return Some(scheduling::backfill(world, on, context.baseline));
+        }
         Quorum::Led(leader) => specific(world, action, leader),
         // Every run begins with an election, which no action caused.
         Quorum::Electing if last.at == world.began() => None,
         Quorum::Electing => Some(election::under_way(world)),
         lost => election::no_quorum(world, lost),
     };
+    let is_about_nodes = match &last.command {
+        Command::Partition(side) => side.iter().all(|host| matches!(host, Endpoint::Node(_))),
+        command => matches!(command, Command::CrashNode(_) | Command::SetBackfill(_)),
+    };
+    // Even while the caption is about a missing leader, the camera shows what the visitor just did.
+    let of_the_action = of_the_action.map(|mut caption| {
+        if is_about_nodes {
+            caption.focus.shot = Shot::Cluster;
+            caption.focus.shows_gap = matches!(last.command, Command::SetBackfill(_));
+        }
+        caption
+    });
     let compared = context.baseline.and_then(|view| scheduling::compared(world, view));
     Some(match (of_the_action, compared) {
         (Some(caption), Some(compared)) if caption.topic == Topic::Setting => {
@@ -157,7 +203,9 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
             let cut_off = nodes::cut_off_nodes(world, &[leader]);
             nodes::cut_off(world, &cut_off, *at).or_else(|| election::outcome(world, leader, *at))
         }
-        Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
+        Command::Heal => {
+            logs::healed(world, leader, *at).filter(|_| repairs::losses(world, action).is_none())
+        }
         Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
         Command::SetScript(_) => Some(scheduling::script_set()),
         Command::SetReclaim(on) => {

@@ -204,7 +204,7 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
         press(&mut world, &Intent::PartitionNetwork);
         pass(&mut world, 30);
         let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
-        assert_eq!(crate::layout::cut::cut_lines(&scene).len(), 1);
+        assert_eq!(crate::layout::cut::walls(&scene).len(), 1);
         titles.push(told(&world).title);
     }
     assert!(titles[0].contains("majority"), "{titles:?}");
@@ -316,7 +316,7 @@ fn the_scene_returns_to_normal_but_the_caption_stays() {
     let (mut narrator, playing) = (Narrator::default(), Reader { playing: true, ..Reader::default() });
     narrator.update(told(&world), playing, 0.0);
     narrator.update(told(&world), Reader::default(), 100.0);
-    assert!(!narrator.shown().focus.lit.is_empty());
+    assert!(!narrator.shown().focus.subjects.is_empty());
     narrator.update(told(&world), playing, 100.0);
     assert_eq!((narrator.shown().topic, &narrator.shown().focus), (Topic::Requeued, &Focus::default()));
 }
@@ -325,7 +325,7 @@ fn the_scene_returns_to_normal_but_the_caption_stays() {
 fn too_many_lit_nodes_become_their_racks() {
     let world = full();
     let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
-    let count = |most| lit_bounds(&scene, &[Thing::Job(JobId(2))], most).len();
+    let count = |most| subject_bounds(&scene, &[Thing::Job(JobId(2))], most).len();
     assert_eq!([count(3), count(2), count(1)], [3, 2, 0]);
 }
 

@@ -54,6 +54,22 @@ fn headline(state: &CompareState) -> String {
 }
 
 #[test]
+fn one_replay_at_a_time_gives_the_same_results() {
+    let mut state = after(&source(&JOBS), &[]);
+    let Some(Effect::Start(source, plan)) = state.apply(&Run, "easy", AsGiven).unwrap() else { panic!() };
+    let (mut runner, mut progress) = (Runner::new(Subject::of(&source)), Vec::new());
+    for step in 1.. {
+        let reply = runner.handle(&Request::Step(plan.clone()), &mut |done| progress.push(done)).unwrap();
+        assert!(progress.iter().copied().eq(1..=step));
+        if state.receive(Ok(reply)).is_some() {
+            break;
+        }
+    }
+    assert!(progress.len() > 1);
+    assert_eq!(results(&state), results(&after(&source, &[Run])));
+}
+
+#[test]
 fn a_new_price_changes_the_results_without_running_again() {
     let mut gpus = source(&JOBS);
     gpus.scenario.fleet = Some(FleetSpec::uniform("four", 4, Resources { cpus: 1, gpus: 3, memory_mib: 0 }));

@@ -1,5 +1,6 @@
 //! Both sides of a node's lease: the clock on which each counts it down, and what each has done with a job.
 
+use switchyard_actions::accounts::Accounts;
 use switchyard_actions::quorum::are_connected;
 use switchyard_actions::words::{node_names, rack_name, span};
 use switchyard_lessons::lab::LeaseSide;
@@ -31,12 +32,20 @@ pub struct LeaseView {
     /// The node's rack, and then the leader.
     pub sides: [Party; 2],
     pub is_partitioned: bool,
+    /// The job's color in the scene.
+    pub color: u8,
     /// How many copies of the job are running.
     pub copies: String,
 }
 
 impl LeaseView {
-    pub(super) fn of(node: NodeId, job: JobId, clocks: &[LeaseSide], world: &World) -> Self {
+    pub(super) fn of(
+        node: NodeId,
+        job: JobId,
+        clocks: &[LeaseSide],
+        world: &World,
+        accounts: &Accounts,
+    ) -> Self {
         let (fleet, leader) = (world.fleet(), world.leader().map(|(leader, _)| leader));
         let countdown = |side: LeaseSide, until: Option<SimTime>| {
             let left = until.unwrap_or(SimTime::ZERO).since(world.now());
@@ -94,7 +103,12 @@ impl LeaseView {
                 is_running: !elsewhere.is_empty(),
             },
         ];
-        LeaseView { sides, is_partitioned, copies }
+        LeaseView {
+            sides,
+            is_partitioned,
+            copies,
+            color: world.job(job).map_or(0, |job| accounts.color_of(&job.spec)),
+        }
     }
 
     /// For screen readers.

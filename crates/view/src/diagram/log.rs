@@ -1,8 +1,10 @@
 //! The few log entries that a lab is about: the latest job's, the one before it, and those after it.
 
+use crate::log_conflict::LogConflict;
 use switchyard_actions::mark::Mark;
 use switchyard_drawing::Color;
 use switchyard_drawing::raft::{Diagram, Entry, Replica, Safety};
+use switchyard_model::SimTime;
 use switchyard_sim::World;
 
 use crate::raft::{Cell, RaftView, drawn_role};
@@ -42,6 +44,8 @@ pub struct LogView {
     /// The log index of the first column.
     pub first: u64,
     pub rows: Vec<LogRow>,
+    /// The entry that was overwritten, while no log has a job.
+    replaced: Option<LogConflict>,
 }
 
 impl LogView {
@@ -49,8 +53,11 @@ impl LogView {
         let raft = RaftView::of(world, None);
         let is_job = |cell: &Cell| matches!(cell, Cell::Entry { word: SUBMISSION, .. });
         let job = raft.rows.iter().filter_map(|row| row.cells.iter().rposition(is_job)).max();
-        // Without a job, the second column is where the next entry will go.
-        let first = job.unwrap_or(raft.columns).saturating_sub(1);
+        // The rows hold still when the job is overwritten. Without a job, the second column is where the next entry will go.
+        let replaced = LogConflict::replaced(world, SimTime::ZERO).filter(|_| job.is_none());
+        let erased =
+            replaced.as_ref().and_then(|old| old.index.checked_sub(raft.first)).map(|column| column as usize);
+        let first = job.or(erased).unwrap_or(raft.columns).saturating_sub(1);
         let entry = |cell: Option<&Cell>| {
             let Cell::Entry { term, word, safety } = *cell? else { return None };
             let label = match word {
@@ -67,7 +74,7 @@ impl LogView {
             mark: row.mark,
             entries: std::array::from_fn(|column| entry(row.cells.get(first + column))),
         });
-        LogView { first: raft.first + first as u64, rows: rows.collect() }
+        LogView { first: raft.first + first as u64, rows: rows.collect(), replaced }
     }
 
     /// The logs as a diagram, colored by term.
@@ -77,6 +84,7 @@ impl LogView {
             Entry {
                 color: Color::Term(entry.term),
                 is_yours: entry.is_job,
+                replaces: None,
                 safety: Some(entry.safety),
                 texts: vec![entry.label.to_owned(), short.to_owned()],
                 details: vec![format!("term {}", entry.term), entry.safety_name().to_owned()],
@@ -86,11 +94,19 @@ impl LogView {
             log: row.entries.map(|cell| cell.map(entry)).into(),
             ..Replica::new(row.letter, drawn_role(row.mark), row.role)
         };
-        Diagram {
-            replicas: self.rows.iter().map(replica).collect(),
-            first_index: self.first,
-            ..Diagram::default()
+        let mut replicas: Vec<Replica> = self.rows.iter().map(replica).collect();
+        for (old, holder) in
+            self.replaced.iter().flat_map(|old| old.holders.iter().map(move |holder| (old, holder)))
+        {
+            let cell = old
+                .index
+                .checked_sub(self.first)
+                .and_then(|column| replicas.get_mut(holder.index())?.log.get_mut(column as usize)?.as_mut());
+            if let Some(entry) = cell {
+                entry.replaces = Some(format!("term {}", old.term));
+            }
         }
+        Diagram { replicas, first_index: self.first, ..Diagram::default() }
     }
 
     /// For screen readers.

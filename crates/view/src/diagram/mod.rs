@@ -62,15 +62,17 @@ impl DiagramView {
             Diagram::Queues => Self::Queues(QueuesView::of(world, accounts)),
             Diagram::Replicas { log } => Self::Replicas(replicas::ReplicasView::of(world, *log)),
             Diagram::Shares => Self::Shares(shares::SharesView::of(world, accounts)),
-            Diagram::Timelines(chart) => Self::Timelines(timelines::TimelinesView::of(chart, world)),
-            Diagram::Progress(chart) => Self::Progress(timelines::TimelinesView::of(chart, world)),
+            Diagram::Timelines(chart) => {
+                Self::Timelines(timelines::TimelinesView::of(chart, world, accounts))
+            }
+            Diagram::Progress(chart) => Self::Progress(timelines::TimelinesView::of(chart, world, accounts)),
             Diagram::Placements(jobs) => Self::Placements(placements::PlacementsView::of(jobs, world)),
             Diagram::AllReduce { job, versus } => {
                 Self::AllReduce(all_reduce::AllReduceView::of(*job, versus.as_deref(), world))
             }
             Diagram::Mig(mig) => Self::Mig(mig::MigView::of(mig, world)),
             Diagram::Lease { node, job, clocks } => {
-                Self::Lease(lease::LeaseView::of(*node, *job, clocks, world))
+                Self::Lease(lease::LeaseView::of(*node, *job, clocks, world, accounts))
             }
             Diagram::Boxes(boxes) => Self::Boxes(boxes::BoxesView::of(boxes, world)),
             Diagram::Scene | Diagram::Slider | Diagram::Bars(_) => return None,
@@ -80,6 +82,15 @@ impl DiagramView {
     /// Whether it takes the whole width of the page, without a small scene and the metrics beside it.
     pub const fn is_wide(&self) -> bool {
         !matches!(self, Self::Gap(_) | Self::Gpus(_) | Self::Log(_))
+    }
+
+    /// Whether it is about jobs that the visitor has just seen, so that their racks stay in view above it.
+    pub const fn keeps_racks(&self) -> bool {
+        match self {
+            Self::Lease(_) => true,
+            Self::Replicas(view) => view.log.is_none(),
+            _ => false,
+        }
     }
 
     /// For screen readers.

@@ -12,7 +12,7 @@ use switchyard_lessons::testing::{Page, text_of};
 use switchyard_model::NodeId;
 use switchyard_sim::World;
 
-use crate::captions::{Anchor, anchor_bounds, lit_bounds};
+use crate::captions::{Anchor, anchor_bounds, subject_bounds};
 use crate::layout::hardware_labels::close_up_labels;
 use crate::layout::pick::{Ray, pick};
 use crate::scene_builder::{SceneBuilder, Subject};
@@ -81,7 +81,7 @@ fn problem(
     builder.subject = Subject { open, thing: None };
     let scene = builder.scene(world, false);
     let Some(bounds) = anchor_bounds(&scene, Anchor::Thing(thing)) else { return Some("points at nothing") };
-    if lit_bounds(&scene, &[thing], 64).is_empty() && !matches!(thing, Thing::Job(_)) {
+    if subject_bounds(&scene, &[thing]).is_empty() && !matches!(thing, Thing::Job(_)) {
         return Some("has no outline");
     }
     if open.is_some() && thing.node() == open && thing.part().is_some() {

@@ -70,7 +70,13 @@ impl ReplicasView {
         let groups = all.chunk_by(connected).map(|group| {
             let up = world.voters().filter(|voter| voter.is_up() && connected(&group[0], voter)).count();
             let first = group[0].id().index();
-            Group::new(first..first + group.len(), up, voters)
+            let mut side = Group::new(first..first + group.len(), up, voters);
+            if group.len() < all.len()
+                && are_connected(world, Endpoint::Login, Endpoint::Replica(group[0].id()))
+            {
+                side.text += ", with your client";
+            }
+            side
         });
         let mut running: Vec<u64> =
             world.agents().iter().flat_map(|agent| agent.running().map(|part| part.job.0)).collect();

@@ -1,6 +1,7 @@
 //! How a few jobs have spent their time, and how far each has come. Times are in seconds.
 
 use std::ops::Range;
+use switchyard_actions::accounts::Accounts;
 
 use switchyard_actions::words::counted;
 use switchyard_lessons::lab::{JobChart, Text};
@@ -10,6 +11,8 @@ use switchyard_sim::{StretchKind, World};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
     pub label: String,
+    /// The job's color in the scene.
+    pub color: u8,
     /// Up to the present. Work that isn't saved yet counts as saved.
     pub stretches: Vec<(StretchKind, Range<f64>)>,
     /// When it was interrupted.
@@ -26,7 +29,7 @@ pub struct TimelinesView {
 }
 
 impl Timeline {
-    fn of(job: JobId, label: &Text, world: &World) -> Self {
+    fn of(job: JobId, label: &Text, world: &World, accounts: &Accounts) -> Self {
         let (strip, now) = (world.progress_strip(job).unwrap_or_default(), world.now());
         let past = strip.stretches.iter().filter(|stretch| stretch.from < now);
         let stretches = past.map(|stretch| {
@@ -37,6 +40,7 @@ impl Timeline {
         let lost = attempts.filter(|attempt| attempt.job == job && attempt.lost.is_some());
         Timeline {
             label: label.fill_in(world),
+            color: world.job(job).map_or(0, |job| accounts.color_of(&job.spec)),
             stretches: stretches.collect(),
             failures: lost.filter_map(|attempt| Some(attempt.until?.as_secs_f64())).collect(),
             done: strip.done,
@@ -59,29 +63,21 @@ impl Timeline {
 }
 
 impl TimelinesView {
-    pub(super) fn of(chart: &JobChart, world: &World) -> Self {
+    pub(super) fn of(chart: &JobChart, world: &World, accounts: &Accounts) -> Self {
         TimelinesView {
             span: chart.span.as_secs_f64(),
             now: world.now().as_secs_f64(),
-            rows: chart.jobs.iter().map(|(job, label)| Timeline::of(*job, label, world)).collect(),
+            rows: chart.jobs.iter().map(|(job, label)| Timeline::of(*job, label, world, accounts)).collect(),
         }
     }
 
-    /// The kinds of stretches that are long enough to see, with their names.
+    /// The kinds of stretches besides work that are long enough to see, with their names.
     pub fn legend(&self) -> Vec<(StretchKind, &'static str)> {
         let has = |kind: StretchKind| {
             let mut stretches = self.rows.iter().flat_map(|row| &row.stretches);
             stretches.any(|(own, secs)| *own == kind && secs.end - secs.start > self.span / 2_000.0)
         };
         let names = [
-            (
-                StretchKind::Saved,
-                if has(StretchKind::Lost) || has(StretchKind::Checkpoint) {
-                    "Useful work"
-                } else {
-                    "Running"
-                },
-            ),
             (StretchKind::Checkpoint, "Checkpoint"),
             (StretchKind::Lost, "Lost"),
             (StretchKind::Restart, "Restart"),

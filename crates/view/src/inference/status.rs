@@ -1,5 +1,6 @@
 //! How each service stands at the moment that is shown.
 
+use crate::cost::Cost;
 use std::collections::BTreeSet;
 
 use switchyard_actions::words::grouped;
@@ -7,7 +8,7 @@ use switchyard_model::{NodeId, Service, SimDuration, WHOLE_REPLICA};
 use switchyard_sim::{JobRecord, World};
 
 use super::value_at;
-use crate::captions::{Cost, Tone};
+use crate::captions::Tone;
 
 /// The counts are of model replicas.
 #[derive(Clone, Debug)]
@@ -89,6 +90,7 @@ pub(crate) fn headline_number(world: &World) -> Option<Cost> {
     let (ready, needed) = all.iter().fold((0, 0), |sum, one| (sum.0 + one.ready, sum.1 + one.needed));
     let is_short = all.iter().any(|status| status.ready < status.needed);
     Some(Cost {
+        chart: None,
         label: "Model replicas ready",
         value: grouped(ready),
         unit: if ready > needed {

@@ -1,98 +1,146 @@
-//! Where the replicas of the control plane stand, and how high the entries of their logs lie.
+//! Where the replicas stand, and where the timer and the log cells are on each one's front.
 
-use super::measures::{CONTROL_RADIUS, CONTROL_STEP_DEG, PLATFORM_HEIGHT, SLAB, SLAB_GAP};
+use glam::{Vec2, Vec3, vec2, vec3};
+
+use super::hall::Hall;
+use super::measures::{CROWN, REPLICA};
+use super::pick::Bounds;
 use super::pose::Pose;
-use crate::scene_state::{Replica, Role, SLABS_SHOWN, SceneState};
+use crate::scene_state::{Replica, Role, SceneState};
+use crate::staging::Formation;
 
-/// Angle of a replica on its arc, in radians.
-pub fn replica_angle(place: usize, count: usize) -> f32 {
-    (place as f32 - (count as f32 - 1.0) / 2.0) * CONTROL_STEP_DEG.to_radians()
+const ROW_SCALE: f32 = 0.84;
+const ROW_PITCH: f32 = 1.23;
+/// A row with more replicas than this is scaled down.
+const LONGEST_ROW: f32 = 6.0;
+const ROW: Vec3 = vec3(0.0, 0.0, 1.215);
+/// In front of a hall, the replicas and the queue are side by side.
+const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -1.2);
+
+const COLUMN_SCALE: f32 = 1.3;
+const COLUMN_PITCH: f32 = 0.6;
+/// Taller columns stand farther forward, so that the racks show above them.
+const COLUMNS_Z: f32 = 1.3;
+const Z_PER_LEVEL: f32 = 1.75;
+
+/// The middle of the timer ring, in a replica's own frame.
+pub const TIMER: Vec3 = vec3(-0.428, 0.19, REPLICA.z / 2.0 + 0.012);
+pub const TIMER_RADIUS: f32 = 0.113;
+/// The width and height of a log cell.
+pub const CELL: Vec2 = vec2(0.186, 0.2);
+
+/// The middle of a log cell, in a replica's own frame.
+pub fn cell_middle(cell: usize) -> Vec3 {
+    TIMER.with_x(-0.168 + 0.206 * cell as f32)
 }
 
-/// Where a replica stands, on the platform.
-pub fn replica_pose(place: usize, count: usize) -> Pose {
-    Pose::on_arc(CONTROL_RADIUS, replica_angle(place, count)).with_y(PLATFORM_HEIGHT)
+pub fn cell_bounds(replica: &Replica, cell: usize) -> Bounds {
+    Bounds { pose: replica.pose.child(cell_middle(cell) - Vec3::Y * CELL.y / 2.0), size: CELL.extend(0.0) }
 }
 
-/// Height of the crown over the head.
-pub const CROWN: f32 = 0.3;
-
-/// The slabs that a replica keeps however far it lags. A tower that shrank further would look as if it had lost its log.
-const STUB: u64 = 8;
-
-/// Log heights that all columns share: equal indices lie equally high, so a replica that lags stands lower. One
-/// that lags by more than the drawn window stands on the last entries of its own log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LogLevels {
-    /// The highest index that lies below the drawn window.
-    pub base: u64,
+/// The box around a replica, with the crown, flag or cross on it.
+pub fn replica_bounds(replica: &Replica) -> Bounds {
+    let has_mark = matches!(replica.role, Role::Leader | Role::StaleLeader | Role::Candidate | Role::Down);
+    Bounds { pose: replica.pose, size: REPLICA + Vec3::Y * if has_mark { CROWN } else { 0.0 } }
 }
 
-impl LogLevels {
-    /// The window that ends at the longest log among the replicas.
-    pub fn of(scene: &SceneState) -> Self {
-        let longest = scene.replicas.iter().map(|replica| replica.last).max().unwrap_or(0);
-        Self { base: longest.saturating_sub(SLABS_SHOWN as u64) }
+/// The pose at a position of the row, which may be fractional or beyond its ends.
+pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
+    let count = scene.replicas.len() as f32;
+    let shrink = (LONGEST_ROW / count).min(1.0);
+    let middle = if Hall::of(scene.racks.len()).is_some() { ROW_IN_HALL } else { ROW };
+    Pose {
+        at: middle + Vec3::X * (position - (count - 1.0) / 2.0) * ROW_PITCH * shrink,
+        yaw: 0.0,
+        scale: ROW_SCALE * shrink,
     }
+}
 
-    /// Height of the upper face of entry `index` over the platform; 0 below the window.
-    pub fn top(&self, index: u64) -> f32 {
-        (index.saturating_sub(self.base)) as f32 * (SLAB + SLAB_GAP)
+/// Where each replica belongs in the current formation.
+pub fn formation(scene: &SceneState) -> Vec<Pose> {
+    let replicas = &scene.replicas;
+    if scene.staging.formation == Formation::Row {
+        return (0..replicas.len()).map(|index| row_pose(scene, index as f32)).collect();
     }
+    // The leader goes on top, where there is room for its crown.
+    let rank = |replica: &Replica| (!matches!(replica.role, Role::Leader | Role::StaleLeader), replica.id);
+    let right = replicas.iter().filter(|replica| replica.is_in_minority).count();
+    let levels = right.max(replicas.len() - right);
+    let offset = match right {
+        0 => 0.0,
+        _ if scene.staging.is_narrow => 1.0,
+        _ => 1.5,
+    };
+    let pose = |replica: &Replica| {
+        let above = replicas
+            .iter()
+            .filter(|other| other.is_in_minority == replica.is_in_minority && rank(other) < rank(replica))
+            .count();
+        let at = vec3(
+            if replica.is_in_minority { offset } else { -offset },
+            (levels - 1 - above) as f32 * COLUMN_PITCH,
+            COLUMNS_Z + Z_PER_LEVEL * levels as f32,
+        );
+        Pose { at, yaw: 0.0, scale: COLUMN_SCALE }
+    };
+    replicas.iter().map(pose).collect()
+}
 
-    /// The levels of one replica's column.
-    pub fn column(&self, replica: &Replica) -> Self {
-        Self { base: self.base.min(replica.last.saturating_sub(STUB)) }
-    }
+/// Puts every replica where it belongs.
+pub fn line_up(scene: &mut SceneState) {
+    let poses = formation(scene);
+    scene.replicas.iter_mut().zip(poses).for_each(|(replica, pose)| replica.pose = pose);
+}
 
-    /// Height of a replica's column over the platform.
-    pub fn height(&self, replica: &Replica) -> f32 {
-        self.column(replica).top(replica.last)
-    }
-
-    /// Height on which a replica's head stands over the platform.
-    pub fn head(&self, replica: &Replica) -> f32 {
-        match replica.role {
-            Role::Down | Role::Spare => 0.0,
-            _ => self.height(replica),
+/// Lets the replicas cover only `share` of the way from where they were `before`. Returns whether any is still on its way.
+pub fn glide(scene: &mut SceneState, before: &SceneState, share: f32) -> bool {
+    let mut is_moving = false;
+    for (Replica { pose, .. }, old) in scene.replicas.iter_mut().zip(&before.replicas) {
+        if (1.0 - share) * old.pose.at.distance(pose.at) > 0.004 {
+            pose.at = old.pose.at.lerp(pose.at, share);
+            pose.scale = old.pose.scale + (pose.scale - old.pose.scale) * share;
+            is_moving = true;
         }
     }
+    is_moving
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use switchyard_model::ReplicaId;
+/// Both ends of the wire from a replica to the line that connects it with its neighbors.
+pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
+    let side = if replica.is_in_minority { 1.0 } else { -1.0 };
+    let ends = match scene.staging.formation {
+        Formation::Row => [0.0, 0.27].map(|z| vec3(0.0, 0.01, REPLICA.z / 2.0 + z)),
+        Formation::Columns => [0.0, if scene.staging.is_narrow { 0.06 } else { 0.15 }]
+            .map(|x| TIMER.with_x(side * (REPLICA.x / 2.0 + x))),
+    };
+    ends.map(|end| replica.pose.world(end))
+}
 
-    fn replica(last: u64) -> Replica {
-        Replica {
-            id: ReplicaId(0),
-            role: Role::Follower,
-            term: 1,
-            last,
-            log: Vec::new(),
-            timer: 1.0,
-            paused: false,
-            apart: false,
-        }
-    }
+/// The middle of the edge that faces the other column.
+pub fn inner_edge(replica: &Replica) -> Vec3 {
+    replica.pose.world(TIMER.with_x(REPLICA.x * if replica.is_in_minority { -0.5 } else { 0.5 }))
+}
 
-    #[test]
-    fn who_lags_stands_lower() {
-        let scene =
-            SceneState { replicas: vec![replica(20), replica(18), replica(3)], ..SceneState::default() };
-        let levels = LogLevels::of(&scene);
-        assert_eq!(levels.base, 9);
-        let pitch = SLAB + SLAB_GAP;
-        assert!((levels.head(&scene.replicas[0]) - 11.0 * pitch).abs() < 1e-5);
-        assert!((levels.head(&scene.replicas[1]) - 9.0 * pitch).abs() < 1e-5);
-        assert!((levels.head(&scene.replicas[2]) - 3.0 * pitch).abs() < 1e-5, "a short log is drawn whole");
-        assert!((LogLevels { base: 500 }.height(&replica(20)) - 8.0 * pitch).abs() < 1e-5, "far behind");
-        assert!(levels.head(&replica(0)).abs() < 1e-5, "an empty log has no height");
+/// The lines between the replicas. None crosses a partition.
+pub fn links(scene: &SceneState) -> Vec<[Vec3; 2]> {
+    let mut lines: Vec<[Vec3; 2]> = scene.replicas.iter().map(|replica| wire(scene, replica)).collect();
+    let has_columns = scene.staging.formation == Formation::Columns;
+    for (index, replica) in scene.replicas.iter().enumerate() {
+        let mut later = scene.replicas[index + 1..].iter().take(if has_columns { usize::MAX } else { 1 });
+        let next = later.find(|other| {
+            other.apart == replica.apart && (!has_columns || other.is_in_minority == replica.is_in_minority)
+        });
+        lines.extend(next.map(|next| [replica, next].map(|end| wire(scene, end)[1])));
     }
-
-    #[test]
-    fn an_empty_control_plane_has_levels() {
-        assert_eq!(LogLevels::of(&SceneState::default()).base, 0);
-    }
+    // After a partition has healed, the two columns are joined again.
+    let top = |is_in_minority| {
+        scene
+            .replicas
+            .iter()
+            .filter(|replica| replica.is_in_minority == is_in_minority)
+            .max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y))
+    };
+    let bridge = top(false).zip(top(true)).filter(|(_, right)| has_columns && !right.apart);
+    lines.extend(bridge.map(|(left, right)| [left, right].map(inner_edge)));
+    lines
 }

@@ -1,22 +1,17 @@
 //! What the scene draws beside the things that can be selected: crown, rings, cables, walls. These can be pointed at, too.
 
-use std::f32::consts::TAU;
-
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
-use super::control::{CROWN, LogLevels, replica_angle, replica_pose};
-use super::cut::cut_lines;
-use super::lane::lane_pose;
-use super::measures::{
-    COLUMN, CONTROL_RADIUS, HEAD_HEIGHT, LANE_DEPTH, LANE_LENGTH, PLATFORM_HEIGHT, RACK, TIMER_RADIUS,
-    WALL_HEIGHT,
-};
-use super::paths::{Way, arc, cable, replica_links, spine_plug, track};
+use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
+use super::cut::walls;
+use super::lane::{self, Lane};
+use super::measures::{CROWN, RACK, REPLICA};
+use super::paths::{Way, cable, spine_plug};
 use super::pick::{Ray, pick};
 use super::racks::{PlacedRack, full_racks, spine_poses};
 use super::services::service_pipe;
-use crate::scene_state::{Health, Kind, Node, Role, SceneState};
+use crate::scene_state::{Health, Kind, LOG_CELLS, Node, Role, SceneState};
 
 /// How far a ray may miss a thin line, in metres.
 const THIN: f32 = 0.07;
@@ -28,7 +23,7 @@ pub enum Detail {
     Crown,
     Flag,
     Timer,
-    CommittedLine,
+    Log,
     Message(Kind),
     ReplicaLink,
     Reservation,
@@ -38,7 +33,7 @@ pub enum Detail {
     Cable,
     Feed,
     Pipe,
-    Track,
+    Stuck,
     Lane,
 }
 
@@ -69,61 +64,49 @@ pub fn outlines(scene: &SceneState) -> Vec<Outline> {
     let mut all = Vec::new();
     let mut add = |detail, points, reach| all.push(Outline { detail, points, reach });
     of_control_plane(scene, &mut add);
-    for line in cut_lines(scene) {
+    for wall in walls(scene) {
         add(
             Detail::Wall,
-            line.iter().map(|point| point.with_y(WALL_HEIGHT * 0.4)).collect(),
-            WALL_HEIGHT * 0.45,
+            wall.points.iter().map(|point| point.with_y(wall.height * 0.3)).collect(),
+            wall.height * 0.3,
         );
     }
     for service in &scene.services {
         add(Detail::Pipe, service_pipe(scene, service.kind), THIN);
     }
     of_racks(scene, &mut add);
-    let lane = (0..=8u8).map(|step| lane_pose(LANE_LENGTH * f32::from(step) / 8.0).at);
-    add(Detail::Lane, lane.collect(), LANE_DEPTH / 4.0);
+    if !scene.staging.hides_queue {
+        let points = (0..=8u8).map(|step| Lane::of(scene).pose(lane::LENGTH * f32::from(step) / 8.0).at);
+        add(Detail::Lane, points.collect(), lane::DEPTH / 4.0);
+    }
     all
 }
 
 fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
-    let (levels, count) = (LogLevels::of(scene), scene.replicas.len());
     for message in scene.messages.iter().take(MESSAGES) {
-        if let Some(way) = Way::of_message(scene, &levels, message.from, message.to) {
+        if let Some(way) = Way::of_message(scene, message.from, message.to) {
             add(Detail::Message(message.kind), vec![way.at(message.progress); 2], 1.5 * THIN);
         }
     }
-    let committed = levels.top(scene.committed);
-    for (place, replica) in scene.replicas.iter().enumerate() {
-        let pose = replica_pose(place, count);
-        let worn = vec![pose.at + Vec3::Y * (levels.head(replica) + HEAD_HEIGHT + CROWN * 0.6); 2];
-        let ring = (0..=16u8).map(|step| {
-            let angle = TAU * f32::from(step) / 16.0;
-            pose.at - TIMER_RADIUS * Vec3::new(angle.sin(), 0.0, angle.cos())
-        });
+    for replica in &scene.replicas {
+        let pose = replica.pose;
+        let top = vec![pose.world(Vec3::Y * (REPLICA.y + CROWN / 2.0)); 2];
         match replica.role {
-            Role::Leader => add(Detail::Crown, worn, CROWN * 0.7),
-            Role::Candidate => add(Detail::Flag, worn, CROWN * 0.7),
+            Role::Leader | Role::StaleLeader => add(Detail::Crown, top, 0.8 * CROWN * pose.scale),
+            Role::Candidate => add(Detail::Flag, top, 0.8 * CROWN * pose.scale),
             _ => {}
         }
-        match replica.role {
-            Role::Leader => add(Detail::Crown, ring.collect(), THIN),
-            Role::Follower | Role::Candidate => add(Detail::Timer, ring.collect(), THIN),
-            _ => {}
+        if matches!(replica.role, Role::Follower | Role::Candidate) {
+            add(Detail::Timer, vec![pose.world(TIMER); 2], TIMER_RADIUS * pose.scale);
         }
-        if scene.committed > 0 {
-            let half = COLUMN / 2.0 + 0.05;
-            let corners = [(-half, -half), (half, -half), (half, half), (-half, half), (-half, -half)];
-            add(
-                Detail::CommittedLine,
-                corners.map(|(x, z)| pose.world(Vec3::new(x, committed, z))).into(),
-                THIN * 0.7,
-            );
-            let (from, to) = (replica_angle(place, count), replica_angle(place + 1, count));
-            add(Detail::CommittedLine, arc(CONTROL_RADIUS, from, to, PLATFORM_HEIGHT + committed), THIN);
-        }
+        add(
+            Detail::Log,
+            [0, LOG_CELLS - 1].map(|cell| pose.world(cell_middle(cell))).into(),
+            CELL.y / 2.0 * pose.scale,
+        );
     }
-    for (way, _) in replica_links(scene).iter().filter(|(_, light)| *light > 0.0) {
-        add(Detail::ReplicaLink, (0..=8u8).map(|step| way.at(f32::from(step) / 8.0)).collect(), THIN / 2.0);
+    for link in links(scene) {
+        add(Detail::ReplicaLink, link.into(), THIN / 2.0);
     }
 }
 
@@ -136,20 +119,13 @@ fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
             }
         }
         let socket = place.pose.world(Vec3::Y * shape.size.y);
-        for spine in spines.iter().filter(|_| scene.shows_gantry()) {
+        for spine in &spines {
             add(Detail::Cable, cable(spine_plug(spine, place.angle.unwrap_or(0.0)), socket, 6), THIN);
         }
-        add(
-            Detail::Feed,
-            [-0.6, 0.6].map(|x| place.pose.world(Vec3::new(x, 0.05, RACK.z / 2.0 + 0.07))).into(),
-            THIN,
-        );
-        if let Some(angle) = place.angle {
-            let (from, to) = track(angle);
-            let is_kept = rack.nodes.iter().any(|node| node.kept_for().is_some());
+        if scene.staging.shows_cables {
             add(
-                if is_kept { Detail::Reservation } else { Detail::Track },
-                vec![from, from.lerp(to, 0.15), to],
+                Detail::Feed,
+                [-0.6, 0.6].map(|x| place.pose.world(Vec3::new(x, 0.05, RACK.z / 2.0 + 0.07))).into(),
                 THIN,
             );
         }
@@ -158,6 +134,7 @@ fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
 
 fn worn_by(node: &Node) -> Option<Detail> {
     match node.health {
+        Health::Up if node.runs().any(|run| !run.is_lit()) => Some(Detail::Stuck),
         Health::Up => node.kept_for().map(|_| Detail::Reservation),
         health => Some(Detail::NodeMark(health)),
     }

@@ -78,22 +78,6 @@ impl SwitchRows {
         let spine = self.switch(place, network.spines.len(), RISE.0 + RISE.1, 0.6);
         Some(Bounds { size: spine.size * vec3(1.0, 0.72, 0.8), ..spine })
     }
-
-    /// The space from the tops of the racks to above the spines.
-    pub fn bounds(&self) -> Bounds {
-        let height = (RISE.0 + RISE.1 + 0.3) * self.scale;
-        if let Some(middle) = self.middle {
-            let pose = Pose::upright(middle.with_y(self.rack_top + 0.05 * self.scale));
-            return Bounds { pose, size: vec3(self.width, height, RACK.z * self.scale) };
-        }
-        let (half, outer) = (self.width / RACK_RADIUS / 2.0, RACK_RADIUS + RACK.z);
-        let depth = outer - (RACK_RADIUS - RACK.z) * half.cos();
-        let back = Pose::on_arc(outer, 0.0).at;
-        Bounds {
-            pose: Pose::upright(vec3(0.0, self.rack_top + 0.05, back.z + depth / 2.0)),
-            size: vec3(2.0 * outer * half.sin(), height, depth),
-        }
-    }
 }
 
 /// The socket on the underside of a switch that is nearest to `toward`.

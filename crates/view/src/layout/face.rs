@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use glam::{Vec2, Vec3, vec2};
 
-use super::measures::{LEAF, RACK};
+use super::measures::RACK;
 use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_hardware::{Build, MIG_SLOTS};
@@ -15,8 +15,9 @@ const NVL72_RACK: Vec3 = Vec3::new(0.76, 2.8, RACK.z);
 const FIRST_BAY: f32 = 0.11;
 /// A rack with fewer nodes than this has empty bays.
 const FEWEST_BAYS: usize = 4;
-/// The height of the lid above the top-of-rack switch.
-pub const LID: f32 = 0.07;
+/// The height of the top-of-rack switch, and of the lid above it.
+const SWITCH: f32 = 0.115;
+pub const LID: f32 = 0.05;
 /// How far the parts of a face stand out from it.
 pub const RELIEF: f32 = 0.036;
 /// A lower face has one row of GPUs, and no room for other parts.
@@ -76,8 +77,8 @@ impl RackShape {
     /// The switch on top, which carries heartbeats and commands.
     pub fn top_switch(&self) -> Patch {
         Patch {
-            middle: vec2(0.0, self.size.y - LID - 0.02 - LEAF.y / 2.0),
-            size: vec2(self.size.x - 0.1, LEAF.y),
+            middle: vec2(0.0, self.size.y - LID - 0.028 - SWITCH / 2.0),
+            size: vec2(self.size.x - 0.1, SWITCH),
         }
     }
 
@@ -87,11 +88,11 @@ impl RackShape {
     }
 
     fn bay(&self, bay: usize) -> Patch {
-        let top = self.top_switch().middle.y - LEAF.y / 2.0 - 0.01;
+        let top = self.top_switch().middle.y - SWITCH / 2.0 - 0.017;
         let pitch = (top - FIRST_BAY) / (self.nodes + self.switch_trays).max(FEWEST_BAYS) as f32;
         Patch {
-            middle: vec2(0.0, FIRST_BAY + pitch * (bay as f32 + 0.45)),
-            size: vec2(self.size.x - 0.07, pitch * 0.9),
+            middle: vec2(0.0, FIRST_BAY + pitch * (bay as f32 + 0.5)),
+            size: vec2(self.size.x - 0.1, pitch * 0.94),
         }
     }
 
@@ -125,7 +126,7 @@ impl Face {
         if self.is_slim() {
             self.0.part(Vec2::ZERO, vec2(0.86, 0.84))
         } else {
-            self.0.part(vec2(0.0, 0.07), vec2(0.85, 0.76))
+            self.0.part(vec2(0.0, 0.052), vec2(0.842, 0.8))
         }
     }
 
@@ -136,7 +137,7 @@ impl Face {
         let width = 0.96 / columns.max(4) as f32;
         let x = ((slot % columns) as f32 - (columns - 1) as f32 / 2.0) * width;
         let (y, height) = match rows {
-            2 => (if slot < columns { 0.28 } else { -0.28 }, 0.35),
+            2 => (if slot < columns { 0.266 } else { -0.266 }, 0.368),
             _ => (0.0, if self.is_slim() { 0.8 } else { 0.5 }),
         };
         self.panel().part(vec2(x, y), vec2(0.84 * width, height))
@@ -152,7 +153,7 @@ impl Face {
         let pitch = 0.96 / count.max(4) as f32;
         let middle =
             vec2((index as f32 - (count - 1) as f32 / 2.0) * pitch, if gpus > 4 { 0.0 } else { -0.38 });
-        (!self.is_slim()).then(|| self.panel().part(middle, vec2(0.088, 0.1)))
+        (!self.is_slim()).then(|| self.panel().part(middle, vec2(0.085, 0.052)))
     }
 
     /// One of `count` NICs, along the lower edge.
@@ -160,23 +161,28 @@ impl Face {
         let row = if self.is_slim() {
             self.0.part(vec2(0.465, 0.0), vec2(0.05, 0.5))
         } else {
-            self.0.part(vec2(0.15, -0.4), vec2(0.54, 0.075))
+            self.0.part(vec2(0.215, -0.415), vec2(0.39, 0.048))
         };
         let cell = row.columns(index..index + 1, count.max(1));
         cell.shrunk(vec2(0.14 * cell.size.x, 0.0))
+    }
+
+    /// Where a dead node has its cross, and next to that the time left on its lease.
+    pub fn countdown(&self) -> [Patch; 2] {
+        [self.0.part(vec2(-0.255, 0.02), vec2(0.32, 0.62)), self.0.part(vec2(0.18, 0.02), vec2(0.5, 0.62))]
     }
 
     pub fn status_light(&self) -> Patch {
         if self.is_slim() {
             self.0.part(vec2(-0.465, 0.0), vec2(0.026, 0.4))
         } else {
-            self.0.part(vec2(-0.385, -0.4), vec2(0.06, 0.055))
+            self.0.part(vec2(-0.375, -0.415), vec2(0.05, 0.025))
         }
     }
 
     /// The room for the node's name.
     pub fn name_plate(&self) -> Option<Patch> {
-        (!self.is_slim()).then(|| self.0.part(vec2(-0.235, -0.4), vec2(0.2, 0.12)))
+        (!self.is_slim()).then(|| self.0.part(vec2(-0.22, -0.415), vec2(0.2, 0.12)))
     }
 }
 

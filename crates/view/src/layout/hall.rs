@@ -21,6 +21,8 @@ const MARGIN: f32 = 0.7;
 const BACK_MARGIN: f32 = 1.8;
 /// The floor in front of a pod that has a name.
 const NAME_MARGIN: f32 = 2.6;
+/// The depth of floor that a row takes. Links store camera positions in the hall, so its floor plan must stay as it is.
+const ROW_DEPTH: f32 = 0.8;
 const AISLE: f32 = 0.7;
 /// The width and depth of the space that the hall must fit into, and the middle of its front edge.
 const SPACE: Vec2 = vec2(17.0, 9.6);
@@ -74,7 +76,7 @@ impl Hall {
     /// The width and depth of a pod at full scale.
     fn pod_size(&self) -> Vec2 {
         let rows = self.racks.div_ceil(self.racks_per_row).min(ROWS_PER_POD);
-        let racks = vec2(self.racks_per_row as f32 * RACK_SPACING, (rows - 1) as f32 * ROW_PITCH + RACK.z);
+        let racks = vec2(self.racks_per_row as f32 * RACK_SPACING, (rows - 1) as f32 * ROW_PITCH + ROW_DEPTH);
         racks + vec2(2.0 * MARGIN, self.front_margin() + BACK_MARGIN)
     }
 
@@ -98,7 +100,7 @@ impl Hall {
     pub(super) fn place(&self, rack: usize) -> RackPlace {
         let (pod, within) = (rack / RACKS_PER_POD, rack % RACKS_PER_POD);
         let (row, column) = (within / self.racks_per_row, within % self.racks_per_row);
-        let offset = vec2((column as f32 + 0.5) * RACK_SPACING, row as f32 * ROW_PITCH + RACK.z / 2.0);
+        let offset = vec2((column as f32 + 0.5) * RACK_SPACING, row as f32 * ROW_PITCH + ROW_DEPTH / 2.0);
         let pose = self.pose(self.corner(pod) + vec2(MARGIN, self.front_margin()) + offset);
         RackPlace { row: pod / self.columns * ROWS_PER_POD + row, pod, angle: None, pose }
     }

@@ -44,7 +44,8 @@ fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
         let at = drawer.pose.world(component.top());
         on_part(at, drawer.pose.world(component.top() + Vec3::Z * reach * component.size.z), text, surface)
     };
-    let surface = |run: Option<Run>| run.map_or(Surface::Plain, |run| Surface::Job(run.colour));
+    let surface =
+        |run: Option<Run>| run.filter(Run::is_lit).map_or(Surface::Plain, |run| Surface::Job(run.colour));
     let mut labels = Vec::new();
     for (index, slot) in node.slots.iter().enumerate() {
         if scene.has_gpus && instances.iter().all(|instance| usize::from(instance.slot) != index) {
@@ -110,7 +111,7 @@ pub fn node_names(scene: &SceneState) -> Vec<Label> {
             let point = |x: f32| place.pose.world(plate.part(vec2(x, 0.0), plate.size).point(RELIEF / 2.0));
             labels.push(on_part(
                 point(0.0),
-                point(0.4),
+                point(0.3),
                 scene.node_name(node.id).replace(' ', "\u{a0}"),
                 Surface::Plain,
             ));

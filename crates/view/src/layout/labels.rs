@@ -1,23 +1,25 @@
 //! Words that belong to places in the picture; the panels paint them flat on the screen.
 
-use glam::Vec3;
+use glam::{Vec3, vec2, vec3};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, counted, ordinal};
-use switchyard_model::{NodeId, ReplicaId};
+use switchyard_actions::words::{counted, ordinal};
+use switchyard_model::NodeId;
+use switchyard_sim::StallCause;
 
-use super::control::{LogLevels, replica_pose};
+use super::control::TIMER;
+use super::control_labels;
+use super::face::RELIEF;
 use super::hall::Hall;
-use super::lane::{lane_blocks, lane_pose};
-use super::measures::{
-    COLUMN, CONTROL_RADIUS, LANE_DEPTH, PLATFORM_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SLICES_SHOWN, STORAGE,
-    TIMER_RADIUS,
-};
+use super::lane::{self, Lane, lane_blocks};
+use super::measures::RACK;
 use super::pick::Bounds;
-use super::pose::Pose;
-use super::racks::{PlacedRack, Showing, full_racks, placed_racks, rack_places};
-use super::services::services_platform;
+use super::racks::{PlacedRack, Showing, full_racks, placed_racks};
+use super::services::service_bounds;
 use crate::queue_table::score_text;
-use crate::scene_state::{Health, Node, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
+use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
+
+/// Where the labels of the queue are, relative to the lane.
+const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,9 +46,9 @@ pub enum LabelKind {
     Rack,
     /// Names of the racks of a far row, left of it.
     Row,
-    /// Name of a replica.
+    /// The role of a replica, to the right of its point.
     Replica,
-    /// Name of the leader.
+    /// The same for the leader.
     Leader,
     /// Place in the queue.
     Position,
@@ -56,8 +58,11 @@ pub enum LabelKind {
     More,
     /// Names of the services, and what is wrong with them.
     Services,
-    /// The committed line.
-    Committed,
+    /// The two sides of a partition.
+    Majority,
+    Minority,
+    /// The name of a small part, with a line that leads to [`Label::until`].
+    Pointer,
     /// What happens to a rack, in a box above it.
     Tag,
     /// Name of a node that is not up, beside its tray.
@@ -69,7 +74,7 @@ pub enum LabelKind {
 /// What a label is written on, which decides the color of its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Surface {
-    /// Dark in the dark theme, and light in the light one.
+    /// Graphite.
     Plain,
     Silver,
     /// The number of a job's color.
@@ -81,21 +86,17 @@ impl Label {
         Label { at, text: text.into(), kind, thing: None, until: None }
     }
 
-    fn of(self, thing: Thing) -> Self {
+    pub(super) fn of(self, thing: Thing) -> Self {
         Label { thing: Some(thing), ..self }
     }
 }
 
-/// Metres from the last replica to the words about the committed line.
-const COMMITTED: f32 = COLUMN / 2.0 + 0.55;
-
 /// All labels of a scene state.
 pub fn labels(scene: &SceneState) -> Vec<Label> {
-    let mut out = Vec::new();
+    let mut out = state_labels(scene);
     rack_names(scene, &mut out);
     far_rows(scene, &mut out);
-    replica_names(scene, &mut out);
-    out.extend(service_names(scene));
+
     queue_positions(scene, &mut out);
     out.extend(rest_of_queue(scene));
     out.extend(reservation(scene));
@@ -120,41 +121,68 @@ fn nvl72_parts(scene: &SceneState) -> Vec<Label> {
     ]
 }
 
-/// The few labels of the first screen: the parts of the scene, and the leader. Replicas are named once the control plane has
-/// a fault or is the subject (`names_replicas`), since captions then call them by their letters.
-pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
-    let mut out = Vec::new();
-    replica_names(scene, &mut out);
-    let has_fault =
-        scene.replicas.iter().any(|replica| replica.apart || replica.role == Role::Down || replica.term > 1);
-    out.retain(|label| match label.kind {
-        LabelKind::Replica => names_replicas || has_fault,
-        kind => kind == LabelKind::Leader,
-    });
-    if !names_replicas && !has_fault {
-        out.iter_mut().for_each(|leader| "Leader".clone_into(&mut leader.text));
-    }
-    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1) {
+/// The labels that say what state something is in. They stay while a caption points at the scene.
+pub fn state_labels(scene: &SceneState) -> Vec<Label> {
+    let mut out: Vec<Label> = control_labels::roles(scene).collect();
+    out.extend(control_labels::sides(scene));
+    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1) && !scene.staging.hides_queue {
         out.extend(main_job(scene));
-    } else if let Some(first) = rack_places(scene.racks.len()).first() {
-        // An NVL72 has its switch trays at half height.
-        let height = if scene.hardware.build.rack_switches > 0 { 0.9 } else { 0.45 };
-        let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * height, RACK.z / 2.0));
+    }
+    out.extend(control_labels::leases(scene));
+    out.extend(scene.services.iter().map(|service| service_name(scene, service)));
+    out
+}
+
+/// The labels of the first screen, which also name the parts of the scene.
+pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
+    let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
+    if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none()) {
+        let above = first.place.pose.world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * 0.22);
+        out.push(Label::new(above, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Aside));
         out.extend(nvl72_parts(scene));
-        out.push(Label::new(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Row));
+        out.extend(nvswitch(scene));
     }
-    if !scene.replicas.is_empty() {
-        let beside = replica_pose(0, scene.replicas.len()).at + Vec3::new(-0.6, 0.4, 0.0);
-        out.push(Label::new(beside, "Control plane\n(Raft replicas)", LabelKind::Row));
+    if let Some(first) = scene.replicas.first() {
+        out.push(match hall.is_some() || scene.staging.is_narrow {
+            true => Label::new(
+                first.pose.world(vec3(-0.6, -0.2, 0.6)),
+                "Control plane (Raft replicas)",
+                LabelKind::Aside,
+            ),
+            false => Label::new(
+                first.pose.world(TIMER.with_x(-0.75)),
+                "Control plane\nRaft replicas",
+                LabelKind::Row,
+            ),
+        });
     }
-    let before = lane_pose(2.6).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.22));
-    out.push(Label::new(before, "Job queue", LabelKind::Part));
-    out.push(Label::new(SIGNAL + Vec3::new(0.22, 0.75 * SIGNAL_HEIGHT, 0.0), "Scheduler", LabelKind::Aside));
-    if !scene.services.is_empty() {
-        let beside = Pose::on_arc(CONTROL_RADIUS + STORAGE.z, services_platform(scene).1 - 0.2).at;
-        out.push(Label::new(beside + Vec3::Y * 0.3, "Storage", LabelKind::Aside));
+    if !scene.staging.hides_queue {
+        let (lane, shown) = (Lane::of(scene), lane_blocks(scene).len());
+        let count = if shown < scene.pending {
+            format!(" (first {shown} of {})", scene.pending)
+        } else {
+            String::new()
+        };
+        out.push(Label::new(
+            lane.pose(lane::LENGTH).world(BEFORE_LANE - Vec3::Y * 0.08),
+            format!("Job queue{count}"),
+            LabelKind::Aside,
+        ));
+        out.push(Label::new(lane.signal().pose.world(BEFORE_LANE), "Scheduler", LabelKind::Part));
     }
     out
+}
+
+/// Points at an NVSwitch in the top right node. The line runs down beside the GPUs.
+fn nvswitch(scene: &SceneState) -> Option<Label> {
+    let (PlacedRack { rack, place, shape, .. }, count) =
+        (full_racks(scene).last()?, scene.hardware.build.links.len());
+    let node = rack.nodes.last().filter(|node| node.health == Health::Up)?;
+    let chip = shape.face(rack.nodes.len() - 1).switch(count.checked_sub(1)?, count, node.slots.len())?;
+    let edge = chip.part(vec2(0.6, 0.0), chip.size).point(RELIEF);
+    let label =
+        Label::new(place.pose.world(vec3(0.47, shape.size.y + 0.33, edge.z)), "NVSwitch", LabelKind::Pointer);
+    Some(Label { until: Some(place.pose.world(edge)), ..label })
 }
 
 /// Words in a box above the rack of a node.
@@ -188,17 +216,16 @@ pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         // The floor in front of a back row is hidden by the row before it, so those racks have their names on top.
         let is_front = place.row == 0;
         let at =
-            place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.3) } else { Vec3::Y * shape.size.y });
+            place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.5) } else { Vec3::Y * shape.size.y });
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
         out.push(Label::new(at, text, LabelKind::Rack).of(Thing::Rack(rack.id)));
-        for (i, node) in rack
-            .nodes
-            .iter()
-            .enumerate()
-            .filter(|(_, node)| place.angle.is_some() && node.health != Health::Up)
+        for (i, node) in
+            rack.nodes.iter().enumerate().filter(|(_, node)| {
+                place.angle.is_some() && !matches!(node.health, Health::Up | Health::Down)
+            })
         {
-            let lip = shape.face(i).0.part(glam::vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
+            let lip = shape.face(i).0.part(vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
             let edge = place.pose.world(lip - Vec3::X * shape.size.x / 2.0);
             // Left of the first rack is the floor; the names of others stand on half of their own trays.
             let is_first = rack.id == scene.racks[0].id;
@@ -249,7 +276,14 @@ fn main_job(scene: &SceneState) -> Option<Label> {
     let has_job = |placed: &&PlacedRack<'_>| placed.rack.nodes.iter().any(|node| job_on(node) == Some(job));
     let racks = placed_racks(scene);
     let placed = racks.iter().filter(has_job).rev().max_by_key(|placed| placed.place.row)?;
-    let text = format!("Job {} runs on {}", scene.names.job(job), counted(count as u64, "node"));
+    let (name, unit) = (scene.names.job(job), if scene.has_gpus { "GPU" } else { "CPU" });
+    let text = match scene.stalls.iter().find(|stall| stall.job == job) {
+        Some(stall) if stall.cause == StallCause::Restart => {
+            format!("Job {name} is restarting: {} idle", counted(stall.units.all.into(), unit))
+        }
+        Some(stall) => format!("Job {name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
+        None => format!("Job {name} runs on {}", counted(count as u64, "node")),
+    };
     Some(Label::new(
         placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y + 2.2, 0.0)),
         text,
@@ -257,66 +291,31 @@ fn main_job(scene: &SceneState) -> Option<Label> {
     ))
 }
 
-fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
-    let count = scene.replicas.len();
-    for (i, replica) in scene.replicas.iter().enumerate() {
-        let pose = replica_pose(i, count);
-
-        let letter = ReplicaId::letter(replica.id);
-        let (text, kind) = match replica.role {
-            Role::Leader => (format!("{letter} (leader)"), LabelKind::Leader),
-            Role::Down => (format!("{letter} (down)"), LabelKind::Replica),
-            _ => (letter.to_string(), LabelKind::Replica),
-        };
-        let at = pose.at + Vec3::Z * (TIMER_RADIUS + 0.3);
-        out.push(Label::new(at, text, kind).of(Thing::Replica(replica.id)));
-    }
-    if count > 0 && scene.committed > 0 {
-        let y = PLATFORM_HEIGHT + LogLevels::of(scene).top(scene.committed);
-        // Right of the line's end: see the scene's control plane.
-        let angle = super::control::replica_angle(count - 1, count) + COMMITTED / CONTROL_RADIUS;
-        let beside = Pose::on_arc(CONTROL_RADIUS, angle).at;
-        let text = format!(
-            "{} {}",
-            counted(scene.committed, "entry"),
-            if scene.is_kubernetes { "in etcd" } else { "committed" }
-        );
-        out.push(Label::new(beside.with_y(y), text, LabelKind::Committed));
-    }
-}
-
-/// One label for all services, on the floor beyond them.
-fn service_names(scene: &SceneState) -> Option<Label> {
-    let name = |service: &Service| {
-        let name = match service.kind {
-            ServiceKind::Storage => "storage",
-            ServiceKind::Accounting => "accounting",
-        };
-        match service.state {
-            ServiceState::Up => name.to_owned(),
-            ServiceState::Frozen => format!("{name} frozen"),
-            ServiceState::ReadOnly => "state directory read-only".to_owned(),
-            ServiceState::Down => format!("{name} down"),
-        }
+fn service_name(scene: &SceneState, service: &Service) -> Label {
+    let (name, height) = match service.kind {
+        ServiceKind::Storage => ("Storage", 0.55),
+        ServiceKind::Accounting => ("Accounting", -0.22),
     };
-    let names: Vec<String> = scene.services.iter().map(name).collect();
-    let (from, to) = services_platform(scene);
-    let at = Pose::on_arc(CONTROL_RADIUS + STORAGE.z / 2.0 + 0.4, f32::midpoint(from, to)).at;
-    let troubled = scene.services.iter().find(|service| service.state != ServiceState::Up);
-    let thing = troubled.or(scene.services.last())?.kind.thing();
-    Some(Label::new(at, capitalised(&names.join(", ")), LabelKind::Services).of(thing))
+    let text = match service.state {
+        ServiceState::Up => name.to_owned(),
+        ServiceState::Frozen => format!("{name} frozen"),
+        ServiceState::ReadOnly => "State directory read-only".to_owned(),
+        ServiceState::Down => format!("{name} down"),
+    };
+    Label::new(service_bounds(scene, service.kind).pose.at.with_y(height), text, LabelKind::Services)
+        .of(service.kind.thing())
 }
 
 fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
-    let blocks = lane_blocks(&scene.queue);
+    let blocks = lane_blocks(scene);
     for (i, block) in blocks.iter().enumerate() {
-        let at = block.pose().world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 0.14));
+        let at = block.pose.world(BEFORE_LANE);
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
-        // A block is cut into so many slices at most.
+        // The largest jobs all look the same size.
         let wide = scene
             .queue
             .get(i)
-            .filter(|job| job.nodes > SLICES_SHOWN * job.nodes_per_slice)
+            .filter(|job| job.nodes.saturating_mul(job.slots_per_node.into()) > lane::MOST_GPUS)
             .map(|job| job.nodes);
         let score =
             scene.scores.iter().find(|(job, _)| *job == block.job).map(|(_, score)| score_text(*score));
@@ -325,38 +324,33 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));
     }
     if !scene.scores.is_empty() {
-        let beside = lane_pose(-0.75).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.14));
+        let beside = Lane::of(scene).pose(-0.05).world(BEFORE_LANE);
         out.push(Label::new(beside, "priority(job)", LabelKind::Aside));
     }
 }
 
 /// Stands for the waiting jobs that the lane has no room for.
 pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
-    let blocks = lane_blocks(&scene.queue);
-    let more = scene.pending.checked_sub(blocks.len()).filter(|more| *more > 0)?;
+    let blocks = lane_blocks(scene);
+    let more =
+        scene.pending.checked_sub(blocks.len()).filter(|more| *more > 0 && !scene.staging.hides_queue)?;
     let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
-    // Before the numbers, so that it can move along the lane where a panel covers its end.
-    let at = lane_pose(end).world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 1.1));
+    let at = Lane::of(scene).pose(end).world(Vec3::Y * 0.55);
     Some(Label::new(at, format!("and {more} more"), LabelKind::More))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::layout::racks::rack_places;
+    use crate::scene_builder::SceneBuilder;
     use crate::scene_state::Waiting;
     use switchyard_actions::words::rack_name;
     use switchyard_model::{JobId, RackId};
 
     #[test]
     fn what_is_not_drawn_is_counted() {
-        let job = |id| Waiting {
-            job: JobId(id),
-            colour: 0,
-            nodes: 4,
-            nodes_per_slice: 1,
-            slots_per_node: 8,
-            limit_min: 60,
-        };
+        let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
         let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
         let labels = labels(&scene);
         let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
@@ -366,15 +360,8 @@ mod tests {
 
     #[test]
     fn a_job_that_is_wider_than_its_block_says_so() {
-        let job = |id, nodes| Waiting {
-            job: JobId(id),
-            colour: 0,
-            nodes,
-            nodes_per_slice: 1,
-            slots_per_node: 8,
-            limit_min: 60,
-        };
-        let scene = SceneState { queue: vec![job(1, 12), job(2, 100)], pending: 2, ..SceneState::default() };
+        let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
+        let scene = SceneState { queue: vec![job(1, 8), job(2, 100)], pending: 2, ..SceneState::default() };
         let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
         assert_eq!(texts, ["1st", "2nd: 100 nodes"]);
     }
@@ -395,7 +382,7 @@ mod tests {
     fn the_names_of_troubled_nodes_keep_to_the_floor_or_to_their_own_trays() {
         let node = |id| Node {
             id: NodeId(id),
-            health: if id == 1 { Health::Up } else { Health::Down },
+            health: if id == 1 { Health::Up } else { Health::Fenced },
             slots: vec![],
             reserved: None,
             apart: false,
@@ -417,46 +404,20 @@ mod tests {
     }
 
     #[test]
-    fn services_are_named_together_with_what_is_wrong() {
-        let text = |storage, accounting| {
-            let service = |kind, state| Service { kind, state, queue: 0.0 };
-            let services =
-                vec![service(ServiceKind::Storage, storage), service(ServiceKind::Accounting, accounting)];
-            let label = service_names(&SceneState { services, ..SceneState::default() });
-            label.map(|label| (label.text, label.thing))
+    fn services_appear_when_they_fail_and_say_what_is_wrong() {
+        let mut world = switchyard_actions::testing::world(4, Vec::new(), 30);
+        let texts = |world: &_| -> Vec<String> {
+            overview_labels(&SceneBuilder::for_world(world).scene(world, false))
+                .into_iter()
+                .map(|label| label.text)
+                .collect()
         };
-        let named = |text: &str, thing| Some((text.to_owned(), Some(thing)));
-        let (up, frozen) = (ServiceState::Up, ServiceState::Frozen);
-        assert_eq!(text(up, up), named("Storage, accounting", Thing::Accounting));
-        assert_eq!(text(up, frozen), named("Storage, accounting frozen", Thing::Accounting));
         assert_eq!(
-            text(ServiceState::ReadOnly, up),
-            named("State directory read-only, accounting", Thing::Storage)
+            texts(&world),
+            ["Leader", "GPU nodes", "Control plane\nRaft replicas", "Job queue", "Scheduler"]
         );
-        assert_eq!(service_names(&SceneState::default()), None);
-    }
-
-    #[test]
-    fn the_overview_names_replicas_only_when_they_matter() {
-        let texts = |scene: &SceneState, names_replicas| {
-            overview_labels(scene, names_replicas).into_iter().map(|label| label.text).collect::<Vec<_>>()
-        };
-        let world = switchyard_actions::testing::world(4, Vec::new(), 30);
-        let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
-        let parts = ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue", "Scheduler", "Storage"];
-        assert_eq!(texts(&scene, false), [&["Leader"][..], &parts].concat());
-
-        for (replica, role) in
-            scene.replicas.iter_mut().zip([Role::Leader].into_iter().chain([Role::Follower; 4]))
-        {
-            replica.role = role;
-        }
-        let named = [&["A (leader)", "B", "C", "D", "E"][..], &parts].concat();
-        assert_eq!(texts(&scene, true), named);
-        scene.replicas[1].apart = true;
-        assert_eq!(texts(&scene, false), named);
-        (scene.replicas[1].apart, scene.replicas[1].role, scene.has_gpus) = (false, Role::Down, false);
-        assert_eq!(texts(&scene, false)[..6], ["A (leader)", "B (down)", "C", "D", "E", "Nodes"]);
+        assert_eq!(world.apply(switchyard_sim::Command::CrashAccounting), Ok(()));
+        assert_eq!(texts(&world)[1..3], ["Storage", "Accounting down"]);
     }
 
     #[test]

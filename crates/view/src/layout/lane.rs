@@ -1,128 +1,126 @@
-//! The queue's lane: a curved track that comes in from the left; the first job stands at the gate.
+//! The queue: pallets on a gently curved lane, with the first job next to the scheduler's signal.
 
-use glam::{Vec2, Vec3};
+use glam::{Vec2, Vec3, vec3};
 use switchyard_model::JobId;
 
-use super::measures::{
-    GATE, LANE_GAP, LANE_LENGTH, LANE_RADIUS, PLATFORM_HEIGHT, SLICE, SLICES_SHOWN, SLOT_DEPTH,
-    SMALLEST_DEPTH,
-};
+use super::hall::Hall;
+use super::measures::SIGNAL;
 use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_state::{SceneState, Waiting};
 
-/// A job block in the lane.
+pub const LENGTH: f32 = 5.6;
+pub const DEPTH: f32 = 0.53;
+/// The height of a pallet.
+pub const PALLET: f32 = 0.054;
+/// The width of the column that stands for one GPU, and the distance between two of them.
+pub const GPU: f32 = 0.078;
+const PITCH: f32 = 0.09;
+/// The columns on a pallet are four deep, with a small gap after every eight.
+const ROWS: u32 = 4;
+const NODE_GAP: f32 = 0.02;
+const RIM: f32 = 0.034;
+const GAP: f32 = 0.12;
+/// A larger job has this many columns.
+pub const MOST_GPUS: u32 = 64;
+/// The distance from the front of the queue to the point that is nearest to the viewer.
+const APEX: f32 = 2.48;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Lane {
+    apex: Vec3,
+    radius: f32,
+}
+
+impl Lane {
+    pub fn of(scene: &SceneState) -> Self {
+        match Hall::of(scene.racks.len()) {
+            Some(_) => Lane { apex: vec3(4.0, 0.0, -1.15), radius: 200.0 },
+            None => {
+                Lane { apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 1.2 } else { 3.7 }), radius: 15.0 }
+            }
+        }
+    }
+
+    /// The point `along` meters behind the front of the queue.
+    pub fn pose(&self, along: f32) -> Pose {
+        let yaw = (APEX - along) / self.radius;
+        Pose { at: self.apex + self.radius * vec3(yaw.sin(), 0.0, yaw.cos() - 1.0), yaw, scale: 1.0 }
+    }
+
+    pub fn signal(&self) -> Bounds {
+        Bounds { pose: Pose::upright(self.pose(-0.3).at), size: SIGNAL }
+    }
+}
+
+/// A pending job on its pallet.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Block {
     pub job: JobId,
-    /// The number of its colour.
     pub colour: u8,
-    /// Distance of its middle from the gate along the lane.
+    /// The distance from the front of the queue to its middle.
     pub along: f32,
-    /// Width, height and depth.
+    pub pose: Pose,
+    /// With the pallet. The height grows with the logarithm of the time limit.
     pub size: Vec3,
-    /// Slices it is cut into.
-    pub slices: u32,
-    /// Grooves along its depth: slots per node.
-    pub slots: u8,
+    pub gpus: u32,
 }
 
 impl Block {
-    /// Where it stands.
-    pub fn pose(&self) -> Pose {
-        lane_pose(self.along)
+    pub const fn bounds(&self) -> Bounds {
+        Bounds { pose: self.pose, size: self.size }
     }
 
-    pub fn bounds(&self) -> Bounds {
-        Bounds { pose: self.pose(), size: self.size }
-    }
-
-    /// Half the width and half the depth of a ring about its foot.
+    /// Half the width and half the depth of a ring around the pallet.
     pub fn ring_radii(&self) -> Vec2 {
-        Vec2::new(self.size.x + LANE_GAP * 0.85, self.size.z + 0.34) / 2.0
+        Vec2::new(self.size.x + GAP, self.size.z + 0.3) / 2.0
+    }
+
+    /// The foot of one GPU's column, in the block's own frame.
+    pub fn column(&self, gpu: u32) -> Vec3 {
+        vec3(
+            column_offset(gpu) + RIM + (PITCH - self.size.x) / 2.0,
+            PALLET,
+            (1.5 - (gpu % ROWS) as f32) * PITCH,
+        )
     }
 }
 
-/// A point of the lane, `along` metres before the gate, on the platform.
-pub fn lane_pose(along: f32) -> Pose {
-    let angle = along / LANE_RADIUS;
-    let at = GATE + LANE_RADIUS * Vec3::new(-angle.sin(), 0.0, angle.cos() - 1.0);
-    Pose { at: at.with_y(PLATFORM_HEIGHT), yaw: -angle, scale: 1.0 }
+fn column_offset(gpu: u32) -> f32 {
+    (gpu / ROWS) as f32 * PITCH + (gpu / (2 * ROWS)) as f32 * NODE_GAP
 }
 
-fn slices(job: &Waiting) -> u32 {
-    job.nodes.div_ceil(job.nodes_per_slice).clamp(1, SLICES_SHOWN)
+/// The jobs that fit on the lane, in queue order.
+pub fn lane_blocks(scene: &SceneState) -> Vec<Block> {
+    blocks(scene, &scene.queue, 0.0)
 }
 
-/// Size of a job's block: width by nodes, height by the logarithm of its limit, depth by slots per node.
-pub fn block_size(job: &Waiting) -> Vec3 {
-    let slices = slices(job) as f32;
-    let height = 0.14 + 0.19 * (1.0 + job.limit_min as f32 / 30.0).log2();
-    let depth = (f32::from(job.slots_per_node) * SLOT_DEPTH).max(SMALLEST_DEPTH);
-    Vec3::new(slices * SLICE, height.min(1.9), depth)
+/// The jobs that the control plane hasn't accepted. They wait a little behind the queue.
+pub fn unsubmitted_blocks(scene: &SceneState) -> Vec<Block> {
+    let end = lane_blocks(scene).last().map_or(0.0, |block| block.along + block.size.x / 2.0);
+    blocks(scene, &scene.unsubmitted, end + 0.7)
 }
 
-/// The blocks that fit onto the lane, in queue order, the first at the gate.
-pub fn lane_blocks(queue: &[Waiting]) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    let mut from = -0.31;
-    for job in queue {
-        let size = block_size(job);
-        if from + size.x > LANE_LENGTH && !blocks.is_empty() {
-            break;
-        }
-        blocks.push(Block {
+fn blocks(scene: &SceneState, jobs: &[Waiting], mut from: f32) -> Vec<Block> {
+    let lane = Lane::of(scene);
+    let block = |job: &Waiting| {
+        let gpus = job.nodes.saturating_mul(job.slots_per_node.into()).clamp(1, MOST_GPUS);
+        let height = (0.04 + 0.055 * (1.0 + job.limit_min as f32 / 15.0).log2()).min(0.42);
+        let size = vec3(
+            column_offset(gpus - 1) + PITCH + 2.0 * RIM,
+            PALLET + height,
+            ROWS as f32 * PITCH + 2.0 * RIM,
+        );
+        let along = from + size.x / 2.0;
+        from += size.x + GAP;
+        (from - GAP <= LENGTH).then(|| Block {
             job: job.job,
             colour: job.colour,
-            along: from + size.x / 2.0,
+            along,
+            pose: lane.pose(along),
             size,
-            slices: slices(job),
-            slots: job.slots_per_node,
-        });
-        from += size.x + LANE_GAP;
-    }
-    blocks
-}
-
-/// The jobs that the control plane hasn't accepted. They wait on the lane, well behind the queue.
-pub fn unsubmitted_blocks(scene: &SceneState) -> Vec<Block> {
-    let end = lane_blocks(&scene.queue).last().map_or(0.0, |block| block.along + block.size.x / 2.0);
-    let behind = |block: Block| Block { along: block.along + end + 1.5, ..block };
-    lane_blocks(&scene.unsubmitted)
-        .into_iter()
-        .map(behind)
-        .filter(|block| block.along < LANE_LENGTH)
-        .collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn job(id: u64, nodes: u32) -> Waiting {
-        Waiting { job: JobId(id), colour: 0, nodes, nodes_per_slice: 1, slots_per_node: 8, limit_min: 480 }
-    }
-
-    #[test]
-    fn blocks_do_not_touch() {
-        let blocks = lane_blocks(&[job(1, 4), job(2, 1), job(3, 7)]);
-        for pair in blocks.windows(2) {
-            let gap = pair[1].along - pair[0].along - (pair[0].size.x + pair[1].size.x) / 2.0;
-            assert!((gap - LANE_GAP).abs() < 1e-4);
-        }
-    }
-
-    #[test]
-    fn the_lane_ends_somewhere_but_always_shows_the_first() {
-        let many: Vec<_> = (0..500).map(|id| job(id, 100)).collect();
-        let blocks = lane_blocks(&many);
-        assert!(!blocks.is_empty() && blocks.len() < 8);
-    }
-
-    #[test]
-    fn a_longer_limit_stands_taller() {
-        let short = Waiting { limit_min: 30, ..job(1, 1) };
-        assert!((block_size(&short).y - 0.33).abs() < 1e-5, "0.14 + 0.19 log2(2)");
-        assert!(block_size(&job(1, 1)).y > block_size(&short).y);
-    }
+            gpus,
+        })
+    };
+    jobs.iter().filter(|_| !scene.staging.hides_queue).map_while(block).collect()
 }

@@ -1,18 +1,20 @@
 //! Where everything stands: plain geometry over a [`SceneState`](crate::scene_state::SceneState), in metres.
 //!
-//! One round plan about one point, the signal: the queue comes in from the left, the control plane stands in the
-//! middle, the racks stand behind it, in an arc or in a [`hall`]. The scene draws it, the camera frames it, and the pointer is tested
-//! against it here, so that all three agree.
+//! The queue is in front, the replicas are behind it, and the racks are at the back, on an arc or in a [`hall`]. Drawing, the
+//! camera and the pointer all use this geometry, so they agree.
 
 pub mod control;
+mod control_labels;
 pub mod cut;
 pub mod details;
 pub mod drawer;
 pub mod fabric;
 pub mod face;
+pub mod first_plan;
 pub mod hall;
 pub mod hardware_labels;
 pub mod home;
+pub mod inscriptions;
 pub mod labels;
 pub mod lane;
 pub mod measures;
@@ -25,3 +27,5 @@ pub mod racks;
 pub mod services;
 pub mod sight;
 pub mod stroke;
+#[cfg(test)]
+mod tests;

@@ -9,7 +9,7 @@ use super::drawer::Drawer;
 use super::fabric::SwitchRows;
 use super::face::{Face, Patch, RELIEF};
 use super::pick::{Bounds, Ray};
-use super::racks::{PlacedRack, Showing, placed_racks};
+use super::racks::{PlacedRack, Showing, face_pose, placed_racks};
 use crate::scene_state::SceneState;
 
 /// The face of a node is flatter than the parts on it, so that they are hit first.
@@ -69,6 +69,7 @@ pub(super) fn pick_hardware(scene: &SceneState, ray: &Ray, offer: &mut impl FnMu
         let with_parts = Bounds { size: whole.size + Vec3::Z * 2.0 * RELIEF, ..whole };
         if with_parts.hit(ray).is_some() {
             for (place, node) in placed.rack.nodes.iter().enumerate() {
+                let pose = &face_pose(node, *pose);
                 if scene.hardware.open_node() != Some(node.id) {
                     for (thing, patch) in parts_on_face(scene, placed, place) {
                         offer(thing, patch.bounds(pose, RELIEF).hit(ray));
@@ -126,7 +127,7 @@ fn in_node(scene: &SceneState, node: NodeId, thing: Thing) -> Option<Bounds> {
         None if matches!(thing, Thing::Node(_) | Thing::Part(_)) => placed.shape.face(place).0,
         None => return None,
     };
-    Some(patch.bounds(&placed.place.pose, RELIEF))
+    Some(patch.bounds(&face_pose(&placed.rack.nodes[place], placed.place.pose), RELIEF))
 }
 
 /// The boxes of the GPUs on which a job runs.

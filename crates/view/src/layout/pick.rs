@@ -3,14 +3,14 @@
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
-use super::control::{CROWN, LogLevels, replica_pose};
-use super::lane::lane_blocks;
-use super::measures::{COLUMN, HEAD_HEIGHT, HEAD_RADIUS, SIGNAL, SIGNAL_HEIGHT, SPINE};
+use super::control::replica_bounds;
+use super::lane::{Lane, lane_blocks};
+use super::measures::{SPINE, SPINES};
 use super::parts::{hardware_bounds, pick_hardware, slots_of_job};
 use super::pose::Pose;
 use super::racks::spine_poses;
 use super::services::{service_bounds, service_solids};
-use crate::scene_state::{Role, SceneState};
+use crate::scene_state::{SceneState, ServiceKind};
 
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,6 +31,13 @@ pub struct Bounds {
 }
 
 impl Bounds {
+    pub fn corners(&self) -> [Vec3; 8] {
+        std::array::from_fn(|corner| {
+            let side = |bit: usize| (corner >> bit & 1) as f32;
+            self.pose.world(self.size * Vec3::new(side(0) - 0.5, side(1), side(2) - 0.5))
+        })
+    }
+
     /// Distance along the ray at which it enters the box, if it does.
     pub fn hit(&self, ray: &Ray) -> Option<f32> {
         let origin = self.pose.local(ray.origin) - Vec3::Y * self.size.y / 2.0;
@@ -64,40 +71,22 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
         }
     };
     pick_hardware(scene, ray, &mut offer);
-    let levels = LogLevels::of(scene);
-    for i in 0..scene.replicas.len() {
-        let (replica, mut bounds) = (&scene.replicas[i], replica_bounds(scene, &levels, i));
-        // With its crown or flag, and with the log from which a dead one's head has fallen.
-        let worn = if matches!(replica.role, Role::Leader | Role::Candidate) { CROWN } else { 0.0 };
-        bounds.size.y = levels.height(replica) + HEAD_HEIGHT + worn;
-        offer(Thing::Replica(replica.id), bounds.hit(ray));
+    for replica in &scene.replicas {
+        offer(Thing::Replica(replica.id), replica_bounds(replica).hit(ray));
     }
-    for block in lane_blocks(&scene.queue) {
+    for block in lane_blocks(scene) {
         offer(Thing::Job(block.job), block.bounds().hit(ray));
     }
-    for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate().filter(|_| scene.shows_gantry())
-    {
+    for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate() {
         offer(Thing::Spine(i as u8), Bounds { pose, size: SPINE }.hit(ray));
     }
-    offer(Thing::Signal, signal_bounds().hit(ray));
+    offer(Thing::Signal, Lane::of(scene).signal().hit(ray).filter(|_| !scene.staging.hides_queue));
     for service in &scene.services {
         for solid in service_solids(scene, service.kind) {
             offer(service.kind.thing(), solid.hit(ray));
         }
     }
     best
-}
-
-fn replica_bounds(scene: &SceneState, levels: &LogLevels, place: usize) -> Bounds {
-    let height = levels.head(&scene.replicas[place]) + HEAD_HEIGHT;
-    Bounds {
-        pose: replica_pose(place, scene.replicas.len()),
-        size: Vec3::new(COLUMN.max(HEAD_RADIUS * 2.0), height, COLUMN),
-    }
-}
-
-fn signal_bounds() -> Bounds {
-    Bounds { pose: Pose::upright(SIGNAL), size: Vec3::new(0.22, SIGNAL_HEIGHT, 0.22) }
 }
 
 /// The box about a thing, for outlines and for framing; `None` if it is not on the scene state.
@@ -109,24 +98,18 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         | Thing::Slot(..)
         | Thing::Mig(..)
         | Thing::Part(_) => hardware_bounds(scene, thing),
-        Thing::Replica(id) => {
-            let place = scene.replicas.iter().position(|replica| replica.id == id)?;
-            Some(replica_bounds(scene, &LogLevels::of(scene), place))
-        }
+        Thing::Replica(id) => scene.replica(id).map(replica_bounds),
         Thing::Job(id) => {
-            let mut blocks =
-                lane_blocks(&scene.queue).into_iter().chain(super::lane::unsubmitted_blocks(scene));
+            let mut blocks = lane_blocks(scene).into_iter().chain(super::lane::unsubmitted_blocks(scene));
             Some(blocks.find(|block| block.job == id)?.bounds())
         }
         Thing::Spine(i) => {
-            let pose = *spine_poses(scene.spines.len()).get(usize::from(i))?;
+            let pose = *spine_poses(SPINES).get(usize::from(i))?;
             Some(Bounds { pose, size: SPINE })
         }
-        Thing::Signal => Some(signal_bounds()),
-        Thing::Storage | Thing::Accounting => {
-            let service = scene.services.iter().find(|service| service.kind.thing() == thing)?;
-            Some(service_bounds(scene, service.kind))
-        }
+        Thing::Signal => Some(Lane::of(scene).signal()),
+        Thing::Storage => Some(service_bounds(scene, ServiceKind::Storage)),
+        Thing::Accounting => Some(service_bounds(scene, ServiceKind::Accounting)),
     }
 }
 
@@ -134,7 +117,7 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
 /// lane, the lane's end.
 pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     if let Thing::Replica(_) = thing {
-        // With two neighbours on each side, also in an upright picture.
+        // Its neighbors are partly in view, even on a phone.
         return bounds_of(scene, thing).map(|own| Bounds { size: own.size.with_x(2.9), ..own });
     }
     let Thing::Job(job) = thing else { return bounds_of(scene, thing) };
@@ -144,7 +127,7 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         let middle = ((low + high) / 2.0).with_y(low.y);
         Some(Bounds { pose: Pose::upright(middle), size: high - low })
     };
-    let at_the_end = || Some(lane_blocks(&scene.queue).pop()?.bounds());
+    let at_the_end = || Some(lane_blocks(scene).pop()?.bounds());
     bounds_of(scene, thing).or_else(|| around(slots_of_job(scene, job))).or_else(at_the_end)
 }
 
@@ -175,15 +158,8 @@ mod tests {
                 }],
                 traffic: 0.0,
             }],
-            queue: vec![Waiting {
-                job: JobId(9),
-                colour: 1,
-                nodes: 2,
-                nodes_per_slice: 1,
-                slots_per_node: 4,
-                limit_min: 60,
-            }],
-            spines: vec![0.0],
+            queue: vec![Waiting { job: JobId(9), colour: 1, nodes: 2, slots_per_node: 4, limit_min: 60 }],
+            spines: vec![0.0; SPINES],
             services: [ServiceKind::Storage, ServiceKind::Accounting]
                 .map(|kind| Service { kind, state: ServiceState::Up, queue: 0.0 })
                 .to_vec(),
@@ -220,8 +196,8 @@ mod tests {
     #[test]
     fn the_queue_and_the_empty_floor() {
         let scene = scene();
-        let block = lane_blocks(&scene.queue)[0];
-        assert_eq!(pick(&scene, &down(block.pose().at)).map(|hit| hit.0), Some(Thing::Job(JobId(9))));
+        let block = lane_blocks(&scene)[0];
+        assert_eq!(pick(&scene, &down(block.pose.at)).map(|hit| hit.0), Some(Thing::Job(JobId(9))));
         assert_eq!(pick(&scene, &down(Vec3::new(9.0, 0.0, 9.0))), None);
     }
 

@@ -9,7 +9,7 @@ use super::sight::Sight;
 use crate::scene_state::{Health, Node, SceneState};
 
 /// Pins whose feet are closer than this, in logical pixels, would overlap.
-const APART: Vec2 = Vec2::new(96.0, 30.0);
+const APART: Vec2 = Vec2::new(130.0, 30.0);
 
 /// One or more failed nodes that are close together on the screen.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,13 @@ pub fn pins(scene: &SceneState, sight: &Sight) -> Vec<Pin> {
             let Some(at) = sight.point(placed.node_front(place)) else { continue };
             match pins.iter_mut().find(|pin| (pin.at - at).abs().cmplt(APART).all()) {
                 Some(pin) => pin.nodes.push(node.id),
-                None => pins.push(Pin { at, nodes: vec![node.id], text: scene.node_name(node.id) }),
+                None => {
+                    let lease = scene
+                        .lease(node.id)
+                        .map(|lease| format!(", lease {}", lease.text()))
+                        .unwrap_or_default();
+                    pins.push(Pin { at, nodes: vec![node.id], text: scene.node_name(node.id) + &lease });
+                }
             }
         }
     }

@@ -9,10 +9,10 @@ use switchyard_model::NodeId;
 
 use super::face::{Face, RackShape};
 use super::hall::Hall;
-use super::measures::{RACK_RADIUS, RACK_SPACING, SPINE_BEHIND, SPINE_HEIGHT};
+use super::measures::{RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
 use super::pose::Pose;
 use super::sight::Sight;
-use crate::scene_state::{Node, Rack, SceneState};
+use crate::scene_state::{Health, Node, Rack, SceneState};
 
 /// A rack's place: its row from the front, its pod, and its pose.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -104,7 +104,15 @@ pub fn node_face(scene: &SceneState, id: NodeId) -> Option<(&Node, Face, Pose)> 
     let (rack, place) = scene.find_node(id)?;
     let nodes = &scene.racks[rack].nodes;
     let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place);
-    Some((&nodes[place], face, rack_places(scene.racks.len()).get(rack)?.pose))
+    Some((&nodes[place], face, rack_place(rack, scene.racks.len()).pose))
+}
+
+/// How far a dead node slides out of its rack.
+pub const EJECTED: f32 = 0.24;
+
+/// The pose that a node's face is relative to: that of its rack, unless it has slid out.
+pub fn face_pose(node: &Node, rack: Pose) -> Pose {
+    if node.health == Health::Down { rack.child(Vec3::Z * EJECTED) } else { rack }
 }
 
 /// The pod that a click on `thing` zooms in on, because its rack is too small on screen for the click to mean one node.
@@ -148,30 +156,26 @@ pub fn rack_places(count: usize) -> Vec<RackPlace> {
     thread_local!(static LAST: RefCell<Vec<RackPlace>> = const { RefCell::new(Vec::new()) });
     LAST.with_borrow_mut(|last| {
         if last.len() != count {
-            *last = compute_places(count);
+            *last = (0..count).map(|rack| rack_place(rack, count)).collect();
         }
         last.clone()
     })
 }
 
-fn compute_places(count: usize) -> Vec<RackPlace> {
+fn rack_place(rack: usize, count: usize) -> RackPlace {
     if let Some(hall) = Hall::of(count) {
-        return (0..count).map(|rack| hall.place(rack)).collect();
+        return hall.place(rack);
     }
-    let on_arc = |rack: usize| {
-        let angle = (rack as f32 - (count - 1) as f32 / 2.0) * (RACK_SPACING / RACK_RADIUS);
-        RackPlace { row: 0, pod: 0, angle: Some(angle), pose: Pose::on_arc(RACK_RADIUS, angle) }
-    };
-    (0..count).map(on_arc).collect()
+    let angle = (rack as f32 - (count - 1) as f32 / 2.0) * RACK_ANGLE;
+    RackPlace { row: 0, pod: 0, angle: Some(angle), pose: Pose::on_arc(RACK_RADIUS, angle) }
 }
 
 /// Poses of `count` spine switches, on their underside.
 pub fn spine_poses(count: usize) -> Vec<Pose> {
-    let radius = RACK_RADIUS + SPINE_BEHIND;
     (0..count)
         .map(|i| {
-            let angle = (i as f32 - (count as f32 - 1.0) / 2.0) * 2.2 / radius;
-            Pose::on_arc(radius, angle).with_y(SPINE_HEIGHT)
+            let angle = (i as f32 - (count as f32 - 1.0) / 2.0) * 2.2 / RACK_RADIUS;
+            Pose::on_arc(RACK_RADIUS, angle).with_y(SPINE_HEIGHT)
         })
         .collect()
 }

@@ -7,6 +7,31 @@ use switchyard_actions::camera::View;
 use super::home::FOV_DEG;
 use super::pick::Ray;
 
+/// Up to this pitch the camera stays level and shifts its lens, which keeps verticals upright.
+const LEVEL_DEG: f32 = 30.0;
+/// From this pitch on, a close camera only tilts, because a shifted lens would distort an open node.
+const STEEP_DEG: f32 = 43.0;
+/// The distances between which a close camera becomes a distant one.
+const CLOSE: (f32, f32) = (14.0, 22.0);
+
+/// The part of the view's pitch that comes from shifting the lens, in radians.
+fn lens_shift(view: &View) -> f32 {
+    let close =
+        view.pitch_deg.min(LEVEL_DEG * (STEEP_DEG - view.pitch_deg) / (STEEP_DEG - LEVEL_DEG)).max(0.0);
+    let distant = ((view.distance - CLOSE.0) / (CLOSE.1 - CLOSE.0)).clamp(0.0, 1.0);
+    (close + (view.pitch_deg.min(STEEP_DEG) - close) * distant).to_radians()
+}
+
+/// Where points appear relative to the view's target, in shares of its distance.
+pub(super) fn on_picture_plane(view: &View, points: &[Vec3]) -> impl Iterator<Item = Vec2> {
+    let (shift, eye) = (lens_shift(view), view.eye());
+    let (back, (sin, cos)) = ((view.rotation() * Quat::from_rotation_x(shift)).inverse(), shift.sin_cos());
+    points.iter().map(move |point| {
+        let seen = back * (*point - eye);
+        seen.truncate() * cos / (-seen.z).max(0.1 * view.distance) + Vec2::Y * sin
+    })
+}
+
 /// A view through the lens onto a canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sight {
@@ -16,8 +41,10 @@ pub struct Sight {
     pub turn: Quat,
     /// Size of the canvas in logical pixels.
     pub canvas: Vec2,
-    /// Where the view's target lies on the canvas, from -1 to 1, to the right and up.
+    /// Where the lens's axis meets the canvas, from -1 to 1, to the right and up.
     middle: Vec2,
+    /// Half the height of the picture at a depth of one meter.
+    half_height: f32,
     /// Nearest distance that is seen.
     near: f32,
 }
@@ -27,17 +54,16 @@ impl Sight {
     pub fn new(view: &View, canvas: Vec2, target: Vec2) -> Self {
         let canvas = canvas.max(Vec2::ONE);
         let off = (target - canvas / 2.0) / (canvas / 2.0);
+        let shift = lens_shift(view);
+        let half_height = (FOV_DEG / 2.0).to_radians().tan() / shift.cos();
         Self {
             position: view.eye(),
-            turn: view.rotation(),
+            turn: view.rotation() * Quat::from_rotation_x(shift),
             canvas,
-            middle: Vec2::new(off.x, -off.y),
-            near: (view.distance * 0.04).clamp(0.1, 2.0),
+            half_height,
+            middle: Vec2::new(off.x, shift.tan() / half_height - off.y),
+            near: (view.distance * 0.1).max(0.05),
         }
-    }
-
-    fn half_height() -> f32 {
-        (FOV_DEG / 2.0).to_radians().tan()
     }
 
     fn aspect(&self) -> f32 {
@@ -46,7 +72,8 @@ impl Sight {
 
     /// Turns places of the world into those on the canvas. Depths go from 1 for the nearest to 0 for what is endlessly far away.
     pub fn clip_from_world(&self) -> Mat4 {
-        let mut clip = Mat4::perspective_infinite_reverse_rh(FOV_DEG.to_radians(), self.aspect(), self.near);
+        let mut clip =
+            Mat4::perspective_infinite_reverse_rh(2.0 * self.half_height.atan(), self.aspect(), self.near);
         clip.z_axis.x = -self.middle.x;
         clip.z_axis.y = -self.middle.y;
         clip * Mat4::from_rotation_translation(self.turn, self.position).inverse()
@@ -61,13 +88,14 @@ impl Sight {
 
     /// How many logical pixels a meter covers at a place.
     pub fn pixels_per_meter(&self, at: Vec3) -> f32 {
-        self.canvas.y / (2.0 * Self::half_height() * at.distance(self.position).max(self.near))
+        self.canvas.y
+            / (2.0 * self.half_height * (self.position - at).dot(self.turn * Vec3::Z).max(self.near))
     }
 
     /// What a point of the canvas looks along.
     pub fn ray(&self, at: Vec2) -> Ray {
         let share = at / self.canvas * 2.0 - 1.0;
-        let plane = (Vec2::new(share.x, -share.y) - self.middle) * Self::half_height();
+        let plane = (Vec2::new(share.x, -share.y) - self.middle) * self.half_height;
         let direction = self.turn * Vec3::new(plane.x * self.aspect(), plane.y, -1.0);
         Ray { origin: self.position, direction: direction.normalize() }
     }

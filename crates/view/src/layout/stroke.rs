@@ -8,8 +8,8 @@ use std::f32::consts::{PI, TAU};
 use glam::{Vec2, Vec3};
 use switchyard_sim::Endpoint;
 
-use super::control::{LogLevels, replica_pose};
-use super::measures::{HEAD_HEIGHT, SIGNAL, SIGNAL_HEIGHT};
+use super::lane::Lane;
+use super::measures::{REPLICA, SIGNAL};
 use super::racks::placed_racks;
 use crate::scene_state::SceneState;
 
@@ -22,18 +22,17 @@ const END: f32 = 24.0;
 /// Farther than any canvas reaches, in pixels.
 const FAR: f32 = 20_000.0;
 
-/// Every host with the point that a cut has to pass: its face, its column, the foot of the signal.
+/// Every host with the point that a cut has to pass: the middle of a replica, of a node's face, or of the signal.
 pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
-    let levels = LogLevels::of(scene);
-    let replicas = scene.replicas.iter().enumerate().map(|(place, replica)| {
-        let middle = Vec3::Y * (levels.head(replica) + HEAD_HEIGHT) / 2.0;
-        (Endpoint::Replica(replica.id), replica_pose(place, scene.replicas.len()).at + middle)
-    });
+    let replicas = scene
+        .replicas
+        .iter()
+        .map(|replica| (Endpoint::Replica(replica.id), replica.pose.world(Vec3::Y * REPLICA.y / 2.0)));
     let nodes = placed_racks(scene).into_iter().flat_map(|placed| {
         let nodes = placed.rack.nodes.iter().enumerate();
         nodes.map(move |(place, node)| (Endpoint::Node(node.id), placed.node_front(place)))
     });
-    let login = (Endpoint::Login, SIGNAL + Vec3::Y * SIGNAL_HEIGHT / 2.0);
+    let login = (Endpoint::Login, Lane::of(scene).signal().pose.at + Vec3::Y * SIGNAL.y / 2.0);
     replicas.chain(nodes).chain([login]).collect()
 }
 

@@ -1,5 +1,7 @@
 //! The slides of a backfill decision, from the scheduler's own plan.
 
+use crate::captions::Focus;
+use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, deadline, shape};
 use switchyard_model::SimDuration;
@@ -22,12 +24,13 @@ fn next_decision(world: &World, wants_clear_case: bool) -> Option<(Ahead, Reserv
         else {
             continue;
         };
-        // In the clearest case, the job has been seen in the queue, and it ends before the reservation begins.
+        // In the clearest case, the job has been seen in the queue, takes idle reserved nodes, and ends before the reservation begins.
         let is_clear = |start: &Start| {
             let spec = world.cluster_state().job(start.job).map(|record| &record.spec);
-            spec.is_some_and(|spec| {
-                spec.submit + LAUNCH < world.now() && world.now() + spec.limit <= reservation.at
-            })
+            start.placement.nodes().all(|node| reservation.nodes.contains(&node) && !is_busy(world, node))
+                && spec.is_some_and(|spec| {
+                    spec.submit + LAUNCH < world.now() && world.now() + spec.limit <= reservation.at
+                })
         };
         if let Some(start) =
             plan.starts.iter().find(|start| start.backfilled && (!wants_clear_case || is_clear(start)))
@@ -52,7 +55,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         let mut labels = vec![label];
         labels.extend(nodes.first().map(|node| (Thing::Node(*node), text)));
         let mut focus = pointing(&labels);
-        focus.lit.extend(nodes.into_iter().map(Thing::Node));
+        focus.subjects.extend(nodes.into_iter().map(Thing::Node));
         focus
     };
     let reserved = format!("{} reserved", counted(reservation.nodes.len() as u64, "node"));
@@ -64,7 +67,9 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     } else {
         format!("Job {small_name} fits now, in space that job {first_name} won't need.")
     };
-    let slide = |world: &World, phase, sentence, focus| Slide::new(world, phase, "Backfill", sentence, focus);
+    let slide = |world: &World, phase, sentence, focus: Focus| {
+        Slide::new(world, phase, "Backfill", sentence, Focus { shows_gap: true, ..focus })
+    };
     let mut slides = vec![
         slide(
             world,

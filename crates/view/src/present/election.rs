@@ -8,7 +8,7 @@ use switchyard_raft::Role;
 use switchyard_sim::{Command, Replica, World, replica_of};
 
 use super::{Ahead, Slide};
-use crate::captions::{Note, Tone, control_plane, is_asking_for_votes, majority, status_of, tally};
+use crate::captions::{Note, Tone, control_plane, majority, status_of, tally};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
 const AFTERMATH: SimDuration = SimDuration::from_secs(10);
@@ -51,16 +51,9 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         }
         let missing = needed.saturating_sub(votes) as u64;
         let (phase, sentence) = match (status.role, votes) {
-            (Role::PreCandidate, 1) => {
-                ("Timeout", format!("Replica {letter} hears no heartbeat, and its timer runs out."))
+            (Role::Candidate, 1) => {
+                ("Vote", format!("Replica {letter} times out, votes for itself, and needs {missing} more."))
             }
-            (Role::PreCandidate, _) => {
-                ("Pre-vote", format!("Before it starts a new term, {letter} asks whether it could win."))
-            }
-            (Role::Candidate, 1) => (
-                "Vote",
-                format!("Candidate {letter} has its own vote and needs {missing} more for a majority."),
-            ),
             (Role::Candidate, _) => (
                 "Vote",
                 format!(
@@ -70,7 +63,9 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
             ),
             _ => continue,
         };
-        let rival = side.iter().find(|id| **id != winner && is_asking_for_votes(world, **id));
+        let rival = side.iter().find(|id| {
+            **id != winner && status_of(world, **id).is_some_and(|other| other.role == Role::Candidate)
+        });
         let notes = rival.map(|id| note(*id, "Also timed out")).into_iter().collect();
         slides.push(slide(world, phase, sentence, tally(world, &status, notes)));
     }

@@ -21,7 +21,7 @@ const MOST_EVENTS: u64 = 200_000;
 /// What Present offers to show, with the action that starts it. Backfill needs none, because the scheduler does it anyway.
 pub const DEMONSTRATIONS: [(&str, Option<Intent>); 4] = [
     ("Leader election", Some(Intent::KillLeader)),
-    ("Network partition", Some(Intent::PartitionNetwork)),
+    ("Network partition", Some(Intent::PartitionDuringWrite)),
     ("Node failure", Some(Intent::KillNode)),
     ("Backfill", None),
 ];

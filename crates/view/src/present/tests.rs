@@ -69,7 +69,7 @@ fn a_backfilled_job_is_pending_until_the_last_slide() {
     assert_eq!(none, None);
     let slides = Slides::of_next_backfill(&world).unwrap();
     assert_eq!(phases(&slides), ["Blocked", "Reservation", "Gap", "Backfill"]);
-    let jobs = slides.all[3].caption.focus.lit.clone();
+    let jobs = slides.all[3].caption.focus.subjects.clone();
     let mut states = |slide: &Slide| {
         world.run_until(slide.at, u64::MAX);
         let state = |thing: &Thing| {

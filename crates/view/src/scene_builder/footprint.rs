@@ -1,7 +1,7 @@
 //! How much room a job takes in the picture: in the lane while it waits, on the nodes when it starts.
 
 use switchyard_actions::slots::Slots;
-use switchyard_actions::thing::RACKS_PER_POD;
+
 use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
 use switchyard_sim::World;
@@ -36,8 +36,8 @@ pub(super) fn waiting(world: &World, spec: &JobSpec, colour: u8) -> Waiting {
         true => 30,
         false => u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX),
     };
-    let nodes_per_slice = if world.fleet().racks().len() > RACKS_PER_POD { 8 } else { 1 };
-    Waiting { job: spec.id, colour, nodes, nodes_per_slice, slots_per_node, limit_min }
+
+    Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min }
 }
 
 /// The slots to which a starting job flies.

@@ -121,6 +121,7 @@ fn open_node(
     if let Some(job) = selected.and_then(|thing| job_of(world, thing)).filter(|job| jobs.contains(job)) {
         jobs = vec![job];
     }
+    jobs.retain(|job| world.stalls().all(|stall| stall.job != *job));
     for job in jobs {
         let Some((traffic, run)) = cache.of(world, job).zip(run_of(world, colors, job)) else { continue };
         let light = |all: &mut [Option<u8>], index: u32| {

@@ -1,5 +1,6 @@
 //! Builds the scene state from the world and from the events since the last frame.
 
+mod control;
 mod footprint;
 mod hardware;
 mod parted;
@@ -11,22 +12,24 @@ use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
-use switchyard_actions::thing::SLOTS_PER_NODE;
+use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
 use switchyard_actions::words::{rack_name, start_time};
 use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack};
-use switchyard_raft::Role as RaftRole;
-use switchyard_scheduler::Reservation;
-use switchyard_sim::{
-    Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Replica as SimReplica, World,
-};
 
+use switchyard_scheduler::Reservation;
+use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
+
+use crate::backfill_gap::first_reservation;
+use crate::captions::has_new_term;
 use crate::glow::Glow;
 use crate::job_colors::JobColours;
+use crate::layout::control::line_up;
 use crate::scene_state::{
-    Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Replica, Role,
-    Run, SLABS_SHOWN, SceneState, Signal, Slab, Slot, Tint, Waiting,
+    Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Run,
+    SceneState, ServiceState, Signal, Slot, Tint, Waiting,
 };
 use crate::services::services;
+use crate::staging::Staging;
 use footprint::{footprint, slots_of};
 pub use hardware::Subject;
 use parted::{are_parted, passes, reference};
@@ -35,21 +38,21 @@ use parted::{are_parted, passes, reference};
 const QUEUE_SHOWN: usize = 14;
 /// Happenings shown of one frame: more at once could not be followed anyway.
 const ANIMATIONS_SHOWN: usize = 4;
-/// So many messages per node and picture light the link of its rack fully; so many of a replica the line to the leader.
+/// So many messages per node and picture light the link of its rack fully.
 const FULL_RACK: f32 = 6.0;
-const FULL_REPLICA: f32 = 1_200.0;
 
 /// What has to be remembered from one scene state to the next.
 #[derive(Clone, Debug, Default)]
 pub struct SceneBuilder {
     /// The open node and the selection, whose hardware is drawn in more detail.
     pub subject: Subject,
+    pub staging: Staging,
+    stalls: Vec<Stall>,
     job_colours: JobColours,
     traffic: traffic::TrafficCache,
     events_seen: u64,
     losses_seen: u64,
     racks: Glow,
-    replicas: Glow,
 }
 
 impl SceneBuilder {
@@ -87,23 +90,33 @@ impl SceneBuilder {
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);
         animations.extend(self.losses(world, messages));
-        let queue = self.queue(world);
-        SceneState {
+        let (queue, staging, first_index) = (self.queue(world), self.staging, control::first_index(world));
+        self.stalls = world.stalls().collect();
+        let awaited = staging.shows_gap.then(|| first_reservation(world)).flatten();
+        let mut services = services(world);
+        if !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up) {
+            services.clear();
+        }
+        let mut scene = SceneState {
+            staging,
+            first_index,
+            stalls: self.stalls.clone(),
+            leases: control::leases(world),
             names: world.names().clone(),
             palette: self.job_colours.by.palette(),
-            racks: self.racks(world, reservation, &apart),
+            racks: self.racks(world, awaited.as_ref().or(reservation), &apart),
             hardware: hardware::hardware(world, &self.job_colours, self.subject, &mut self.traffic),
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
-            replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
-            services: services(world),
+            replicas: control::replicas(world, staging, first_index, &apart),
+            services,
             committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),
-            replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
-            spines: vec![glows, glows * 0.8],
+
+            spines: Vec::new(),
             scores: scores(world, &queue),
             queue,
             unsubmitted: self.unsubmitted(world),
@@ -116,14 +129,27 @@ impl SceneBuilder {
             signal: signal(world),
             messages: if messages { self.messages(world) } else { Vec::new() },
             animations,
+        };
+        line_up(&mut scene);
+        for run in scene.hardware.instances.iter_mut().filter_map(|instance| instance.run.as_mut()) {
+            if self.stalls.iter().any(|stall| stall.job == run.job) {
+                run.phase = Phase::Stuck;
+            }
         }
+        // The management switches make way for close-ups, and a data hall has none.
+        let has_room = scene.racks.len() <= RACKS_IN_FIRST_ROW
+            && scene.hardware.network.is_none()
+            && scene.hardware.open.is_none();
+        if staging.shows_cables && has_room {
+            scene.spines = vec![glows, glows * 0.8];
+        }
+        scene
     }
 
     fn follow_traffic(&mut self, world: &World) {
         let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
         let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
         self.racks.follow(world.fleet().racks().iter().map(rack), FULL_RACK);
-        self.replicas.follow(world.replica_traffic().iter().map(|carried| (*carried, 1)), FULL_REPLICA);
     }
 
     fn racks(
@@ -179,7 +205,13 @@ impl SceneBuilder {
             let look = || {
                 let by_record = || self.job_colours.of_job(world, part.job);
                 let colour = self.job_colours.known(part.job).or_else(by_record)?;
-                Some(Run { job: part.job, colour, phase: phase(world, part.job, part.attempt) })
+                let is_stuck = self
+                    .stalls
+                    .binary_search_by_key(&(part.job, part.attempt), |stall| (stall.job, stall.attempt))
+                    .is_ok();
+                let phase = if is_stuck { Phase::Stuck } else { phase(world, part.job, part.attempt) };
+                let communicates = world.fabric().is_some_and(|fabric| fabric.profile(part.job).is_some());
+                Some(Run { job: part.job, colour, phase, communicates })
             };
             let Some(run) = known.or_else(look) else { continue };
             *last = Some(run);
@@ -215,7 +247,7 @@ impl SceneBuilder {
     }
 
     /// The colour of a job wherever it doesn't stand on a node.
-    fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
+    pub fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
         let wants = || usize::from(footprint(world, &record.spec).1);
         let node = world.fleet().nodes().first().map_or(0, |node| node.capacity.gpus as usize);
         let fill = self
@@ -261,16 +293,18 @@ impl SceneBuilder {
             let whole = flight.arrives.since(flight.sent).as_micros().max(1);
             now.since(flight.sent).as_micros() as f32 / whole as f32
         };
-        world.flights().iter().map(|flight| self.message(world, flight, progress(flight).min(1.0))).collect()
+        let shows_votes = self.staging.shows_pre_votes || has_new_term(world);
+        world
+            .flights()
+            .iter()
+            .filter(|flight| shows_votes || kind(flight.kind) != Kind::Vote)
+            .map(|flight| self.message(world, flight, progress(flight).min(1.0)))
+            .collect()
     }
 
     fn message(&self, world: &World, flight: &Flight, progress: f32) -> Message {
         let job = flight.job.and_then(|job| world.cluster_state().job(job));
-        let tint = match (flight.term, job) {
-            (Some(term), _) => Tint::Term(term),
-            (None, Some(record)) => Tint::Job(self.colour_of(world, record)),
-            (None, None) => Tint::Plain,
-        };
+        let tint = job.map_or(Tint::Plain, |record| Tint::Job(self.colour_of(world, record)));
         Message { kind: kind(flight.kind), tint, from: flight.from, to: flight.to, progress }
     }
 
@@ -362,44 +396,6 @@ fn health(world: &World, node: NodeId) -> Health {
             Some(record) if record.drained => Health::Draining,
             _ => Health::Up,
         },
-    }
-}
-
-fn replica_of(world: &World, replica: &SimReplica, apart: &impl Fn(Endpoint) -> bool) -> Replica {
-    let apart = apart(Endpoint::Replica(replica.id()));
-    let Some(core) = replica.raft() else {
-        let entries = replica.disk().entries();
-        let log = entries.iter().skip(entries.len().saturating_sub(SLABS_SHOWN));
-        return Replica {
-            id: replica.id(),
-            role: if replica.is_spare() { Role::Spare } else { Role::Down },
-            term: entries.last().map_or(0, |entry| entry.term),
-            last: replica.disk().durable_index(),
-            // Solid, because these entries are safe on its disk. Outlines would look as if they were gone.
-            log: log.map(|entry| Slab { term: entry.term, committed: true }).collect(),
-            timer: 0.0,
-            paused: false,
-            apart,
-        };
-    };
-    let status = core.status();
-    let log = core.log();
-    let first = status.last_index.saturating_sub(SLABS_SHOWN as u64) + 1;
-    let slab = |index| Some(Slab { term: log.term_at(index)?, committed: index <= status.commit });
-    Replica {
-        id: replica.id(),
-        role: match status.role {
-            RaftRole::Follower if status.membership.learners.contains(&status.id) => Role::Learner,
-            RaftRole::Follower => Role::Follower,
-            RaftRole::PreCandidate | RaftRole::Candidate => Role::Candidate,
-            RaftRole::Leader => Role::Leader,
-        },
-        term: status.term,
-        last: status.last_index,
-        log: (first..=status.last_index).filter_map(slab).collect(),
-        timer: 1.0 - status.election_elapsed as f32 / status.election_timeout.max(1) as f32,
-        paused: world.is_paused(Endpoint::Replica(replica.id())),
-        apart,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Small yards, and what of them is on the scene state.
 
 #![allow(clippy::unwrap_used)]
+use crate::scene_state::Role;
 use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::{JobId, JobSpec, RackId, Shape};
 use switchyard_sim::{Command, Order};
@@ -61,17 +62,17 @@ fn a_dead_leaf_and_a_dark_feed_are_on_the_stage() {
 }
 
 #[test]
-fn the_leader_wears_the_crown_and_the_dead_lie_down_with_their_logs() {
+fn the_leader_wears_the_crown_and_a_dead_replica_keeps_its_log() {
     let mut world = world(2, vec![job(1, "a", 5, 500, 1)], 20);
     let mut scene_builder = SceneBuilder::new(world.jobs());
     let leader = world.leader().unwrap().0.id();
     let scene = scene_builder.scene(&world, true);
     assert_eq!(scene.replicas[leader.index()].role, Role::Leader);
-    assert!(scene.replicas[leader.index()].log.iter().all(|slab| slab.committed));
+    assert!(scene.replicas[leader.index()].log.iter().all(|cell| cell.is_some_and(|entry| entry.committed)));
     world.apply(Command::CrashReplica(leader)).unwrap();
     let scene = scene_builder.scene(&world, true);
     assert_eq!(scene.replicas[leader.index()].role, Role::Down);
-    assert!(!scene.replicas[leader.index()].log.is_empty());
+    assert!(scene.replicas[leader.index()].log.iter().all(Option::is_some));
     assert_eq!(scene.signal, Signal::Dark);
 }
 

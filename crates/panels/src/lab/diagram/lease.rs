@@ -27,11 +27,12 @@ pub(super) fn lease_ui(pen: &Pen<'_>, rect: Rect, view: &LeaseView) {
         let room = Rect::from_center_size(pos2(middle.x, upper.y - 20.0), vec2(2.0 * gap - 4.0, 20.0));
         pen.note(room, Align2::CENTER_CENTER, "Heartbeats");
     }
-    party_ui(pen, rect.with_max_x(middle.x - gap), &view.sides[0], runs_twice);
-    party_ui(pen, rect.with_min_x(middle.x + gap), &view.sides[1], runs_twice);
+    let fill = pen.colors.account(view.color);
+    party_ui(pen, rect.with_max_x(middle.x - gap), &view.sides[0], fill);
+    party_ui(pen, rect.with_min_x(middle.x + gap), &view.sides[1], fill);
 }
 
-fn party_ui(pen: &Pen<'_>, rect: Rect, party: &Party, runs_twice: bool) {
+fn party_ui(pen: &Pen<'_>, rect: Rect, party: &Party, fill: egui::Color32) {
     pen.frame(rect, pen.colors.line_strong, 0.12);
     let mut inside = rect.shrink((0.03 * rect.height()).min(14.0));
     label(
@@ -44,7 +45,7 @@ fn party_ui(pen: &Pen<'_>, rect: Rect, party: &Party, runs_twice: bool) {
     );
     let status_height = (0.26 * inside.height()).clamp(18.0, 52.0);
     let status = take_bottom(&mut inside, status_height);
-    let fill = if runs_twice { pen.colors.bad } else { pen.colors.info };
+
     pen.fill(status, if party.is_running { Style::Solid(fill) } else { Style::Dashed(pen.colors.faint) });
     pen.paragraph(
         status.shrink2(vec2(4.0, 0.0)),
@@ -63,7 +64,7 @@ fn party_ui(pen: &Pen<'_>, rect: Rect, party: &Party, runs_twice: bool) {
     let radius = 0.44 * inside.size().min_elem();
     let (left, text) = party.clock.as_ref().map_or((0.0, "No deadline"), |clock| (clock.left, &clock.text));
     let mut room = at_most(inside, 30.0);
-    if radius >= 40.0 {
+    if radius >= 40.0 && party.clock.is_some() {
         pen.ring(inside.center(), radius, left, Stroke::new(radius / 8.0, pen.colors.accent));
         room = Rect::from_center_size(inside.center(), Vec2::splat(1.7 * radius));
     }

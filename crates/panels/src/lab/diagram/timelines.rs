@@ -12,7 +12,7 @@ use crate::drawing;
 
 fn style(pen: &Pen<'_>, kind: StretchKind) -> Style {
     match kind {
-        StretchKind::Checkpoint => Style::Solid(pen.colors.warn),
+        StretchKind::Checkpoint => Style::Solid(pen.colors.text),
         StretchKind::Lost => Style::Hatched(pen.colors.bad),
         StretchKind::Restart => Style::Solid(pen.colors.faint),
         StretchKind::Pending => Style::Dashed(pen.colors.muted),
@@ -25,6 +25,12 @@ pub(super) fn timelines_ui(pen: &Pen<'_>, rect: Rect, view: &TimelinesView) {
     let mut rect = at_most(rect, 70.0 + 120.0 * count);
     let mut legend: Vec<_> =
         view.legend().into_iter().map(|(kind, name)| (style(pen, kind), name.to_owned())).collect();
+    if let Some(first) = view.rows.first() {
+        legend.insert(
+            0,
+            (Style::Solid(pen.colors.account(first.color)), "Work, in the job's color".to_owned()),
+        );
+    }
     if view.rows.iter().any(|row| !row.failures.is_empty()) {
         legend.push((Style::Mark(Mark::Cross), "Failure".to_owned()));
     }
@@ -68,6 +74,9 @@ pub(super) fn timelines_ui(pen: &Pen<'_>, rect: Rect, view: &TimelinesView) {
         for (kind, secs) in &row.stretches {
             let part = Rect::from_x_y_ranges(x(secs.start)..=x(secs.end), strip.y_range());
             match style(pen, *kind) {
+                Style::Solid(_) if *kind == StretchKind::Saved => {
+                    _ = pen.painter.rect_filled(part, 0.0, pen.colors.account(row.color))
+                }
                 Style::Solid(color) => _ = pen.painter.rect_filled(part, 0.0, color),
                 other if part.width() >= 1.0 => pen.fill(part, other),
                 _ => {}

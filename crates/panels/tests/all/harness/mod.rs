@@ -114,6 +114,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let cost = story.as_ref().and_then(|story| story.cost.clone());
     let caption = inspector.as_ref().map(|view| Caption::of_selection(view, None)).or(story);
     let view = PageView {
+        gap: switchyard_view::backfill_gap::BackfillGap::of(world, &|_| 0),
         cards: Cards::default(),
         state,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),

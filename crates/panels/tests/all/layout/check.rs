@@ -85,7 +85,8 @@ fn collect<'a>(shape: &'a Shape, clip: Rect, texts: &mut Vec<Text<'a>>) {
 }
 
 fn defects(page: &Page) -> Vec<String> {
-    [pointer_defects(page), text_defects(page, page.state().drawn.unwrap().caption.unwrap())].concat()
+    [pointer_defects(page), text_defects(page, page.state().drawn.as_ref().unwrap().caption.unwrap())]
+        .concat()
 }
 
 /// Text within `caption` must be whole.
@@ -173,7 +174,7 @@ fn pointer_defects(page: &Page) -> Vec<String> {
         defects.push(format!("the panel {name:?} {problem}"));
     }
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
-    let scene = drawn.unwrap().free.shrink2(vec2(3.0, 16.0));
+    let scene = drawn.as_ref().unwrap().free.shrink2(vec2(3.0, 16.0));
     let is_replaced =
         ["diagram", "worksheet"].into_iter().filter_map(area).any(|panel| panel.contains_rect(scene));
     if !is_replaced && (!scene.is_positive() || points(scene).any(is_owned)) {

@@ -1,3 +1,0 @@
-void main() {
-    gl_Position = eye.light_from_world * vec4(corner(), 1.0);
-}

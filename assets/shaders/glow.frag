@@ -1,0 +1,14 @@
+in vec4 shape;
+in vec4 color;
+
+out vec4 pixel;
+
+void main() {
+    float radius = min(1.5, min(shape.z, shape.w));
+    vec2 beyond = abs(shape.xy) - shape.zw + radius;
+    float away = length(max(beyond, 0.0)) + min(max(beyond.x, beyond.y), 0.0) - radius;
+    float alpha = color.a / (1.0 + exp(2.4 * away)) * (1.0 - smoothstep(1.2, 2.2, away));
+    // A little noise prevents bands in the dark gradients.
+    float noise = fract(52.9829189 * fract(dot(gl_FragCoord.xy, vec2(0.06711056, 0.00583715)))) - 0.5;
+    pixel = vec4(color.rgb * alpha + noise * min(alpha, 1.0 / 255.0), alpha);
+}

@@ -1,0 +1,304 @@
+//! The gap that backfill fills: the nodes that the first pending job waits for, from now until its start.
+//!
+//! Like the scheduler, this assumes that every running job uses its whole time limit.
+
+use std::collections::BTreeMap;
+
+use switchyard_actions::words::{counted, deadline, minute, node_name};
+use switchyard_model::{JobId, NodeId, Resources, Shape, SimDuration, SimTime};
+use switchyard_scheduler::Reservation;
+use switchyard_sim::{JobRecord, JobState, NodeState, World};
+
+use crate::captions::whole_minutes;
+
+/// Beyond this many rows, those that become free at the most similar times are merged.
+const MOST_ROWS: usize = 4;
+/// Smaller differences in time come from launching and reporting, not from the schedule.
+const TOLERANCE: SimDuration = SimDuration::from_secs(30);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct BackfillGap {
+    /// The color of the first pending job, and two lines about its start.
+    pub color: u8,
+    pub title: String,
+    pub detail: String,
+    /// Evenly spaced times, from now to that start.
+    pub times: [String; 4],
+    pub rows: Vec<GapRow>,
+    /// A caption for the job that was last backfilled into the gap.
+    pub sentences: Option<(String, String)>,
+}
+
+/// Some of the reserved nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GapRow {
+    /// Each with its name, and the color of the job on it.
+    pub nodes: Vec<(NodeId, String, Option<u8>)>,
+    pub bar: Option<GapBar>,
+    /// The length of the idle time before the start, if there is any.
+    pub spare: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct GapBar {
+    pub kind: BarKind,
+    /// Several jobs have no common color.
+    pub color: Option<u8>,
+    /// How much of the time until the start it takes.
+    pub share: f32,
+    pub name: String,
+    /// What follows the name where there is room.
+    pub detail: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BarKind {
+    Running,
+    /// It started ahead of the first pending job.
+    Backfilled,
+    /// It is pending, although it fits.
+    WouldFit,
+}
+
+/// Nodes, with the last job that has to leave each of them.
+struct Group<'a> {
+    nodes: Vec<(NodeId, Option<&'a JobRecord>)>,
+    free_at: SimTime,
+}
+
+impl<'a> Group<'a> {
+    fn jobs(&self) -> Vec<&'a JobRecord> {
+        let mut jobs: Vec<_> = self.nodes.iter().filter_map(|(_, job)| *job).collect();
+        jobs.dedup_by_key(|job| job.spec.id);
+        jobs
+    }
+}
+
+fn latest_end(job: &JobRecord) -> SimTime {
+    job.started_at + job.spec.limit
+}
+
+/// The jobs on a node with what each holds there, in the order in which they end.
+fn jobs_on(world: &World, node: NodeId) -> Vec<(&JobRecord, Resources)> {
+    let parts = world.agents().get(node.index()).into_iter().flat_map(switchyard_sim::Agent::running);
+    let mut jobs: Vec<_> = parts
+        .filter_map(|part| Some((world.cluster_state().job(part.job)?, part.share.resources())))
+        .collect();
+    jobs.sort_by_key(|(job, _)| latest_end(job));
+    jobs
+}
+
+/// When each part of a job could have a place on `node`, earliest first.
+fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
+    let Some(capacity) = world.fleet().node(node).map(|node| node.capacity) else { return Vec::new() };
+    let ((parts, each), jobs) = (shape.parts(), jobs_on(world, node));
+    let most = if matches!(shape, Shape::Nodes { .. }) { 1 } else { parts.into() };
+    let mut places = Vec::new();
+    for ended in 0..=jobs.len() {
+        let amounts: [fn(&Resources) -> u64; 3] =
+            [|of| of.gpus.into(), |of| of.cpus.into(), |of| of.memory_mib];
+        let fitting = amounts.into_iter().filter_map(|amount| {
+            amount(&capacity)
+                .saturating_sub(jobs[ended..].iter().map(|(_, held)| amount(held)).sum())
+                .checked_div(amount(each))
+        });
+        let at = ended.checked_sub(1).map_or(world.now(), |last| latest_end(jobs[last].0));
+        places.resize(fitting.fold(most, u64::min) as usize, at);
+    }
+    places
+}
+
+fn pending(world: &World) -> impl Iterator<Item = &JobRecord> {
+    let waiting = world.plan().into_iter().flat_map(|plan| &plan.waiting);
+    waiting
+        .filter_map(|waiting| world.cluster_state().job(waiting.job))
+        .filter(|job| job.state == JobState::Pending)
+}
+
+/// The scheduler's reservation for the first pending job. If it has named no nodes, these are the first to have room.
+pub(crate) fn first_reservation(world: &World) -> Option<Reservation> {
+    let planned = world.plan()?.head_reservation();
+    if let Some(reservation) = planned.filter(|reservation| !reservation.nodes.is_empty()) {
+        return Some(reservation.clone());
+    }
+    let job =
+        &pending(world).find(|job| planned.is_none_or(|reservation| reservation.job == job.spec.id))?.spec;
+    let is_usable = |node: &NodeId| {
+        world.agents()[node.index()].is_up()
+            && world
+                .cluster_state()
+                .node(*node)
+                .is_some_and(|record| record.state == NodeState::Up && !record.drained)
+    };
+    let usable = world.fleet().nodes().iter().map(|node| node.id).filter(is_usable);
+    let mut all: Vec<_> = usable
+        .flat_map(|node| places(world, node, &job.shape).into_iter().map(move |at| (at, node)))
+        .collect();
+    all.sort_unstable();
+    let needed = all.get(..job.shape.parts().0 as usize)?;
+    let mut nodes: Vec<NodeId> = needed.iter().map(|(_, node)| *node).collect();
+    nodes.sort_unstable();
+    nodes.dedup();
+    Some(Reservation {
+        job: job.id,
+        at: planned.map_or(needed.last()?.0, |reservation| reservation.at),
+        nodes,
+        waits_for: Vec::new(),
+    })
+}
+
+fn has_skipped(world: &World, job: &JobRecord, first: JobId) -> bool {
+    world.passed(job.spec.id, job.attempt).is_some_and(|overtaken| overtaken.job == first)
+}
+
+/// The reserved nodes in a few groups, from the last to become free to the first. Also returns the newest job in the gap.
+fn groups<'a>(world: &'a World, reservation: &Reservation) -> (Vec<Group<'a>>, Option<&'a JobRecord>) {
+    let mut by_job: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for node in &reservation.nodes {
+        let last = jobs_on(world, *node)
+            .into_iter()
+            .map(|(job, _)| job)
+            .rfind(|job| latest_end(job) <= reservation.at + TOLERANCE);
+        by_job
+            .entry((last.map_or(world.now(), latest_end), last.map(|job| job.spec.id)))
+            .or_default()
+            .push((*node, last));
+    }
+    let mut groups: Vec<_> =
+        by_job.into_iter().rev().map(|((free_at, _), nodes)| Group { nodes, free_at }).collect();
+    let newest = groups
+        .iter()
+        .flat_map(Group::jobs)
+        .filter(|job| has_skipped(world, job, reservation.job))
+        .max_by_key(|job| job.started_at);
+    // Idle nodes and that job are what the strip is about, so they keep rows of their own.
+    let is_plain = |group: &Group<'_>| {
+        group.nodes[0].1.is_some_and(|job| newest.is_none_or(|newest| newest.spec.id != job.spec.id))
+    };
+    while groups.len() > MOST_ROWS {
+        let pairs =
+            (1..groups.len()).filter(|index| is_plain(&groups[index - 1]) && is_plain(&groups[*index]));
+        let Some(index) = pairs.min_by_key(|index| groups[index - 1].free_at.since(groups[*index].free_at))
+        else {
+            break;
+        };
+        let merged = groups.remove(index);
+        groups[index - 1].nodes.extend(merged.nodes);
+    }
+    (groups, newest)
+}
+
+impl BackfillGap {
+    /// `None` unless the first pending job is waiting for running jobs to end.
+    pub fn of(world: &World, color_of: &dyn Fn(&JobRecord) -> u8) -> Option<Self> {
+        let now = world.now();
+        let reservation = first_reservation(world).filter(|reservation| reservation.at > now)?;
+        let (first, length) = (world.names().job_phrase(reservation.job), reservation.at.since(now));
+        let (groups, newest) = groups(world, &reservation);
+        let sentences = |job: &JobRecord| {
+            (
+                format!(
+                    "{} skips the queue because it fits in a gap of {}.",
+                    world.names().job_title(job.spec.id),
+                    whole_minutes(reservation.at.since(job.started_at))
+                ),
+                format!(
+                    "Its time limit is {}, so it ends before the reservation, and {first} isn't delayed.",
+                    whole_minutes(job.spec.limit)
+                ),
+            )
+        };
+        let time = |third: u64| match third {
+            0 => format!("Now, {}", minute(now, now)),
+            _ => deadline(now + SimDuration::from_micros(length.as_micros().saturating_mul(third) / 3), now),
+        };
+        Some(BackfillGap {
+            color: color_of(world.cluster_state().job(reservation.job)?),
+            title: format!("{} for {first}", if world.setting().backfill { "Reserved" } else { "Held" }),
+            detail: format!(
+                "{} at {}",
+                counted(reservation.nodes.len() as u64, "node"),
+                deadline(reservation.at, now)
+            ),
+            times: [0, 1, 2, 3].map(time),
+            rows: groups.iter().map(|group| GapRow::of(world, &reservation, group, color_of)).collect(),
+            sentences: newest.map(sentences),
+        })
+    }
+
+    /// For screen readers.
+    pub fn description(&self) -> String {
+        let rows = self.rows.iter().map(|row| {
+            let bar = row.bar.as_ref().map(|bar| format!("{} {}", bar.name, bar.detail));
+            let parts: Vec<String> =
+                bar.into_iter().chain(row.spare.as_ref().map(|time| format!("idle for {time}"))).collect();
+            format!(" {}: {}.", counted(row.nodes.len() as u64, "node"), parts.join(", then "))
+        });
+        format!("{}: {}.{}", self.title, self.detail, rows.collect::<String>())
+    }
+}
+
+impl GapRow {
+    fn of(
+        world: &World,
+        reservation: &Reservation,
+        group: &Group<'_>,
+        color_of: &dyn Fn(&JobRecord) -> u8,
+    ) -> Self {
+        let (now, mut end) = (world.now(), group.free_at);
+        let share = |end: SimTime| {
+            (end.since(now).as_secs_f64() / reservation.at.since(now).as_secs_f64()).min(1.0) as f32
+        };
+        let bar = |job: &JobRecord, kind, end, detail| GapBar {
+            kind,
+            color: Some(color_of(job)),
+            share: share(end),
+            name: world.names().job_title(job.spec.id),
+            detail,
+        };
+        let limit = |job: &JobRecord| format!("({} limit)", whole_minutes(job.spec.limit));
+        let bar = match group.jobs()[..] {
+            [] => candidate(world, reservation, group).map(|job| {
+                end = now + job.spec.limit;
+                bar(job, BarKind::WouldFit, end, format!("would fit {}", limit(job)))
+            }),
+            [job] if has_skipped(world, job, reservation.job) => {
+                Some(bar(job, BarKind::Backfilled, end, format!("fits in the gap {}", limit(job))))
+            }
+            [job] => Some(bar(job, BarKind::Running, end, format!("may run until {}", deadline(end, now)))),
+            ref jobs => Some(GapBar {
+                kind: BarKind::Running,
+                color: None,
+                share: share(end),
+                name: counted(jobs.len() as u64, "job"),
+                detail: format!("end by {}", deadline(end, now)),
+            }),
+        };
+        GapRow {
+            nodes: group
+                .nodes
+                .iter()
+                .map(|(node, job)| (*node, node_name(world.fleet(), *node), job.map(color_of)))
+                .collect(),
+            bar,
+            spare: Some(reservation.at.since(end)).filter(|spare| *spare > TOLERANCE).map(whole_minutes),
+        }
+    }
+}
+
+/// A job that could start on these idle nodes now, and end in time. One that the scheduler is about to start comes first.
+fn candidate<'a>(world: &'a World, reservation: &Reservation, idle: &Group<'_>) -> Option<&'a JobRecord> {
+    let starting = world
+        .plan()?
+        .starts
+        .iter()
+        .filter_map(|start| world.cluster_state().job(start.job))
+        .filter(|job| job.state == JobState::Pending);
+    starting
+        .chain(pending(world))
+        .filter(|job| job.spec.id != reservation.job && world.now() + job.spec.limit <= reservation.at)
+        .find(|job| {
+            let free = idle.nodes.iter().flat_map(|(node, _)| places(world, *node, &job.spec.shape));
+            free.filter(|at| *at <= world.now()).count() >= job.spec.shape.parts().0 as usize
+        })
+}

@@ -1,0 +1,49 @@
+//! Captions about a log entry that a partition stranded, and about its replacement.
+
+use switchyard_actions::words::counted;
+use switchyard_model::{ReplicaId, SimTime};
+use switchyard_sim::World;
+
+use super::caption::{Anchor, Caption, Focus, Note, Shot, Tone, Topic};
+use super::election::{control_plane, letters};
+use crate::log_conflict::LogConflict;
+
+/// A note on the lowest copy of the entry in its column, where the leader is on top.
+fn note(world: &World, conflict: &LogConflict, tone: Tone, text: String) -> Option<Note> {
+    let follows = |id: &&ReplicaId| {
+        world.replicas().get(id.index()).is_some_and(|replica| replica.controller().is_none())
+    };
+    let holder = conflict.holders.iter().max_by_key(follows)?;
+    Some(Note { anchor: Anchor::Entry(*holder, conflict.index), text, tone, votes: None })
+}
+
+pub(super) fn stranded_note(world: &World) -> Option<Note> {
+    let conflict = LogConflict::stranded(world)?;
+    let text = format!(
+        "This entry {} reached only {}, so it isn't committed.",
+        conflict.index,
+        counted(conflict.holders.len() as u64, "replica")
+    );
+    note(world, &conflict, Tone::Bad, text)
+}
+
+/// What has become of the stranded entry since the network healed at `at`.
+pub(super) fn healed(world: &World, leader: ReplicaId, at: SimTime) -> Option<Caption> {
+    let (leader, logs) = (leader.letter(), |notes| Focus { shot: Shot::Logs, ..control_plane(world, notes) });
+    if let Some(LogConflict { index, .. }) = LogConflict::stranded(world) {
+        let title = format!("The network has healed, but the logs differ at entry {index}.");
+        let body = format!("Leader {leader} has the newer term, so its log wins.");
+        return Some(Caption::new(Topic::Healing, title, body).pointing(logs(Vec::new())));
+    }
+    let conflict = LogConflict::replaced(world, at)?;
+    let title =
+        format!("{} replaced entry {} with the leader's.", letters(&conflict.holders), conflict.index);
+    let caption =
+        Caption::new(Topic::Replaced, title, "The old entry was never committed, so nothing depended on it.");
+    if LogConflict::just_replaced(world).is_none() {
+        return Some(caption);
+    }
+    let note =
+        note(world, &conflict, Tone::Good, format!("This replaced the entry from term {}.", conflict.term));
+    Some(caption.pointing(logs(note.into_iter().collect())))
+}

@@ -1,0 +1,141 @@
+//! What the scene, the metrics and the time strip show of each action, on runs that can be checked by hand.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+use std::sync::Arc;
+
+use switchyard_actions::baseline::{BaselineView, Difference};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::testing::{job, pass, world};
+use switchyard_model::NodeId;
+use switchyard_sim::{Command, Scenario, World};
+
+use crate::backfill_gap::{BackfillGap, BarKind};
+use crate::captions::{Caption, Context, story};
+use crate::log_conflict::LogConflict;
+use crate::metrics::MetricsView;
+use crate::scene_builder::SceneBuilder;
+use crate::scene_state::{Role, Run, SceneState};
+
+fn scene(world: &World) -> SceneState {
+    SceneBuilder::for_world(world).scene(world, false)
+}
+
+fn caption(world: &World, baseline: Option<&BaselineView>) -> Caption {
+    story(world, Context { scenario: &Scenario::yard(56), baseline, previous: None }).unwrap()
+}
+
+fn yard(seed: u64, secs: u64) -> World {
+    let mut world = World::from_scenario(&Scenario::yard(seed), None).unwrap().0;
+    pass(&mut world, secs);
+    world
+}
+
+#[test]
+fn a_dead_node_stalls_its_whole_job_and_no_other() {
+    let mut world = world(5, vec![job(1, "a", 0, 9_000, 4), job(2, "b", 0, 9_000, 1)], 600);
+    world.apply(Command::CrashNode(NodeId(1))).unwrap();
+    pass(&mut world, 180);
+    let shown = scene(&world);
+    let lit =
+        shown.racks.iter().flat_map(|rack| &rack.nodes).map(|node| node.runs().filter(Run::is_lit).count());
+    assert_eq!(lit.collect::<Vec<_>>(), [0, 0, 0, 0, 8]);
+    // The lease of five minutes began with the node's last heartbeat.
+    assert!((110..=122).contains(&shown.lease(NodeId(1)).unwrap().secs));
+    let metric = MetricsView::of(&world, None).utilization;
+    assert_eq!((&*metric.value, metric.split.unwrap().join(", ")), ("20%", "8 working, 32 stuck".to_owned()));
+    assert_eq!(caption(&world, None).cost.unwrap().value, "1.6");
+
+    let during = world.now();
+    pass(&mut world, 180);
+    assert_eq!([during, world.now()].map(|at| world.stuck_at(at).all), [32, 0]);
+    assert_eq!(scene(&world).leases, []);
+}
+
+#[test]
+fn a_partition_strands_an_entry_and_healing_replaces_it_in_the_same_cell() {
+    for seed in 1..8 {
+        let mut world = yard(seed, 600);
+        let situation = Situation { world: &world, selection: &[], playing: true, speed: 60.0 };
+        let Ok(Some(Action::ApplyAt(at, commands))) = resolve(&Intent::PartitionDuringWrite, &situation)
+        else {
+            panic!()
+        };
+        let old = world.leader().unwrap().0.id().index();
+        world.run_until(at, u64::MAX);
+        commands.into_iter().for_each(|command| world.apply(command).unwrap());
+        assert_eq!(scene(&world).replicas[old].role, Role::StaleLeader);
+
+        pass(&mut world, 120);
+        let (conflict, (new, term)) = (
+            LogConflict::stranded(&world).unwrap(),
+            world.leader().map(|(new, term)| (new.id().index(), term)).unwrap(),
+        );
+        let cell = |world: &World, replica: usize| {
+            let scene = scene(world);
+            assert_eq!(scene.first_index + 2, conflict.index);
+            scene.replicas[replica].log[2]
+                .map(|entry| (entry.term, entry.committed, entry.is_replacement))
+                .unwrap()
+        };
+        assert_eq!(
+            [cell(&world, old), cell(&world, new)],
+            [(conflict.term, false, false), (term, true, false)]
+        );
+        world.apply(Command::Heal).unwrap();
+        pass(&mut world, 1);
+        assert_eq!([cell(&world, old), cell(&world, new)], [(term, true, true), (term, true, false)]);
+    }
+}
+
+/// Jobs 1 to 6 hold one node each, for 20 to 120 minutes. Job 7 needs all eight nodes, and job 8 needs one for half an hour.
+fn gap(has_backfill: bool) -> BackfillGap {
+    let holders = (1..=6).map(|id| job(id, "a", 0, 1_200 * id, 1));
+    let mut world =
+        world(8, holders.chain([job(7, "b", 30, 600, 8), job(8, "c", 50, 1_800, 1)]).collect(), 20);
+    if !has_backfill {
+        world.apply(Command::SetBackfill(false)).unwrap();
+    }
+    pass(&mut world, 40);
+    BackfillGap::of(&world, &|_| 0).unwrap()
+}
+
+#[test]
+fn a_reservation_on_eight_nodes_has_four_rows_and_keeps_the_job_in_the_gap() {
+    let rows = |gap: &BackfillGap| -> Vec<_> {
+        gap.rows.iter().map(|row| (row.nodes.len(), row.bar.as_ref().map(|bar| bar.kind))).collect()
+    };
+    let (on, off) = (gap(true), gap(false));
+    assert_eq!(
+        rows(&on),
+        [(5, Some(BarKind::Running)), (1, Some(BarKind::Backfilled)), (1, Some(BarKind::Running)), (1, None)]
+    );
+    assert_eq!(on.rows[1].spare.as_deref(), Some("1 h 29 min"));
+    assert!(on.sentences.unwrap().0.starts_with("Job 8 skips the queue"));
+    assert_eq!((off.rows.len(), rows(&off)[3], &off.detail), (4, (2, Some(BarKind::WouldFit)), &on.detail));
+}
+
+#[test]
+fn whenever_damage_looks_like_a_gain_the_caption_has_a_reason() {
+    let (mut start, mut reversals) = (yard(56, 300), 0);
+    for _ in 0..12 {
+        pass(&mut start, 600);
+        for command in [Command::SetBackfill(false), Command::CrashNode(NodeId(12))] {
+            let (mut with, mut without) = (start.clone(), start.clone());
+            with.apply(command).unwrap();
+            [&mut with, &mut without].into_iter().for_each(|world| pass(world, 900));
+            let difference = Arc::new(Difference::of(&with, &without, start.now()));
+            let view = BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false);
+            let looks_better =
+                with.busy_units() > without.busy_units() || with.counts().pending < without.counts().pending;
+            let caption = caption(&with, Some(&view));
+            assert_eq!(
+                (caption.reversal.is_some(), caption.cost.is_some()),
+                (looks_better, true),
+                "{caption:?}"
+            );
+            reversals += usize::from(looks_better);
+        }
+    }
+    assert!(reversals >= 4, "{reversals}");
+}

@@ -1,0 +1,88 @@
+//! The labels of the control plane: the leader, dead replicas, the sides of a partition, and the leases that are running out.
+
+use glam::{Vec3, vec3};
+use switchyard_actions::thing::Thing;
+
+use super::control::TIMER;
+use super::labels::{Label, LabelKind};
+use super::measures::{CROWN, REPLICA};
+use super::racks::placed_racks;
+use crate::scene_state::{Health, Replica, Role, SceneState};
+use crate::staging::Formation;
+
+pub(super) fn roles(scene: &SceneState) -> impl Iterator<Item = Label> {
+    let has_columns = scene.staging.formation == Formation::Columns;
+    let is_one_column = has_columns && scene.replicas.iter().all(|replica| !replica.is_in_minority);
+    scene.replicas.iter().filter_map(move |replica| {
+        let term = if has_columns && !scene.staging.is_narrow {
+            format!(", term {}", replica.term)
+        } else {
+            String::new()
+        };
+        let (text, kind) = match replica.role {
+            Role::Leader => (format!("Leader{term}"), LabelKind::Leader),
+            Role::StaleLeader => (format!("Old leader{term}"), LabelKind::Replica),
+            // Between two columns, only the top replicas have room for a label.
+            _ if has_columns && !is_one_column => return None,
+            Role::Down => ("Down".to_owned(), LabelKind::Replica),
+            Role::Learner => ("Learner".to_owned(), LabelKind::Replica),
+            Role::Spare => ("Spare".to_owned(), LabelKind::Replica),
+            Role::Follower | Role::Candidate => return None,
+        };
+        let at = if is_one_column { TIMER.with_x(0.7) } else { vec3(0.27, REPLICA.y + 0.85 * CROWN, 0.0) };
+        Some(Label::new(replica.pose.world(at), text, kind).of(Thing::Replica(replica.id)))
+    })
+}
+
+/// Says below each column of a partition whether it can commit.
+pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
+    if scene.staging.formation == Formation::Row || scene.replicas.iter().all(|replica| !replica.apart) {
+        return Vec::new();
+    }
+    let voters =
+        || scene.replicas.iter().filter(|replica| !matches!(replica.role, Role::Spare | Role::Learner));
+    let label = |apart: bool| {
+        let side: Vec<&Replica> = voters().filter(|replica| replica.apart == apart).collect();
+        let (up, all, first) = (
+            side.iter().filter(|replica| replica.role != Role::Down).count(),
+            voters().count(),
+            side.first()?,
+        );
+        let (name, state, kind) = match side.iter().any(|replica| replica.role == Role::Leader) {
+            true => ("Majority", format!("Committed up to entry {}.", scene.committed), LabelKind::Majority),
+            false if !apart && 2 * up > all => {
+                ("Majority", "It can elect a leader.".to_owned(), LabelKind::Majority)
+            }
+            false => ("Minority", "It can't commit anything.".to_owned(), LabelKind::Minority),
+        };
+        let (space, below) = if scene.staging.is_narrow { ('\n', -0.22) } else { (' ', -0.14) };
+        Some(
+            Label::new(
+                first.pose.world(Vec3::Z * REPLICA.z / 2.0).with_y(below),
+                format!("{name}: {up} of {all}.{space}{state}"),
+                kind,
+            )
+            .of(Thing::Replica(first.id)),
+        )
+    };
+    [false, true].into_iter().filter_map(label).collect()
+}
+
+/// The first lease to run out in each rack. Dead nodes show their own, on their faces or on the pins of a hall.
+pub(super) fn leases(scene: &SceneState) -> Vec<Label> {
+    /// In a hall, more than these would hide the racks.
+    const MOST: usize = 8;
+    if scene.leases.is_empty() {
+        return Vec::new();
+    }
+    let labels = placed_racks(scene).into_iter().filter_map(|placed| {
+        let has_no_room = placed.shape.face(0).is_slim() && placed.place.angle.is_some();
+        let nodes = placed.rack.nodes.iter().filter(|node| node.health != Health::Down || has_no_room);
+        let lease = nodes.filter_map(|node| scene.lease(node.id)).min_by_key(|lease| lease.secs)?;
+        let at = placed.place.pose.world(placed.shape.size * vec3(0.0, 1.0, 0.5));
+        Some(
+            Label::new(at, format!("Lease {}", lease.text()), LabelKind::Tag).of(Thing::Rack(placed.rack.id)),
+        )
+    });
+    labels.take(MOST).collect()
+}

@@ -1,0 +1,129 @@
+//! Text that is part of an object, and grows with it: a replica's letter and log indexes, and a dead node's countdown.
+
+use glam::{Vec2, Vec3};
+
+use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle};
+use super::face::RELIEF;
+use super::pose::Pose;
+use super::racks::{RackDetail, face_pose, placed_racks};
+use super::sight::Sight;
+use crate::scene_state::{Health, Role, SceneState};
+
+/// Each size takes room in the font atlas, so text grows in steps.
+const SIZES: [f32; 8] = [10.0, 12.0, 13.0, 15.0, 18.0, 22.0, 28.0, 36.0];
+/// A log index is left out rather than drawn smaller than this.
+const SMALLEST_INDEX: f32 = 12.0;
+/// From this width on, in pixels, a log cell also names its term.
+const WIDE_CELL: f32 = 37.0;
+
+/// The surfaces look the same in both themes, and so do these.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ink {
+    Light,
+    Dark,
+    Gold,
+    Fault,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Inscription {
+    /// Its middle and its font size, in logical pixels.
+    pub at: Vec2,
+    pub size: f32,
+    pub text: String,
+    pub ink: Ink,
+}
+
+impl Inscription {
+    fn new(at: Vec2, largest: f32, text: String, ink: Ink) -> Option<Self> {
+        Some(Inscription { at, size: SIZES.into_iter().rfind(|size| *size <= largest)?, text, ink })
+    }
+}
+
+/// Where a patch on an object's front is seen, and how wide. The width is negative from behind.
+fn seen(sight: &Sight, pose: &Pose, middle: Vec3, width: f32) -> Option<(Vec2, f32)> {
+    let [left, right] = [-0.5, 0.5].map(|side| sight.point(pose.world(middle + Vec3::X * side * width)));
+    Some((left?.midpoint(right?), right?.x - left?.x))
+}
+
+pub fn inscriptions(scene: &SceneState, sight: &Sight) -> Vec<Inscription> {
+    let mut all = Vec::new();
+    // The open node would be in front of them.
+    if scene.hardware.open.is_none() {
+        on_replicas(scene, sight, &mut all);
+        on_dead_nodes(scene, sight, &mut all);
+    }
+    all
+}
+
+fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
+    for replica in &scene.replicas {
+        let ink = match replica.role {
+            Role::Leader => Ink::Dark,
+            Role::StaleLeader => Ink::Gold,
+            Role::Down => Ink::Fault,
+            _ => Ink::Light,
+        };
+        if let Some((at, width)) = seen(sight, &replica.pose, TIMER, 2.0 * TIMER_RADIUS) {
+            all.extend(Inscription::new(
+                at,
+                (0.58 * width).max((1.15 * width).min(10.0)),
+                replica.id.letter().into(),
+                ink,
+            ));
+        }
+        for (cell, (index, entry)) in (scene.first_index..).zip(replica.log).enumerate() {
+            let Some((entry, (at, width))) = entry.zip(seen(sight, &replica.pose, cell_middle(cell), CELL.x))
+            else {
+                continue;
+            };
+            let ink = if entry.committed && replica.role != Role::Down { Ink::Dark } else { Ink::Light };
+            let short = if index < 100 { index.to_string() } else { format!("{:02}", index % 100) };
+            if width >= WIDE_CELL {
+                let text = if index < 10_000 { index.to_string() } else { short };
+                all.extend(Inscription::new(
+                    at - Vec2::Y * 0.17 * width,
+                    width * (1.5 / text.len() as f32).min(0.53),
+                    text,
+                    ink,
+                ));
+                all.extend(Inscription::new(
+                    at + Vec2::Y * 0.29 * width,
+                    (0.27 * width).max(12.0),
+                    format!("term {}", entry.term),
+                    ink,
+                ));
+            } else if width >= 1.1 * SMALLEST_INDEX {
+                all.extend(Inscription::new(at, (0.68 * width).max(SMALLEST_INDEX), short, ink));
+            }
+        }
+    }
+}
+
+fn on_dead_nodes(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
+    for placed in placed_racks(scene) {
+        for (place, node) in
+            placed.rack.nodes.iter().enumerate().filter(|(_, node)| node.health == Health::Down)
+        {
+            let face = placed.shape.face(place);
+            if face.is_slim() || placed.detail(sight) != RackDetail::Hardware {
+                continue;
+            }
+            let [_, patch] = face.countdown();
+            let Some((at, width)) =
+                seen(sight, &face_pose(node, placed.place.pose), patch.point(RELIEF), patch.size.x)
+            else {
+                continue;
+            };
+            all.extend(match scene.lease(node.id) {
+                Some(lease) => Inscription::new(
+                    at,
+                    (0.47 * width).max((0.6 * width).min(10.0)),
+                    lease.text(),
+                    Ink::Light,
+                ),
+                None => Inscription::new(at, 0.36 * width, "Down".to_owned(), Ink::Fault),
+            });
+        }
+    }
+}

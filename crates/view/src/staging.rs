@@ -1,0 +1,72 @@
+//! Which parts of the scene are on show, and how the replicas are arranged.
+
+use switchyard_actions::thing::Thing;
+use switchyard_lessons::lab::{LabView, ScenePart};
+
+use crate::captions::{Anchor, Focus, Shot};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Formation {
+    #[default]
+    Row,
+    /// One column for each side of a partition, so that the logs line up.
+    Columns,
+}
+
+/// The default is the first screen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Staging {
+    pub formation: Formation,
+    /// Whether the scene is too narrow for the logs in a row to be read.
+    pub is_narrow: bool,
+    pub hides_replicas: bool,
+    pub hides_queue: bool,
+    /// Storage and accounting. They also appear by themselves when they fail.
+    pub shows_services: bool,
+    /// The management network and the power feeds.
+    pub shows_cables: bool,
+    pub shows_pre_votes: bool,
+    /// The nodes that the first job waits for, even if the policy doesn't reserve them.
+    pub shows_gap: bool,
+}
+
+/// What the visitor is paying attention to.
+pub struct Attention<'a> {
+    pub focus: &'a Focus,
+    /// What is selected, or framed by the camera.
+    pub things: &'a [Thing],
+    pub lab: Option<&'a LabView>,
+    pub has_details: bool,
+    pub is_narrow: bool,
+}
+
+impl Staging {
+    pub fn of(attention: &Attention<'_>) -> Self {
+        let &Attention { focus, things, lab, has_details, is_narrow } = attention;
+        let is_about = |matches: fn(&Thing) -> bool| {
+            things.iter().chain(&focus.subjects).any(matches)
+                || focus
+                    .notes
+                    .iter()
+                    .any(|note| matches!(&note.anchor, Anchor::Thing(thing) if matches(thing)))
+        };
+        // Next to a diagram, the scene has room only for the racks.
+        let hides = |part| lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part));
+        let has_columns = focus.shot == Shot::Logs || focus.shot == Shot::ControlPlane && is_narrow;
+        let shows_all = has_details
+            && !has_columns
+            && lab.is_none_or(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
+        Staging {
+            formation: if has_columns { Formation::Columns } else { Formation::Row },
+            is_narrow,
+            hides_replicas: hides(ScenePart::Replicas)
+                && !is_about(|thing| matches!(thing, Thing::Replica(_))),
+            hides_queue: has_columns || focus.shot == Shot::ControlPlane || hides(ScenePart::Queue),
+            shows_services: shows_all
+                || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
+            shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
+            shows_pre_votes: has_details || lab.is_some(),
+            shows_gap: focus.shows_gap,
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Rebuilds the scene state when the world changes, or what the visitor is looking at.
+
+use bevy::prelude::*;
+use switchyard_actions::intent::Colouring;
+use switchyard_model::SimTime;
+use switchyard_view::layout::control::glide;
+use switchyard_view::layout::racks::has_far_racks;
+use switchyard_view::scene_builder::Subject;
+use switchyard_view::staging::{Attention, Staging};
+
+use super::Simulation;
+use crate::camera::{FreeRect, Orbit};
+use crate::captions::Captions;
+use crate::labs::Labs;
+use crate::panels::Page;
+use crate::scene::{CurrentScene, ReducedMotion, Selected};
+
+/// In a narrower scene, a row of five replicas has no room for log indexes.
+const NARROW: f32 = 590.0;
+/// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
+const GLIDE_RATE: f32 = 7.0;
+
+/// What a scene state was made of.
+#[derive(PartialEq)]
+pub(super) struct Source {
+    steps: u64,
+    now: SimTime,
+    interventions: usize,
+    run: u64,
+    branch: usize,
+    colours: Colouring,
+    subject: Subject,
+    staging: Staging,
+    messages: bool,
+}
+
+/// When time runs faster than this, nobody can follow every frame.
+const FAST: f64 = 600.0;
+
+/// Whether so many jobs start and end per second that nobody can follow a single one.
+pub(crate) fn is_hectic(racks: usize, pace: f64) -> bool {
+    racks > 16 && pace >= FAST / 2.0
+}
+
+/// How many frames the scene is kept while time runs. Rebuilding it is expensive on a large cluster.
+fn frames_per_scene(racks: usize, pace: f64) -> u32 {
+    match racks {
+        257.. => 12,
+        _ if has_far_racks(racks) || is_hectic(racks, pace) || pace > FAST => 4,
+        _ => 1,
+    }
+}
+
+/// The picture follows the world. It is not made anew while nothing changes.
+pub(super) fn update_scene(
+    mut simulation: ResMut<Simulation>,
+    mut scene: ResMut<CurrentScene>,
+    (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
+    (orbit, free, labs): (Res<Orbit>, Res<FreeRect>, Res<Labs>),
+    (clock, reduced): (Res<Time<Real>>, Res<ReducedMotion>),
+    mut is_gliding: Local<bool>,
+    mut settled: Local<Option<Source>>,
+    mut frames: Local<u32>,
+    mut shown_run: Local<u64>,
+) {
+    let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
+    let (world, messages) = (time.world(), playback.shows_messages());
+    // A caption about a leaf or a spine brings the network into view, just as selecting one does.
+    let focus = &captions.shown().focus;
+    let pointed_at =
+        focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
+    let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
+    let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
+    let staging = Staging::of(&Attention {
+        focus,
+        things: &things,
+        lab: labs.view(),
+        has_details: page.0.open_tab().is_some(),
+        is_narrow: free.0.is_some_and(|free| free.width() < NARROW),
+    });
+    let looks_elsewhere = (scene_builder.subject, scene_builder.staging) != (subject, staging);
+    (scene_builder.subject, scene_builder.staging) = (subject, staging);
+    let source = Source {
+        steps: world.steps(),
+        now: world.now(),
+        interventions: world.interventions().len(),
+        run: *run,
+        branch: time.history().current(),
+        colours: scene_builder.job_colours().by,
+        subject,
+        staging,
+        messages,
+    };
+    if settled.as_ref() == Some(&source) {
+        return;
+    }
+    *frames = frames.wrapping_add(1);
+    let is_due = frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
+    // A link's camera looks for its thing in the first picture of the run.
+    let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
+    if !is_due && !is_new && !looks_elsewhere && !*is_gliding && playback.playing && !messages {
+        return;
+    }
+    let mut now = scene_builder.scene(world, messages);
+    *is_gliding =
+        !is_new && !reduced.0 && glide(&mut now, &scene.0, 1.0 - (-GLIDE_RATE * clock.delta_secs()).exp());
+    // What glows fades for some frames after the last message.
+    *settled = (scene.0 == now && !*is_gliding).then_some(source);
+    if scene.0 != now {
+        scene.0 = now;
+    }
+}

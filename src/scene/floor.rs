@@ -1,0 +1,68 @@
+//! What is on the floor besides racks, replicas and jobs: a pool of light, the queue's lane, and the scheduler's signal.
+
+use bevy::prelude::*;
+use switchyard_view::layout::hall::Hall;
+use switchyard_view::layout::lane::{self, Lane};
+use switchyard_view::scene_state::Signal;
+
+use super::CurrentScene;
+use super::draw_list::{CachedZone, DrawList, Frame, Opacity, Pen};
+use crate::app::AppSystems;
+use crate::theme::palette::MaterialId;
+
+pub(super) fn plugin(app: &mut App) {
+    app.add_systems(
+        Update,
+        (draw_light, draw_lane).in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>),
+    );
+}
+
+fn draw_light(scene: Res<CurrentScene>, mut zone: CachedZone<Option<Hall>>) {
+    zone.show(Hall::of(scene.0.racks.len()), |draw_list, hall| {
+        let (middle, size) = hall.map_or((Vec3::Z * 0.6, Vec2::new(7.0, 4.5)), |hall| {
+            (hall.floor().pose.at, 0.85 * hall.scale * hall.floor().size.xz())
+        });
+        draw_list.reflections.push(Frame::at(middle).glow(size, 1.1, MaterialId::Pool, Opacity(0.0, 0.22)));
+    });
+}
+
+fn draw_lane(scene: Res<CurrentScene>, mut zone: CachedZone<Option<(Lane, Signal)>>) {
+    zone.show(
+        (!scene.0.staging.hides_queue).then(|| (Lane::of(&scene.0), scene.0.signal)),
+        |draw_list, shown| {
+            let Some((lane, state)) = shown else { return };
+            let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane::LENGTH - 0.5);
+            for side in [-0.5, 0.5] {
+                let edge = |from: f32, to: f32| -> Vec<Vec3> {
+                    (0..=16_u8)
+                        .map(|step| {
+                            lane.pose(from.lerp(to, f32::from(step) / 16.0)).world(Vec3::new(
+                                0.0,
+                                0.003,
+                                side * lane::DEPTH,
+                            ))
+                        })
+                        .collect()
+                };
+                draw_list.path(&edge(-0.34, end), pen);
+                draw_list.fading(&edge(end, end + 0.9), pen, (1.0, 0.0));
+            }
+            signal(draw_list, &Frame::from(lane.signal().pose), *state);
+        },
+    );
+}
+
+/// The upper lamp means go, and the lower one wait.
+fn signal(draw_list: &mut DrawList, foot: &Frame, state: Signal) {
+    draw_list.shadow(foot, Vec3::new(0.18, 0.24, 0.18));
+    draw_list.block(foot, Vec3::new(0.19, 0.04, 0.19), 0.013, MaterialId::Rack);
+    draw_list.block(foot, Vec3::new(0.032, 0.21, 0.032), 0.006, MaterialId::Rack);
+    draw_list.block(&foot.moved(Vec3::Y * 0.2), Vec3::new(0.128, 0.23, 0.08), 0.02, MaterialId::Rack);
+    for (height, is_lit) in [(0.36, state == Signal::Go), (0.262, state == Signal::Wait)] {
+        let lamp = foot.moved(Vec3::new(0.0, height, 0.043));
+        draw_list.dial(&lamp, (0.0, 0.032), 1.0, if is_lit { MaterialId::Lamp } else { MaterialId::Recess });
+        if is_lit {
+            draw_list.halo(lamp.point(Vec3::Z * 0.02), 0.12, MaterialId::StatusLight, 0.5);
+        }
+    }
+}
