@@ -31,12 +31,13 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "sizes": web.sizes,
     "start": partial(web.results_of, "frames", "--start"),
     "frames": web.frames,
+    "drawing": web.drawing,
     "what-if": web.what_if,
     "figures": partial(web.results_of, "figures"),
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.
-SLOW = ["reclaim", "forecast-errors", "frames", "builds"]
+SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "builds"]
 USUAL = [name for name in SECTIONS if name not in SLOW]
 
 

@@ -86,3 +86,14 @@ def frames() -> Table:
     for name, cells in runs.items():
         table.add(name[0].upper() + name[1:], list(cells.values()))
     return table
+
+
+def drawing() -> Table:
+    earlier = os.environ.get("EARLIER_SITE")
+    if not earlier:
+        raise Missing("Run `cargo xtask build` at b441148a, and set EARLIER_SITE to its `dist`.")
+    levels = ["Full", "No reflections", "No halos", "Density 1.5", "Lowest"]
+    table = Table("Scene", "`b441148a`", *levels)
+    for name, *cells in parse(in_browser("drawing", earlier)):
+        table.add(name, cells)
+    return table

@@ -15,8 +15,6 @@ use crate::labs::Labs;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, ReducedMotion, Selected};
 
-/// In a narrower scene, a row of five replicas has no room for log indexes.
-const NARROW: f32 = 590.0;
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
 
@@ -76,7 +74,7 @@ pub(super) fn update_scene(
         things: &things,
         lab: labs.view(),
         has_details: page.0.open_tab().is_some(),
-        is_narrow: free.0.is_some_and(|free| free.width() < NARROW),
+        room: free.0.map_or(Vec2::MAX, |free| free.size()),
     });
     let looks_elsewhere = (scene_builder.subject, scene_builder.staging) != (subject, staging);
     (scene_builder.subject, scene_builder.staging) = (subject, staging);

@@ -74,14 +74,15 @@ pub static ROWS: [Row; 42] = [
 ];
 
 /// What moves the camera: keys, pointer, touch. The camera reads these itself.
-pub const CAMERA: [(&str, &str); 7] = [
+pub const CAMERA: [(&str, &str); 8] = [
     ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
     ("Drag", "Orbit; Shift + drag or right-drag to pan"),
     ("Shift + click", "Add to the selection"),
     ("Right-click, long press", "Open the actions menu"),
     ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
-    ("Double-click", "Open a node, or zoom to another object"),
+    ("Click", "Open a node, or select another object"),
+    ("Double-click", "Zoom to an object"),
 ];
 
 /// How panels are used without a pointer. egui reads these itself.

@@ -147,14 +147,14 @@ fn paint_names(painter: &Painter, room: Rect, nodes: &[GapPlace], colors: &UiCol
 }
 
 fn paint_row(painter: &Painter, mut lane: Rect, row: &GapRow, palette: Palette, colors: &UiColours) {
-    let (whole, outline) = (lane, Stroke::new(1.2, colors.text));
+    let (whole, outline) = (lane, Stroke::new(1.0, colors.muted));
     let mut gap = whole;
     if let Some(bar) = &row.bar {
         let mut rect = take_left(&mut lane, (bar.share * whole.width()).max(6.0));
         let color = bar.color.map_or(colors.line_strong, |color| colors.job(palette, color));
         match bar.kind {
-            BarKind::Running => gap.min.x = rect.right() + 3.0,
-            BarKind::Backfilled | BarKind::WouldFit => rect = rect.shrink((0.1 * rect.height()).min(3.0)),
+            BarKind::Backfilled | BarKind::WouldFit if rect.height() >= 22.0 => rect = rect.shrink(3.0),
+            _ => gap.min.x = rect.right() + 3.0,
         }
         let (fill, ink) = if bar.kind == BarKind::WouldFit {
             (color.gamma_multiply(0.15), colors.text)
@@ -218,6 +218,9 @@ pub fn paint_node_ties(painter: &Painter, nodes: &[(&GapPlace, Rect, bool)]) -> 
     for &(node, face, is_in_first_rack) in nodes {
         let size = vec2(chip_width(painter, &node.name), CHIP_HEIGHT);
         let mut chip = Rect::from_center_size(pos2(face.left() + 0.25 * size.x, face.bottom() - 3.0), size);
+        if face.height() < 1.6 * CHIP_HEIGHT {
+            chip.set_center(face.center());
+        }
         if is_in_first_rack && face.left() > node.row.x + size.x + 24.0 && node.row.x > 40.0 {
             let (x, y) = (node.row.x - 26.0, face.center().y);
             painter.line(

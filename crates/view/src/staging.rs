@@ -1,9 +1,15 @@
 //! Which parts of the scene are on show, and how the replicas are arranged.
 
+use glam::Vec2;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
 
 use crate::captions::{Anchor, Focus, Shot};
+
+/// In a narrower scene, a row of five replicas has no room for log indexes.
+const NARROW: f32 = 590.0;
+/// If the time strip leaves less height than this, the replicas make way for the racks.
+const LOW: f32 = 390.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Formation {
@@ -37,12 +43,14 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
-    pub is_narrow: bool,
+    /// The size of the scene, in logical pixels.
+    pub room: Vec2,
 }
 
 impl Staging {
     pub fn of(attention: &Attention<'_>) -> Self {
-        let &Attention { focus, things, lab, has_details, is_narrow } = attention;
+        let &Attention { focus, things, lab, has_details, room } = attention;
+        let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
             things.iter().chain(&focus.subjects).any(matches)
                 || focus
@@ -59,7 +67,7 @@ impl Staging {
         Staging {
             formation: if has_columns { Formation::Columns } else { Formation::Row },
             is_narrow,
-            hides_replicas: hides(ScenePart::Replicas)
+            hides_replicas: (hides(ScenePart::Replicas) || focus.shows_gap && room.y < LOW)
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
             hides_queue: has_columns || focus.shot == Shot::ControlPlane || hides(ScenePart::Queue),
             shows_services: shows_all

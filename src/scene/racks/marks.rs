@@ -22,7 +22,7 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
     let middle = frame.moved(face.point(DEPTH));
     match node.node.health {
         Health::Up => {}
-        Health::Suspect => question(draw_list, &middle, 0.17 * scale, node.rack.bright),
+        Health::Suspect => question(draw_list, &middle, 0.13 * scale, node.rack.bright),
         Health::Draining | Health::Drained => {
             let foot = frame.moved(face.part(Vec2::new(-0.33, -0.5), Vec2::ZERO).point(0.14 * scale));
             cone(draw_list, &foot, scale, node.node.health == Health::Draining);

@@ -4,15 +4,16 @@
 /**
  * An init script. Uploads and changes of state reach WebGL as usual; `window.deferredDrawing.draw()` repeats the last frame
  * with its draw calls. The app takes no part in that, so a page at rest stays at rest.
+ * @param {number} [quality] from 0 for the lowest level to 4 for the highest
  */
-export function deferDrawing() {
+export function deferDrawing(quality = 4) {
   const DRAWS = /^(clear$|clearBuffer|blitFramebuffer|draw(Arrays|Elements|RangeElements))/;
   const SETS_STATE = /^((en|dis)able$|activeTexture|bind(?!Attrib)|blend|clear|colorMask|cullFace|depth|frontFace|polygonOffset|scissor|stencil|uniform|useProgram|viewport)/;
   /** @type {(() => unknown)[]} */
   let frame = [];
   let inFrame = false;
   // Tests skip time, which the app would take for slow frames.
-  Reflect.set(window, 'switchyardQuality', 4);
+  Reflect.set(window, 'switchyardQuality', quality);
 
   /** @param {() => unknown} call */
   function record(call) {

@@ -33,7 +33,7 @@ const FILMS = {
   },
   'leader-lost.webp': {
     from: 600,
-    seconds: 12,
+    seconds: 15,
     acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
   },
   'backfill.webp': {
@@ -93,9 +93,15 @@ async function film(browser, address, name, { from, seconds, perSecond = PER_SEC
 const PICTURES = {
   'yard.png': async (visited) => {
     await visited.act('kill_node');
-    await visited.runTo(1080);
-    await visited.until('the baseline', (state) => state.baseline?.at_micros === 1080e6);
-    await visited.untilCaption(/back in the queue/);
+    await visited.runTo(900);
+    await visited.until('the baseline', (state) => state.baseline?.at_micros === 900e6);
+    await visited.untilCaption(/are stuck/);
+  },
+  'partition.webp': async (visited) => {
+    await visited.act('partition_during_write');
+    await visited.frames(5);
+    await visited.runTo(900);
+    await visited.untilCaption(/can't commit/);
   },
   'node.png': async (visited) => {
     await visited.act({ open_node: 9 });
@@ -142,7 +148,7 @@ const PICTURES = {
     await visited.press('Leader election');
     await visited.untilCaption(/is down/);
     await visited.key('PageDown');
-    await visited.untilCaption(/timer runs out/);
+    await visited.untilCaption(/times out/);
   },
   'scheduler.webp': async (visited) => {
     await visited.act({ open_tab: 'script' });

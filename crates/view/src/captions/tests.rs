@@ -322,11 +322,11 @@ fn the_scene_returns_to_normal_but_the_caption_stays() {
 }
 
 #[test]
-fn too_many_lit_nodes_become_their_racks() {
-    let world = full();
+fn a_job_on_too_many_nodes_is_not_pointed_at() {
+    let world = world(49, vec![job(1, "a", 10, 600, 24), job(2, "a", 10, 600, 25)], 30);
     let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
-    let count = |most| subject_bounds(&scene, &[Thing::Job(JobId(2))], most).len();
-    assert_eq!([count(3), count(2), count(1)], [3, 2, 0]);
+    let count = |job| subject_bounds(&scene, &[Thing::Job(JobId(job))]).len();
+    assert_eq!([count(1), count(2)], [24, 0]);
 }
 
 #[test]

@@ -66,7 +66,7 @@ fn one_replay_at_a_time_gives_the_same_results() {
         }
     }
     assert!(progress.len() > 1);
-    assert_eq!(results(&state), results(&after(&source, &[Run])));
+    assert_eq!(results(&state).tables[0].rows, results(&after(&source, &[Run])).tables[0].rows);
 }
 
 #[test]

@@ -79,7 +79,13 @@ pub(super) fn leases(scene: &SceneState) -> Vec<Label> {
         let has_no_room = placed.shape.face(0).is_slim() && placed.place.angle.is_some();
         let nodes = placed.rack.nodes.iter().filter(|node| node.health != Health::Down || has_no_room);
         let lease = nodes.filter_map(|node| scene.lease(node.id)).min_by_key(|lease| lease.secs)?;
-        let at = placed.place.pose.world(placed.shape.size * vec3(0.0, 1.0, 0.5));
+        let at = match scene
+            .find_node(lease.node)
+            .filter(|(_, place)| placed.rack.nodes[*place].health == Health::Down)
+        {
+            Some((_, place)) => placed.node_front(place) + Vec3::X * 0.7,
+            None => placed.place.pose.world(placed.shape.size * vec3(0.0, 1.0, 0.5)),
+        };
         Some(
             Label::new(at, format!("Lease {}", lease.text()), LabelKind::Tag).of(Thing::Rack(placed.rack.id)),
         )

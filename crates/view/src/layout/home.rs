@@ -77,8 +77,7 @@ const HALL_PITCH_DEG: f32 = 42.0;
 pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let narrow = ((1.7 - free.x / free.y.max(1.0)) / 0.8).clamp(0.0, 1.0);
     let pitch = match Hall::of(scene.racks.len()) {
-        Some(hall) if hall.pod_count() > 1 => HALL_PITCH_DEG,
-        Some(_) => 30.0,
+        Some(_) => HALL_PITCH_DEG,
         None if free.x > 2.3 * free.y => HOME_PITCH_DEG - 2.0,
         None => HOME_PITCH_DEG + 12.0 * narrow,
     };
@@ -92,7 +91,7 @@ pub fn pod(scene: &SceneState, pod: usize, free: Vec2, canvas_height: f32) -> Op
     let bounds = Hall::of(scene.racks.len())?.pod(pod)?.bounds;
     let corners = [(-0.5, 0.0, 0.5), (0.5, 0.0, 0.5), (-0.5, 1.0, -0.45), (0.5, 1.0, -0.45)];
     let points = corners.map(|corner| bounds.pose.world(bounds.size * Vec3::from(corner)));
-    Some(fit(&points, bounds.pose.scale, (0.0, 32.0), free * 0.97, canvas_height))
+    Some(fit(&points, bounds.pose.scale, (0.0, HALL_PITCH_DEG), free * 0.97, canvas_height))
 }
 
 /// The view of the replicas, with their labels and some of the racks behind them.
@@ -172,6 +171,8 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
     boxes.extend(scene.services.iter().map(|service| service_bounds(scene, service.kind)));
     boxes.extend(spine_poses(scene.spines.len()).into_iter().map(|pose| Bounds { pose, size: SPINE }));
     let mut points: Vec<Vec3> = boxes.iter().flat_map(Bounds::corners).collect();
+    // The names of the racks are on the floor in front of them.
+    points.extend(racks.first().map(|first| first.place.pose.world(vec3(0.0, -0.1, 1.1))));
     if !scene.staging.hides_queue {
         points.extend(
             [-0.6, lane::LENGTH / 2.0, lane::LENGTH]

@@ -67,7 +67,7 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
         if let Some((at, width)) = seen(sight, &replica.pose, TIMER, 2.0 * TIMER_RADIUS) {
             all.extend(Inscription::new(
                 at,
-                (0.58 * width).max((1.15 * width).min(10.0)),
+                (0.58 * width).max((1.3 * width).min(10.0)),
                 replica.id.letter().into(),
                 ink,
             ));
@@ -93,6 +93,8 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                     format!("term {}", entry.term),
                     ink,
                 ));
+            } else if width >= 2.0 * SMALLEST_INDEX && (100..1_000).contains(&index) {
+                all.extend(Inscription::new(at, 0.56 * width, index.to_string(), ink));
             } else if width >= 1.1 * SMALLEST_INDEX {
                 all.extend(Inscription::new(at, (0.68 * width).max(SMALLEST_INDEX), short, ink));
             }

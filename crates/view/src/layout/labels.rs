@@ -137,7 +137,10 @@ pub fn state_labels(scene: &SceneState) -> Vec<Label> {
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
     if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none()) {
-        let above = first.place.pose.world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * 0.22);
+        let above = first
+            .place
+            .pose
+            .world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * (0.22 + clearance(scene)));
         out.push(Label::new(above, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Aside));
         out.extend(nvl72_parts(scene));
         out.extend(nvswitch(scene));
@@ -164,13 +167,22 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
             String::new()
         };
         out.push(Label::new(
-            lane.pose(lane::LENGTH).world(BEFORE_LANE - Vec3::Y * 0.08),
+            lane.pose(lane::LENGTH).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene))),
             format!("Job queue{count}"),
             LabelKind::Aside,
         ));
-        out.push(Label::new(lane.signal().pose.world(BEFORE_LANE), "Scheduler", LabelKind::Part));
+        out.push(Label::new(
+            lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
+            "Scheduler",
+            LabelKind::Part,
+        ));
     }
     out
+}
+
+/// Text keeps its size in a narrow scene, so it needs this much more room there.
+const fn clearance(scene: &SceneState) -> f32 {
+    if scene.staging.is_narrow { 0.3 } else { 0.0 }
 }
 
 /// Points at an NVSwitch in the top right node. The line runs down beside the GPUs.
@@ -180,8 +192,11 @@ fn nvswitch(scene: &SceneState) -> Option<Label> {
     let node = rack.nodes.last().filter(|node| node.health == Health::Up)?;
     let chip = shape.face(rack.nodes.len() - 1).switch(count.checked_sub(1)?, count, node.slots.len())?;
     let edge = chip.part(vec2(0.6, 0.0), chip.size).point(RELIEF);
-    let label =
-        Label::new(place.pose.world(vec3(0.47, shape.size.y + 0.33, edge.z)), "NVSwitch", LabelKind::Pointer);
+    let label = Label::new(
+        place.pose.world(vec3(0.47, shape.size.y + 0.33 + 1.6 * clearance(scene), edge.z)),
+        "NVSwitch",
+        LabelKind::Pointer,
+    );
     Some(Label { until: Some(place.pose.world(edge)), ..label })
 }
 
@@ -293,7 +308,7 @@ fn main_job(scene: &SceneState) -> Option<Label> {
 
 fn service_name(scene: &SceneState, service: &Service) -> Label {
     let (name, height) = match service.kind {
-        ServiceKind::Storage => ("Storage", 0.55),
+        ServiceKind::Storage => ("Storage", 0.48),
         ServiceKind::Accounting => ("Accounting", -0.22),
     };
     let text = match service.state {

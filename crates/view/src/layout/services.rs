@@ -18,16 +18,16 @@ pub fn service_solids(scene: &SceneState, service: ServiceKind) -> Vec<Bounds> {
     match service {
         ServiceKind::Storage => vec![service_bounds(scene, service)],
         ServiceKind::Accounting => vec![
-            beside_row(scene, (0.36, 0.75), vec3(0.2, 0.24, 0.2)),
-            beside_row(scene, (0.7, 0.75), Vec3::splat(0.26)),
+            beside_row(scene, (0.36, 1.2), vec3(0.2, 0.24, 0.2)),
+            beside_row(scene, (0.7, 1.2), Vec3::splat(0.26)),
         ],
     }
 }
 
 pub fn service_bounds(scene: &SceneState, service: ServiceKind) -> Bounds {
     match service {
-        ServiceKind::Storage => beside_row(scene, (0.55, -0.6), Vec3::splat(0.32)),
-        ServiceKind::Accounting => beside_row(scene, (0.54, 0.75), vec3(0.6, 0.26, 0.28)),
+        ServiceKind::Storage => beside_row(scene, (0.55, 0.1), Vec3::splat(0.32)),
+        ServiceKind::Accounting => beside_row(scene, (0.54, 1.2), vec3(0.6, 0.26, 0.28)),
     }
 }
 

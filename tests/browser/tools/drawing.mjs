@@ -1,0 +1,52 @@
+// Times a drawn frame at each quality level, next to an earlier release, for docs/evidence/performance.md.
+// node tests/browser/tools/drawing.mjs FOLDER     FOLDER is the built site of that release.
+
+import { launch } from '../harness/browser.mjs';
+import { allowSkippingTime } from '../harness/clock.mjs';
+import { deferDrawing } from '../harness/drawing.mjs';
+import { serveSite } from '../harness/server.mjs';
+import { Visit } from '../harness/visit.mjs';
+
+const ROUNDS = 9;
+const LEVELS = [4, 3, 2, 1, 0];
+/** @type {[string, number, number][]} A name, the number of nodes, and the pixel density. */
+const SCENES = [['256 GPUs', 32, 1], ['256 GPUs, density 2', 32, 2], ['1,024 GPUs', 128, 1], ['16,384 GPUs', 2048, 1]];
+
+/** Repeats the last frame, and returns how many milliseconds that took. */
+function timeDrawing() {
+  const gl = document.querySelector('canvas')?.getContext('webgl2');
+  const begun = performance.now();
+  window.deferredDrawing?.draw();
+  // Reading a pixel waits for all drawing.
+  gl?.readPixels(0, 0, 1, 1, gl.RGBA, gl.UNSIGNED_BYTE, new Uint8Array(4));
+  return performance.now() - begun;
+}
+
+if (!process.argv[2]) throw new Error('Name the folder of the site to compare with.');
+const [earlier, current] = [await serveSite({ folder: process.argv[2] }), await serveSite()];
+const browser = await launch();
+console.log('| Scene | Earlier release | Full | No reflections | No halos | Density 1.5 | Lowest |\n|---|--:|--:|--:|--:|--:|--:|');
+for (const [name, nodes, deviceScaleFactor] of SCENES) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, deviceScaleFactor, colorScheme: 'dark' });
+  await context.addInitScript(allowSkippingTime);
+  for (const { site, level } of [{ site: earlier, level: 4 }, ...LEVELS.map((level) => ({ site: current, level }))]) {
+    const page = await context.newPage();
+    await page.addInitScript(deferDrawing, level);
+    await page.goto(`${site.address}#v=1&hardware=dgx-h100&nodes=${nodes}&t=3600&paused=1`);
+    const visited = new Visit(page, []);
+    await visited.ready();
+    await visited.until('the first hour', (state) => state.now_micros === 3600e6);
+    await visited.settle();
+  }
+  // The pages take turns, so that a busy moment on the machine affects them all.
+  const pages = context.pages().map((page) => ({ page, times: /** @type {number[]} */ ([]) }));
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const { page, times } of pages) times.push(await page.evaluate(timeDrawing));
+  }
+  const medians = pages.map(({ times }) => Math.round(times.sort((a, b) => a - b)[ROUNDS >> 1]));
+  console.log(`| ${name} | ${medians.join(' | ')} |`);
+  await context.close();
+}
+await browser.close();
+earlier.stop();
+current.stop();
