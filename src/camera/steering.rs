@@ -107,7 +107,7 @@ fn steer(
         && orbit.linked.is_none()
         && orbit.goal.distance > CLOSING_DISTANCE * fitted.view(scene, None).distance
     {
-        intents.write(IntentMessage(Intent::OpenNode(None)));
+        intents.write_batch([Intent::OpenNode(None), Intent::Select(None)].map(IntentMessage));
         *is_zooming_out = true;
     }
 

@@ -36,6 +36,7 @@ pub(super) fn decide(
     (page, mut page_messages): (Res<Page>, MessageWriter<PageMessage>),
 ) {
     simulation.playback.searching_since = None;
+    let mut open_node = page.0.open_node;
     for DriverMessage(intent) in intents.read() {
         if *intent == Intent::SameStartAgain && opener.restart_figure() {
             continue;
@@ -57,18 +58,29 @@ pub(super) fn decide(
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
         }
+        match intent {
+            Intent::OpenNode(node) => open_node = *node,
+            // A click opens a node instead of selecting it, but it is still the one that the visitor means.
+            Intent::KillNode | Intent::KillOrRestartSelected if selected.0.is_empty() => {
+                selected.0.extend(open_node.map(Thing::Node))
+            }
+            _ => {}
+        }
         if let Err(error) =
             carry_out(intent, &browser, &mut simulation, &mut selected, &mut look, &mut notices)
         {
             notices.write(Notice(error.to_string()));
-        } else if moves_camera(intent, page.0.open_node.is_some())
+        } else if moves_camera(intent, open_node.is_some())
             && !lesson.is_active()
             && page.0.controls != Controls::None
         {
             page_messages.write(PageMessage::NodeOpened(None));
             look.write(LookAt::Home);
-            // These would keep the network in view instead.
-            selected.0.retain(|thing| !matches!(thing, Thing::Job(_) | Thing::Part(_)));
+            // A job or a part would keep the network in view instead.
+            let closed = open_node.take().map(Thing::Node);
+            selected
+                .0
+                .retain(|thing| !matches!(thing, Thing::Job(_) | Thing::Part(_)) && Some(*thing) != closed);
         }
     }
 }
@@ -141,7 +153,10 @@ fn carry_out(
         }
         // The page closes the node, and the selection stays.
         Intent::OpenNode(None) => {}
-        Intent::Home => drop(look.write(LookAt::Home)),
+        Intent::Home => {
+            selected.0.retain(|thing| !matches!(thing, Thing::Part(_)));
+            look.write(LookAt::Home);
+        }
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
         Intent::SetPrice(price) => {
             simulation.time.set_price(*price);

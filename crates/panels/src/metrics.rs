@@ -152,6 +152,13 @@ fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color:
 
 fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     let (colors, painter) = (UiColours::of(ui), ui.painter());
+    // On the narrowest phones, the number makes room for the baseline.
+    let room = rect.width()
+        - metric
+            .baseline
+            .as_ref()
+            .map_or(0.0, |short| 4.0 + text_width(ui, &format!("vs. {short}"), medium_font(12.0)));
+    let size = (size * (room / text_width(ui, &metric.value, medium_font(size))).clamp(0.6, 1.0)).floor();
     let value = paint_number(ui, rect, &metric.label, &metric.value, size, colors.text);
     let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
     if let Some((long, short)) = baseline.as_ref().zip(metric.baseline.as_ref()) {

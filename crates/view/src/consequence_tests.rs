@@ -33,7 +33,10 @@ fn yard(seed: u64, secs: u64) -> World {
 
 #[test]
 fn a_dead_node_stalls_its_whole_job_and_no_other() {
-    let mut world = world(5, vec![job(1, "a", 0, 9_000, 4), job(2, "b", 0, 9_000, 1)], 600);
+    let jobs = vec![job(1, "a", 0, 9_000, 4), job(2, "b", 1, 9_000, 1)];
+    let fleet = world(5, Vec::new(), 0).fleet().clone();
+    let mut world = World::new(&Scenario::yard(1), fleet, jobs).unwrap();
+    pass(&mut world, 600);
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
     pass(&mut world, 180);
     let shown = scene(&world);

@@ -251,11 +251,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_comparison_fits_its_axis_to_both_runs() {
+    fn utilization_shows_both_runs_on_an_axis_from_zero() {
         // One of ten busy nodes dies, so utilization falls from 100% to 90%.
         let mut without = world(10, (1..=10).map(|id| job(id, "a", 10, 9_000, 1)).collect(), 900);
         let (mut with, since) = (without.clone(), without.now());
-        assert_eq!(MetricsView::of(&with, None).utilization.sparkline.labels, None);
+
         with.apply(Command::CrashNode(NodeId(0))).unwrap();
         pass(&mut with, 120);
         pass(&mut without, 120);
@@ -267,8 +267,8 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!(line.labels.clone().unwrap(), ["90%", "100%", "5 min ago"]);
-        assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.0]), Some(&[1.0, 1.0])));
+        assert_eq!(line.labels.clone().unwrap(), ["0%", "100%", "10 min ago"]);
+        assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.9]), Some(&[1.0, 1.0])));
     }
 
     #[test]

@@ -153,7 +153,7 @@ mod tests {
     use switchyard_actions::testing::world;
 
     #[test]
-    fn an_election_takes_five_to_eight_seconds_at_any_frame_rate() {
+    fn the_silence_and_the_vote_each_last_long_enough_to_read_at_any_frame_rate() {
         for (frames_a_second, killed_at) in [(1.0, 30), (5.0, 31), (5.0, 47), (60.0, 60), (240.0, 93)] {
             let mut world = world(2, vec![], killed_at);
             assert_eq!(SlowMotion::begin(&world), None, "somebody leads");
@@ -167,7 +167,7 @@ mod tests {
             }
             assert!(world.leader().is_some());
             assert!(
-                (5.0..=8.0).contains(&secs) && voting_secs > 3.0,
+                [secs - voting_secs, voting_secs].iter().all(|beat| (4.0..=5.0).contains(beat)),
                 "{frames_a_second}: {secs}, {voting_secs}"
             );
         }

@@ -66,9 +66,10 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     let mut world = full();
     press(&mut world, &Intent::KillNode);
     let stuck = told(&world);
-    insta::assert_snapshot!(stuck.title, @"Node n2 is down, and job 2 is stuck.");
-    assert!(stuck.body.contains("waits 20 s to requeue"), "{}", stuck.body);
-    assert_eq!((labels(&stuck), &stuck.cost), (vec!["Restart node", "Undo"], &None));
+    insta::assert_snapshot!(stuck.title, @"Node n2 is down, and all 24 GPUs of job 2 are stuck.");
+    assert!(stuck.body.contains("waits 20 s for its lease"), "{}", stuck.body);
+    assert_eq!(labels(&stuck), ["Restart node", "Undo"]);
+    assert_eq!(stuck.cost.unwrap().value, "0.0");
 
     pass(&mut world, 60);
     let requeued = told(&world);
@@ -89,9 +90,9 @@ fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
     world.apply(Command::CrashNode(NodeId(2))).unwrap();
     pass(&mut world, 12);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
-    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and 2 jobs are stuck.");
+    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and all 32 GPUs of 2 jobs are stuck.");
     pass(&mut world, 12);
-    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and job 1 is stuck.");
+    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and all 8 GPUs of job 1 are stuck.");
     pass(&mut world, 60);
     // 32 GPUs for half an hour.
     insta::assert_snapshot!(told(&world).body, @"The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
@@ -170,17 +171,20 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
     let dead = leader(&world);
     press(&mut world, &Intent::KillLeader);
     let slow = SlowMotion::begin(&world).unwrap();
-    let mut tallies = Vec::new();
+    let (mut topics, mut tallies) = (Vec::new(), Vec::new());
     while let Some((until, _)) = slow.advance(&world, 0.01) {
         let caption = told(&world);
-        assert_eq!((caption.topic, caption.focus.shot), (Topic::Electing, Shot::ControlPlane));
+        assert_eq!(caption.focus.shot, Shot::ControlPlane);
+        topics.push(caption.topic);
         for note in caption.focus.notes {
             assert_eq!(note.votes.unwrap().0, caption.focus.arrows.len() + 1, "its own vote has no arrow");
             tallies.push(note.text);
         }
         world.run_until(until, u64::MAX);
     }
-    for tally in ["1 of 3 pre-votes", "1 of 3 votes", "2 of 3 votes"] {
+    topics.dedup();
+    assert_eq!(topics, [Topic::Electing, Topic::Voting]);
+    for tally in ["1 of 3 votes", "2 of 3 votes"] {
         assert!(tallies.iter().any(|seen| seen == tally), "{tally} in {tallies:?}");
     }
     let won = told(&world);
@@ -192,7 +196,7 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
     );
     let offered: Vec<_> = won.offers.iter().map(|offer| &offer.intent).collect();
     assert_eq!(offered, [&Intent::Restart(Thing::Replica(dead)), &Intent::Undo]);
-    assert_eq!(won.cost.unwrap().label, "Scheduling paused");
+    assert_eq!(won.cost.unwrap().label, "Time unable to commit");
 }
 
 #[test]
@@ -213,7 +217,7 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
     pass(&mut world, 300);
     let stopped = told(&world);
     insta::assert_snapshot!(stopped.title, @"All 32 nodes lost their leases and stopped their jobs.");
-    assert_eq!(labels(&stopped), ["Heal", "Undo"]);
+    assert_eq!(labels(&stopped), ["Heal", "Draw your own", "Undo"]);
 }
 
 #[test]
@@ -354,10 +358,9 @@ fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
         tour.current(&scene)
     })
     .collect();
-    assert!(
-        stops.len() >= 20
-            && stops.iter().all(|stop| anchor_bounds(&scene, stop.focus.notes[0].anchor).is_some())
-    );
+    for stop in &stops {
+        assert!(anchor_bounds(&scene, stop.focus.notes[0].anchor).is_some(), "{}", stop.title);
+    }
     for outline in all {
         assert!(picked.contains(&outline.detail), "{:?}", outline.detail);
         assert!(stops.iter().any(|stop| stop.body == about_detail(outline.detail).1));

@@ -151,7 +151,7 @@ fn a_killed_model_replica_shows_in_the_chart_and_loses_no_work() {
     pass(&mut world, 100);
     let killed = caption(&scenario, &world).unwrap();
     assert!(killed.title.ends_with("is down, so inference lost 1 model replica."), "{}", killed.title);
-    assert_eq!(killed.cost, None);
+    assert_eq!(killed.cost.unwrap().label, "Lost capacity");
     let stretches = whole_day(&scenario, &world).chart(0).unwrap().stretches;
     let ready_at = |secs| {
         stretches.iter().find(|stretch| stretch.during.to > SimTime::from_secs(secs)).unwrap().ready as u32

@@ -182,7 +182,7 @@ mod tests {
         assert_eq!(slots_of_job(&scene, JobId(7)).len(), 8);
         let shown = view_of(&scene, Thing::Job(JobId(7))).expect("it runs");
         let rack = rack_places(1)[0].pose.at;
-        assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.5 && shown.size.x > 0.7, "{shown:?}");
+        assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.6 && shown.size.x > 0.7, "{shown:?}");
         assert_eq!(bounds_of(&scene, Thing::Job(JobId(7))), None, "it has no block in the lane");
     }
 

@@ -4,10 +4,10 @@
 use glam::{Vec2, Vec3, vec2, vec3};
 use proptest::prelude::*;
 use switchyard_actions::camera::View;
-use switchyard_actions::testing::{job, world};
+use switchyard_actions::testing::{job, pass, scenario};
 use switchyard_actions::thing::Thing;
-use switchyard_model::{JobId, NodeId, ReplicaId};
-use switchyard_sim::Endpoint;
+use switchyard_model::{FleetSpec, JobId, NodeId, ReplicaId};
+use switchyard_sim::{Endpoint, World};
 
 use super::control::{cell_middle, line_up};
 use super::paths::Way;
@@ -24,7 +24,8 @@ const FREE: Vec2 = vec2(1_020.0, 552.0);
 /// Job 1 fills the cluster, and 14 jobs with ever longer limits wait.
 fn scene() -> SceneState {
     let jobs = (1..16).map(|id| job(id, "a", 0, 900 * id, if id == 1 { 32 } else { 4 })).collect();
-    let world = world(32, jobs, 60);
+    let mut world = World::new(&scenario(), FleetSpec::yard().build().unwrap(), jobs).unwrap();
+    pass(&mut world, 60);
     SceneBuilder::for_world(&world).scene(&world, false)
 }
 

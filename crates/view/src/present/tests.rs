@@ -36,7 +36,7 @@ fn phases(slides: &Slides) -> Vec<&str> {
 fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
     let (mut world, slides) = after(&[Intent::KillLeader]);
     let mut slides = slides.unwrap();
-    assert_eq!(phases(&slides), ["Leader fails", "Timeout", "Pre-vote", "Vote", "New leader"]);
+    assert_eq!(phases(&slides), ["Leader fails", "Vote", "New leader"]);
     assert!(!slides.turn(-1));
     while slides.turn(1) {
         assert!(world.leader().is_none());
@@ -46,13 +46,13 @@ fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
     }
     let letter = world.leader().unwrap().0.id().letter();
     assert_eq!(slides.current().caption.title, format!("With 3 of 5 votes, {letter} is the new leader."));
-    assert!(matches!(slides.view(), PresentView::Slides { current: 4, is_last: true, .. }));
+    assert!(matches!(slides.view(), PresentView::Slides { current: 2, is_last: true, .. }));
 }
 
 #[test]
 fn a_partition_shows_the_minority_or_the_lease() {
     let slides = after(&[Intent::PartitionNetwork]).1.unwrap();
-    assert_eq!(phases(&slides), ["Partition", "Timeout", "Pre-vote", "Vote", "New leader", "Minority"]);
+    assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority"]);
     let slides = after(&[Intent::PartitionNetwork, Intent::PartitionNetwork]).1.unwrap();
     assert_eq!(phases(&slides)[..4], ["Partition", "Lease", "Lease expires", "Requeue"]);
 }
