@@ -1,7 +1,5 @@
 //! Keys and clicks become intents; keys by the one table that the help page shows.
 
-use crate::camera::pointer::DOUBLE;
-use crate::modes::Lesson;
 use std::collections::VecDeque;
 
 use bevy::ecs::message::MessageCursor;
@@ -11,20 +9,19 @@ use bevy_window::WindowFocused;
 use switchyard_actions::intent::{Intent, MenuPlace};
 use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
+use switchyard_view::layout::racks::distant_pod;
 use switchyard_view::page::PageState;
 
 use crate::app::InputSource;
 use crate::browser::{Browser, Command};
-use crate::camera::InputCapture;
-use crate::camera::pointer::Clicked;
-use crate::camera::{Orbit, Sight};
+use crate::camera::pointer::{Clicked, DOUBLE};
+use crate::camera::{InputCapture, Orbit, Sight};
 use crate::gui::EguiContext;
 use crate::intents::IntentMessage;
+use crate::modes::Lesson;
 use crate::panels::Page;
-use crate::scene::CurrentScene;
-use crate::scene::Selected;
+use crate::scene::{CurrentScene, Selected};
 use crate::web::guest::CurrentSurroundings;
-use switchyard_view::layout::racks::distant_pod;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);

@@ -82,7 +82,7 @@ impl Orbit {
 
     /// Whether a link or an intent has chosen the view, so that a caption must not rearrange the scene.
     pub(crate) fn is_pinned(&self) -> bool {
-        self.framed.is_some() || matches!(self.linked, Some(Camera::OnFirstPlan(_)))
+        self.framed.is_some() || matches!(self.linked, Some(Camera::Legacy(_)))
     }
 
     /// Whether the camera is anywhere but at the view of the whole cluster.

@@ -10,7 +10,7 @@ use switchyard_model::NodeId;
 use switchyard_view::captions::Shot;
 use switchyard_view::layout::hall::rack_scale;
 use switchyard_view::layout::pick::view_of;
-use switchyard_view::layout::{first_plan, home, sight};
+use switchyard_view::layout::{home, legacy_camera, sight};
 use switchyard_view::scene_state::SceneState;
 use switchyard_view::staging::Staging;
 
@@ -161,8 +161,8 @@ fn take_link(orbit: &mut Orbit, camera: Camera, scene: &SceneState) {
         Camera::Home => (None, None),
         Camera::On(thing) => (None, Some(thing)),
         Camera::At(view) => (Some(view), None),
-        Camera::OnFirstPlan(view) => {
-            let (view, subject) = first_plan::convert(scene, view);
+        Camera::Legacy(view) => {
+            let (view, subject) = legacy_camera::convert(scene, view);
             (Some(view), subject)
         }
     };

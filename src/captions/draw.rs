@@ -202,6 +202,7 @@ fn publish(
             "subjects": drawn.subjects.iter().map(note).collect::<Vec<_>>(),
             "labels": drawn.labels.iter().map(|(text, _)| text).collect::<Vec<_>>(),
             "placed_labels": drawn.labels.iter().map(note).collect::<Vec<_>>(),
+            // Whether the caption points at something. Scripts may rely on the name.
             "dimmed": !caption.focus.subjects.is_empty() && !subjects.0.is_empty(),
             "hover": explanation.hover.as_ref().map(|tag| format!("{}: {}", tag.title, tag.about)),
             "ringed": rings.0,

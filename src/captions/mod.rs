@@ -4,7 +4,6 @@ mod draw;
 mod explain;
 mod hall;
 
-use crate::camera::Orbit;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
@@ -22,6 +21,7 @@ use self::explain::Explanation;
 use crate::access::Announce;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::baseline::Baseline;
+use crate::camera::Orbit;
 use crate::driver::{Notice, Simulation};
 use crate::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
 use crate::labs::Labs;

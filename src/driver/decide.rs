@@ -1,7 +1,5 @@
 //! Carries out the intents that concern world, playback, selection and camera.
 
-use super::Playback;
-use crate::panels::{Page, PageMessage};
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
 use switchyard_actions::intent::{ImportIntent, Intent};
@@ -17,11 +15,12 @@ use switchyard_view::layout::hall::Hall;
 
 use super::new_run::{self, Start};
 use super::playback::run_to;
-use super::{DriverMessage, Notice, Simulation};
+use super::{DriverMessage, Notice, Playback, Simulation};
 use crate::browser::Browser;
 use crate::camera::LookAt;
 use crate::link::Opener;
 use crate::modes::Lesson;
+use crate::panels::{Page, PageMessage};
 use crate::scene::Selected;
 
 /// Carries out this frame's intents, in their order.
@@ -85,8 +84,7 @@ pub(super) fn decide(
     }
 }
 
-/// Whether the action's subject may be out of view. Whoever kills a particular thing already sees it, but not its whole job from
-/// inside a node.
+/// Whether the action's subject may be out of view. A killed object is already visible, but an open node hides the rest of its job.
 const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
     match intent {
         Intent::KillNode
@@ -95,7 +93,7 @@ const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
         | Intent::PartitionDuringWrite
         | Intent::Heal
         | Intent::ToggleBackfill => true,
-        Intent::Kill(Thing::Node(_)) => is_in_node,
+        Intent::Kill(Thing::Node(_)) | Intent::KillOrRestartSelected => is_in_node,
         _ => false,
     }
 }

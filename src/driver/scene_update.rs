@@ -49,7 +49,7 @@ fn frames_per_scene(racks: usize, pace: f64) -> u32 {
     }
 }
 
-/// The picture follows the world. It is not made anew while nothing changes.
+/// Rebuilds the scene state when its inputs change.
 pub(super) fn update_scene(
     mut simulation: ResMut<Simulation>,
     mut scene: ResMut<CurrentScene>,

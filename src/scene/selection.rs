@@ -1,6 +1,5 @@
 //! The outlines of what is selected or pointed at. A running job is outlined on each of its GPUs.
 
-use crate::captions::Captions;
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 use switchyard_view::captions::{Caption, Topic, subject_bounds};
@@ -13,6 +12,7 @@ use switchyard_view::scene_state::SceneState;
 use super::draw_list::{CachedZone, Frame, Pen};
 use super::{CurrentScene, Selected};
 use crate::app::AppSystems;
+use crate::captions::Captions;
 use crate::theme::palette::MaterialId;
 
 /// The boxes around what the caption is about.

@@ -1,6 +1,5 @@
 //! The racks of a data hall that are too small on screen for their hardware: each has a tile for every node, or every GPU.
 
-use super::stall_wave::{StallWave, before_stall, spread};
 use bevy::prelude::*;
 use switchyard_model::JobId;
 use switchyard_view::layout::face::{Patch, RELIEF, RackShape};
@@ -10,6 +9,7 @@ use switchyard_view::scene_state::{Health, Node, Run, Slot};
 
 use super::CurrentScene;
 use super::draw_list::{DrawList, Frame, Opacity};
+use super::stall_wave::{StallWave, before_stall, spread};
 use crate::app::AppSystems;
 use crate::camera::Sight;
 use crate::render::{Picture, Zone};

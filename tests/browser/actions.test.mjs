@@ -19,7 +19,7 @@ test('every action shows its cost and can be undone', async (t) => {
   async function assertUndone(...moments) {
     for (const secs of moments) {
       await visited.press('Undo', 'What is happening');
-      await visited.until(`a return to ${secs} s`, (state) => state.now_micros === secs * 1e6);
+      await visited.until(`a return to ${secs} s`, (state) => state.now_micros / 1e6 === secs);
       await visited.untilCaption(/^Your last action was undone/);
     }
     await visited.act('dismiss');
@@ -31,19 +31,17 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill a node: the job is stuck, is requeued after the lease, and has lost its work', async () => {
     assert.equal((await visited.pauseAt(START)).requeued, 0);
     await visited.press('Kill a node');
-    const stuck = await visited.untilCaption(/^Node n13 is down, and job 7 is stuck\. .* the scheduler waits 5 min to requeue its jobs\.$/);
+    const stuck = await visited.untilCaption(/^Node n13 is down, and all 32 GPUs of job 7 are stuck\. .* the scheduler waits 5 min for its lease to expire\.$/);
     assert.deepEqual(stuck.nodes.filter((node) => !node.up).map((node) => node.name), ['n13']);
-    await visited.until('the rest of the scene is dimmed', (state) => state.captions.dimmed);
     await visited.untilNote(/^n13 killed at 00:10$/);
 
     assert.equal((await visited.runTo(START + 240)).requeued, 0);
-    await visited.untilNote(/^Job 7 stuck for 4 min$/);
-    assert.doesNotMatch(await visited.text('Metrics'), /Lost work/);
+    await visited.untilNote(/^Job 7 is waiting for n13$/);
+    await visited.untilText(/Lost work: 2\.1 GPU-hours.*\n.*\nGPU utilization: 88% \(224 working, 32 stuck\)/, 'Metrics');
 
     assert.equal((await visited.runTo(START + 360)).requeued, 1);
     const { captions } = await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. Job 7 lost [\d.]+ GPU-hours and is back in the queue\.$/);
     await visited.untilNote(/^Job 7 requeued at 00:1[45]$/);
-    assert.ok((await visited.state()).captions.dimmed);
     const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × ([\d.]+) min, no checkpoint$/m, 'Metrics');
     assert.ok(captions.body.includes(`lost ${hours} GPU-hours`), 'the caption and the metric agree');
     assert.ok(Number(gpus) > 8, 'the job spans several nodes');
@@ -57,27 +55,32 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill the leader: a candidate collects votes and wins', async () => {
     const before = await visited.pauseAt(START);
     await visited.press('Kill the leader');
-    await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a randomized election timer/);
+    await visited.untilCaption(/^There is no leader, so the heartbeats have stopped\. Each ring is an election timer/);
     await visited.key('e');
     const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm uses a backup controller/);
     assert.notEqual(won.leader, before.leader);
     assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);
-    await visited.untilText(/^Scheduling paused: [\d.]+ seconds/m, 'Metrics');
+    await visited.untilText(/^Time unable to commit: [\d.]+ seconds/m, 'Metrics');
 
     await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
-    await visited.untilCaption(new RegExp(`Replica ${won.leader} is a candidate\\. It needs 3 votes, including its own\\.`));
+    await visited.untilCaption(/^A replica has timed out and is requesting votes\./);
     await visited.untilNote(/^[12] of 3 votes$/);
     await assertUndone(START);
   });
 
   await t.test('Partition the network: a minority of the replicas, then a rack, then all nodes', async () => {
-    const before = await visited.pauseAt(START);
+    await visited.pauseAt(START);
     await visited.press('Partition the network');
-    await visited.untilCaption(new RegExp(`^Leader ${before.leader} is cut off, so the majority holds an election\\.`));
-    await visited.runTo(660);
-    const minority = await visited.untilCaption(/^The majority side elected a new leader .* Replicas D and E can't reach a quorum of 3/);
-    await visited.untilNote(/^Minority: 2 of 5$/);
+    const cut = await visited.untilCaption(/^The majority side hears no heartbeats/);
+    await visited.runTo(690);
+    const minority = await visited.untilCaption(/^The majority elected [ABC]\. Replicas D and E can't commit\./);
+    await visited.untilNote(/entry 132 reached only 2 replicas/);
+    await visited.press('Heal', 'What is happening');
+    await visited.runTo(692);
+    await visited.untilCaption(/^Replicas D and E replaced entry 132/);
+    await visited.act('undo');
+    await visited.until('the partition is back', (state) => state.partitions === 1);
 
     await visited.press('Partition the network');
     await visited.untilCaption(/^Rack R1 is cut off, but its jobs keep running\./);
@@ -92,7 +95,7 @@ test('every action shows its cost and can be undone', async (t) => {
     const all = await visited.untilCaption(/^All 32 nodes lost their leases and stopped their jobs\./);
     assert.equal(all.busy, 0);
     assert.deepEqual([minority, rack, all].map((state) => [state.partitions, ...state.violations]), [[1], [1], [1]], 'one wall at a time');
-    await assertUndone(1020, 660, START);
+    await assertUndone(1020, 690, cut.now_micros / 1e6);
   });
 
   await t.test('Backfill: the queue grows beyond that of the baseline', async () => {
@@ -104,7 +107,7 @@ test('every action shows its cost and can be undone', async (t) => {
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
     await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
-    await visited.untilText(new RegExp(`^Pending jobs: ${pending}, baseline ${untouched.pending}\n.*\nExtra wait time: [\\d.]+ hours`), 'Metrics');
+    await visited.untilText(new RegExp(`Extra wait time: [\\d.]+ hours.*\nPending jobs: ${pending}, baseline ${untouched.pending}\n`), 'Metrics');
     await assertUndone(START);
   });
   assertNoErrors(visited);

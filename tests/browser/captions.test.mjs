@@ -66,7 +66,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
 });
 
 /** @type {[number, number]} The election timer of the leftmost replica, on a page of 1280 by 720. */
-const TIMER = [430, 484];
+const TIMER = [166, 476];
 
 test('objects explain themselves by key, hover and click; jobs that backfill would have started are circled', async (t) => {
   const visited = await visitReady(t);

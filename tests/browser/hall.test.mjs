@@ -10,14 +10,14 @@ useBrowser();
 /** @typedef {import('./harness/visit.mjs').Visit} Visit */
 
 /**
- * Waits for the pin with this text, and returns its rectangle.
+ * Waits for the pin whose text begins with this one, and returns its rectangle.
  * @param {Visit} visited
  * @param {string} text
  */
 async function pin(visited, text) {
   await visited.settle();
-  const state = await visited.until(`the pin ${text}`, (now) => now.captions.labels.includes(text));
-  return state.captions.placed_labels.find((label) => label.text === text)?.rect ?? assert.fail();
+  const find = (state) => state.captions.placed_labels.find((label) => label.text.startsWith(text));
+  return find(await visited.until(`the pin ${text}`, find))?.rect ?? assert.fail();
 }
 
 /** @param {Visit} visited */

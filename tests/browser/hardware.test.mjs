@@ -33,7 +33,6 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   await visited.act('pause');
   await visited.settle();
   await visited.click(...GPU);
-  await visited.press('Open node');
   await visited.untilCaption(/talk through its NVSwitches/);
   const labels = await partLabels(visited);
   assert.equal([...labels.keys()].filter((text) => /^GPU \d$/.test(text)).length, 8);

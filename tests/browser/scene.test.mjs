@@ -8,9 +8,9 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** @type {[number, number]} A node in the fifth of eight racks, on a page of 1280 by 720. */
-const RACK = [566, 247];
+const RACK = [566, 237];
 /** @type {[number, number]} The last rack, above its nodes. */
-const LAST = [803, 196];
+const LAST = [890, 165];
 
 test('a right click on a rack offers to kill it, and Escape puts the menu away', async (t) => {
   const visited = await visitReady(t);
@@ -74,10 +74,10 @@ test('with Shift several are selected, and P cuts them off together', async (t) 
   await visited.settle();
   const { page } = visited;
   await visited.act('pause');
+  await page.keyboard.down('Shift');
   await visited.click(...RACK);
   const first = (await visited.state()).selected;
-  await page.keyboard.down('Shift');
-  await visited.click(RACK[0], RACK[1] + 33);
+  await visited.click(RACK[0], RACK[1] + 50);
   await page.keyboard.up('Shift');
   const second = (await visited.state()).selected;
   assert.notDeepEqual(first, second);
@@ -86,5 +86,26 @@ test('with Shift several are selected, and P cuts them off together', async (t) 
   await visited.key('p');
   await visited.until('the cut', (state) => state.partitions === 1);
   await page.waitForFunction(() => /n\d+ and n\d+/.test(document.getElementById('live')?.textContent ?? ''));
+  assertNoErrors(visited);
+});
+
+test('one click opens a node, and the wheel leads out of it and back in', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.settle();
+  await visited.click(...RACK);
+  await visited.until('an open node', (state) => state.hardware.open !== null);
+  await visited.settle();
+  const isOpen = async () => (await visited.state()).hardware.open !== null;
+  for (const [delta, opens] of [[120, false], [-120, true]]) {
+    await visited.page.mouse.move(...RACK);
+    for (let turn = 0; turn < 30 && (await isOpen()) !== opens; turn += 1) {
+      await visited.page.mouse.wheel(0, delta);
+      await visited.frames(4);
+    }
+    assert.equal(await isOpen(), opens);
+    await visited.act('home');
+    await visited.settle();
+  }
   assertNoErrors(visited);
 });

@@ -19,11 +19,11 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   assert.equal(Math.round(box?.height ?? 0), 73);
 
   await visited.key('PageDown');
-  const timeout = await visited.untilCaption(/timer runs out/);
+  const timeout = await visited.untilCaption(/times out/);
   await visited.key('ArrowRight');
-  await visited.untilCaption(/whether it could win/);
+  await visited.untilCaption(/is the new leader/);
   await visited.key('PageUp');
-  const again = await visited.untilCaption(/timer runs out/);
+  const again = await visited.untilCaption(/times out/);
   assert.deepEqual([again.digest, again.playing], [timeout.digest, false]);
 
   await visited.key('PageUp');

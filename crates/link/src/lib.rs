@@ -97,7 +97,7 @@ pub enum Camera {
     On(Thing),
     At(View),
     /// A view of the floor plan that the scene had up to version 0.3.
-    OnFirstPlan(View),
+    Legacy(View),
 }
 
 impl Display {

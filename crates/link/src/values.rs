@@ -153,7 +153,7 @@ pub(super) fn camera(text: &str) -> Option<Camera> {
             let distance = distance.clamp(1.0, DISTANCE.1);
             let view = View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance };
             match plan {
-                [] => Some(Camera::OnFirstPlan(view)),
+                [] => Some(Camera::Legacy(view)),
                 [FLOOR_PLAN] => Some(Camera::At(view)),
                 _ => None,
             }
@@ -168,7 +168,7 @@ pub(super) fn camera_text(camera: Camera) -> String {
         Camera::Home => "home".to_owned(),
         Camera::On(thing) => text_of(&thing),
         Camera::At(view) => format!("{},{FLOOR_PLAN}", view_text(view)),
-        Camera::OnFirstPlan(view) => view_text(view),
+        Camera::Legacy(view) => view_text(view),
     }
 }
 

@@ -2,7 +2,6 @@
 //!
 //! Views go in; intents come out, with the room that is left to the scene.
 
-use crate::backfill_gap::{GapPlace, gap_area};
 use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
@@ -27,6 +26,7 @@ use switchyard_view::page::PageState;
 use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
+use crate::backfill_gap::{GapPlace, gap_area};
 use crate::caption::{CaptionRoom, caption_ui};
 use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;

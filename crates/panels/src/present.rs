@@ -1,6 +1,5 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use crate::backfill_gap::gap_area;
 use egui::{Align, Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
@@ -9,6 +8,7 @@ use switchyard_view::scene_state::Role;
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
+use crate::backfill_gap::gap_area;
 use crate::control::{
     Control, Look, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
 };

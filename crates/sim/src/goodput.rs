@@ -34,7 +34,7 @@ impl SimContext {
         self.goodput.add(&usage);
         self.note_service_eviction(part, &usage, at);
         if matches!(outcome, Outcome::NodeFail | Outcome::Preempted) {
-            self.recorder.usage_totals.credit(part.job, &usage.time);
+            self.recorder.usage_totals.credit(part.job, part.attempt, &usage.time);
         }
     }
 

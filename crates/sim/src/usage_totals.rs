@@ -1,6 +1,7 @@
 //! Running totals behind the usage ledger. They follow the committed log, so reading the ledger never scans nodes or jobs.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use imbl::OrdMap;
@@ -65,7 +66,7 @@ pub(crate) struct UsageTotals {
     down: Integral,
     /// Nodes without any units down are left out.
     down_by_node: OrdMap<NodeId, u64>,
-    lost_by_job: OrdMap<JobId, ResourceTime>,
+    lost_by_attempt: OrdMap<(JobId, u32), ResourceTime>,
 }
 
 impl UsageTotals {
@@ -167,9 +168,10 @@ impl UsageTotals {
     }
 
     /// Takes back what was counted as lost of an attempt that was just interrupted, except for its unsaved work.
-    pub(crate) fn credit(&mut self, job: JobId, time: &TimeSplit) {
+    pub(crate) fn credit(&mut self, job: JobId, attempt: u32, time: &TimeSplit) {
         self.ended.saved += time.productive();
-        self.lost_by_job.insert(job, self.lost_by(job) - (time.total() - time.lost));
+        self.lost_by_attempt
+            .insert((job, attempt), self.lost_in(job, attempt..=attempt) - (time.total() - time.lost));
     }
 
     fn end_attempt(&mut self, record: &JobRecord, outcome: Outcome, at: SimTime, resource: Resource) {
@@ -183,7 +185,8 @@ impl UsageTotals {
         let before = self.ended.interrupted;
         self.ended.add_attempt(outcome, time);
         if self.ended.interrupted > before {
-            *self.lost_by_job.entry(record.spec.id).or_default() += self.ended.interrupted - before;
+            *self.lost_by_attempt.entry((record.spec.id, record.attempt)).or_default() +=
+                self.ended.interrupted - before;
         }
     }
 
@@ -200,8 +203,11 @@ impl UsageTotals {
         &self.ended
     }
 
-    pub(crate) fn lost_by(&self, job: JobId) -> ResourceTime {
-        self.lost_by_job.get(&job).copied().unwrap_or_default()
+    pub(crate) fn lost_in(&self, job: JobId, attempts: RangeInclusive<u32>) -> ResourceTime {
+        self.lost_by_attempt
+            .range((job, *attempts.start())..=(job, *attempts.end()))
+            .map(|(_, time)| *time)
+            .sum()
     }
 
     /// How many units of this node count as down now.

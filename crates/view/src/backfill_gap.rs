@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use switchyard_actions::words::{counted, deadline, minute, node_name};
 use switchyard_model::{JobId, NodeId, Resources, Shape, SimDuration, SimTime};
-use switchyard_scheduler::Reservation;
+use switchyard_scheduler::{Reason, Reservation};
 use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
 use crate::captions::whole_minutes;
@@ -25,8 +25,6 @@ pub struct BackfillGap {
     /// Evenly spaced times, from now to that start.
     pub times: [String; 4],
     pub rows: Vec<GapRow>,
-    /// A caption for the job that was last backfilled into the gap.
-    pub sentences: Option<(String, String)>,
 }
 
 /// Some of the reserved nodes.
@@ -88,9 +86,21 @@ fn jobs_on(world: &World, node: NodeId) -> Vec<(&JobRecord, Resources)> {
     jobs
 }
 
+fn is_in_service(world: &World, node: NodeId) -> bool {
+    world.agents()[node.index()].is_up()
+        && world
+            .cluster_state()
+            .node(node)
+            .is_some_and(|record| record.state == NodeState::Up && !record.drained)
+}
+
 /// When each part of a job could have a place on `node`, earliest first.
 fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
-    let Some(capacity) = world.fleet().node(node).map(|node| node.capacity) else { return Vec::new() };
+    let Some(capacity) =
+        world.fleet().node(node).filter(|_| is_in_service(world, node)).map(|node| node.capacity)
+    else {
+        return Vec::new();
+    };
     let ((parts, each), jobs) = (shape.parts(), jobs_on(world, node));
     let most = if matches!(shape, Shape::Nodes { .. }) { 1 } else { parts.into() };
     let mut places = Vec::new();
@@ -108,9 +118,34 @@ fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
     places
 }
 
+/// Whether the job could use any node that has room. Only the scheduler knows where the others fit.
+fn runs_anywhere(world: &World, job: &JobRecord) -> bool {
+    let (terms, nodes) = (&job.spec.terms, world.fleet().nodes().len());
+    terms.features.is_empty()
+        && terms.gpu_models.is_empty()
+        && terms.licences.is_empty()
+        && !terms.exclusive
+        && world
+            .site()
+            .partitions
+            .iter()
+            .all(|partition| partition.nodes.as_ref().is_none_or(|own| own.len() == nodes))
+}
+
+/// The pending jobs that only wait for room or for their turn.
 fn pending(world: &World) -> impl Iterator<Item = &JobRecord> {
     let waiting = world.plan().into_iter().flat_map(|plan| &plan.waiting);
     waiting
+        .filter(|waiting| {
+            matches!(
+                waiting.reason,
+                Reason::Resources(_)
+                    | Reason::FragmentedResources(_)
+                    | Reason::WouldDelayReservation { .. }
+                    | Reason::BehindHead { .. }
+                    | Reason::NotReached { .. }
+            )
+        })
         .filter_map(|waiting| world.cluster_state().job(waiting.job))
         .filter(|job| job.state == JobState::Pending)
 }
@@ -121,17 +156,12 @@ pub(crate) fn first_reservation(world: &World) -> Option<Reservation> {
     if let Some(reservation) = planned.filter(|reservation| !reservation.nodes.is_empty()) {
         return Some(reservation.clone());
     }
-    let job =
-        &pending(world).find(|job| planned.is_none_or(|reservation| reservation.job == job.spec.id))?.spec;
-    let is_usable = |node: &NodeId| {
-        world.agents()[node.index()].is_up()
-            && world
-                .cluster_state()
-                .node(*node)
-                .is_some_and(|record| record.state == NodeState::Up && !record.drained)
-    };
-    let usable = world.fleet().nodes().iter().map(|node| node.id).filter(is_usable);
-    let mut all: Vec<_> = usable
+    let job = &pending(world)
+        .find(|job| planned.is_none_or(|reservation| reservation.job == job.spec.id))
+        .filter(|job| runs_anywhere(world, job))?
+        .spec;
+    let nodes = world.fleet().nodes().iter().map(|node| node.id);
+    let mut all: Vec<_> = nodes
         .flat_map(|node| places(world, node, &job.shape).into_iter().map(move |at| (at, node)))
         .collect();
     all.sort_unstable();
@@ -188,26 +218,19 @@ fn groups<'a>(world: &'a World, reservation: &Reservation) -> (Vec<Group<'a>>, O
     (groups, newest)
 }
 
+/// The job that was last backfilled into the gap, and the reservation that it has to end before.
+pub(crate) fn last_backfilled(world: &World) -> Option<(&JobRecord, Reservation)> {
+    let reservation = first_reservation(world).filter(|reservation| reservation.at > world.now())?;
+    Some((groups(world, &reservation).1?, reservation))
+}
+
 impl BackfillGap {
     /// `None` unless the first pending job is waiting for running jobs to end.
     pub fn of(world: &World, color_of: &dyn Fn(&JobRecord) -> u8) -> Option<Self> {
         let now = world.now();
         let reservation = first_reservation(world).filter(|reservation| reservation.at > now)?;
         let (first, length) = (world.names().job_phrase(reservation.job), reservation.at.since(now));
-        let (groups, newest) = groups(world, &reservation);
-        let sentences = |job: &JobRecord| {
-            (
-                format!(
-                    "{} skips the queue because it fits in a gap of {}.",
-                    world.names().job_title(job.spec.id),
-                    whole_minutes(reservation.at.since(job.started_at))
-                ),
-                format!(
-                    "Its time limit is {}, so it ends before the reservation, and {first} isn't delayed.",
-                    whole_minutes(job.spec.limit)
-                ),
-            )
-        };
+        let (groups, _) = groups(world, &reservation);
         let time = |third: u64| match third {
             0 => format!("Now, {}", minute(now, now)),
             _ => deadline(now + SimDuration::from_micros(length.as_micros().saturating_mul(third) / 3), now),
@@ -222,7 +245,6 @@ impl BackfillGap {
             ),
             times: [0, 1, 2, 3].map(time),
             rows: groups.iter().map(|group| GapRow::of(world, &reservation, group, color_of)).collect(),
-            sentences: newest.map(sentences),
         })
     }
 
@@ -296,6 +318,7 @@ fn candidate<'a>(world: &'a World, reservation: &Reservation, idle: &Group<'_>) 
         .filter(|job| job.state == JobState::Pending);
     starting
         .chain(pending(world))
+        .filter(|job| runs_anywhere(world, job))
         .filter(|job| job.spec.id != reservation.job && world.now() + job.spec.limit <= reservation.at)
         .find(|job| {
             let free = idle.nodes.iter().flat_map(|(node, _)| places(world, *node, &job.spec.shape));

@@ -35,7 +35,9 @@ fn yard(seed: u64, secs: u64) -> World {
 fn a_dead_node_stalls_its_whole_job_and_no_other() {
     let jobs = vec![job(1, "a", 0, 9_000, 4), job(2, "b", 1, 9_000, 1)];
     let fleet = world(5, Vec::new(), 0).fleet().clone();
-    let mut world = World::new(&Scenario::yard(1), fleet, jobs).unwrap();
+    let mut scenario = Scenario::yard(1);
+    scenario.timing.lease_micros = 300_000_000;
+    let mut world = World::new(&scenario, fleet, jobs).unwrap();
     pass(&mut world, 600);
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
     pass(&mut world, 180);
@@ -53,6 +55,16 @@ fn a_dead_node_stalls_its_whole_job_and_no_other() {
     pass(&mut world, 180);
     assert_eq!([during, world.now()].map(|at| world.stuck_at(at).all), [32, 0]);
     assert_eq!(scene(&world).leases, []);
+}
+
+#[test]
+fn the_cost_of_a_kill_leaves_out_what_the_job_lost_before() {
+    let mut world = world(3, vec![job(1, "a", 0, 9_000, 1)], 3_600);
+    for (node, hours) in [(0, "8.0"), (1, "2.0")] {
+        world.apply(Command::CrashNode(NodeId(node))).unwrap();
+        pass(&mut world, 900);
+        assert_eq!(caption(&world, None).cost.unwrap().value, hours);
+    }
 }
 
 #[test]

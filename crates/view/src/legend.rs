@@ -38,11 +38,10 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
         (runs(|run| matches!(run.phase, Phase::Loading(_))), Mark::Loading, "model replica, loading"),
         (runs(|run| run.phase == Phase::Evicting), Mark::Evicting, "evicted, in its grace period"),
         (
-            nodes().flat_map(|node| &node.slots).any(|slot| slot.held.is_some()),
+            nodes().flat_map(|node| &node.slots).any(|slot| slot.held.is_some()) || runs(|run| !run.is_lit()),
             Mark::HalfStarted,
-            "held idle",
+            "stuck",
         ),
-        (runs(|run| !run.is_lit()), Mark::HalfStarted, "stuck"),
         (is(Health::Suspect), Mark::Suspect, "not responding"),
         (is(Health::Fenced), Mark::Fence, "fenced"),
         (is(Health::Draining), Mark::Draining, "draining"),

@@ -1,7 +1,5 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
 
-use crate::captions::LabLink;
-use crate::cost::Cost;
 use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::selection::nodes_down;
 use switchyard_actions::words::{grouped, span, unit};
@@ -10,6 +8,8 @@ use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
+use crate::captions::LabLink;
+use crate::cost::Cost;
 use crate::layout::hall::Hall;
 
 /// After an action, sparklines show this much of the past.
@@ -251,7 +251,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn utilization_shows_both_runs_on_an_axis_from_zero() {
+    fn a_comparison_shows_both_runs_on_one_axis() {
         // One of ten busy nodes dies, so utilization falls from 100% to 90%.
         let mut without = world(10, (1..=10).map(|id| job(id, "a", 10, 9_000, 1)).collect(), 900);
         let (mut with, since) = (without.clone(), without.now());
@@ -267,8 +267,8 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!(line.labels.clone().unwrap(), ["0%", "100%", "10 min ago"]);
-        assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.9]), Some(&[1.0, 1.0])));
+        assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "10 min ago"]);
+        assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }
 
     #[test]

@@ -4,7 +4,6 @@ mod cabinet;
 mod face;
 mod marks;
 
-use super::stall_wave::{StallWave, before_stall, spread};
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
@@ -21,6 +20,7 @@ use self::face::NodeFace;
 use super::draw_list::{DrawList, Frame};
 use super::drawer::{Sliding, slide};
 use super::flights::{Flights, fly};
+use super::stall_wave::{StallWave, before_stall, spread};
 use super::{CurrentScene, Hovered, ReducedMotion, approach, ease_out};
 use crate::app::AppSystems;
 use crate::camera::Sight;

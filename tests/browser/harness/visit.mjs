@@ -37,7 +37,8 @@ export async function preparedTab(t, { prepare, settings, flags, drawEveryFrame 
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.addInitScript(allowSkippingTime);
   await page.addInitScript(isolateClipboard);
-  if (!drawEveryFrame) await page.addInitScript(deferDrawing);
+  if (drawEveryFrame) await page.addInitScript(() => Reflect.set(window, 'switchyardQuality', 4));
+  else await page.addInitScript(deferDrawing);
   await prepare?.(page);
   return { page, errors };
 }

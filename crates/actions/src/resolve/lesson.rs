@@ -1,12 +1,11 @@
 //! What each press of "Partition the network" does. Each puts up one wall and teaches one idea.
 
-use super::cut::usual_minority;
 use std::collections::BTreeSet;
-use switchyard_model::{SimDuration, SimTime};
 
-use switchyard_model::ReplicaId;
+use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
+use super::cut::usual_minority;
 use super::has_power;
 use super::power::is_busy;
 use crate::thing::Thing;

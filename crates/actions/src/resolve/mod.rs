@@ -10,6 +10,8 @@ mod victim;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use cut::partition;
+use power::{kill_leader, power, power_of_all};
 use switchyard_model::{NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
@@ -22,8 +24,6 @@ use crate::switch::backfill_wanted;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
 use crate::{pace, selection};
-use cut::partition;
-use power::{kill_leader, power, power_of_all};
 
 pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;

@@ -1,8 +1,7 @@
 //! One entry of a Raft log. It is filled once it is committed, and only outlined until then.
 
 use crate::canvas::SMALL_TEXT;
-use crate::point;
-use crate::{Canvas, Color, Dash, Label, Rect};
+use crate::{Canvas, Color, Dash, Label, Rect, point};
 
 /// How safe an entry is on a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,8 @@
 //! Controls stay in sight and keep their shape: focus, scrolling, resizing, a long caption, the end of a run.
 
 use egui::{Shape, vec2};
+use egui_kittest::Harness;
+use egui_kittest::kittest::Queryable;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_model::{NodeId, ReplicaId};
 use switchyard_panels::{TabView, UiColours};
@@ -8,8 +10,6 @@ use switchyard_sim::{Command, Endpoint};
 use switchyard_terminal::TerminalView;
 
 use crate::harness::{Open, SIZES, Shown, finished, page, pass, yard};
-use egui_kittest::Harness;
-use egui_kittest::kittest::Queryable;
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }

@@ -226,7 +226,12 @@ impl World {
     /// The share of one job in the [`interrupted`](UsageLedger::interrupted) time of the ledger. With hardware or reliability
     /// settings, it is only the work that no checkpoint had saved.
     pub fn lost_by(&self, job: JobId) -> ResourceTime {
-        self.context.recorder.usage_totals.lost_by(job)
+        self.context.recorder.usage_totals.lost_in(job, 0..=u32::MAX)
+    }
+
+    /// The part of [`lost_by`](Self::lost_by) that one attempt lost.
+    pub fn lost_in_attempt(&self, job: JobId, attempt: u32) -> ResourceTime {
+        self.context.recorder.usage_totals.lost_in(job, attempt..=attempt)
     }
 
     /// The current metrics.

@@ -1,12 +1,12 @@
 //! One caption: its words, its buttons, and what it points at.
 
-use crate::cost::Cost;
 use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 
+use crate::cost::Cost;
 use crate::inspector::InspectorView;
 
 /// How long a caption points at something that has already happened, in seconds of play.

@@ -1,18 +1,15 @@
 //! Captions about the replicas: an election in three beats, the two sides of a partition, and a lost quorum.
 
-use crate::cost::{Cost, CostChart};
-use switchyard_sim::Command;
-
 use switchyard_actions::quorum::{Quorum, electable, reaches};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, listed};
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Role, Status};
-use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
+use switchyard_sim::{Command, Endpoint, Event, Replica, World, replica_of};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
 use super::logs;
-
+use crate::cost::{Cost, CostChart};
 use crate::tape::leader_changes;
 
 /// How long the camera stays with a new leader, in seconds.
@@ -89,7 +86,7 @@ pub(super) fn under_way(world: &World) -> Caption {
             true => "There is no leader, so the heartbeats have stopped.",
             false => "The majority side hears no heartbeats from a leader.",
         };
-        let body = "Each ring is a randomized election timer, which now runs down.";
+        let body = "Each ring is an election timer, counting down from a random timeout.";
         return Caption::new(Topic::Electing, title, body)
             .pointing(control_plane(world, Vec::new()))
             .costing(cost);
@@ -112,7 +109,7 @@ pub(super) fn under_way(world: &World) -> Caption {
         None => control_plane(world, Vec::new()),
     };
     let body = format!("It needs {needed} of the {voters} votes, including its own.");
-    Caption::new(Topic::Voting, "A replica has timed out, and asks for votes.", body)
+    Caption::new(Topic::Voting, "A replica has timed out and is requesting votes.", body)
         .pointing(focus)
         .costing(cost)
 }

@@ -12,9 +12,10 @@ use crate::scene_state::{Health, Kind, SceneState};
 /// The name of a thing's kind, and what that is.
 pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
-        Thing::Job(_) => {
-            ("Job", "In the queue, a job has one column for each GPU. Their height shows its time limit.")
-        }
+        Thing::Job(_) => (
+            "Job",
+            "In the queue, a job has one column for each GPU. Taller columns mean a longer time limit.",
+        ),
         Thing::Slot(..) => (
             "GPU",
             "A working GPU is lit in its job's color, and an idle one is a gray outline. Nodes without GPUs show their CPUs.",
@@ -97,7 +98,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Reservation => (
             "Reservation",
-            "The outlined nodes are reserved for the first job in the queue. Another job can use them if it will finish before the reservation begins.",
+            "These nodes are reserved for the first job in the queue, and outlined in its color. Another job can use them if it will finish before the reservation begins.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (
@@ -117,7 +118,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Stuck => (
             "Stuck GPUs",
-            "Pause marks mean that a job holds these GPUs without making progress. It is waiting for a node, hung, or restarting.",
+            "Pause marks mean that a job holds these GPUs without making progress. The job is hung, restarting, or waiting for a node.",
         ),
         Detail::Lane => (
             "Queue",

@@ -2,8 +2,7 @@
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::has_power;
-use switchyard_actions::thing::RACKS_PER_POD;
-use switchyard_actions::thing::Thing;
+use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
 use switchyard_model::{NodeId, Reliability};
 use switchyard_settings::cluster_plan::LLAMA3_NODES;

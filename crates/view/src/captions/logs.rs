@@ -20,7 +20,7 @@ fn note(world: &World, conflict: &LogConflict, tone: Tone, text: String) -> Opti
 pub(super) fn stranded_note(world: &World) -> Option<Note> {
     let conflict = LogConflict::stranded(world)?;
     let text = format!(
-        "This entry {} reached only {}, so it isn't committed.",
+        "This version of entry {} reached only {}, so it isn't committed.",
         conflict.index,
         counted(conflict.holders.len() as u64, "replica")
     );

@@ -1,6 +1,5 @@
 //! The jobs that a fault interrupted, and the work that they lost.
 
-use crate::cost::{Cost, CostChart};
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
@@ -8,6 +7,7 @@ use switchyard_model::{JobId, NodeId, SimDuration, SimTime, with_cost};
 use switchyard_sim::{JobState, World};
 
 use super::caption::Tone;
+use crate::cost::{Cost, CostChart};
 
 /// A job that was running on a node when that node failed or was cut off.
 #[derive(Clone, Debug)]
@@ -23,6 +23,8 @@ pub(super) struct Victim {
     pub requeued: Option<SimTime>,
     /// When it started again, if it has.
     pub restarted: Option<SimTime>,
+    /// What the ledger counts as lost in the attempts that these faults ended.
+    pub lost_hours: f64,
 }
 
 impl Victim {
@@ -68,7 +70,8 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
             continue;
         }
         // A job that was hit again after its restart counts once.
-        found.retain(|victim| victim.job != attempt.job);
+        let earlier: f64 =
+            found.extract_if(.., |victim| victim.job == attempt.job).map(|victim| victim.lost_hours).sum();
         found.push(Victim {
             job: attempt.job,
             nodes: placement.nodes().collect(),
@@ -77,6 +80,7 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
             hit,
             requeued: attempt.until,
             restarted: (record.attempt > attempt.number).then_some(record.started_at),
+            lost_hours: earlier + world.lost_in_attempt(attempt.job, attempt.number).as_hours_f64(),
         });
     }
     found.sort_by_key(|victim| std::cmp::Reverse(victim.units));
@@ -84,9 +88,9 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
 }
 
 /// What these jobs had lost by `at`. Until a job is requeued, that is the time since the fault. Then the ledger adds its unsaved work.
-fn lost_hours(world: &World, victims: &[Victim], at: SimTime) -> f64 {
+fn lost_hours(victims: &[Victim], at: SimTime) -> f64 {
     let lost = |victim: &Victim| match victim.requeued {
-        Some(requeued) if requeued <= at => world.lost_by(victim.job).as_hours_f64(),
+        Some(requeued) if requeued <= at => victim.lost_hours,
         _ => unit_hours(victim.units, at.since(victim.hit)),
     };
     victims.iter().map(lost).sum()
@@ -104,21 +108,24 @@ fn chart(world: &World, since: SimTime, total: impl Fn(SimTime) -> f64) -> Optio
     CostChart::total(&times.map(|at| (at, total(at))).collect::<Vec<_>>())
 }
 
-/// The cost of nodes that have been unavailable since `at`, when no job lost any work.
-pub(super) fn lost_capacity(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Cost {
-    let (fleet, time) = (world.fleet(), world.now().since(at));
-    let units: u32 =
-        nodes.iter().filter_map(|node| Some(units_of(fleet, &fleet.node(*node)?.capacity))).sum();
-    let lost = unit_hours(units, time);
-    Cost {
+/// The cost of nodes that have each been unavailable since the given time, when no job lost any work.
+pub(super) fn lost_capacity(world: &World, faults: &BTreeMap<NodeId, SimTime>) -> Option<Cost> {
+    let fleet = world.fleet();
+    let size = |node: &NodeId| fleet.node(*node).map_or(0, |node| units_of(fleet, &node.capacity));
+    let total = |until: SimTime| {
+        faults.iter().map(|(node, at)| unit_hours(size(node), until.since(*at))).sum::<f64>()
+    };
+    let (units, lost) = (faults.keys().map(size).sum::<u32>(), total(world.now()));
+    let time = SimDuration::from_secs_f64(lost * 3_600.0 / f64::from(units.max(1)))?;
+    Some(Cost {
         label: "Lost capacity",
         value: hours(lost),
         unit: hours_unit(world, lost),
         detail: format!("{} × {}", counted(units.into(), unit(fleet)), exact_minutes(time)),
         about: "The time for which these nodes have been unable to start jobs.",
         tone: Tone::Bad,
-        chart: chart(world, at, |until| unit_hours(units, until.since(at))),
-    }
+        chart: chart(world, *faults.values().min()?, total),
+    })
 }
 
 /// `9.1`, or `554` where a decimal would say nothing.
@@ -128,7 +135,7 @@ pub(crate) fn hours(amount: f64) -> String {
 
 /// `9.1 GPU-hours`.
 pub(super) fn lost_work(world: &World, victims: &[Victim]) -> String {
-    let lost = lost_hours(world, victims, world.now());
+    let lost = lost_hours(victims, world.now());
     format!("{} {}", hours(lost), hours_unit(world, lost))
 }
 
@@ -156,7 +163,7 @@ pub(crate) fn has_checkpoints(world: &World) -> bool {
 pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     let unit = unit(world.fleet());
     let requeued: Vec<&Victim> = victims.iter().filter(|victim| victim.requeued.is_some()).collect();
-    let lost = lost_hours(world, victims, world.now());
+    let lost = lost_hours(victims, world.now());
     let detail = match requeued[..] {
         [] => {
             let units: u64 = victims.iter().map(|victim| u64::from(victim.units)).sum();
@@ -164,7 +171,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
             format!("{} × {} so far", counted(units, unit), exact_minutes(time))
         }
         _ if requeued.len() < victims.len() => format!("{} so far", counted(victims.len() as u64, "job")),
-        [only] if has_checkpoints(world) && world.cluster_state().job(only.job)?.attempt <= 2 => {
+        [only] if has_checkpoints(world) => {
             let each = SimDuration::from_secs_f64(lost * 3_600.0 / f64::from(only.units.max(1)))?;
             format!("{} × {} not yet saved", counted(only.units.into(), unit), exact_minutes(each))
         }
@@ -185,11 +192,9 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
         value: hours(lost),
         unit: hours_unit(world, lost),
         detail,
-        about: "The time that the affected jobs were stuck and, once they are requeued, the work since their last checkpoint. Without checkpoints, all of their work is lost.",
+        about: "The time that the affected jobs spent stuck. Once they are requeued, it also includes their work since the last checkpoint. Without checkpoints, all of their work is lost.",
         tone: Tone::Bad,
-        chart: chart(world, victims.iter().map(|victim| victim.hit).min()?, |at| {
-            lost_hours(world, victims, at)
-        }),
+        chart: chart(world, victims.iter().map(|victim| victim.hit).min()?, |at| lost_hours(victims, at)),
     })
 }
 

@@ -1,21 +1,20 @@
 //! Captions about nodes that were killed or cut off: why the leader waits, and what becomes of their jobs.
 
-use super::losses::lost_capacity;
-use crate::cost::Cost;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_actions::thing::RACKS_PER_POD;
-use switchyard_actions::words::unit;
 
 use switchyard_actions::quorum::reaches;
 use switchyard_actions::resolve::is_busy;
-use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, minute, node_name, rack_name, span};
+use switchyard_actions::thing::{RACKS_PER_POD, Thing};
+use switchyard_actions::words::{counted, minute, node_name, rack_name, span, unit};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Tone, Topic};
 use super::inference;
-use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, victims_of_each, whole_minutes};
+use super::losses::{
+    Victim, cost, has_checkpoints, lost_capacity, lost_work, victims, victims_of_each, whole_minutes,
+};
+use crate::cost::Cost;
 use crate::status::KEEP_SERVING;
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
@@ -124,9 +123,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
         };
         let caption = Caption::new(Topic::Change, title, body);
         return Some(
-            caption
-                .pointing(Focus::briefly(subjects, vec![killed]))
-                .costing(Some(lost_capacity(world, nodes, at))),
+            caption.pointing(Focus::briefly(subjects, vec![killed])).costing(lost_capacity(world, kills)),
         );
     }
     let stuck: Vec<Victim> = victims.iter().filter(|victim| victim.requeued.is_none()).cloned().collect();
@@ -199,7 +196,7 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         return Some(
             caption
                 .pointing(Focus::briefly(subjects, vec![note]))
-                .costing(Some(lost_capacity(world, nodes, at))),
+                .costing(lost_capacity(world, &nodes.iter().map(|node| (*node, at)).collect())),
         );
     }
     let stopped = format!(

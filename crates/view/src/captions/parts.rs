@@ -1,6 +1,5 @@
 //! Captions about a hardware fault: which job it aborted or slowed down.
 
-use crate::cost::Cost;
 use std::collections::BTreeSet;
 
 use switchyard_actions::fault_display;
@@ -14,6 +13,7 @@ use switchyard_sim::faults::Fault;
 
 use super::caption::{Caption, Focus, Offer, Tone, Topic};
 use super::losses::{cost, lost_work, victims};
+use crate::cost::Cost;
 use crate::hardware_words::{longer, step_time};
 
 /// An aborted job is back in the queue within this time. One that is requeued later has another reason.

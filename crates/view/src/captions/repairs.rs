@@ -1,6 +1,5 @@
 //! What a repair could not bring back: the work that jobs had lost by then.
 
-use crate::cost::Cost;
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::counted;
@@ -8,6 +7,7 @@ use switchyard_model::{NodeId, SimTime};
 use switchyard_sim::{Command, Endpoint, Intervention, World};
 
 use super::losses::{cost, lost_work, victims_of_each};
+use crate::cost::Cost;
 use crate::tape::leader_changes;
 
 /// A sentence about the jobs that lost work to the fault that `action` repaired, and the amount.

@@ -23,15 +23,15 @@ pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<&'static 
             }
             Reason::Failed => "More jobs are pending because some have failed in the baseline instead.",
             Reason::Reordered => {
-                "More jobs are pending for now, because other jobs took the GPUs that they got in the baseline."
+                "More jobs are pending for now, because other jobs took the GPUs they would have used."
             }
             Reason::LateJobs => {
                 "Utilization is lower for now, because jobs that the baseline is still running have already finished."
             }
             Reason::EarlyJobs => {
-                "Utilization is lower for now, because jobs started in another order and pack less tightly."
+                "Utilization is lower for now, because jobs started in a different order and pack less tightly."
             }
-            Reason::Stalled => "Utilization is lower for now, because a job is stalled.",
+            Reason::Stalled => "Utilization is lower for now, because a job is stuck.",
         },
         Command::SetBackfill(false)
         | Command::CrashNode(_)
@@ -42,15 +42,15 @@ pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<&'static 
             }
             Reason::Failed => "Fewer jobs are pending, but more have failed.",
             Reason::Reordered => {
-                "Fewer jobs are pending for now, because they got GPUs that other jobs use in the baseline."
+                "Fewer jobs are pending for now, because some started on GPUs that other jobs would have used."
             }
             Reason::LateJobs => {
                 "Utilization is higher for now, because delayed jobs are still running. The baseline has finished them."
             }
             Reason::EarlyJobs => {
-                "Utilization is higher for now, because jobs started in another order and happen to pack more tightly."
+                "Utilization is higher for now, because jobs started in a different order and happen to pack more tightly."
             }
-            Reason::Stalled => "Utilization is higher for now, because a job is stalled in the baseline.",
+            Reason::Stalled => "Utilization is higher for now, because a job is stuck in the baseline.",
         },
         _ => return None,
     })

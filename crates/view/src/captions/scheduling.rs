@@ -1,10 +1,6 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
-use super::caption::Focus;
-use crate::backfill_gap::BackfillGap;
-use crate::cost::{Cost, CostChart};
-use switchyard_actions::baseline::BaselineView;
-use switchyard_actions::baseline::Point;
+use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
@@ -12,8 +8,10 @@ use switchyard_actions::words::{capitalised, counted, grouped, unit};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::World;
 
-use super::caption::{Caption, Offer, Tone, Topic};
+use super::caption::{Caption, Focus, Offer, Tone, Topic};
 use super::losses::{hours, hours_unit};
+use crate::backfill_gap::last_backfilled;
+use crate::cost::{Cost, CostChart};
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
 
@@ -23,7 +21,17 @@ const LEAST_HOURS: f64 = 0.05;
 /// Backfill was just turned on or off. The time strip shows the gap that it fills.
 pub(super) fn backfill(world: &World, on: bool, baseline: Option<&BaselineView>) -> Caption {
     let skips = || {
-        let (title, body) = BackfillGap::of(world, &|_| 0).filter(|_| on)?.sentences?;
+        let (job, reservation) = on.then(|| last_backfilled(world))??;
+        let title = format!(
+            "{} skips the queue because it fits in a gap of {}.",
+            world.names().job_title(job.spec.id),
+            super::whole_minutes(reservation.at.since(job.started_at))
+        );
+        let body = format!(
+            "Its time limit is {}, so it ends before the reservation, and {} isn't delayed.",
+            super::whole_minutes(job.spec.limit),
+            world.names().job_phrase(reservation.job)
+        );
         Some(Caption::new(Topic::Compared, title, body))
     };
     let caption = skips().or_else(|| compared(world, baseline?)).unwrap_or_else(|| backfill_set(world, on));
@@ -40,11 +48,16 @@ fn pairs(view: Option<&BaselineView>) -> impl Iterator<Item = (&Point, &Point)> 
 }
 
 fn work_gained(world: &World, view: Option<&BaselineView>) -> Cost {
-    let values: Vec<_> = pairs(view)
+    let mut values: Vec<_> = pairs(view)
         .map(|(shown, other)| (shown.at, (shown.worked_secs as f64 - other.worked_secs as f64) / 3_600.0))
         .collect();
     let gained = values.last().map_or(0.0, |(_, total)| *total);
     let is_behind = gained <= -LEAST_HOURS;
+    if is_behind {
+        for (_, total) in &mut values {
+            *total = -*total;
+        }
+    }
     Cost {
         label: if is_behind { "Less work done with backfill" } else { "Work gained by backfill" },
         value: hours(gained.abs()),

@@ -1,14 +1,11 @@
 //! Words the consequences of the last action, from the state of the world.
 
-use super::caption::{LabLink, Shot};
-use super::{logs, reversal};
 use std::collections::BTreeMap;
-use switchyard_actions::intent::CutDirection;
 
 use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::{capitalised, counted};
 use switchyard_engine::scenario_file::attribute;
@@ -16,8 +13,8 @@ use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
-use super::caption::{Caption, Focus, Offer, Topic};
-use super::{election, inference, nodes, offers, parts, queues, repairs, scheduling};
+use super::caption::{Caption, Focus, LabLink, Offer, Shot, Topic};
+use super::{election, inference, logs, nodes, offers, parts, queues, repairs, reversal, scheduling};
 use crate::status::status;
 use crate::summary::RunSummary;
 

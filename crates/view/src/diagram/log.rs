@@ -1,12 +1,12 @@
 //! The few log entries that a lab is about: the latest job's, the one before it, and those after it.
 
-use crate::log_conflict::LogConflict;
 use switchyard_actions::mark::Mark;
 use switchyard_drawing::Color;
 use switchyard_drawing::raft::{Diagram, Entry, Replica, Safety};
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 
+use crate::log_conflict::LogConflict;
 use crate::raft::{Cell, RaftView, drawn_role};
 
 pub const ENTRIES: usize = 4;

@@ -84,7 +84,7 @@ fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
         selection::only(world, *thing)?;
     }
     let situation = Situation { world, selection: &[], playing: false, speed: 1.0 };
-    if let Some(Action::Apply(commands)) = resolve(intent, &situation)? {
+    if let Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) = resolve(intent, &situation)? {
         let mut copy = world.clone();
         for command in commands {
             copy.apply(command)?;

@@ -1,6 +1,5 @@
 //! How each service stands at the moment that is shown.
 
-use crate::cost::Cost;
 use std::collections::BTreeSet;
 
 use switchyard_actions::words::grouped;
@@ -9,6 +8,7 @@ use switchyard_sim::{JobRecord, World};
 
 use super::value_at;
 use crate::captions::Tone;
+use crate::cost::Cost;
 
 /// The counts are of model replicas.
 #[derive(Clone, Debug)]

@@ -53,7 +53,11 @@ pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
             false if !apart && 2 * up > all => {
                 ("Majority", "It can elect a leader.".to_owned(), LabelKind::Majority)
             }
-            false => ("Minority", "It can't commit anything.".to_owned(), LabelKind::Minority),
+            false => (
+                if 2 * up < all { "Minority" } else { "No quorum" },
+                "It can't commit anything.".to_owned(),
+                LabelKind::Minority,
+            ),
         };
         let (space, below) = if scene.staging.is_narrow { ('\n', -0.22) } else { (' ', -0.14) };
         Some(

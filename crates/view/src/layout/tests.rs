@@ -12,7 +12,7 @@ use switchyard_sim::{Endpoint, World};
 use super::control::{cell_middle, line_up};
 use super::paths::Way;
 use super::sight::Sight;
-use super::{cut, first_plan, home, inscriptions, lane, parts, pick, racks};
+use super::{cut, home, inscriptions, lane, legacy_camera, parts, pick, racks};
 use crate::captions::Shot;
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::{Passes, SceneState};
@@ -112,7 +112,7 @@ fn a_stored_camera_looks_at_the_same_object() {
         (vec3(0.52, 0.5, 3.0), Thing::Signal),
     ] {
         let (view, _) =
-            first_plan::convert(&scene, View { target, yaw_deg: -8.0, pitch_deg: 27.0, distance: 8.0 });
+            legacy_camera::convert(&scene, View { target, yaw_deg: -8.0, pitch_deg: 27.0, distance: 8.0 });
         let (hit, _) = pick::pick(&scene, &sight(&view).ray(FREE / 2.0)).unwrap();
         assert_eq!(hit.node().map_or(hit, Thing::Node), thing);
     }

@@ -1,6 +1,5 @@
 //! The slides of a backfill decision, from the scheduler's own plan.
 
-use crate::captions::Focus;
 use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, deadline, shape};
@@ -9,6 +8,7 @@ use switchyard_scheduler::{Reservation, Start};
 use switchyard_sim::World;
 
 use super::{Ahead, Slide, pointing};
+use crate::captions::Focus;
 
 /// Long enough for the start to be committed and to reach the nodes.
 const LAUNCH: SimDuration = SimDuration::from_secs(2);

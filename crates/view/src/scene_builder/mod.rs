@@ -8,6 +8,7 @@ mod traffic;
 
 use std::sync::Arc;
 
+use footprint::{footprint, slots_of};
 use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
@@ -15,7 +16,6 @@ use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
 use switchyard_actions::words::{rack_name, start_time};
 use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack};
-
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
 
@@ -30,7 +30,7 @@ use crate::scene_state::{
 };
 use crate::services::services;
 use crate::staging::Staging;
-use footprint::{footprint, slots_of};
+
 pub use hardware::Subject;
 use parted::{are_parted, passes, reference};
 
