@@ -139,8 +139,8 @@ fn read_clicks(
     mut clicks: MessageReader<Clicked>,
     around: Res<CurrentSurroundings>,
     (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
-    (page, selected, lesson, time): (Res<Page>, Res<Selected>, Res<State<Lesson>>, Res<Time<Real>>),
-    mut opened_at: Local<Option<f32>>,
+    (page, selected, lesson): (Res<Page>, Res<Selected>, Res<State<Lesson>>),
+    (time, mut opened_at): (Res<Time<Real>>, Local<Option<f32>>),
     mut intents: MessageWriter<IntentMessage>,
 ) {
     // In Details and in labs, a click asks about a node, and a double click opens it.

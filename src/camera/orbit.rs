@@ -112,7 +112,7 @@ impl Orbit {
         self.take();
         let before = self.goal.distance;
         let distance = (before * factor)
-            .clamp(self.nearest.min(before), DISTANCE.1.min(3.0 * self.whole.distance).max(before));
+            .clamp(self.nearest.min(before), DISTANCE.1.min(1.25 * self.whole.distance).max(before));
         if factor < 1.0 {
             self.goal.target = toward.lerp(self.goal.target, distance / before);
         } else if before < 0.98 * self.whole.distance {

@@ -155,8 +155,8 @@ fn notice_interruptions(
 fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
-    (time, window, scripting, orbit): (Res<Time<Real>>, Single<&Window>, Res<Scripting>, Res<Orbit>),
-    mut last: Local<f64>,
+    (window, scripting, orbit): (Single<&Window>, Res<Scripting>, Res<Orbit>),
+    (time, mut last): (Res<Time<Real>>, Local<f64>),
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
     mut spoken: MessageWriter<Announce>,
@@ -190,9 +190,12 @@ fn narrate(
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
-    // A notice keeps the Undo button, so that several actions can be undone in a row.
-    let undo =
-        captions.story.offers.iter().filter(|offer| offer.intent == Intent::Undo && labs.view().is_none());
+    // A notice keeps Heal and Undo, so that several actions can be undone in a row.
+    let undo = captions
+        .story
+        .offers
+        .iter()
+        .filter(|offer| matches!(offer.intent, Intent::Undo | Intent::Heal) && labs.view().is_none());
     let mut wanted = (captions.notice.as_ref())
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
@@ -252,7 +255,12 @@ fn narrate(
 /// With captions turned off, the scene still turns to the subject of the story.
 fn without_words(story: &Caption, headline: Caption) -> Caption {
     let Focus { shot, shows_gap, secs, .. } = story.focus;
-    Caption { topic: story.topic, focus: Focus { shot, shows_gap, secs, ..Focus::default() }, ..headline }
+    Caption {
+        topic: story.topic,
+        offers: story.offers.clone(),
+        focus: Focus { shot, shows_gap, secs, ..Focus::default() },
+        ..headline
+    }
 }
 
 /// A dropped scenario speaks for itself until something happens in it, and again at its end.

@@ -61,7 +61,7 @@ pub(super) fn decide(
             Intent::OpenNode(node) => open_node = *node,
             // A click opens a node instead of selecting it, but it is still the one that the visitor means.
             Intent::KillNode | Intent::KillOrRestartSelected if selected.0.is_empty() => {
-                selected.0.extend(open_node.map(Thing::Node))
+                selected.0.extend(open_node.map(Thing::Node));
             }
             _ => {}
         }

@@ -15,6 +15,7 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, MenuPlace, Tab};
+use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
 use switchyard_engine::run_source::JobSource;
@@ -261,7 +262,8 @@ fn draw(
         let hosts: Vec<_> =
             hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, sight.on_page(at)?))).collect();
         let name = |side: &BTreeSet<Endpoint>| side_name(simulation.world().fleet(), side);
-        pen_ui(ctx, free, &PenView { direction, hosts: &hosts, name: &name }, &mut intents.0);
+        let replaces = page.0.open_tab().is_none() && is_partitioned(simulation.world());
+        pen_ui(ctx, free, &PenView { direction, replaces, hosts: &hosts, name: &name }, &mut intents.0);
     }
     let corner = |at: egui::Pos2| Vec2::new(at.x, at.y);
     let free = FreeRect(Some(Rect::from_corners(corner(free.min), corner(free.max))));

@@ -122,7 +122,7 @@ fn draw_crown(
     let leader = scene.0.replicas.iter().find(|replica| replica.role == Role::Leader);
     match leader {
         Some(_) => {
-            _ = approach(&mut height, 0.0, if reduced.0 { 1.0 } else { time.delta_secs() / CROWNING_SECS })
+            approach(&mut height, 0.0, if reduced.0 { 1.0 } else { time.delta_secs() / CROWNING_SECS });
         }
         None => *height = 1.0,
     }

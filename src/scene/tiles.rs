@@ -83,7 +83,7 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
         let face = shape.face(place);
         match (health_material(node.health), detail) {
             (Some(material), _) if node.runs().next().is_none() => {
-                draw_list.decal(&frame, &node_tile(&face.0), RELIEF, material)
+                draw_list.decal(&frame, &node_tile(&face.0), RELIEF, material);
             }
             (_, RackDetail::Nodes) => {
                 // GPUs that look alike form a stripe, so that a node that is half idle looks half idle.

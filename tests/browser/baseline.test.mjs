@@ -83,7 +83,7 @@ test('a run that was kept over a reload has its baseline', async (t) => {
 test('a phone has the explanation, the switch and the difference', async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   await atTheFirstMoment(visited);
-  await visited.untilText(/Each colored tile is a GPU running a job\. Tap a node to look inside\./);
+  await visited.untilText(/Lit tiles are GPUs at work\. Tap a node to look inside\./);
   await visited.press('Backfill');
   await compareAt(visited, 1800);
   await visited.untilText(/20 jobs are pending\. With backfill, it would be 4\./, 'What is happening');

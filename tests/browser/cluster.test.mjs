@@ -114,12 +114,13 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   assertNoErrors(visited);
 });
 
-test('clicking a node explains it, panels keep their clicks', async (t) => {
+test('selecting a node explains it, panels keep their clicks', async (t) => {
   const visited = await busyYard(t);
   await visited.act('pause');
   await visited.settle();
-  // Aim well inside the node, because the camera drifts until the visitor's first action.
-  await visited.click(566, 247);
+  await visited.page.keyboard.down('Shift');
+  await visited.click(566, 237);
+  await visited.page.keyboard.up('Shift');
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');
   assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nMore info$/s);

@@ -37,10 +37,9 @@ async function atDensityOne(t) {
   await visited.settle();
   const picture = await visited.shot('density-1');
   await visited.click(...NODE);
-  const { selected } = await visited.state();
-  assert.notEqual(selected, null);
+  const { hardware } = await visited.until('an open node', (state) => state.hardware.open !== null);
   await visited.page.close();
-  return { picture, selected };
+  return { picture, open: hardware.open };
 }
 
 /** @param {TestContext} t */
@@ -85,7 +84,8 @@ async function assertSameLook(t, visited, name, density) {
  */
 async function assertSameTargets(t, visited, press) {
   await visited[press](...NODE);
-  assert.deepEqual((await visited.state()).selected, (await expected(t)).selected);
+  const { hardware } = await visited.until('an open node', (state) => state.hardware.open !== null);
+  assert.deepEqual(hardware.open, (await expected(t)).open);
   await visited[press](...PLAY_BUTTON);
   await visited.until('it plays', (state) => state.playing);
   assertNoErrors(visited);

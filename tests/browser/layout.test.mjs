@@ -91,7 +91,7 @@ async function checkAllSizes(t, visited) {
       await visited.untilCaption(/^Break this simulated GPU cluster/);
       const first = await parts(visited);
       await visited.act('kill_node');
-      await visited.untilCaption(/is stuck/);
+      await visited.untilCaption(/are stuck/);
       const killed = await parts(visited);
       await visited.act('toggle_dock');
       await visited.untilText(/Terminal/, 'Details');

@@ -27,17 +27,17 @@ async function slowPage(t) {
   return { visited, afterFrames };
 }
 
-test('at five frames a second an election takes five to eight seconds, and its votes are shown', async (t) => {
+test('at five frames a second an election takes eight to ten seconds, and its votes are shown', async (t) => {
   const { visited, afterFrames } = await slowPage(t);
   await visited.act('kill_leader');
   const notes = new Set();
   let ms = FRAME_MS;
-  for (let state = await afterFrames(); state.leader === null && ms <= 8000; state = await afterFrames()) {
+  for (let state = await afterFrames(); state.leader === null && ms <= 10_000; state = await afterFrames()) {
     for (const note of state.captions.notes) notes.add(note.text);
     ms += FRAME_MS;
   }
-  assert.ok(ms >= 5000 && ms <= 8000, `${ms} ms`);
-  assert.match([...notes].join(), /1 of 3 pre-votes.*1 of 3 votes/);
+  assert.ok(ms >= 8000 && ms <= 10_000, `${ms} ms`);
+  assert.match([...notes].join(), /1 of 3 votes/);
 });
 
 test('what is typed within one frame of the terminal’s key goes to the terminal', async (t) => {

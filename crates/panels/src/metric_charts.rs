@@ -46,9 +46,14 @@ pub(crate) fn paint_sparkline(
     drawing::paint(ui, canvas);
     // They go on the left, because the stall is at the right end.
     if let Some([working, stuck]) = metric.split.as_ref().filter(|_| rect.height() >= 34.0) {
-        let (colors, corner) = (UiColours::of(ui), rect.left_bottom() + vec2(4.0, -1.0));
-        let below = ui.painter().text(corner, Align2::LEFT_BOTTOM, working, strong_font(12.0), colors.text);
-        ui.painter().text(below.left_top(), Align2::LEFT_BOTTOM, stuck, strong_font(12.0), colors.bad);
+        let (colors, mut corner) = (UiColours::of(ui), rect.left_bottom() + vec2(3.0, -1.0));
+        for (text, color) in [(working, colors.text), (stuck, colors.bad)] {
+            let galley = ui.painter().layout_no_wrap(text.clone(), strong_font(12.0), color);
+            let place = Align2::LEFT_BOTTOM.anchor_size(corner, galley.size());
+            ui.painter().rect_filled(place.expand2(vec2(3.0, 0.0)), 2.0, colors.backdrop);
+            ui.painter().galley(place.min, galley, color);
+            corner = place.left_top();
+        }
     }
 }
 
@@ -89,7 +94,7 @@ pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Ton
             drawing::paint(ui, canvas);
         }
         CostChart::Outage { before, after } if rect.height() >= 30.0 && rect.width() >= 160.0 => {
-            paint_outage(ui, rect, [*before, *after])
+            paint_outage(ui, rect, [*before, *after]);
         }
         CostChart::Outage { .. } => {}
     }

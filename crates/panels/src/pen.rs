@@ -26,6 +26,8 @@ const FAR: f32 = 3_000.0;
 pub struct PenView<'a> {
     /// Which ways it cuts. While Shift is held it is the other one.
     pub direction: CutDirection,
+    /// Whether the new partition takes the place of an existing one.
+    pub replaces: bool,
     /// All hosts, where the camera sees them.
     pub hosts: &'a [(Endpoint, Pos2)],
     /// Names a group of hosts.
@@ -60,6 +62,9 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
                 paint_example(ui.painter(), free, UiColours::of(ui));
             }
             if response.drag_stopped() && !side.is_empty() {
+                if view.replaces {
+                    out.push(Intent::Heal);
+                }
                 out.push(cut(&side, direction));
                 out.push(Intent::TakePen(None));
             }

@@ -235,16 +235,23 @@ impl BackfillGap {
             0 => format!("Now, {}", minute(now, now)),
             _ => deadline(now + SimDuration::from_micros(length.as_micros().saturating_mul(third) / 3), now),
         };
+        let mut rows: Vec<_> =
+            groups.iter().map(|group| GapRow::of(world, &reservation, group, color_of)).collect();
+        if let [GapRow { bar: Some(bar @ GapBar { kind: BarKind::Running, .. }), spare: None, .. }] =
+            &mut rows[..]
+        {
+            bar.detail.push_str(" (no gap to fill yet)");
+        }
         Some(BackfillGap {
             color: color_of(world.cluster_state().job(reservation.job)?),
-            title: format!("{} for {first}", if world.setting().backfill { "Reserved" } else { "Held" }),
+            title: format!("Reserved for {first}"),
             detail: format!(
                 "{} at {}",
                 counted(reservation.nodes.len() as u64, "node"),
                 deadline(reservation.at, now)
             ),
             times: [0, 1, 2, 3].map(time),
-            rows: groups.iter().map(|group| GapRow::of(world, &reservation, group, color_of)).collect(),
+            rows,
         })
     }
 
@@ -284,9 +291,16 @@ impl GapRow {
                 end = now + job.spec.limit;
                 bar(job, BarKind::WouldFit, end, format!("would fit {}", limit(job)))
             }),
-            [job] if has_skipped(world, job, reservation.job) => {
-                Some(bar(job, BarKind::Backfilled, end, format!("fits in the gap {}", limit(job))))
-            }
+            [job] if has_skipped(world, job, reservation.job) => Some(bar(
+                job,
+                BarKind::Backfilled,
+                end,
+                format!(
+                    "{} {}",
+                    if world.setting().backfill { "fits in the gap" } else { "was backfilled" },
+                    limit(job)
+                ),
+            )),
             [job] => Some(bar(job, BarKind::Running, end, format!("may run until {}", deadline(end, now)))),
             ref jobs => Some(GapBar {
                 kind: BarKind::Running,

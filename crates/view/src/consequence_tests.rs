@@ -126,7 +126,7 @@ fn a_reservation_on_eight_nodes_has_four_rows_and_keeps_the_job_in_the_gap() {
         [(5, Some(BarKind::Running)), (1, Some(BarKind::Backfilled)), (1, Some(BarKind::Running)), (1, None)]
     );
     assert_eq!(on.rows[1].spare.as_deref(), Some("1 h 29 min"));
-    assert!(on.sentences.unwrap().0.starts_with("Job 8 skips the queue"));
+    assert_eq!(on.rows[1].bar.as_ref().unwrap().name, "Job 8");
     assert_eq!((off.rows.len(), rows(&off)[3], &off.detail), (4, (2, Some(BarKind::WouldFit)), &on.detail));
 }
 

@@ -273,6 +273,7 @@ pub struct Replica {
     pub term: u64,
     /// Its entries from [`SceneState::first_index`] on.
     pub log: [Option<LogEntry>; LOG_CELLS],
+    pub last_index: u64,
     /// Where it is, which may be on the way to its place in the formation.
     pub pose: Pose,
     /// What is left of its election timeout, 0 to 1; not shown for a leader.

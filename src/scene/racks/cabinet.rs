@@ -20,7 +20,7 @@ pub(super) fn draw(draw_list: &mut DrawList, frame: &Frame, rack: &Drawn) {
     let (front, height) = (size.z / 2.0, size.y - FEET - LID);
     draw_list.shadow(frame, size);
     let mut part = |at: (f32, f32, f32), size: (f32, f32, f32), chamfer, material| {
-        draw_list.block(&frame.moved(at.into()), size.into(), chamfer, material)
+        draw_list.block(&frame.moved(at.into()), size.into(), chamfer, material);
     };
     part((0.0, 0.0, 0.0), (size.x - 0.08, FEET, size.z - 0.11), 0.0, MaterialId::GpuDead);
     part((0.0, FEET, -0.035), (size.x, height + 0.02, size.z - 0.09), 0.022, MaterialId::Rack);

@@ -177,7 +177,7 @@ pub struct Caption {
     pub focus: Focus,
     pub cost: Option<Cost>,
     /// Why a live number has moved the unexpected way. The narrator shows it in place of the supporting line.
-    pub reversal: Option<&'static str>,
+    pub reversal: Option<String>,
     pub lab: Option<LabLink>,
 }
 
@@ -208,6 +208,10 @@ impl Caption {
     /// The first button leads to a closer look. In the `open` node the visitor has one already, which leaves room for another action.
     pub fn of_selection(view: &InspectorView, open: Option<NodeId>) -> Self {
         let closer = match view.opens {
+            // The job stays selected, so closing the node shows its traffic.
+            Some(_) if open.is_some() && matches!(view.thing, Thing::Job(_)) => {
+                Some(Offer::main("Show whole job", Intent::OpenNode(None)))
+            }
             Some(node) if open == Some(node) => None,
             Some(node) => Some(Offer::main("Open node", Intent::OpenNode(Some(node)))),
             None if view.thing.part().is_some() => None,

@@ -48,7 +48,7 @@ pub(crate) fn tally(world: &World, candidate: &Status, mut notes: Vec<Note>) -> 
     let arrows: Vec<_> =
         voters.map(|voter| (Thing::Replica(voter), Thing::Replica(id), Tone::Good)).collect();
     let votes = arrows.len() + 1;
-    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} votes"));
+    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} votes needed"));
     notes.insert(0, Note { votes: Some((votes, needed)), ..note });
     let focus = control_plane(world, notes);
     // In a column, arrows would cross the logs.

@@ -24,7 +24,7 @@ fn is_at_snapshot(world: &World) -> bool {
 /// `has_touch` is for pages that are probably used with a finger.
 pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
-    let key = format!("Each colored tile is a {unit} running a job.");
+    let key = format!("Lit tiles are {unit}s at work.");
     if world.environment().initial.is_some() {
         let body =
             "Press Play to see what could happen next. The Forecast view shows the range of start times.";
@@ -52,7 +52,7 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
     let body = if world.fleet().racks().len() > RACKS_PER_POD {
-        format!("Each colored tile is a node running a job. {click} a group of racks to zoom in.")
+        format!("Lit tiles are nodes at work. {click} a group of racks to zoom in.")
     } else {
         format!("{key} {click} a node to look inside.")
     };

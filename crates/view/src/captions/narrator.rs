@@ -34,8 +34,10 @@ impl Narrator {
         let is_new = reader.interrupts || wanted.topic != self.shown.topic;
         // The explanation waits until the body has been read, unless the visitor came here by seeking during a pause.
         let played_secs = if is_new { 0.0 } else { self.topic_secs };
-        if let Some(reversal) =
-            wanted.reversal.filter(|_| played_secs >= LEAST_SECS || !reader.playing && played_secs == 0.0)
+        if let Some(reversal) = wanted
+            .reversal
+            .as_ref()
+            .filter(|_| played_secs >= LEAST_SECS || !reader.playing && played_secs == 0.0)
         {
             reversal.clone_into(&mut wanted.body);
         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_actions::quorum::reaches;
 use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
-use switchyard_actions::words::{counted, minute, node_name, rack_name, span, unit};
+use switchyard_actions::words::{counted, grouped, minute, node_name, rack_name, span, unit};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
@@ -306,7 +306,7 @@ fn aftermath(
 
 /// Idle nodes next to a full queue look like a bug, so their label says what they are waiting for.
 fn why_idle(world: &World, victim: &Victim, idle: usize) -> String {
-    let (nodes, job, needed) = (counted(idle as u64, "node"), victim.job, victim.nodes.len());
+    let (nodes, job, needed) = (counted(idle as u64, "node"), victim.job, grouped(victim.nodes.len() as u64));
     let reserved_for =
         world.plan().and_then(|plan| plan.head_reservation()).map(|reservation| reservation.job);
     if reserved_for == Some(job) {

@@ -57,7 +57,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
         count => (counted(count as u64, "job"), "they"),
     };
     let why = match part {
-        Part::NvSwitch(..) => "Every GPU is connected to that NVSwitch. ",
+        Part::NvSwitch(..) => "Losing one NVSwitch stops the whole job. ",
         Part::Nic(..) => {
             "NIC failover is off, and the GPU on that NIC is out of service until it is repaired. "
         }
@@ -67,7 +67,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
         _ => "",
     };
     let is_pending = victims.iter().any(|victim| victim.is_pending(world));
-    let then = if is_pending { "went back to the queue" } else { "restarted on other GPUs" };
+    let then = if is_pending { "went back to the queue" } else { "was moved to other GPUs" };
     let body = format!(
         "{why}{} lost {} and {then}.",
         capitalised(if why.is_empty() { they } else { &jobs }),

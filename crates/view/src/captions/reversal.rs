@@ -1,6 +1,7 @@
 //! Explains why a fault looks like a gain in the live metrics, or backfill like a loss.
 
 use switchyard_actions::baseline::{BaselineView, Course};
+use switchyard_actions::words::minute;
 use switchyard_sim::Command;
 
 /// Why the run that should be worse is ahead.
@@ -14,46 +15,48 @@ enum Reason {
     Stalled,
 }
 
-pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<&'static str> {
+/// The sentence names its moment, because the numbers may change while it is being read.
+pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<String> {
     let [shown, baseline] = view.courses();
-    Some(match action {
+    let why = match action {
         Command::SetBackfill(true) => match reason(baseline, shown)? {
             Reason::Unaccepted => {
-                "More jobs are pending because the baseline hasn't accepted all of them yet."
+                "more jobs were pending because the baseline hadn't accepted all of them yet"
             }
-            Reason::Failed => "More jobs are pending because some have failed in the baseline instead.",
+            Reason::Failed => "more jobs were pending because some had failed in the baseline instead",
             Reason::Reordered => {
-                "More jobs are pending for now, because other jobs took the GPUs they would have used."
+                "more jobs were pending because other jobs took the GPUs they would have used"
             }
             Reason::LateJobs => {
-                "Utilization is lower for now, because jobs that the baseline is still running have already finished."
+                "utilization was lower because jobs had finished earlier than in the baseline"
             }
             Reason::EarlyJobs => {
-                "Utilization is lower for now, because jobs started in a different order and pack less tightly."
+                "utilization was lower because jobs started in a different order and packed less tightly"
             }
-            Reason::Stalled => "Utilization is lower for now, because a job is stuck.",
+            Reason::Stalled => "utilization was lower because a job was stuck",
         },
         Command::SetBackfill(false)
         | Command::CrashNode(_)
         | Command::CrashReplica(_)
         | Command::Partition(_) => match reason(shown, baseline)? {
             Reason::Unaccepted => {
-                "Fewer jobs are pending only because the control plane hasn't accepted the new ones."
+                "fewer jobs were pending only because the control plane hadn't accepted the new ones"
             }
-            Reason::Failed => "Fewer jobs are pending, but more have failed.",
+            Reason::Failed => "fewer jobs were pending, but more had failed",
             Reason::Reordered => {
-                "Fewer jobs are pending for now, because some started on GPUs that other jobs would have used."
+                "fewer jobs were pending because some took GPUs that other jobs would have used"
             }
             Reason::LateJobs => {
-                "Utilization is higher for now, because delayed jobs are still running. The baseline has finished them."
+                "utilization was higher than in the baseline because delayed jobs were still running"
             }
             Reason::EarlyJobs => {
-                "Utilization is higher for now, because jobs started in a different order and happen to pack more tightly."
+                "utilization was higher because jobs started in a different order and packed more tightly"
             }
-            Reason::Stalled => "Utilization is higher for now, because a job is stuck in the baseline.",
+            Reason::Stalled => "utilization was higher because a job was stuck in the baseline",
         },
         _ => return None,
-    })
+    };
+    Some(format!("At {}, {why}.", minute(view.difference.at, view.difference.at)))
 }
 
 fn reason(worse: &Course, better: &Course) -> Option<Reason> {

@@ -7,6 +7,7 @@ use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::quorum::Quorum;
+use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
 use switchyard_engine::scenario_file::attribute;
 use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
@@ -85,6 +86,9 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     let has_main = caption.offers.iter().any(|offer| offer.is_main);
     let repair = offers::repair(world, action);
     caption.offers.extend(repair.map(|offer| Offer { is_main: offer.is_main && !has_main, ..offer }));
+    if is_partitioned(world) && matches!(&caption.offers[..], [only] if only.intent != Intent::Heal) {
+        caption.offers.push(Offer::new("Heal", Intent::Heal));
+    }
     if let Some(last) =
         action.last().filter(|_| !matches!(caption.topic, Topic::Violation | Topic::Inference))
     {

@@ -184,7 +184,7 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
     }
     topics.dedup();
     assert_eq!(topics, [Topic::Electing, Topic::Voting]);
-    for tally in ["1 of 3 votes", "2 of 3 votes"] {
+    for tally in ["1 of 3 votes needed", "2 of 3 votes needed"] {
         assert!(tallies.iter().any(|seen| seen == tally), "{tally} in {tallies:?}");
     }
     let won = told(&world);

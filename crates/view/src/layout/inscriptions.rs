@@ -43,7 +43,9 @@ impl Inscription {
 /// Where a patch on an object's front is seen, and how wide. The width is negative from behind.
 fn seen(sight: &Sight, pose: &Pose, middle: Vec3, width: f32) -> Option<(Vec2, f32)> {
     let [left, right] = [-0.5, 0.5].map(|side| sight.point(pose.world(middle + Vec3::X * side * width)));
-    Some((left?.midpoint(right?), right?.x - left?.x))
+    let (at, across) = (left?.midpoint(right?), right?.x - left?.x);
+    // From high above, the front is too flat to hold upright text.
+    (at.distance(sight.point(pose.world(middle + Vec3::Y * width))?) > 0.65 * across).then_some((at, across))
 }
 
 pub fn inscriptions(scene: &SceneState, sight: &Sight) -> Vec<Inscription> {
@@ -72,6 +74,18 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                 ink,
             ));
         }
+        // Four dark cells alone would look like an erased log.
+        if (1..scene.first_index).contains(&replica.last_index)
+            && let Some((at, width)) =
+                seen(sight, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x)
+        {
+            all.extend(Inscription::new(
+                at,
+                0.72 * width,
+                format!("ends at {}", replica.last_index),
+                Ink::Light,
+            ));
+        }
         for (cell, (index, entry)) in (scene.first_index..).zip(replica.log).enumerate() {
             let Some((entry, (at, width))) = entry.zip(seen(sight, &replica.pose, cell_middle(cell), CELL.x))
             else {
@@ -93,8 +107,8 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                     format!("term {}", entry.term),
                     ink,
                 ));
-            } else if width >= 2.0 * SMALLEST_INDEX && (100..1_000).contains(&index) {
-                all.extend(Inscription::new(at, 0.56 * width, index.to_string(), ink));
+            } else if width >= 1.75 * SMALLEST_INDEX && (100..1_000).contains(&index) {
+                all.extend(Inscription::new(at, (0.56 * width).max(SMALLEST_INDEX), index.to_string(), ink));
             } else if width >= 1.1 * SMALLEST_INDEX {
                 all.extend(Inscription::new(at, (0.68 * width).max(SMALLEST_INDEX), short, ink));
             }

@@ -11,14 +11,15 @@ use crate::log_conflict::LogConflict;
 use crate::scene_state::{LOG_CELLS, Lease, LogEntry, Replica, Role};
 use crate::staging::Staging;
 
+fn last_index(replica: &SimReplica) -> u64 {
+    replica.raft().map_or(replica.disk().durable_index(), |raft| raft.log().last_index())
+}
+
 /// The cells follow the end of the longest log, but hold still around an entry that the replicas disagree on.
 pub(super) fn first_index(world: &World) -> u64 {
-    let last_of = |replica: &SimReplica| {
-        replica.raft().map_or(replica.disk().durable_index(), |raft| raft.log().last_index())
-    };
     let last = match LogConflict::stranded(world).or_else(|| LogConflict::just_replaced(world)) {
         Some(conflict) => conflict.index + 1,
-        None => world.replicas().iter().map(last_of).max().unwrap_or(0),
+        None => world.replicas().iter().map(last_index).max().unwrap_or(0),
     };
     last.saturating_sub(LOG_CELLS as u64) + 1
 }
@@ -48,6 +49,7 @@ pub(super) fn replicas(
             role: if replica.is_spare() { Role::Spare } else { Role::Down },
             term: replica.disk().entries().last().map_or(0, |entry| entry.term),
             log: std::array::from_fn(|cell| entry(first_index + cell as u64)),
+            last_index: last_index(replica),
             pose: Pose::upright(Vec3::ZERO),
             timer: 0.0,
             paused: replica.is_up() && world.is_paused(Endpoint::Replica(id)),

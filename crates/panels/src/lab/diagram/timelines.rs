@@ -75,7 +75,7 @@ pub(super) fn timelines_ui(pen: &Pen<'_>, rect: Rect, view: &TimelinesView) {
             let part = Rect::from_x_y_ranges(x(secs.start)..=x(secs.end), strip.y_range());
             match style(pen, *kind) {
                 Style::Solid(_) if *kind == StretchKind::Saved => {
-                    _ = pen.painter.rect_filled(part, 0.0, pen.colors.account(row.color))
+                    pen.painter.rect_filled(part, 0.0, pen.colors.account(row.color));
                 }
                 Style::Solid(color) => _ = pen.painter.rect_filled(part, 0.0, color),
                 other if part.width() >= 1.0 => pen.fill(part, other),
