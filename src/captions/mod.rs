@@ -12,7 +12,8 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, Context, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed, story,
+    Anchor, Caption, Context, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed,
+    story,
 };
 use switchyard_view::cost::Cost;
 use switchyard_view::embed::Controls;
@@ -214,6 +215,7 @@ fn narrate(
         wanted.focus.shows_gap &= !captions.has_looked_away;
         if captions.has_looked_away || orbit.is_pinned() {
             wanted.focus.shot = Shot::Cluster;
+            wanted.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
         }
         if page.0.open_node.is_some() && wanted.offers.len() < 3 {
             wanted.offers.insert(0, Offer::new("Zoom out", Intent::Home));

@@ -36,8 +36,7 @@ fn draw(
     mut zone: CachedZone<Option<Shown>>,
 ) {
     let hardware = &scene.0.hardware;
-    let step =
-        if reduced.0 || hardware.network.is_none() { 1.0 } else { time.delta_secs().min(0.1) / RISE_SECS };
+    let step = if reduced.0 || hardware.network.is_none() { 1.0 } else { time.delta_secs() / RISE_SECS };
     let moves = approach(&mut risen, if hardware.network.is_some() { 1.0 } else { 0.0 }, step);
     if !moves && !scene.is_changed() {
         return;

@@ -65,7 +65,7 @@ fn draw(
     if same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed() {
         return;
     }
-    let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs().min(0.1) };
+    let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs() };
     let share = 1.0 - (-seconds * 3.5 / CLOSE_UP).exp();
     let mut now = BTreeMap::new();
     let mut draw_list = DrawList::default();

@@ -16,6 +16,7 @@ useBrowser();
  */
 async function pin(visited, text) {
   await visited.settle();
+  /** @param {Awaited<ReturnType<Visit['state']>>} state */
   const find = (state) => state.captions.placed_labels.find((label) => label.text.startsWith(text));
   return find(await visited.until(`the pin ${text}`, find))?.rect ?? assert.fail();
 }

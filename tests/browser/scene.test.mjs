@@ -97,10 +97,10 @@ test('one click opens a node, and the wheel leads out of it and back in', async 
   await visited.until('an open node', (state) => state.hardware.open !== null);
   await visited.settle();
   const isOpen = async () => (await visited.state()).hardware.open !== null;
-  for (const [delta, opens] of [[120, false], [-120, true]]) {
+  for (const opens of [false, true]) {
     await visited.page.mouse.move(...RACK);
     for (let turn = 0; turn < 30 && (await isOpen()) !== opens; turn += 1) {
-      await visited.page.mouse.wheel(0, delta);
+      await visited.page.mouse.wheel(0, opens ? -120 : 120);
       await visited.frames(4);
     }
     assert.equal(await isOpen(), opens);

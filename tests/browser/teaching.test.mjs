@@ -21,7 +21,7 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   await visited.key('PageDown');
   const timeout = await visited.untilCaption(/times out/);
   await visited.key('ArrowRight');
-  await visited.untilCaption(/is the new leader/);
+  await visited.untilCaption(/now has 2 votes/);
   await visited.key('PageUp');
   const again = await visited.untilCaption(/times out/);
   assert.deepEqual([again.digest, again.playing], [timeout.digest, false]);

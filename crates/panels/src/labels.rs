@@ -142,6 +142,9 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
         }
     };
+    // The timeline reaches this far into the scene.
+    let overlap = rect.bottom() - (free.bottom() - 9.0);
+    let rect = if (0.0..=9.0).contains(&overlap) { rect.translate(vec2(0.0, -overlap)) } else { rect };
     let names_a_part = matches!(kind, LabelKind::Row | LabelKind::Aside | LabelKind::Part);
     (!names_a_part || covered(rect).next().is_none()).then_some(Placed {
         kind,

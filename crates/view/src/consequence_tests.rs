@@ -141,8 +141,10 @@ fn whenever_damage_looks_like_a_gain_the_caption_has_a_reason() {
             [&mut with, &mut without].into_iter().for_each(|world| pass(world, 900));
             let difference = Arc::new(Difference::of(&with, &without, start.now()));
             let view = BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false);
-            let looks_better =
-                with.busy_units() > without.busy_units() || with.counts().pending < without.counts().pending;
+            let shown = MetricsView::of(&with, Some(&view)).utilization;
+            let looks_better = with.busy_units() > without.busy_units()
+                && shown.baseline != Some(shown.value)
+                || with.counts().pending < without.counts().pending;
             let caption = caption(&with, Some(&view));
             assert_eq!(
                 (caption.reversal.is_some(), caption.cost.is_some()),

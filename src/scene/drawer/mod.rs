@@ -96,7 +96,7 @@ pub(super) fn slide(
     (scene, reduced, time): (Res<CurrentScene>, Res<ReducedMotion>, Res<Time<Real>>),
     mut sliding: ResMut<Sliding>,
 ) {
-    let step = if reduced.0 { 1.0 } else { time.delta_secs().min(0.1) / SLIDE_SECS };
+    let step = if reduced.0 { 1.0 } else { time.delta_secs() / SLIDE_SECS };
     let wanted = scene.0.hardware.open_node();
     if wanted.is_some() && (scene.is_changed() || sliding.node() != wanted) {
         let out = sliding

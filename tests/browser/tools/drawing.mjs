@@ -7,7 +7,7 @@ import { deferDrawing } from '../harness/drawing.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-const ROUNDS = 9;
+const ROUNDS = 7;
 const LEVELS = [4, 3, 2, 1, 0];
 /** @type {[string, number, number][]} A name, the number of nodes, and the pixel density. */
 const SCENES = [['256 GPUs', 32, 1], ['256 GPUs, density 2', 32, 2], ['1,024 GPUs', 128, 1], ['16,384 GPUs', 2048, 1]];
@@ -27,23 +27,22 @@ const [earlier, current] = [await serveSite({ folder: process.argv[2] }), await 
 const browser = await launch();
 console.log('| Scene | Earlier release | Full | No reflections | No halos | Density 1.5 | Lowest |\n|---|--:|--:|--:|--:|--:|--:|');
 for (const [name, nodes, deviceScaleFactor] of SCENES) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, deviceScaleFactor, colorScheme: 'dark' });
+  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, deviceScaleFactor, colorScheme: 'dark', reducedMotion: 'reduce' });
   await context.addInitScript(allowSkippingTime);
+  const medians = [];
   for (const { site, level } of [{ site: earlier, level: 4 }, ...LEVELS.map((level) => ({ site: current, level }))]) {
     const page = await context.newPage();
     await page.addInitScript(deferDrawing, level);
-    await page.goto(`${site.address}#v=1&hardware=dgx-h100&nodes=${nodes}&t=3600&paused=1`);
+    await page.goto(`${site.address}#v=1&hardware=dgx-h100&nodes=${nodes}&t=1200&paused=1`);
     const visited = new Visit(page, []);
     await visited.ready();
-    await visited.until('the first hour', (state) => state.now_micros === 3600e6);
+    await visited.until('a busy cluster', (state) => state.now_micros === 1200e6);
     await visited.settle();
+    const times = [];
+    for (let round = 0; round < ROUNDS; round += 1) times.push(await page.evaluate(timeDrawing));
+    medians.push(Math.round(times.sort((a, b) => a - b)[ROUNDS >> 1]));
+    await page.close();
   }
-  // The pages take turns, so that a busy moment on the machine affects them all.
-  const pages = context.pages().map((page) => ({ page, times: /** @type {number[]} */ ([]) }));
-  for (let round = 0; round < ROUNDS; round += 1) {
-    for (const { page, times } of pages) times.push(await page.evaluate(timeDrawing));
-  }
-  const medians = pages.map(({ times }) => Math.round(times.sort((a, b) => a - b)[ROUNDS >> 1]));
   console.log(`| ${name} | ${medians.join(' | ')} |`);
   await context.close();
 }

@@ -4,6 +4,8 @@ use switchyard_actions::baseline::{BaselineView, Course};
 use switchyard_actions::words::minute;
 use switchyard_sim::Command;
 
+use crate::metrics::whole_percent;
+
 /// Why the run that should be worse is ahead.
 #[derive(Clone, Copy)]
 enum Reason {
@@ -16,10 +18,10 @@ enum Reason {
 }
 
 /// The sentence names its moment, because the numbers may change while it is being read.
-pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<String> {
+pub(super) fn explain(action: &Command, view: &BaselineView, units: u32) -> Option<String> {
     let [shown, baseline] = view.courses();
     let why = match action {
-        Command::SetBackfill(true) => match reason(baseline, shown)? {
+        Command::SetBackfill(true) => match reason(baseline, shown, units)? {
             Reason::Unaccepted => {
                 "more jobs were pending because the baseline hadn't accepted all of them yet"
             }
@@ -38,7 +40,7 @@ pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<String> {
         Command::SetBackfill(false)
         | Command::CrashNode(_)
         | Command::CrashReplica(_)
-        | Command::Partition(_) => match reason(shown, baseline)? {
+        | Command::Partition(_) => match reason(shown, baseline, units)? {
             Reason::Unaccepted => {
                 "fewer jobs were pending only because the control plane hadn't accepted the new ones"
             }
@@ -59,8 +61,10 @@ pub(super) fn explain(action: &Command, view: &BaselineView) -> Option<String> {
     Some(format!("At {}, {why}.", minute(view.difference.at, view.difference.at)))
 }
 
-fn reason(worse: &Course, better: &Course) -> Option<Reason> {
-    if worse.curve.last()?.working > better.curve.last()?.working {
+fn reason(worse: &Course, better: &Course, units: u32) -> Option<Reason> {
+    let working = [worse.curve.last()?.working, better.curve.last()?.working];
+    let shown = working.map(|working| whole_percent(100.0 * f64::from(working) / f64::from(units.max(1))));
+    if working[0] > working[1] && shown[0] != shown[1] {
         return Some(match (worse.late_units, worse.early_units) {
             (0, 0) => (better.curve.last()?.stuck > 0).then_some(Reason::Stalled)?,
             (late, early) if late >= early => Reason::LateJobs,

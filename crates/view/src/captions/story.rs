@@ -96,7 +96,7 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
         caption.reversal = context
             .baseline
             .filter(|view| !is_beat && view.since == last.at)
-            .and_then(|view| reversal::explain(&last.command, view));
+            .and_then(|view| reversal::explain(&last.command, view, world.units()));
         caption.lab = lab_for(&last.command);
         if matches!(last.command, Command::Partition(_)) && caption.offers.len() < 2 {
             caption.offers.push(Offer::new("Draw your own", Intent::TakePen(Some(CutDirection::Both))));

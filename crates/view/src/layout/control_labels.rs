@@ -27,7 +27,8 @@ pub(super) fn roles(scene: &SceneState) -> impl Iterator<Item = Label> {
             Role::Down => ("Down".to_owned(), LabelKind::Replica),
             Role::Learner => ("Learner".to_owned(), LabelKind::Replica),
             Role::Spare => ("Spare".to_owned(), LabelKind::Replica),
-            Role::Follower | Role::Candidate => return None,
+            Role::Candidate => ("Candidate".to_owned(), LabelKind::Replica),
+            Role::Follower => return None,
         };
         let at = if is_one_column { TIMER.with_x(0.7) } else { vec3(0.27, REPLICA.y + 0.85 * CROWN, 0.0) };
         Some(Label::new(replica.pose.world(at), text, kind).of(Thing::Replica(replica.id)))

@@ -59,6 +59,7 @@ pub fn inscriptions(scene: &SceneState, sight: &Sight) -> Vec<Inscription> {
 }
 
 fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
+    let longest = scene.replicas.iter().map(|replica| replica.last_index).max().unwrap_or(0);
     for replica in &scene.replicas {
         let ink = match replica.role {
             Role::Leader => Ink::Dark,
@@ -82,7 +83,7 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
             all.extend(Inscription::new(
                 at,
                 0.72 * width,
-                format!("ends at {}", replica.last_index),
+                format!("{} behind", longest - replica.last_index),
                 Ink::Light,
             ));
         }
