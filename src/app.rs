@@ -109,5 +109,6 @@ pub(crate) fn plugin(app: &mut App) {
         crate::classroom::plugin,
         replay_check::plugin,
         crate::script::plugin,
+        crate::text::plugin,
     ));
 }

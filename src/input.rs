@@ -106,11 +106,11 @@ fn read_keys(
                 browser.run(Command::ReleaseKeyboard);
                 continue;
             }
-        } else if is_driven {
+        } else if is_driven || page.0.full_page.is_some() {
             continue;
         }
         // A focused button has no use for letters, and a screen reader leaves the focus on whatever it has read.
-        let takes_letters = context.get_mut().text_edit_focused() || page.0.policies || page.0.menu.is_some();
+        let takes_letters = context.get_mut().text_edit_focused() || page.0.menu.is_some();
         if captured.keyboard && (takes_letters || !matches!(key, Some(Key::Char(_)))) {
             continue;
         }
@@ -127,7 +127,6 @@ fn has_overlay(ctx: &egui::Context, page: &PageState) -> bool {
 
 pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
     page.help
-        || page.policies
         || page.new_cluster
         || page.replay_check
         || page.menu.is_some()

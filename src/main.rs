@@ -49,6 +49,7 @@ mod modules {
     pub(crate) mod script;
     #[cfg(not(target_arch = "wasm32"))]
     mod tests;
+    pub(crate) mod text;
     pub(crate) mod theme;
     pub(crate) mod web;
     pub(crate) mod worker;

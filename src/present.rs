@@ -5,6 +5,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
 use switchyard_actions::pace;
 use switchyard_lessons::lab::LabView;
+use switchyard_link::Presentation;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::Caption;
@@ -27,12 +28,14 @@ const NO_PHASES: &str = "This demo can't run from the current state. Restart the
 #[derive(Resource, Default)]
 pub(crate) struct Presenter {
     talk: Option<Talk>,
+    /// Where a link or the browser's history has asked to go.
+    requested: Option<Presentation>,
     /// The demonstration that Next starts.
     next: usize,
     /// The number of interventions before this frame's intents were carried out.
     actions_before: usize,
-    /// Whether this frame's action, if there is one, belongs to a demonstration.
-    is_demonstrating: bool,
+    /// The demonstration that starts in this frame.
+    starting: Option<usize>,
     /// The title of the last slide that screen readers were told.
     announced: String,
 }
@@ -44,6 +47,7 @@ struct Talk {
     speed: f64,
     /// A demonstration's action is undone at its end, so that the next one starts with a healthy cluster.
     undoes: bool,
+    demonstration: Option<usize>,
 }
 
 impl Presenter {
@@ -55,13 +59,28 @@ impl Presenter {
         self.talk.as_ref().map_or(PresentView::Choice { next: self.next }, |talk| talk.slides.view())
     }
 
+    pub(crate) const fn request(&mut self, presentation: Presentation) {
+        self.requested = Some(presentation);
+    }
+
+    pub(crate) fn presentation(&self) -> Presentation {
+        let shown = || self.talk.as_ref()?.demonstration.map(Presentation::Demonstration);
+        self.requested.or_else(shown).unwrap_or(Presentation::Menu)
+    }
+
     fn begin(&mut self, slides: Slides, simulation: &mut Simulation, undoes: bool) {
         simulation.playback.playing = false;
         simulation.playback.set_speed(simulation.playback.speed);
         if slides.current().at != simulation.world().now() {
             simulation.go_to(slides.current().at);
         }
-        self.talk = Some(Talk { slides, run: simulation.run, speed: simulation.playback.speed, undoes });
+        self.talk = Some(Talk {
+            slides,
+            run: simulation.run,
+            speed: simulation.playback.speed,
+            undoes,
+            demonstration: self.starting,
+        });
     }
 
     /// Leaves the slides, and the run where it is.
@@ -72,14 +91,19 @@ impl Presenter {
         Some(talk)
     }
 
+    /// Leaves the slides, undoes a demonstration, and lets the run go on.
+    fn finish(&mut self, simulation: &mut Simulation) {
+        let Some(talk) = self.end(simulation).filter(|talk| talk.run == simulation.run) else { return };
+        if talk.undoes {
+            simulation.undo();
+        }
+        (simulation.playback.playing, simulation.playback.goal) = (true, None);
+    }
+
     fn turn(&mut self, by: isize, simulation: &mut Simulation) {
         let Some(talk) = &mut self.talk else { return };
         if !talk.slides.turn(by) {
-            if self.end(simulation).is_some_and(|talk| talk.undoes) {
-                simulation.undo();
-            }
-            (simulation.playback.playing, simulation.playback.goal) = (true, None);
-            return;
+            return self.finish(simulation);
         }
         let (at, now) = (talk.slides.current().at, simulation.world().now());
         let playback = &mut simulation.playback;
@@ -167,8 +191,17 @@ fn steer(
     mut notices: MessageWriter<Notice>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    presenter.is_demonstrating = false;
-    for Routed(intent) in requests.read() {
+    presenter.starting = None;
+    let requested = presenter.requested.take();
+    if requested.is_some() {
+        presenter.finish(&mut simulation);
+    }
+    let linked = if let Some(Presentation::Demonstration(index)) = requested {
+        Some(PresentIntent::Start(index))
+    } else {
+        None
+    };
+    for intent in linked.iter().chain(requests.read().map(|Routed(intent)| intent)) {
         let index = match intent {
             PresentIntent::Start(index) => *index,
             PresentIntent::Next if presenter.talk.is_none() => presenter.next,
@@ -179,7 +212,7 @@ fn steer(
         };
         let Some((_, action)) = DEMONSTRATIONS.get(index) else { continue };
         presenter.end(&mut simulation);
-        (presenter.next, presenter.is_demonstrating) = ((index + 1) % DEMONSTRATIONS.len(), true);
+        (presenter.next, presenter.starting) = ((index + 1) % DEMONSTRATIONS.len(), Some(index));
         if let Some(action) = action {
             // These actions would apply to the selection, if there were one.
             intents.write(IntentMessage(Intent::Select(None)));
@@ -213,7 +246,7 @@ fn follow(
         presenter.end(&mut simulation);
     }
     if has_acted {
-        let undoes = presenter.is_demonstrating;
+        let undoes = presenter.starting.is_some();
         match Slides::of_last_action(simulation.world(), &simulation.source.scenario) {
             Some(slides) => presenter.begin(slides, &mut simulation, undoes),
             None if undoes => {

@@ -76,7 +76,7 @@ export type Command =
   | { name: 'submitJob'; nodes: number; runtime: number; limit: number }
   | { name: 'setTimeLimit'; job: number; limit: number }
   | { name: 'holdJob' | 'releaseJob' | 'cancelJob' | 'selectJob'; job: number }
-  | { name: 'openTab'; tab: 'charts' | 'gantt' | 'queue' | 'queues' | 'inference' | 'raft' | 'terminal' | 'events' | 'invariants' | 'compare' | 'now' | 'automation' | 'script' }
+  | { name: 'openTab'; tab: 'charts' | 'gantt' | 'queue' | 'queues' | 'inference' | 'raft' | 'terminal' | 'events' | 'invariants' | 'compare' | 'now' | 'automation' | 'policy' | 'script' }
   | { name: 'colorBy'; by: 'account' | 'job' | 'state' | 'utilization' | 'wait' | 'term' }
   | { name: 'colourBy'; by: 'account' | 'job' | 'state' | 'utilisation' | 'wait' | 'term' };
 

@@ -12,15 +12,18 @@ interface Window {
     switchyard_report(): string;
     switchyard_link(): string;
     switchyard_open_link(fragment: string): string | undefined;
+    /** Internal: between src/link and web/shell/history.mjs. */
+    switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
-    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
+    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'height' | 'reveal', id: string, value: string): void;
   };
   switchyardShell: {
     classroom: typeof import('./shell/classroom/main.mjs');
     fail: typeof import('./shell/failure.mjs').fail;
     guest: typeof import('./shell/guest.mjs');
+    history: typeof import('./shell/history.mjs');
     loading: typeof import('./shell/loading.mjs');
     link: typeof import('./shell/link.mjs');
     messages: typeof import('./shell/messages.mjs');
@@ -32,6 +35,7 @@ interface Window {
     script: typeof import('./shell/script/main.mjs');
     showControls(json: string): void;
     stored: typeof import('./shell/stored.mjs');
+    text: { show(json: string): void; isCaptionHovered(): boolean; rasterize(json: string): Uint8Array };
     workers: typeof import('./shell/workers.mjs');
   };
 }

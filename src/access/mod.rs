@@ -29,16 +29,26 @@ const PASSES_AFTER_INPUT: u8 = 5;
 pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
 
 #[derive(Resource, Default)]
-struct Mirrored {
+pub(crate) struct Mirrored {
     at_secs: f64,
     passes_due: u8,
     tab_stops: tab_stops::TabStops,
 }
 
+impl Mirrored {
+    pub(crate) const fn refresh(&mut self) {
+        self.passes_due = PASSES_AFTER_INPUT;
+    }
+}
+
+/// The system that updates the mirror.
+#[derive(SystemSet, Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Mirroring;
+
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Announce>().insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
     app.add_systems(Update, prepare.in_set(AppSystems::Decide));
-    app.add_systems(PostUpdate, publish.after(EguiPostUpdateSet::ProcessOutput));
+    app.add_systems(PostUpdate, publish.in_set(Mirroring).after(EguiPostUpdateSet::ProcessOutput));
 }
 
 /// Decides whether this frame's pass builds the tree.
@@ -63,7 +73,7 @@ fn prepare(
     };
     // A drag sends an intent with every frame.
     if (interactions.read().count() > 0 && !ctx.egui_is_using_pointer()) || input.events.iter().any(acts) {
-        mirrored.passes_due = PASSES_AFTER_INPUT;
+        mirrored.refresh();
     }
     if mirrored.passes_due > 0 || time.elapsed_secs_f64() - mirrored.at_secs >= EVERY_SECS {
         ctx.enable_accesskit();

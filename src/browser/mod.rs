@@ -8,6 +8,7 @@ pub(crate) mod wasm;
 
 use std::any::Any;
 use std::sync::Arc;
+use switchyard_panels::system_text::TextImage;
 
 use bevy::prelude::*;
 use switchyard_engine::run_source::RunSource;
@@ -48,8 +49,11 @@ pub(crate) trait Platform: Send + Sync {
     /// Shows the card of a link that is being opened. Returns the button pressed since the last call, or an empty string.
     fn show_opening(&self, kind: &str, text: &str, progress: f64, covers: bool) -> String;
 
-    /// The names of the finished labs, separated by spaces.
-    fn finished_labs(&self) -> String;
+    /// The names of the labs that are `started` or `done`, separated by spaces.
+    fn labs(&self, stage: &str) -> String;
+    fn is_caption_hovered(&self) -> bool;
+    /// Draws text with the system's fonts, and returns its RGBA pixels.
+    fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8>;
     /// Whether the lab with this file is part of the open assignment.
     fn is_assigned(&self, lab_file: &str) -> bool;
 
@@ -87,6 +91,11 @@ pub(crate) enum Command<'a> {
     Announce(&'a str),
     /// Mirrors the panels as HTML for screen readers, given as JSON.
     ShowControls(&'a str),
+    /// Updates the blocks of visible HTML, given as JSON.
+    ShowText(&'a str),
+    SetTheme {
+        is_light: bool,
+    },
     /// Fills the Scheduler view, given as JSON.
     ShowScript(&'a str),
     /// Moves that view to a place given as JSON, or hides it.
@@ -114,6 +123,12 @@ pub(crate) enum Command<'a> {
 
     /// Sets the fragment in the address bar.
     SetAddress(&'a str),
+    /// Adds a history entry with this fragment.
+    PushAddress(&'a str),
+    /// Names the run that addresses describe from now on.
+    SetRun(u64),
+    /// An empty title stands for the page's own.
+    SetTitle(&'a str),
     HideOpening,
     /// Says why a link failed. An empty string removes the message.
     ShowLinkError(&'a str),
@@ -127,7 +142,10 @@ pub(crate) enum Command<'a> {
     OpenEssay,
     OpenInNewTab(&'a str),
 
-    FinishLab(&'a str),
+    MarkLab {
+        name: &'a str,
+        stage: &'a str,
+    },
     ResetProgress,
     OpenAssignDialog,
     OpenRecorder,

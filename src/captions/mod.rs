@@ -4,6 +4,7 @@ mod draw;
 mod explain;
 mod hall;
 
+use crate::browser::Browser;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
@@ -57,7 +58,6 @@ pub(crate) struct Captions {
     is_interrupted: bool,
     /// Whether the visitor has left the view that the last action brought up.
     has_looked_away: bool,
-    pub(crate) is_hovered: bool,
 }
 
 impl Captions {
@@ -156,7 +156,7 @@ fn notice_interruptions(
 fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
-    (window, scripting, orbit): (Single<&Window>, Res<Scripting>, Res<Orbit>),
+    (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
     (time, mut last): (Res<Time<Real>>, Local<f64>),
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
@@ -186,7 +186,8 @@ fn narrate(
     {
         captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
     }
-    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !captions.is_hovered) {
+    let hovering = browser.is_caption_hovered();
+    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !hovering) {
         *left -= wall_secs;
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
@@ -238,11 +239,7 @@ fn narrate(
         before.topic != wanted.topic && (before.topic.is_requested() || wanted.topic.is_requested());
     let is_of_script = [before.topic, wanted.topic].contains(&Topic::Script) && before.title != wanted.title;
     let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands || is_of_script;
-    let is_new = captions.narrator.update(
-        wanted,
-        Reader { playing, hovering: captions.is_hovered, interrupts },
-        wall_secs,
-    );
+    let is_new = captions.narrator.update(wanted, Reader { playing, hovering, interrupts }, wall_secs);
     let caption = captions.shown();
     // Screen readers are told the others where they arise.
     let is_story = page.0.captions() && !caption.topic.is_requested() && caption.topic != Topic::Headline;
@@ -260,6 +257,7 @@ fn without_words(story: &Caption, headline: Caption) -> Caption {
     Caption {
         topic: story.topic,
         offers: story.offers.clone(),
+        lab: story.lab,
         focus: Focus { shot, shows_gap, secs, ..Focus::default() },
         ..headline
     }

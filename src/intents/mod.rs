@@ -76,6 +76,7 @@ fn route(world: &mut World, intent: Intent) {
                 send(world, Routed(intent));
             }
         }
+        Intent::OpenScene(scene) => send(world, Routed(scene)),
         Intent::Check(intent) => send(world, Routed(intent)),
         Intent::Compare(intent) => send(world, Routed(intent)),
         Intent::Export(intent) => send(world, Routed(intent)),
@@ -98,9 +99,8 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Enter(line) => send(world, PageMessage::Enter(line)),
         Intent::Complete(line) => send(world, PageMessage::Complete(line)),
         Intent::OpenMenu => send(world, PageMessage::OpenMenu),
-        // Escape is shorthand: it closes these two dialogs, and then the topmost layer of the page.
+        // Escape is shorthand: it closes the export dialog, and then the topmost layer of the page.
         Intent::Dismiss => {
-            route(world, Intent::Lab(LabIntent::CloseList));
             route(world, Intent::Export(ExportIntent::Close));
             send(world, PageMessage::Dismiss);
         }
@@ -116,6 +116,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::ShowSubmitJob(_)
         | Intent::ShowNewReservation(_)
         | Intent::ShowPolicies(_)
+        | Intent::ShowPage(_)
         | Intent::ShowMenu(_)
         | Intent::TakePen(_)
         | Intent::ToggleHelp

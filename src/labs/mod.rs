@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde_json::json;
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::{FullPage, Intent, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
@@ -14,7 +14,7 @@ use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticke
 use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session};
 use switchyard_link::Base;
 use switchyard_model::SimTime;
-use switchyard_panels::lab::{LearnView, learn_ui};
+use switchyard_panels::LearnView;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 
@@ -63,7 +63,8 @@ pub(crate) struct Labs {
     view: Option<LabView>,
     list: LabList,
     glossary: Glossary,
-    shows_list: bool,
+    /// A request to open or to close Learn.
+    wants_list: Option<bool>,
     /// The name of the lab that is being fetched.
     wanted: Option<String>,
     /// Why a lab or the list can't be had.
@@ -94,7 +95,7 @@ impl FromWorld for Labs {
             view: None,
             list: default(),
             glossary: default(),
-            shows_list: false,
+            wants_list: None,
             wanted: None,
             problem: None,
             is_problem_told: false,
@@ -113,6 +114,19 @@ impl Labs {
     /// The card of the lab that is played.
     pub(crate) fn view(&self) -> Option<&LabView> {
         self.view.as_ref()
+    }
+
+    pub(crate) fn learn_view(&self) -> LearnView<'_> {
+        let is_loading = self.problem.is_none() && (self.wanted.is_some() || self.list.0.is_empty());
+        LearnView { list: &self.list, glossary: &self.glossary, is_loading, problem: self.problem.as_deref() }
+    }
+
+    /// The title of the lab or the incident that is being played.
+    pub(crate) fn title(&self) -> Option<String> {
+        match &self.investigation {
+            Some((investigation, _)) => Some(format!("Incident {}", investigation.case.ticket)),
+            None => Some(self.view.as_ref()?.title.clone()),
+        }
     }
 
     /// The last lab that was opened, and how a link names it. Runs made of it may outlast its card.
@@ -145,7 +159,7 @@ impl Labs {
         let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "from the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
         self.investigation = None;
-        (self.last, self.shows_list, self.wanted) = (lab.or(self.last.take()), false, None);
+        (self.last, self.wanted) = (lab.or(self.last.take()), None);
         if self.current.is_some() && self.list.0.is_empty() {
             self.fetch([LIST]);
         }
@@ -171,15 +185,24 @@ impl Labs {
         match session {
             Ok(session) => {
                 self.investigation = None;
-                (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false);
+                (self.current, self.wants_list) = (Some(Current { name, session, run: None }), Some(false));
             }
             Err(problem) => self.refuse(&name, &problem),
         }
     }
 
     fn show_list(&mut self) {
-        (self.shows_list, self.problem, self.is_problem_told) = (true, None, false);
-        self.list.set_done(&self.browser.finished_labs());
+        self.wants_list = Some(true);
+        self.load_list();
+    }
+
+    fn load_progress(&mut self) {
+        self.list.set_progress(&self.browser.labs("started"), &self.browser.labs("done"));
+    }
+
+    fn load_list(&mut self) {
+        (self.problem, self.is_problem_told) = (None, false);
+        self.load_progress();
         if self.list.0.is_empty() {
             self.fetch([LIST]);
         }
@@ -197,10 +220,7 @@ impl Labs {
     fn open(&mut self, name: &str) {
         match LabList::path_of(name) {
             Ok(path) => {
-                // The list says that it is loading; between two labs the card does.
-                if self.current.is_none() || self.shows_list {
-                    self.show_list();
-                }
+                self.load_list();
                 self.wanted = Some(name.to_owned());
                 self.fetch([path]);
             }
@@ -219,7 +239,7 @@ impl Labs {
                 Ok(list) => self.list = list,
                 Err(problem) => drop(self.problem.get_or_insert(format!("{LIST}: {problem}."))),
             }
-            self.list.set_done(&self.browser.finished_labs());
+            self.load_progress();
         } else if path == GLOSSARY {
             match bytes.and_then(|bytes| Glossary::read(&bytes)) {
                 Ok(glossary) => self.glossary = glossary,
@@ -244,7 +264,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
     app.add_systems(Update, (take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
-    app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
+    app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
 }
 
 /// Incidents begin as links do.
@@ -298,12 +318,12 @@ fn take_input(
         match (message, &mut labs.current) {
             (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
             (LabMessage::Intent(LabIntent::CloseList), _) => {
-                (labs.shows_list, labs.wanted) = (false, None);
+                (labs.wants_list, labs.wanted) = (Some(false), None);
             }
             (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
             (LabMessage::Intent(LabIntent::ResetProgress), _) => {
                 browser.run(Command::ResetProgress);
-                labs.list.set_done("");
+                labs.load_progress();
             }
             (LabMessage::Intent(LabIntent::Read(number)), _) => {
                 if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
@@ -316,7 +336,6 @@ fn take_input(
                 investigation.note_entered(line);
             }
             (LabMessage::Intent(LabIntent::Incident), _) => {
-                labs.shows_list = false;
                 open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
             }
             (LabMessage::Intent(LabIntent::Leave), current)
@@ -428,7 +447,10 @@ fn show(
         if is_finished(&view)
             && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
         {
-            browser.run(Command::FinishLab(&current.name));
+            browser.run(Command::MarkLab { name: &current.name, stage: "done" });
+        }
+        if view.position.is_some() && shown.as_ref().is_none_or(|old| old.position != view.position) {
+            browser.run(Command::MarkLab { name: &current.name, stage: "started" });
         }
         view
     });
@@ -458,21 +480,16 @@ fn show(
     *shown = view;
 }
 
-fn draw_list(
-    mut contexts: EguiContexts,
-    labs: Res<Labs>,
-    free: Res<FreeRect>,
-    mut intents: ResMut<PanelIntents>,
-) -> Result {
-    if labs.shows_list && free.0.is_some() {
-        let is_loading = labs.problem.is_none() && (labs.wanted.is_some() || labs.list.0.is_empty());
-        let view = LearnView {
-            list: &labs.list,
-            glossary: &labs.glossary,
-            is_loading,
-            problem: labs.problem.as_deref(),
-        };
-        learn_ui(contexts.ctx_mut()?, view, &mut intents.0);
+/// Opens or closes Learn as a lab requires, and loads its contents when it opens.
+fn follow_page(mut labs: ResMut<Labs>, mut page: ResMut<Page>, mut was_open: Local<bool>) {
+    let request = labs.wants_list.take();
+    if let Some(opens) = request {
+        page.0.full_page = opens.then_some(FullPage::Learn);
     }
-    Ok(())
+    let is_open = page.0.full_page.is_some_and(FullPage::lists_labs);
+    match (std::mem::replace(&mut *was_open, is_open), is_open, request) {
+        (false, true, None) => labs.load_list(),
+        (true, false, _) => labs.wanted = None,
+        _ => {}
+    }
 }

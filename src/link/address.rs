@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use switchyard_link::{Link, Moment};
 
 use super::current;
+use super::history::Place;
 use crate::browser::{Browser, Command, Timeout};
 
 const SETTLED_MS: u32 = 400;
@@ -23,6 +24,7 @@ struct Address {
 
 thread_local! {
     static ADDRESS: RefCell<Address> = RefCell::default();
+    static PLACE: RefCell<Place> = RefCell::default();
 }
 
 /// Another link is being opened: the address stays until the next change.
@@ -41,8 +43,36 @@ pub(super) fn restore(browser: &Browser) {
     write(browser);
 }
 
+/// Brings the current history entry up to date before it is left, so that Back returns to this moment.
+pub(super) fn save(browser: &Browser) {
+    if PLACE.with_borrow(Place::follows_run) {
+        write(browser);
+    }
+}
+
+/// `given` is the link that led to the place, as it was spelled.
+pub(super) fn move_to(browser: &Browser, place: Place, given: Option<String>, adds_entry: bool) {
+    PLACE.set(place);
+    match (given, adds_entry) {
+        (Some(text), true) => browser.run(Command::PushAddress(&text)),
+        (Some(text), false) => browser.run(Command::SetAddress(&text)),
+        (None, true) => {
+            mark_stale();
+            browser.run(Command::PushAddress(&fragment()));
+        }
+        (None, false) => {}
+    }
+}
+
+fn fragment() -> String {
+    PLACE.with_borrow(|place| place.address(current::for_address()))
+}
+
 /// Takes this frame's link. `touched` tells a change by the visitor from one that the page made by itself.
 pub(super) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
+    if !PLACE.with_borrow(Place::follows_run) {
+        return;
+    }
     let now = Link { moment: if playing { Moment::default() } else { link.moment }, ..link.clone() };
     ADDRESS.with_borrow_mut(|address| {
         let changed = address.seen.as_ref().is_some_and(|seen| *seen != now);
@@ -64,5 +94,5 @@ fn write_after(browser: &Browser, millis: u32) -> Timeout {
 
 fn write(browser: &Browser) {
     ADDRESS.with_borrow_mut(|address| (address.settled, address.latest) = (None, None));
-    browser.run(Command::SetAddress(&current::for_address()));
+    browser.run(Command::SetAddress(&fragment()));
 }

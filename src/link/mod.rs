@@ -3,6 +3,7 @@
 
 mod address;
 mod current;
+mod history;
 mod open;
 mod pending;
 
@@ -31,7 +32,7 @@ pub(crate) fn plugin(app: &mut App) {
     let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
     app.add_systems(OnExit(LinkState::Opening), open::finish);
     app.add_systems(Update, opening.in_set(BeforeSimulate::OpenLink));
-    app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
+    app.add_systems(Update, (history::follow, current::follow).chain().in_set(AppSystems::Publish));
 }
 
 fn receive(mut opener: NonSendMut<Opener>) {
@@ -49,5 +50,12 @@ pub fn switchyard_link() -> String {
 /// Begins to open a link. Returns what is wrong with it, or nothing.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
-    open::Request::read(fragment).map(|request| INBOX.set(Some(request))).err()
+    open::Request::read(fragment, open::Source::App).map(|request| INBOX.set(Some(request))).err()
+}
+
+/// The same for a link that is already in the address bar; for `web/shell/history.mjs`.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+pub fn switchyard_navigate(fragment: &str, is_same_run: bool) -> Option<String> {
+    let source = if is_same_run { open::Source::SameRun } else { open::Source::History };
+    open::Request::read(fragment, source).map(|request| INBOX.set(Some(request))).err()
 }

@@ -1,12 +1,13 @@
 //! The state of opening a link, from the request until its run is on the page or it has failed.
 
+use crate::present::Presenter;
 use std::sync::Arc;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::Lab;
-use switchyard_link::{Base, Camera, Display, Link, Opening};
+use switchyard_link::{Base, Camera, Display, Link, Opening, Presentation};
 
 use super::pending::{Outcome, PendingLink};
 use super::{address, current};
@@ -26,13 +27,29 @@ pub(super) struct Request {
     link: Box<Link>,
     /// The fragment as it was spelled, for the address bar.
     text: String,
+    source: Source,
+}
+
+/// Where a link comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Source {
+    /// The app, a script or a host page.
+    App,
+    /// The address bar, or Back and Forward.
+    History,
+    /// A history entry of the run that is already shown.
+    SameRun,
 }
 
 impl Request {
-    pub(super) fn read(fragment: &str) -> Result<Request, String> {
+    pub(super) fn read(fragment: &str, source: Source) -> Result<Request, String> {
         let link = Box::new(Link::read(fragment).map_err(|error| error.to_string())?);
         address::leave();
-        Ok(Request { link, text: fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned() })
+        Ok(Request {
+            link,
+            source,
+            text: fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned(),
+        })
     }
 }
 
@@ -44,6 +61,8 @@ enum State {
     Working(Box<PendingLink>),
     /// A host page has dropped the link, and the page still has to clean up after it.
     Dropped,
+    /// The link only moves between pages or demonstrations, and keeps the run.
+    Move(Box<Link>),
 }
 
 /// The resource that opens links, one at a time. It is not `Send`, because a replay that it runs may hold a callback.
@@ -52,6 +71,10 @@ pub(crate) struct Opener {
     state: State,
     /// The address to show once the link is open. None if the link only restores a visitor's file after a crash.
     text: Option<String>,
+    /// That address, in the frame in which the link has opened.
+    pub(super) opened_text: Option<String>,
+    /// Whether the browser already has a history entry for the link.
+    pub(super) has_entry: bool,
     holds_first_picture: bool,
     failure: Option<String>,
     /// The base of the last link that was opened.
@@ -67,6 +90,8 @@ impl Opener {
             browser: browser.clone(),
             state: State::Idle,
             text: None,
+            opened_text: None,
+            has_entry: false,
             holds_first_picture: false,
             failure: None,
             linked_base: default(),
@@ -92,7 +117,7 @@ impl Opener {
 
     /// Starts opening a link, in place of any that is under way.
     pub(crate) fn open(&mut self, fragment: &str) -> Result<(), String> {
-        Request::read(fragment).map(|request| self.start(request))
+        Request::read(fragment, Source::App).map(|request| self.start(request))
     }
 
     /// Restarts an embedded figure from the link that its author gave it, unless the visitor's own file is running.
@@ -104,7 +129,9 @@ impl Opener {
 
     pub(super) fn start(&mut self, mut request: Request) {
         request.link.questions &= self.browser.has_controls();
-        self.state = State::Requested(request.link);
+        let keeps_run = request.link.page.is_some() || request.source == Source::SameRun;
+        self.state = if keeps_run { State::Move(request.link) } else { State::Requested(request.link) };
+        self.has_entry = request.source != Source::App;
         self.text = Some(request.text);
         self.failure = None;
     }
@@ -143,8 +170,9 @@ impl Opener {
         self.tab = opening.link.display.tab;
         if let Some(text) = self.text.take() {
             self.linked_base = opening.link.origin.base.clone();
-            self.browser.run(Command::SetAddress(&text));
+            self.opened_text = Some(text);
         }
+        shown.move_to(&opening.link, self.has_entry);
         shown.take(opening, pending.lab);
         if let Some(case) = pending.case {
             shown.labs.investigate(case, shown.simulation.run);
@@ -161,11 +189,24 @@ pub(super) struct Shown<'w> {
     comparison: ResMut<'w, Comparison>,
     page: ResMut<'w, Page>,
     planning: ResMut<'w, Planning>,
+    presenter: ResMut<'w, Presenter>,
     selected: ResMut<'w, Selected>,
     look: MessageWriter<'w, LookAt>,
 }
 
 impl Shown<'_> {
+    /// A link from the history also leaves the presenter view, but opening a lab doesn't.
+    fn move_to(&mut self, link: &Link, is_from_history: bool) {
+        self.page.0.full_page = link.page;
+        let is_lesson = link.questions || matches!(link.origin.base, Base::Incident(_));
+        if let Some(presentation) = link.present {
+            self.page.0.projector = true;
+            self.presenter.request(if is_lesson { Presentation::Menu } else { presentation });
+        } else if is_from_history && !is_lesson && link.page.is_none() {
+            self.page.0.projector = false;
+        }
+    }
+
     fn take(&mut self, opening: Opening, lab: Option<(Base, Arc<Lab>)>) {
         let Link { display, compared, what_if, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening, &mut self.selected);
@@ -211,6 +252,12 @@ pub(super) fn work(
         }
         State::Working(pending) => Some(pending),
         State::Dropped => None,
+        State::Move(link) => {
+            shown.move_to(&link, opener.has_entry);
+            opener.opened_text = opener.text.take();
+            address::mark_stale();
+            return commands.switch_to(LinkState::Idle);
+        }
     };
     if let Some(mut pending) = pending {
         match pending.advance(

@@ -61,8 +61,7 @@ struct Made {
     colours: Colouring,
     /// Changes in the terminal.
     typed: u32,
-    /// What the past may take.
-    bound: u32,
+
     price: Option<Price>,
     shows_gap: bool,
     at: f64,
@@ -91,7 +90,7 @@ pub(super) fn refresh(
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
-        bound: simulation.time().bound(),
+
         price: world.price(),
         shows_gap: captions.shown().focus.shows_gap,
         at: time.elapsed_secs_f64(),
@@ -129,6 +128,7 @@ pub(super) fn refresh(
                 baseline_progress: None,
                 ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
                     .then(|| LedgerView::of(world)),
+                hidden_tabs: switchyard_panels::hidden_tabs(world),
                 has_manual: browser.has_manual(),
                 tape: TapeView::of(simulation.time()),
                 lab: None,

@@ -5,6 +5,7 @@
 //! perhaps twice, and what is left to the scene is told to the camera.
 
 mod forecast;
+mod full_page;
 mod inference;
 mod mirror;
 
@@ -30,7 +31,7 @@ use switchyard_view::page::PageState;
 
 pub(crate) use self::mirror::Shown;
 use crate::app::{AppSystems, InputSource};
-use crate::browser::Browser;
+use crate::browser::{Browser, Command};
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
 use crate::driver::Simulation;
@@ -90,7 +91,7 @@ struct Terminal(Session);
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<forecast::ForecastSteps>().add_message::<PageMessage>();
     app.init_non_send::<inference::DayOutlook>();
-    app.add_plugins(crate::gui::plugin);
+    app.add_plugins((crate::gui::plugin, full_page::plugin));
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
         .init_resource::<Terminal>()
@@ -116,7 +117,7 @@ fn carry_out(
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     (scene, sight, orbit, captions): (Res<CurrentScene>, Res<Sight>, Res<Orbit>, Res<Captions>),
-    lesson: Res<State<Lesson>>,
+    (lesson, browser): (Res<State<Lesson>>, Res<Browser>),
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
     mut terminal: ResMut<Terminal>,
@@ -133,7 +134,8 @@ fn carry_out(
                 debug_assert!(is_handled, "{intent:?} was routed to the page, which doesn't handle it");
             }
             PageMessage::ToggleTheme => {
-                look.0 = if look.0 == Theme::Dark { Theme::Light } else { Theme::Dark }
+                look.0 = if look.0 == Theme::Dark { Theme::Light } else { Theme::Dark };
+                browser.run(Command::SetTheme { is_light: look.0 == Theme::Light });
             }
             PageMessage::Enter(line) => {
                 // In an incident, buttons all over the page enter lines.
@@ -205,16 +207,12 @@ fn capture_input(
         layer.is_some_and(|layer| layer.order != egui::Order::Background)
     };
     let pointer = window.cursor_position().into_iter().chain(fingers).any(on_panel)
-        || page.0.policies
         || page.0.menu.is_some()
         || page.0.pen.is_some()
         || ctx.egui_is_using_pointer()
         || egui::Popup::is_any_open(ctx);
-    let keyboard = ctx.egui_wants_keyboard_input()
-        || page.0.policies
-        || page.0.new_cluster
-        || page.0.replay_check
-        || page.0.menu.is_some();
+    let keyboard =
+        ctx.egui_wants_keyboard_input() || page.0.new_cluster || page.0.replay_check || page.0.menu.is_some();
     captured.set_if_neq(InputCapture { pointer, keyboard });
     Ok(())
 }
@@ -226,7 +224,7 @@ fn draw(
     mut page_ui: Local<PageUi>,
     (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
-    (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
+    (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::redraw::RedrawState>),
     (presenter, browser, mut scripting): (Res<Presenter>, Res<Browser>, ResMut<Scripting>),
@@ -252,7 +250,7 @@ fn draw(
         redraw.wake();
     }
     let free = drawn.free;
-    (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
+    drawn_caption.band = drawn.caption;
     (drawn_caption.breadcrumb, scripting.room) = (drawn.breadcrumb, drawn.editor);
     drawn_caption.gap = drawn.gap;
     if let Some(how) = drawn.enlarge {

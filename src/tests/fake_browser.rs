@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
+use switchyard_panels::system_text::TextImage;
 
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
@@ -21,6 +22,9 @@ pub(super) struct FakeBrowser(Mutex<Contents>);
 pub(super) struct Contents {
     /// The fragment in the address bar.
     pub(super) address: String,
+    /// The earlier entries of the history, oldest first.
+    pub(super) history: Vec<String>,
+    pub(super) title: String,
     pub(super) link_error: String,
     pub(super) shared_links: Vec<String>,
     pub(super) saved_files: Vec<String>,
@@ -51,6 +55,11 @@ impl Platform for FakeBrowser {
         match command {
             Command::Fail { kind, detail } => panic!("the app failed ({kind}): {detail}"),
             Command::SetAddress(fragment) => contents.address = fragment.to_owned(),
+            Command::PushAddress(fragment) => {
+                let before = std::mem::replace(&mut contents.address, fragment.to_owned());
+                contents.history.push(before);
+            }
+            Command::SetTitle(title) => contents.title = title.to_owned(),
             Command::ShowLinkError(message) => contents.link_error = message.to_owned(),
             Command::Share { fragment, .. } => contents.shared_links.push(fragment.to_owned()),
             Command::Save { name, .. } => contents.saved_files.push(name.to_owned()),
@@ -102,7 +111,15 @@ impl Platform for FakeBrowser {
         String::new()
     }
 
-    fn finished_labs(&self) -> String {
+    fn is_caption_hovered(&self) -> bool {
+        false
+    }
+
+    fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8> {
+        vec![0; 4 * image.pixels[0] * image.pixels[1]]
+    }
+
+    fn labs(&self, _: &str) -> String {
         String::new()
     }
 

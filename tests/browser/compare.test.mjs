@@ -80,7 +80,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.press('5');
   await visited.press('Run comparison');
   const { words, command, tables } = await results(visited);
-  assert.match(words, /^The mean wait is .* with Backfill \(EASY\) and .* shorter in 5 of 5 seeds\.$/);
+  assert.match(words, /^The mean wait is .* with EASY backfill and .* shorter in 5 of 5 seeds\.$/);
   await visited.press('Copy command');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');
@@ -93,8 +93,8 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, SD`));
   assert.deepEqual((await save(visited, /^Report/)).split('\n'), written.replace(/ --html [^<]*/, '').split('\n'));
 
-  const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), Backfill \(EASY\) starts job (\d+)/)).map(Number);
-  for (const [policy, title] of [['fcfs', 'Strict FIFO'], ['easy-machine', 'Backfill (EASY)']]) {
+  const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), EASY backfill starts job (\d+)/)).map(Number);
+  for (const [policy, title] of [['fcfs', 'FCFS'], ['easy-machine', 'EASY backfill']]) {
     await visited.press(`Show job ${job} with ${title}`);
     const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing);
     assert.equal(Math.floor(state.now_micros / 1e6), minutes * 60 + seconds);
@@ -109,7 +109,7 @@ test('a year of jobs runs to the end, and opens at any moment', needs(KTH), asyn
   await visited.drop(tracePath(KTH));
   await visited.press('Run all jobs: The cluster that the trace declares');
   const { words, command } = await results(visited);
-  assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs finished/);
+  assert.match(words, /^With EASY backfill, 28,4\d\d jobs finished/);
   const { written } = await run(command, '--starts', 'starts.csv');
   assert.ok((await save(visited, /^Start times/)) === written, 'the same schedule');
 

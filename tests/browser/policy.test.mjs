@@ -74,7 +74,7 @@ test('the list opens during a lab too, and Escape gives the keys back', async (t
   await visited.act({ lab: { open: 'backfill' } });
   await visited.until('the lab', (state) => state.lab?.ready);
   await visited.key('s');
-  await visited.locate(/^Backfill \(EASY\)/);
+  await visited.locate(/^EASY backfill/);
   await visited.key('Escape');
   await visited.key('b');
   await visited.until('the key works', (state) => state.backfill);

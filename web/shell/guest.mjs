@@ -27,6 +27,11 @@ export function surroundings() {
   ].reduce((bits, isSet, place) => (isSet ? bits | (1 << place) : bits), 0);
 }
 
+/** The HTML follows the theme that the visitor chooses in the app. @param {boolean} isLight */
+export function setTheme(isLight) {
+  root.dataset.theme = isLight ? 'light' : 'dark';
+}
+
 /** Gives the keys back to the host. */
 export function leave() {
   // After the app's frame, which must not be entered again by an event.
@@ -66,7 +71,7 @@ export function setUpEmbedding(canvas) {
   root.dataset.framed = '';
   // bevy_egui adds a field with `autofocus`, which browsers follow or complain of.
   Object.defineProperty(HTMLInputElement.prototype, 'autofocus', { get: () => false, set() {} });
-  canvas.addEventListener('pointerdown', () => root.toggleAttribute('data-pointer', true));
+  element('stage').addEventListener('pointerdown', () => root.toggleAttribute('data-pointer', true));
   addEventListener('keyup', ({ key }) => key === 'Tab' && root.removeAttribute('data-pointer'), true);
   // A screen reader that reads the article is not interrupted by the figure.
   const followFocus = () => { element('live').ariaLive = document.hasFocus() ? 'polite' : 'off'; };

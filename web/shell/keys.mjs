@@ -4,6 +4,7 @@ import { listScrolls } from './claims.mjs';
 import { leave } from './guest.mjs';
 import { options } from './options.mjs';
 import { isInSight } from './sight.mjs';
+import { scrollText } from './text/main.mjs';
 
 /** With these, text fields of the app copy, cut, paste, select all and undo. */
 const EDITING = new Set(['a', 'c', 'v', 'x', 'z']);
@@ -34,6 +35,10 @@ export function keepBrowserKeys() {
     if (options.framed && !event.isTrusted) return;
     if (document.querySelector('dialog[open]')) return;
     if (event.target instanceof Element && event.target.closest('#script')) return;
+    if (event.type === 'keydown' && event.isTrusted && !isBrowserKey(event) && scrollText(event.key)) {
+      event.preventDefault();
+      return event.stopImmediatePropagation();
+    }
     const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
     const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
     if (counts) last = event.key;

@@ -1,4 +1,4 @@
-// The page's address as a link: read at the start and when it changes, and replaced as the app says.
+// The link that the page starts with, and its links to other pages.
 
 import { keptLink } from './kept.mjs';
 import { notify } from './notice.mjs';
@@ -19,7 +19,7 @@ const manual = options.framed ? null : document.querySelector('link[rel=help]')?
  * Nothing for an anchor such as `#top`.
  * @param {string} address
  */
-function fragmentOf(address) {
+export function fragmentOf(address) {
   const fragment = new URL(address).hash.slice(1);
   return fragment === '' || /=|%(25)?3d/i.test(fragment) ? fragment : undefined;
 }
@@ -27,6 +27,10 @@ function fragmentOf(address) {
 export function first() {
   started = true;
   return keptLink() ?? inAddress();
+}
+
+export function hasStarted() {
+  return started;
 }
 
 export function inAddress() {
@@ -61,27 +65,4 @@ export function openEssay() {
 
 export function openManual() {
   if (manual) window.open(manual, '_blank', 'noopener');
-}
-
-/** @param {string} fragment */
-export function setAddress(fragment) {
-  // Nobody sees the address of a frame, and its host may rely on the one that it gave.
-  if (options.framed) return;
-  const address = Object.assign(new URL(location.href), { hash: fragment }).href;
-  try {
-    if (address !== location.href) history.replaceState(history.state, '', address);
-  } catch {
-    // Denied in a sandbox; Share still has the link.
-  }
-}
-
-export function watchAddress() {
-  addEventListener('hashchange', ({ oldURL, newURL }) => {
-    const fragment = fragmentOf(newURL);
-    if (!started || fragment === undefined || (fragment === '' && !fragmentOf(oldURL))) return;
-    const problem = window.wasmBindings?.switchyard_open_link(fragment);
-    if (!problem) return;
-    notify(problem);
-    setAddress(fragmentOf(oldURL) ?? '');
-  });
 }

@@ -4,12 +4,13 @@
 import * as classroom from './classroom/main.mjs';
 import { resumeRecording } from './classroom/recorder.mjs';
 import { watchAssignments } from './classroom/student.mjs';
-import { showControls, watchControls } from './controls.mjs';
+import { showControls, showText, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile, pickFolder } from './files.mjs';
 import * as guest from './guest.mjs';
+import * as history from './history.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
 import * as link from './link.mjs';
@@ -21,6 +22,8 @@ import * as progress from './progress.mjs';
 import * as save from './save.mjs';
 import * as script from './script/main.mjs';
 import * as stored from './stored.mjs';
+import { isCaptionHovered } from './text/main.mjs';
+import { rasterize } from './text/rasterize.mjs';
 import { hasWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
 
@@ -30,7 +33,8 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { classroom, fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, script, showControls, stored, workers };
+const text = { show: showText, isCaptionHovered, rasterize };
+window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, script, showControls, stored, text, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -47,7 +51,7 @@ ignoreFalsePointerOut(canvas);
 guest.setUpEmbedding(canvas);
 watchControls();
 watchFiles();
-link.watchAddress();
+history.watchHistory();
 watchAssignments();
 resumeRecording();
 messages.watchMessages();

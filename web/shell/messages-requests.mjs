@@ -63,7 +63,7 @@ export const COMMANDS = {
   selectJob: act({ job }, ({ job }) => ({ select: { job } })),
   selectNode: act({ node: index }, ({ node }) => ({ select: { node } })),
   clearSelection: act({}, () => ({ select: null })),
-  openTab: act({ tab: oneOf('charts', 'gantt', 'queue', 'queues', 'inference', 'raft', 'terminal', 'events', 'invariants', 'compare', 'now', 'automation', 'script') }, ({ tab }) => ({ open_tab: tab })),
+  openTab: act({ tab: oneOf('charts', 'gantt', 'queue', 'queues', 'inference', 'raft', 'terminal', 'events', 'invariants', 'compare', 'now', 'automation', 'policy', 'script') }, ({ tab }) => ({ open_tab: tab })),
   colorBy: act({ by: oneOf('account', 'job', 'state', 'utilization', 'wait', 'term') }, ({ by }) => ({ colour_by: by === 'utilization' ? 'utilisation' : by })),
   colourBy: act({ by: oneOf('account', 'job', 'state', 'utilisation', 'wait', 'term') }, ({ by }) => ({ colour_by: by })),
   setCaptions: { rules: { on: oneOf(true, false) }, line: ({ on }) => `captions ${on}` },

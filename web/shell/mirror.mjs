@@ -1,10 +1,13 @@
 // Keeps invisible HTML elements over the canvas, one for each control and text that the app paints. They stay from one
 // update to the next, so that a screen reader keeps its place.
 
+import { blockNamed } from './text/main.mjs';
+import { setChildren } from './text/render.mjs';
+
 /**
  * @typedef {object} Item
  * @property {string} id
- * @property {string} role an ARIA role, or `text`
+ * @property {string} role an ARIA role, `text`, or `html` for the place of a visible block
  * @property {string} name
  * @property {number[]} box left, top, width and height in CSS pixels
  * @property {Record<string, string>} attributes
@@ -17,12 +20,12 @@ const TAGS = {
   slider: 'input', textbox: 'input', spinbutton: 'input',
 };
 const NAMED_BY_CONTENT = new Set(['p', 'h2', 'button']);
-const ROLES_OF_TAGS = new Set(['text', 'paragraph', 'heading', 'region', 'button', 'slider', 'textbox']);
+const ROLES_OF_TAGS = new Set(['html', 'text', 'paragraph', 'heading', 'region', 'button', 'slider', 'textbox']);
 const TEXT_FIELD = { type: 'text', autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false' };
 /** @type {Record<string, Record<string, string>>} */
 const FIXED = { slider: { type: 'range' }, textbox: TEXT_FIELD, spinbutton: TEXT_FIELD, region: { tabindex: '-1' }, dialog: { tabindex: '-1' } };
 
-/** @type {WeakMap<Element, { attributes: Record<string, string>, place: string }>} */
+/** @type {WeakMap<Element, { attributes: Record<string, string>, place: string, name: string }>} */
 const written = new WeakMap();
 
 /**
@@ -60,14 +63,16 @@ function tagOf(item) {
  * @param {number[]} origin
  */
 function update(element, item, origin) {
-  const before = written.get(element) ?? { attributes: {}, place: '' };
+  const before = written.get(element) ?? { attributes: {}, place: '', name: '' };
   /** @type {Record<string, string>} */
-  const attributes = { 'data-id': item.id, ...FIXED[item.role], ...item.attributes };
+  const attributes = { class: 'mirror', 'data-id': item.id, ...FIXED[item.role], ...item.attributes };
   if (!ROLES_OF_TAGS.has(item.role)) attributes.role = item.role;
-  if (!NAMED_BY_CONTENT.has(element.localName)) {
+  if (item.role === 'html') {
+    setChildren(element, [blockNamed(item.name).element]);
+  } else if (!NAMED_BY_CONTENT.has(element.localName)) {
     attributes['aria-label'] = item.name;
     mirror(element, item.children, item.box);
-  } else if (element.textContent !== item.name) {
+  } else if (before.name !== item.name) {
     element.textContent = item.name;
   }
   for (const name of Object.keys(before.attributes)) if (!(name in attributes)) element.removeAttribute(name);
@@ -76,7 +81,7 @@ function update(element, item, origin) {
   const place = `left:${left - origin[0]}px;top:${top - origin[1]}px;width:${width}px;height:${height}px`;
   if (place !== before.place) element.style.cssText = place;
   if (element instanceof HTMLInputElement) updateField(element, attributes, before.attributes);
-  written.set(element, { attributes, place });
+  written.set(element, { attributes, place, name: item.name });
 }
 
 /**

@@ -1,35 +1,40 @@
-// Which labs the visitor has finished. A frame stores nothing on its host's behalf, so there the list lasts as long as the page.
+// Which labs the visitor has started and finished. A frame stores nothing on its host's behalf, so there the lists last as long as the page.
 
 import { options } from './options.mjs';
 
-const KEY = 'switchyard-labs-done';
-let names = '';
+/** @typedef {'started' | 'done'} Stage */
 
-/** The names of the finished labs, separated by spaces. Another tab may have added to them. */
-export function finishedLabs() {
+const names = { started: '', done: '' };
+
+/**
+ * The names of the labs at this stage, separated by spaces. Another tab may have added to them.
+ * @param {Stage} stage
+ */
+export function labs(stage) {
   try {
-    if (!options.framed) names = localStorage.getItem(KEY) ?? names;
+    if (!options.framed) names[stage] = localStorage.getItem(`switchyard-labs-${stage}`) ?? names[stage];
   } catch {
     // The browser denies storage.
   }
-  return names;
+  return names[stage];
 }
 
-/** @param {string} name */
-export function finishLab(name) {
-  save([...new Set([...finishedLabs().split(' '), name])].join(' ').trim());
+/** @param {string} name @param {Stage} stage */
+export function markLab(name, stage) {
+  save(stage, [...new Set([...labs(stage).split(' '), name])].join(' ').trim());
 }
 
 export function resetProgress() {
-  save('');
+  save('started', '');
+  save('done', '');
 }
 
-/** @param {string} list */
-function save(list) {
-  names = list;
+/** @param {Stage} stage @param {string} list */
+function save(stage, list) {
+  names[stage] = list;
   try {
-    if (!options.framed) localStorage.setItem(KEY, list);
+    if (!options.framed) localStorage.setItem(`switchyard-labs-${stage}`, list);
   } catch {
-    // Denied or full: the list lasts as long as the page.
+    // Storage is denied or full, so the list lasts as long as the page.
   }
 }

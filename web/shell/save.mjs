@@ -3,6 +3,7 @@
 import { find } from './elements.mjs';
 import { notify } from './notice.mjs';
 import { copyText } from './report.mjs';
+import { paintText } from './text/paint.mjs';
 
 /** A browser may ask where to save before it reads the file. */
 const KEEP_MS = 60_000;
@@ -57,7 +58,12 @@ export function scene(name, [left, top, width, height]) {
   const canvas = document.createElement('canvas');
   canvas.width = width * whole.width;
   canvas.height = height * whole.height;
-  canvas.getContext('2d')?.drawImage(whole, -Math.round(left * whole.width), -Math.round(top * whole.height));
+  const context = canvas.getContext('2d');
+  if (!context) return noPicture(name);
+  context.translate(-Math.round(left * whole.width), -Math.round(top * whole.height));
+  context.drawImage(whole, 0, 0);
+  context.scale(whole.width / whole.clientWidth, whole.height / whole.clientHeight);
+  paintText(context);
   downloadCanvas(name, canvas);
 }
 

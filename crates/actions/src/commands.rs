@@ -89,7 +89,7 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             format!("You asked replica {} how many jobs have been accepted.", at.letter())),
         Command::SetBackfill(on) => row(Switch, None, "Toggle backfill",
             format!("You turned backfill {}.", if *on { "on" } else { "off" })),
-        Command::SetPolicy(name) => row(Switch, None, name,
+        Command::SetPolicy(name) => row(Switch, None, policy_title(name),
             format!("You changed the scheduling policy to {}.", policy_title(name))),
         Command::SetScript(_) => row(Switch, None, "Run your scheduler",
             "You switched to your own scheduler.".to_owned()),

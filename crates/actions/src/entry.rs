@@ -22,7 +22,9 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
         Some(Entry::Request(request)) => match request.op {
             Op::Submit(spec) => format!("{} is accepted.", world.names().job_title(spec.id)),
             Op::SetBackfill(on) => format!("Backfill is turned {}.", if on { "on" } else { "off" }),
-            Op::SetPolicy(name) => format!("The scheduling policy changes to {name}."),
+            Op::SetPolicy(name) => {
+                format!("The scheduling policy changes to {}.", crate::policy::policy_title(&name))
+            }
             Op::Order { order: Order::Cancel(job), .. } if is_scaled_down(world, job) => {
                 format!("The autoscaler removes {}.", world.names().job_phrase(job))
             }

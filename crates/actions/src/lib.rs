@@ -22,12 +22,13 @@ pub mod kubernetes;
 pub mod mark;
 pub mod message;
 pub mod pace;
-pub mod past;
+mod past;
 pub mod policy;
 pub mod queue;
 pub mod quorum;
 pub mod requests;
 pub mod resolve;
+pub mod scenes;
 pub mod selection;
 
 pub mod slots;

@@ -29,10 +29,10 @@ pub const EASY: &str =
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
 const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len() + 1] = [
-    ("fcfs", "Strict FIFO", None),
+    ("fcfs", "FCFS", None),
     ("sjf", "Shortest job first", None),
     ("easy", "EASY (aggregate)", Some("Backfill that reserves enough resources for the first job, but not specific nodes.")),
-    ("easy-machine", "Backfill (EASY)", Some(EASY)),
+    ("easy-machine", "EASY backfill", Some(EASY)),
     ("easy-aggregate", "EASY (strict)", Some("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue.")),
     ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
     ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
@@ -170,8 +170,8 @@ impl PolicyView {
     /// What that means.
     pub fn words(&self) -> String {
         match &self.asked {
-            None => format!("{}: {}", self.name, self.meaning),
-            Some((asked, still)) => format!("You requested {asked}. {still}"),
+            None => format!("{}: {}", policy_title(&self.name), self.meaning),
+            Some((asked, still)) => format!("Switching to {}. {still}", policy_title(asked)),
         }
     }
 }
@@ -328,10 +328,11 @@ mod tests {
         let view = PolicyView::of(&world);
         assert_eq!(
             (&*view.name, &*view.state()),
-            ("easy-machine", "Backfill (EASY), switching to EASY (aggregate)")
+            ("easy-machine", "EASY backfill, switching to EASY (aggregate)")
         );
         assert!(
-            view.words().starts_with("You requested easy. The change takes effect once a majority"),
+            view.words()
+                .starts_with("Switching to EASY (aggregate). The change takes effect once a majority"),
             "{}",
             view.words()
         );
@@ -340,6 +341,6 @@ mod tests {
         assert_eq!((&*view.state(), view.asked), ("EASY (aggregate)", None));
         world.apply(Command::SetBackfill(false)).unwrap();
         pass(&mut world, 1);
-        assert_eq!(PolicyView::of(&world).state(), "Strict FIFO", "backfill off is a policy with a name");
+        assert_eq!(PolicyView::of(&world).state(), "FCFS", "backfill off is a policy with a name");
     }
 }

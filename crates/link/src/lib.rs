@@ -15,6 +15,7 @@ mod packing;
 mod parts;
 #[cfg(test)]
 mod plan_tests;
+mod presentation;
 mod read;
 mod share;
 #[cfg(test)]
@@ -29,11 +30,12 @@ pub use limits::{LAST_MOMENT, MOST_CHARS};
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
 pub use parts::{pack, read_moves, unpack, write_moves};
+pub use presentation::Presentation;
 pub use share::report;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::camera::View;
 use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{Colouring, Intent, LaneOf, Tab};
+use switchyard_actions::intent::{Colouring, FullPage, Intent, LaneOf, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
@@ -66,6 +68,9 @@ pub struct Link {
     pub compared: Option<Compared>,
     /// The New cluster form opens with this question.
     pub what_if: Option<Question>,
+    /// A link to a page says nothing else, and leaves the run behind the page alone.
+    pub page: Option<FullPage>,
+    pub present: Option<Presentation>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::pace;
+use switchyard_actions::scenes::Scene;
 use switchyard_engine::compare::Plan;
 use switchyard_engine::given::{FileChecksums, Given};
 use switchyard_engine::planned::Planned;
@@ -17,7 +18,7 @@ use switchyard_sim::Scenario;
 use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
 use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
-use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, limits};
+use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, Presentation, limits};
 
 const SECONDS: &str = "seconds or a duration, such as 90.5 or 2h";
 const WHOLE: &str = "a whole number";
@@ -227,6 +228,16 @@ impl Link {
         if let Some(packed) = keys.text("z") {
             keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
         }
+        if let Some(page) = keys.text("page").and_then(value_of) {
+            return Ok(Link { page: Some(page), ..Link::default() });
+        }
+        // A scene stands for its keys, which the link's own keys override.
+        if let Some(scene) =
+            keys.get::<Scene>("scene", "cluster, llama3, inference, quotas or scheduler", value_of)?
+        {
+            keys.pairs = [scene.plan().entries().collect(), pairs(scene.display_keys()), keys.pairs].concat();
+        }
+        let present = keys.text("present").and_then(Presentation::read);
         let ticket = keys
             .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
         if let Some(ticket) = ticket {
@@ -236,6 +247,7 @@ impl Link {
                 origin,
                 paused: keys.flag("paused")?,
                 display: keys.display(),
+                present,
                 ..Link::default()
             });
         }
@@ -266,6 +278,8 @@ impl Link {
             display: keys.display(),
             compared: keys.compared()?,
             what_if: keys.question()?,
+            page: None,
+            present,
         };
         if !keys.is_known.get() && !keys.pairs.is_empty() {
             return Err(LinkError::NoKeys);

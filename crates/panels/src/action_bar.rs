@@ -1,6 +1,7 @@
 //! The bar along the bottom: playback on the left, the four actions in the middle, and the cluster on the right.
 
 use egui::{Align, Align2, FontId, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use switchyard_actions::intent::FullPage;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::pace;
@@ -15,7 +16,7 @@ use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
-use crate::policy::cluster_menu;
+
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, tooltip};
@@ -40,7 +41,6 @@ pub(crate) struct BarOutput {
     /// Where the timeline goes, if that is not the bar's upper edge.
     pub(crate) timeline: Option<Rect>,
     pub(crate) enlarge: Option<Enlarge>,
-    pub(crate) has_cluster_menu: bool,
 }
 
 pub(crate) fn action_bar_ui(
@@ -94,15 +94,10 @@ pub(crate) fn action_bar_ui(
             let control = Control::new("Cluster", Look::Quiet).label(&view.bar.cluster).with_menu();
             let rect =
                 end.with_min_x(end.right() - control.width(ui).min(end.width())).translate(vec2(8.0, 0.0));
-            let button = control
-                .show(ui, ui.id().with("cluster"), rect)
+            let about = "Choose another scene or scheduler, or build your own cluster";
+            control
+                .sends(ui, rect, Intent::ShowPage(Some(FullPage::Scenes)), about, out)
                 .named(|| format!("Cluster: {}", view.bar.cluster));
-            let about = tooltip(
-                "Change the scheduler or its policy, or start a new cluster",
-                &Intent::ShowPolicies(true),
-            );
-            cluster_menu(ui, &button.explained(&about), &view.bar, view.state.policies, out);
-            output.has_cluster_menu = true;
         }
         None => {}
     }

@@ -1,5 +1,6 @@
 //! The Details panel: a row of numbers, five tabs, and the view that is open.
 
+use crate::copy::copy_ui;
 use egui::{
     Align, Align2, FontId, Label, Layout, Rect, RichText, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
     WidgetType, pos2, vec2,
@@ -58,7 +59,7 @@ pub(crate) fn details_ui(
     if is_script && panel.height() < LOW_FOR_SCRIPT {
         // Even the tabs have to give way. A lab opens and closes the view itself.
         if page.lab.is_none() {
-            title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
+            title_ui(ui, take_top(&mut rest, 32.0), (page, view), controls != Controls::None, out);
             rest.min.y -= 6.0;
         }
     } else if controls == Controls::Full && !page.lab.as_ref().is_some_and(is_cramped) {
@@ -68,12 +69,13 @@ pub(crate) fn details_ui(
         {
             numbers_ui(ui, &page.metrics, take_top(&mut rest, 72.0));
         }
-        let tabs = take_top(&mut rest, row_height + 8.0);
+        let mut tabs = take_top(&mut rest, row_height + 8.0);
         ui.painter().hline(panel.x_range(), tabs.bottom(), Stroke::new(1.0, UiColours::of(ui).line));
+        let copy = take_right(&mut tabs, 32.0);
         tabs_ui(ui, tabs, view.tab(), page.selected.is_some(), out);
+        copy_ui(ui, copy.shrink2(vec2(0.0, 3.0)).translate(vec2(8.0, 0.0)), page, view);
         rest.min.y += 8.0;
-        let mut row =
-            views_ui(ui, &mut rest, (view.tab(), page.metrics.model_replicas.is_some()), row_height, out);
+        let mut row = views_ui(ui, &mut rest, (view.tab(), &page.hidden_tabs), row_height, out);
         if tools_width(view) > 0.0 {
             if row.is_none_or(|row| row.width() < tools_width(view)) {
                 row = Some(take_top(&mut rest, row_height));
@@ -87,7 +89,7 @@ pub(crate) fn details_ui(
             }
         }
     } else {
-        title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
+        title_ui(ui, take_top(&mut rest, 32.0), (page, view), controls != Controls::None, out);
     }
     // An id for each view, or they would share one scroll position.
     let body = UiBuilder::new()
@@ -139,6 +141,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Script => {}
+        TabView::Policy => crate::policy::policy_ui(ui, &page.bar.policy, out),
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
         TabView::Selected(None) => {
             ui.label(muted(ui, "Select a rack, node, replica or job in the scene."));
@@ -240,24 +243,24 @@ fn tabs_ui(ui: &Ui, row: Rect, open: Tab, has_selection: bool, out: &mut Outbox)
 fn views_ui(
     ui: &Ui,
     rest: &mut Rect,
-    (open, has_services): (Tab, bool),
+    (open, hidden): (Tab, &[Tab]),
     height: f32,
     out: &mut Outbox,
 ) -> Option<Rect> {
-    let (_, views) = Tab::GROUPS.into_iter().find(|(_, views)| views.len() > 1 && views.contains(&open))?;
+    let (_, views) = Tab::GROUPS.into_iter().find(|(_, views)| views.contains(&open))?;
+    let views = views.iter().filter(|view| **view == open || !hidden.contains(view));
+    let count = Some(views.clone().count()).filter(|count| *count > 1)?;
     let (colors, mut row) = (UiColours::of(ui), take_top(rest, height));
     rest.min.y += 2.0;
-    let views = views.iter().filter(|view| **view != Tab::Inference || has_services || **view == open);
-    let count = views.clone().count();
     let is_tight = count > 5 && row.width() < 400.0;
     let control = |view: &Tab| {
         let look = if *view == open { Look::Raised } else { Look::Quiet };
         Control::new(view.name(), look).size(if is_tight { 12.0 } else { 14.0 })
     };
-    // Five views need less padding, so that their tools still fit beside them. Six need even less to fit on a phone.
+    // Four views need less padding, so that their tools still fit beside them. Six need even less to fit on a phone.
     let saved = match count {
         _ if is_tight => 15.0,
-        5.. => 10.0,
+        4.. => 10.0,
         _ => 0.0,
     };
     let width = |view: &Tab| control(view).width(ui) - saved;
@@ -278,7 +281,13 @@ fn views_ui(
     Some(row)
 }
 
-fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Outbox) {
+fn title_ui(
+    ui: &mut Ui,
+    mut row: Rect,
+    (page, view): (&PageView, &TabView),
+    can_close: bool,
+    out: &mut Outbox,
+) {
     if can_close {
         Control::icon_only("Close", Icon::Close, Look::Quiet).sends(
             ui,
@@ -287,7 +296,9 @@ fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Out
             "",
             out,
         );
+        copy_ui(ui, take_right(&mut row, 32.0), page, view);
     }
+    let tab = view.tab();
     let name = if tab == Tab::Raft { "Raft log" } else { tab.name() };
     let title = muted(ui, name).font(medium_font(13.0));
     row_in(ui, "title", row, Align::Min).add(Label::new(title).truncate()).heading();

@@ -18,9 +18,17 @@ pub(crate) fn definitions() -> FontDefinitions {
         ("mono", include_bytes!("../fonts/mono-400.ttf"), FontFamily::Monospace),
     ];
     let mut all = FontDefinitions::empty();
+    // This font only reserves room for all other characters, which `system_text` draws.
+    all.font_data
+        .insert("blank".to_owned(), Arc::new(FontData::from_static(include_bytes!("../fonts/blank.ttf"))));
     for (name, bytes, family) in fonts {
         all.font_data.insert(name.to_owned(), Arc::new(FontData::from_static(bytes)));
-        all.families.insert(family, vec![name.to_owned()]);
+        all.families.insert(family, vec![name.to_owned(), "blank".to_owned()]);
     }
     all
+}
+
+/// Whether the fonts have a glyph for this character.
+pub(crate) fn covers(character: char) -> bool {
+    character <= '\u{ff}' || "–—‘’“”…↑↓−".contains(character)
 }

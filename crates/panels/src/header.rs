@@ -1,7 +1,7 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
 use egui::{Align2, Rect, Response, Ui, WidgetInfo, WidgetType, vec2};
-use switchyard_actions::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
+use switchyard_actions::intent::{CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
@@ -76,12 +76,18 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, kind: LayoutKind, out:
             items.push(menu_item(ui, "Learn", Intent::Lab(LabIntent::ShowList), out));
             items.push(menu_item(ui, "Details", Intent::ToggleDock, out));
         }
+        let scenes = menu_item(ui, "Scenes", Intent::ShowPage(Some(FullPage::Scenes)), out);
+        items.push(scenes.explained("Choose another cluster or scheduler"));
         let node = view.selected.and_then(Thing::node).unwrap_or(NodeId(0));
         let open = menu_item(ui, "Look inside a node", Intent::OpenNode(Some(node)), out);
         items.push(open.explained("Pull the selected node, or the first one, out of its rack"));
         let plan = menu_item(ui, "New cluster", Intent::ShowNewCluster(true), out);
         items.push(plan.explained("Describe your own cluster, and see what a change would do"));
         items.extend(file_items(ui, out));
+        if view.bar.can_check {
+            let check = menu_item(ui, "Replay check", Intent::ShowReplayCheck(true), out);
+            items.push(check.explained("Compare the replay's waits with those that your trace recorded"));
+        }
         ui.separator();
         items.extend(preference_items(ui, view, out));
         if kind != LayoutKind::Desktop {
@@ -127,8 +133,6 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
 /// What a desktop has in the action bar, on the timeline and in the corners of the scene.
 fn run_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
     let mut items = vec![
-        menu_item(ui, &view.bar.cluster, Intent::ShowPolicies(true), out)
-            .named(|| format!("Cluster: {}", view.bar.cluster)),
         speed_ui(ui, &view.bar, out),
         menu_item(ui, "Draw a partition", Intent::TakePen(Some(CutDirection::Both)), out),
     ];

@@ -24,7 +24,7 @@ pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox
     if wide {
         ui.horizontal_top(|ui| {
             column(ui, INVARIANTS, |ui| drop(ui.label(muted(ui, "Invariant"))));
-            let words = "Sabotage: disable a rule that protects it and see what happens";
+            let words = "Rules that protect it. Turn one off to see what happens.";
             column(ui, 1.0 - INVARIANTS, |ui| drop(ui.label(muted(ui, words))));
         });
         rule(ui);
@@ -39,7 +39,7 @@ pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox
             } else {
                 invariant(ui, row, out);
                 if !row.rules.is_empty() {
-                    ui.label(muted(ui, "Sabotage: disable a rule that protects it"));
+                    ui.label(muted(ui, "Rules that protect it. Turn one off to see what happens."));
                 }
                 rules(ui, row, out);
             }
@@ -81,8 +81,8 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     for &(rule, broken) in &row.rules {
         let response = ui.horizontal(|ui| {
-            let switch = toggle(ui, broken, rule.word(), UiColours::of(ui).bad)
-                .with_node(|node| node.set_description(format!("Disables this rule: {}", rule.rule())));
+            let switch = toggle(ui, !broken, rule.word(), UiColours::of(ui).ok)
+                .with_node(|node| node.set_description(rule.rule()));
             switch.union(sentence(ui, rule, broken))
         });
         let (hint, intent) = match broken {

@@ -29,6 +29,8 @@ pub(crate) enum Icon {
     /// Full screen.
     Expand,
     NewTab,
+    Copy,
+    Check,
 }
 
 /// A mark of 14 px in a row of words.
@@ -192,6 +194,11 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.76, 0.5), (1.05, 0.5)]);
             pen.line(&[(0.62, 0.05), (0.38, 0.95)]);
         }
+        Icon::Copy => {
+            pen.closed(&[(0.32, 0.32), (0.94, 0.32), (0.94, 0.94), (0.32, 0.94)]);
+            pen.line(&[(0.06, 0.68), (0.06, 0.06), (0.68, 0.06)]);
+        }
+        Icon::Check => pen.line(&[(0.08, 0.52), (0.38, 0.82), (0.92, 0.2)]),
         Icon::Panel => {
             pen.closed(&[(0.06, 0.14), (0.94, 0.14), (0.94, 0.86), (0.06, 0.86)]);
             pen.line(&[(0.62, 0.14), (0.62, 0.86)]);

@@ -1,7 +1,8 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
+use crate::html::{Html, group, text};
 use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::words::grouped;
 use switchyard_view::captions::LabLink;
 use switchyard_view::cost::Cost;
@@ -43,6 +44,11 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     }
 }
 
+/// Only a large column has the legend and the link to the lab.
+pub(crate) fn is_large_column(room: Rect) -> bool {
+    room.height() >= 460.0 && room.width() >= 240.0
+}
+
 fn is_row(room: Rect) -> bool {
     room.width() > 1.5 * room.height()
 }
@@ -76,7 +82,7 @@ fn row(room: Rect, count: usize) -> (Vec<Rect>, f32) {
 
 /// The same for a column, which ends with the legend and the link to the lab if it is high enough.
 fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbox) -> (Vec<Rect>, f32) {
-    let is_large = room.height() >= 460.0 && room.width() >= 240.0;
+    let is_large = is_large_column(room);
     let (size, inset, gap) = if is_large {
         (LARGE, vec2(20.0, 18.0), if view.lab.is_some() { 10.0 } else { 24.0 })
     } else {
@@ -111,19 +117,9 @@ fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbo
 }
 
 fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect, out: &mut Outbox) {
-    let colors = UiColours::of(ui);
-    ui.painter().hline(rect.x_range(), rect.top(), Stroke::new(1.0, colors.line));
-    ui.painter().text(
-        rect.min + vec2(0.0, 7.0),
-        Align2::LEFT_TOP,
-        lab.question,
-        FontId::proportional(14.0),
-        colors.muted,
-    );
-    let label = format!("Lab: {}", lab.title);
-    let link = Control::new(&label, Look::Link).size(15.0);
-    let place = Rect::from_min_size(rect.min + vec2(-12.0, 25.0), vec2(link.width(ui), 24.0));
-    link.sends(ui, place, Intent::Lab(LabIntent::Open(lab.name.to_owned())), lab.question, out);
+    let mut html = Html::new(ui, ui.id().with("lab"), out);
+    let link = html.lab_link(text("a", format!("Lab: {}", lab.title)), lab.name);
+    html.show("lab link", rect, group("div.lab-link", [text("p.muted", lab.question), link]));
 }
 
 /// The dashes that stand for the baseline, ending at `right`.

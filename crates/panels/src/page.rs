@@ -3,10 +3,11 @@
 //! Views go in; intents come out, with the room that is left to the scene.
 
 use egui::{
-    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
-    ScrollArea, Sense, Stroke, Ui, pos2, vec2,
+    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Mesh, Order, Pos2, Rangef, Rect, ScrollArea,
+    Sense, Stroke, Ui, pos2, vec2,
 };
 use switchyard_actions::baseline::BaselineView;
+use switchyard_actions::intent::Tab;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
@@ -34,24 +35,21 @@ use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::Forms;
 use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
+use crate::html::{Html, measured_height};
 use crate::import::import_ui;
 use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
 use crate::menu::menu_ui;
-use crate::metrics::metrics_ui;
+use crate::metrics::{is_large_column, metrics_ui};
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, DETAILS_WIDTH, LayoutKind, PanelLayout, places};
-use crate::policy::cluster_menu;
 use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
 use crate::tape::timeline_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::show_scroll_bars;
 
-/// The widest that the closing question's cards get.
-const QUIZ_WIDTH: f32 = 620.0;
 /// Below a slider's chart, the worksheet scrolls if it is higher than this.
 const BELOW_SLIDER: f32 = 110.0;
-const WORKSHEET_MARGIN: Margin = Margin { left: 16, right: 12, top: 12, bottom: 10 };
 
 /// Everything that the page shows, except for the caption.
 #[derive(Debug)]
@@ -73,6 +71,8 @@ pub struct PageView {
     pub gap: Option<BackfillGap>,
     /// The view in Details; none while that is closed.
     pub tab: Option<TabView>,
+    /// The views that Details doesn't offer, because they don't apply to this run.
+    pub hidden_tabs: Vec<Tab>,
     pub baseline: Option<BaselineView>,
     /// How much of the baseline has been computed, in percent, while it is far behind.
     pub baseline_progress: Option<u8>,
@@ -106,7 +106,7 @@ pub struct Drawn {
     pub gap: Vec<GapPlace>,
     /// The room for the script editor, while that is open.
     pub editor: Option<Rect>,
-    pub is_caption_hovered: bool,
+
     /// Whether a diagram is moving by itself, and so needs another frame.
     pub is_animated: bool,
     /// What the visitor has asked of the browser.
@@ -173,12 +173,16 @@ impl PageUi {
         };
         let layout = places(ctx.content_rect(), contents);
         let (mut free, band) = (layout.free, layout.caption);
+        // The link to an action's lab follows the metrics where they have room for it, and otherwise the caption.
+        let has_column = layout.metrics.is_some_and(is_large_column);
+        let lab_link = caption.lab.filter(|_| controls == Controls::Full && !has_column);
+
         // The parts are drawn in the order in which Tab goes through them.
         if let Some(band) = band {
             paint_fade(ctx, free, colors.backdrop);
             area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
                 brand_ui(ui, view, &layout);
-                caption_ui(ui, caption, caption_room(band, &layout), out);
+                caption_ui(ui, caption, lab_link, caption_room(band, &layout), out);
             });
         }
         let mut is_animated = false;
@@ -193,7 +197,7 @@ impl PageUi {
                 vec2((place.width() - 48.0).min(1_120.0), place.height() - 12.0),
             );
             area(ctx, "verdict", place, Frame::new().fill(colors.backdrop), |ui| {
-                verdict_ui(ui, lab, Some(card));
+                verdict_ui(ui, lab, card, out);
             });
         }
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
@@ -226,7 +230,7 @@ impl PageUi {
         }
         let mut editor = None;
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
-            panel(ctx, "details", place, Margin::ZERO, |ui| {
+            panel(ctx, "details", place, |ui| {
                 editor = details_ui(ui, view, tab, controls, out);
                 if layout.kind == LayoutKind::Desktop {
                     self.resize_ui(ui, place);
@@ -244,26 +248,10 @@ impl PageUi {
             controls != Controls::None,
             out,
         );
-        if view.state.policies && !bar.has_cluster_menu {
-            let corner = Area::new(Id::new("cluster menu")).order(Order::Middle).fixed_pos(pos2(12.0, 8.0));
-            corner.show(ctx, |ui| {
-                let anchor = ui.allocate_response(vec2(1.0, 1.0), Sense::hover());
-                cluster_menu(ui, &anchor, &view.bar, true, out);
-            });
-        }
+
         self.dialogs(ctx, view, out);
-        let is_caption_hovered =
-            ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
-        Drawn {
-            free,
-            caption: band,
-            breadcrumb,
-            gap,
-            editor,
-            is_caption_hovered,
-            is_animated,
-            enlarge: bar.enlarge,
-        }
+
+        Drawn { free, caption: band, breadcrumb, gap, editor, is_animated, enlarge: bar.enlarge }
     }
 
     fn worksheet_area(
@@ -274,25 +262,13 @@ impl PageUi {
         has_strip: bool,
         out: &mut Outbox,
     ) {
-        let contents = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
-        panel(ctx, "worksheet", place, WORKSHEET_MARGIN, |ui| {
-            let mut room = ui.max_rect();
-            if lab.quiz.is_some() {
-                room = room.shrink2(vec2((room.width() - QUIZ_WIDTH).max(0.0) / 2.0, 0.0));
-                room.min.y += (room.height() - 400.0).max(0.0) / 2.0;
-            }
-            let ui = &mut ui.new_child(egui::UiBuilder::new().max_rect(room));
-            // A new id for each step, so that it is read from the top.
-            ui.push_id(contents, |ui| {
-                scrolling(ui, &mut |ui| {
-                    worksheet_ui(ui, lab, has_strip, out);
-                    let height = ui.min_rect().height().ceil() + WORKSHEET_MARGIN.sum().y;
-                    if !ui.is_sizing_pass() && (self.worksheet.0 != contents || self.worksheet.1 < height) {
-                        self.worksheet = (contents, height);
-                    }
-                });
-            });
-        });
+        let key = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
+        panel(ctx, "worksheet", place, |ui| worksheet_ui(Html::new(ui, key, out), lab, has_strip));
+        if let Some(height) = measured_height(ctx, key)
+            && (self.worksheet.0 != key || self.worksheet.1 < height)
+        {
+            self.worksheet = (key, height);
+        }
     }
 
     /// The left edge of Details can be dragged.
@@ -335,7 +311,7 @@ fn bar_area(
     out: &mut Outbox,
 ) -> BarOutput {
     let mut bar = BarOutput::default();
-    panel(ctx, "actions", place, Margin::ZERO, |ui| bar = action_bar_ui(ui, view, layout, around, out));
+    panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
     timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
     bar
@@ -414,14 +390,14 @@ pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
     scroll.max_height(ui.available_height()).show_with_keys(ui, add);
 }
 
-fn layer(name: &str) -> LayerId {
+pub(crate) fn layer(name: &str) -> LayerId {
     LayerId::new(Order::Middle, Id::new(name))
 }
 
 /// An opaque area with a line along its top and its left edge.
-fn panel(ctx: &Context, name: &str, rect: Rect, margin: Margin, add: impl FnOnce(&mut Ui)) {
+fn panel(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) {
     let colors = UiColours::of_context(ctx);
-    area(ctx, name, rect, Frame::new().fill(colors.panel).inner_margin(margin), add);
+    area(ctx, name, rect, Frame::new().fill(colors.panel), add);
     let (painter, line) = (ctx.layer_painter(layer(name)), Stroke::new(1.0, colors.line));
     painter.hline(rect.x_range(), rect.top() + 0.5, line);
     if rect.left() > 0.0 {

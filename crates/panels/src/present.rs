@@ -1,6 +1,7 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use egui::{Align, Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
+use crate::html::{Html, group, text};
+use egui::{Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
@@ -9,9 +10,7 @@ use switchyard_view::scene_state::Role;
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::backfill_gap::gap_area;
-use crate::control::{
-    Control, Look, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
-};
+use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
 use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
@@ -80,14 +79,14 @@ impl PageUi {
             breadcrumb: None,
             gap,
             editor: None,
-            is_caption_hovered: false,
+
             is_animated: false,
             enlarge: None,
         }
     }
 }
 
-fn sentence_ui(ui: &mut Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
+fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
     let (band, colors) = (ui.max_rect(), UiColours::of(ui));
     let (middle, side) = if is_narrow { (band.top() + 24.0, 12.0) } else { (band.center().y, 80.0) };
     paint_logo(
@@ -97,31 +96,12 @@ fn sentence_ui(ui: &mut Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox
     );
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
     let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
-    let room = vec2(band.width() - 140.0, 26.0);
-    let subject = wrapped(
-        ui,
-        subject,
-        medium_font(if is_narrow { 15.0 } else { 18.0 }),
-        colors.muted,
-        room,
-        Align::Center,
+    let sentence = if caption.title.is_empty() { &caption.body } else { &caption.title };
+    let slide = group(
+        if is_narrow { "div.slide.narrow" } else { "div.slide" },
+        [text("p.muted", subject), text("h2", sentence)],
     );
-    let top = if subject.is_empty() && !is_narrow {
-        band.top()
-    } else {
-        band.top() + if is_narrow { 44.0 } else { 32.0 }
-    };
-    put_text(ui, pos2(band.center().x - subject.size().x / 2.0, band.top() + 13.0), subject);
-
-    let room = Rect::from_x_y_ranges(band.left() + side..=band.right() - side, top..=band.bottom() - 4.0);
-    let text = if caption.title.is_empty() { &caption.body } else { &caption.title };
-    let lay_out = |size| wrapped(ui, text, strong_font(size), colors.text, room.size(), Align::Center);
-    let sentence = [36.0, 32.0, 28.0, 24.0]
-        .into_iter()
-        .map(lay_out)
-        .find(|text| !text.elided)
-        .unwrap_or_else(|| lay_out(20.0));
-    put_text(ui, room.center() - sentence.size() / 2.0, sentence).heading();
+    Html::new(ui, ui.id(), out).show("caption", band.shrink2(vec2(side, 4.0)), slide);
     let exit = Rect::from_center_size(pos2(band.right() - 38.0, middle), vec2(60.0, 44.0));
     Control::new("Exit", Look::Quiet).size(16.0).sends(ui, exit, Intent::ToggleProjector, "", out);
 }

@@ -1,9 +1,11 @@
 //! Leaves room for the Scheduler view, which is HTML over the canvas: see `web/shell/script/`.
 
-use egui::{Context, Order, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
+use egui::{Context, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 
+use crate::html::holes;
 use crate::outbox::Outbox;
+use crate::page::layer;
 
 /// What the canvas paints over the editor's room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,17 +19,10 @@ pub struct EditorPlace {
 impl EditorPlace {
     /// As of the pass that has just ended.
     pub fn of(ctx: &Context, room: Rect) -> Self {
-        ctx.memory(|memory| {
-            let above = memory.layer_ids().filter(|layer| layer.order >= Order::Foreground);
-            let rects = above
-                .filter(|layer| memory.areas().is_visible(layer))
-                .filter_map(|layer| memory.area_rect(layer.id));
-            EditorPlace {
-                // The timeline's layer touches the bottom edge.
-                hole: rects.filter(|rect| rect.intersects(room.shrink(4.0))).reduce(Rect::union),
-                is_blocked: memory.top_modal_layer().is_some(),
-            }
-        })
+        EditorPlace {
+            hole: holes(ctx, layer("details"), room).into_iter().reduce(Rect::union),
+            is_blocked: ctx.memory(|memory| memory.top_modal_layer().is_some()),
+        }
     }
 }
 

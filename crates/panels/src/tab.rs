@@ -1,6 +1,8 @@
 //! What the open tab of the dock shows.
 
 use std::sync::Arc;
+use switchyard_actions::policy::is_snapshot;
+use switchyard_sim::World;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
@@ -30,7 +32,10 @@ pub enum TabView {
     /// Who waits.
     Queue(QueueView),
     /// The queues, if the scheduler has any.
-    Queues { view: Option<QueuesView>, has_leader: bool },
+    Queues {
+        view: Option<QueuesView>,
+        has_leader: bool,
+    },
     /// One day of the services, if the run has any.
     Inference(Option<Box<InferenceView>>),
     /// Logs.
@@ -49,6 +54,7 @@ pub enum TabView {
     Now(Arc<NowView>),
     /// The editor for a scheduler script, which the browser draws.
     Script,
+    Policy,
     /// What is selected; on a narrow page.
     Selected(Option<InspectorView>),
 }
@@ -91,6 +97,7 @@ impl TabView {
             Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Now => TabView::Now(Arc::default()),
             Tab::Script => TabView::Script,
+            Tab::Policy => TabView::Policy,
             Tab::Selected => TabView::Selected(inspector.cloned()),
         }
     }
@@ -110,7 +117,19 @@ impl TabView {
             TabView::Compare(_) => Tab::Compare,
             TabView::Now(_) => Tab::Now,
             TabView::Script => Tab::Script,
+            TabView::Policy => Tab::Policy,
             TabView::Selected(_) => Tab::Selected,
         }
     }
+}
+
+/// The views that have nothing to show for this run. Links, keys and messages can still open them.
+pub fn hidden_tabs(world: &World) -> Vec<Tab> {
+    let applies = [
+        (Tab::Queues, world.policy().discipline.queue_kind().is_some()),
+        (Tab::Inference, world.services().is_some()),
+        (Tab::Now, is_snapshot(world)),
+        (Tab::Automation, AutomationView::is_in_use(world)),
+    ];
+    applies.into_iter().filter(|(_, applies)| !applies).map(|(tab, _)| tab).collect()
 }

@@ -13,7 +13,7 @@ use crate::focus::slider_key;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::area_at;
-use crate::past::{self, past_ui};
+
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font, tooltip};
 
@@ -69,12 +69,12 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
 
 fn buttons_ui(ui: &mut Ui, mut row: Rect, view: &TapeView, out: &mut Outbox) -> Vec<Response> {
     let live = take_right(&mut row, LIVE);
-    let past = take_right(&mut row, past::WIDTH);
+
     let mut buttons = Vec::new();
     if view.branches.len() > 1 {
         buttons.push(branches_ui(ui, take_right(&mut row, BRANCHES).shrink2(vec2(6.0, 4.0)), view, out));
     }
-    buttons.push(past_ui(ui, past.shrink2(vec2(2.0, 4.0)), &view.past, out));
+
     buttons.push(live_ui(ui, live, view, out));
     buttons
 }

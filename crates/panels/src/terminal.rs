@@ -1,18 +1,18 @@
 //! The terminal: what was printed, and the line that is typed.
 
+use crate::html::{Element, Html, group, measured_height, proxy, text};
 use egui::text::{CCursor, CCursorRange};
-use egui::{
-    Button, Color32, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, TextStyle, Ui, vec2,
-};
+use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, Sense, TextEdit, TextStyle, Ui, vec2};
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::keymap::key_for;
 use switchyard_terminal::{PROMPT, TerminalView};
 
-use crate::focus::{KeyboardScroll, is_entered, is_pressed};
+use crate::focus::{is_entered, is_pressed};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{muted, show_scroll_bars};
 
+const INTRODUCTION: &str = "Run commands such as squeue and sinfo against this cluster. Type help for a list. \
+    Press Tab to complete a command, or Esc to leave the terminal.";
 /// Stands in place of the prompt while a command hangs.
 const WAITING: &str = "(waiting; press Enter to cancel) ";
 
@@ -32,28 +32,22 @@ struct Typed {
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String], out: &mut Outbox) {
     let font = FontId::monospace(12.0);
     let row = ui.spacing().interact_size.y;
-    // Tables keep their columns instead of wrapping, so a scroll bar has to show that there is more to the right.
-    show_scroll_bars(ui);
     ui.spacing_mut().item_spacing.y = 0.0;
-    let height = (ui.available_height() - row).max(row);
-    let whole = ui.available_rect_before_wrap();
-    ScrollArea::both().max_height(height).auto_shrink([false, true]).stick_to_bottom(true).show_with_keys(ui, |ui| {
-        if view.transcript.is_empty() {
-            ui.label(muted(
-                ui,
-                "Run commands such as squeue and sinfo against this cluster. Type help for a list. Press Tab to complete a command, or Esc to leave the terminal.",
-            ));
-        } else {
-            transcript_ui(ui, view.transcript.trim_end(), highlights, &font, whole.width() - 10.0);
-        }
-    });
+    let (whole, key) = (ui.available_rect_before_wrap(), Id::new("terminal output"));
+    let most = (whole.height() - row).max(row);
+    // The command line follows the output until that fills the panel.
+    let height = measured_height(ui.ctx(), key).map_or(row, |height| height.min(most));
+    let (rect, output) = (ui.allocate_space(vec2(whole.width(), height)).1, proxy(ui, key, Sense::CLICK));
+    let content = transcript(view.transcript.trim_end(), highlights).bound_to(&output);
+    Html::new(ui, key, out).show("terminal", rect, content);
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         let colours = UiColours::of(ui);
         let (prompt, colour) = if view.is_waiting { (WAITING, colours.warn) } else { (PROMPT, colours.info) };
         ui.label(RichText::new(prompt).font(font.clone()).color(colour));
         // Whoever clicks anywhere in a terminal wants to type.
-        let clicked = ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
+        let clicked = output.clicked()
+            || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, (font, clicked), out);
     });
 }
@@ -64,25 +58,31 @@ fn is_tabular(line: &str) -> bool {
         || line.match_indices("   ").any(|(at, _)| !line[..at].trim_end().ends_with('['))
 }
 
-/// Wraps long messages and log lines at `width`.
-fn transcript_ui(ui: &mut Ui, transcript: &str, highlights: &[String], font: &FontId, width: f32) {
-    let columns = (width / ui.fonts_mut(|fonts| fonts.glyph_width(font, 'm'))) as usize;
-    let wraps = |line: &str| line.len() > columns && !is_tabular(line);
-    let lines: Vec<&str> = transcript.lines().collect();
-    let stands_out =
-        |line: &str| !line.starts_with(PROMPT) && highlights.iter().any(|text| line.contains(text.as_str()));
-    for chunk in lines.chunk_by(|a, b| (wraps(a), stands_out(a)) == (wraps(b), stands_out(b))) {
-        let limit = if wraps(chunk[0]) { width } else { f32::INFINITY };
-        let text = ui.painter().layout(chunk.join("\n"), font.clone(), ui.visuals().text_color(), limit);
-        if stands_out(chunk[0]) {
-            let (rect, gold) = (
-                egui::Rect::from_min_size(ui.cursor().min, vec2(width.max(text.size().x), text.size().y)),
-                UiColours::of(ui).accent,
-            );
-            ui.painter().rect(rect, 2.0, gold.gamma_multiply(0.22), (1.0, gold), egui::StrokeKind::Inside);
-        }
-        ui.add(Label::new(text).selectable(true));
+/// Messages and log lines wrap, but tables keep their columns.
+fn transcript(transcript: &str, highlights: &[String]) -> Element {
+    if transcript.is_empty() {
+        return group("div.terminal", [text("p.muted", INTRODUCTION)]);
     }
+    // Each of these decides how a line is shown: whether it is a command, a table row, and highlighted.
+    let kind = |line: &str| {
+        let is_command = line.starts_with(PROMPT);
+        (
+            is_command,
+            is_tabular(line),
+            !is_command && highlights.iter().any(|text| line.contains(text.as_str())),
+        )
+    };
+    let lines: Vec<_> = transcript.lines().map(|line| (kind(line), line)).collect();
+    let chunks = lines.chunk_by(|a, b| a.0 == b.0).map(|chunk| {
+        let (is_command, is_table, stands_out) = chunk[0].0;
+        text(
+            if is_table { "div.columns" } else { "div" },
+            String::from_iter(chunk.iter().flat_map(|(_, line)| [*line, "\n"])),
+        )
+        .set_some("translate", (is_command || is_table).then_some("no"))
+        .set_some("data-highlight", stands_out.then_some(""))
+    });
+    group("div.terminal", chunks)
 }
 
 fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), out: &mut Outbox) {

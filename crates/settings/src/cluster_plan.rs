@@ -70,8 +70,7 @@ impl ClusterPlan {
 
     /// A service that needs most of the cluster by day, and lends it to training at night.
     pub fn inference() -> Self {
-        let mut plan = Self::first();
-        for (setting, text) in [
+        Self::first_with(&[
             (&table::POLICY, "volcano"),
             (&table::TEAM, "chat=160,training=96"),
             (&table::RECLAIM, "on"),
@@ -79,7 +78,17 @@ impl ClusterPlan {
             (&table::CHECKPOINT, "30min"),
             (&table::SERVICE, "chat:gpus=8,min=4,max=20,load=25min,demand=day"),
             (&table::PRICE, "3"),
-        ] {
+        ])
+    }
+
+    /// Three teams that borrow each other's idle GPUs under Kueue.
+    pub fn quotas() -> Self {
+        Self::first_with(&[(&table::POLICY, "kueue"), (&table::TEAM, "vision=96,language=96,climate=64")])
+    }
+
+    fn first_with(settings: &[(&'static Setting, &str)]) -> Self {
+        let mut plan = Self::first();
+        for (setting, text) in settings {
             let result = plan.set(setting, text);
             debug_assert!(result.is_ok(), "{result:?}");
         }

@@ -60,6 +60,10 @@ fn figures(shown: &Tally, other: Option<&Tally>, price: Option<Price>) -> Vec<Ro
 }
 
 impl AutomationView {
+    pub fn is_in_use(world: &World) -> bool {
+        Daemon::ALL.into_iter().any(|daemon| world.operations().mode(daemon) != Mode::Off)
+    }
+
     pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
         let operations = world.operations();
         let other = baseline.map(|baseline| &baseline.courses()[1].tally);

@@ -1,7 +1,7 @@
 //! The menu beside a thing: what can be done to it now, and nothing else.
 
 use switchyard_actions::fault_display;
-use switchyard_actions::intent::{CutDirection, Intent, MenuPlace};
+use switchyard_actions::intent::{CutDirection, Intent, MenuPlace, Tab};
 use switchyard_actions::resolve::{Action, Situation, resolve, side_of};
 use switchyard_actions::slots::Slots;
 use switchyard_actions::switch::SwitchView;
@@ -200,6 +200,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::Heal, "Heal the network"),
         (Intent::ShowSubmitJob(true), "Submit a job"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
+        (Intent::OpenTab(Tab::Automation), "Set up automation"),
         (Intent::ShowNewCluster(true), "New cluster"),
     ];
     if world.fabric().is_some() {

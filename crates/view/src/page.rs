@@ -1,7 +1,7 @@
 //! What of the page is open, apart from the run: tab, help, filter.
 
 use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
+use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, Tab};
 use switchyard_actions::queue::QueueFilter;
 
 use switchyard_model::NodeId;
@@ -31,8 +31,7 @@ pub struct PageState {
     captions_off: bool,
     /// Whether all is drawn large, for a lecture room.
     pub projector: bool,
-    /// Whether the policies to choose from are shown.
-    pub policies: bool,
+    pub full_page: Option<FullPage>,
     /// For what the menu of interventions is open, and where.
     pub menu: Option<MenuPlace>,
     /// Whether the pen that cuts the network is in hand, and what it cuts.
@@ -79,20 +78,20 @@ impl PageState {
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
             Intent::CloseDetails => (self.open, self.inspecting) = (self.open.map(|_| false), false),
             Intent::ShowNewCluster(show) => {
-                (self.new_cluster, self.policies) = (*show, false);
+                self.new_cluster = *show;
                 self.replay_check &= !*show;
             }
             Intent::ShowReplayCheck(show) => {
-                (self.replay_check, self.policies) = (*show, false);
+                self.replay_check = *show;
                 self.new_cluster &= !*show;
             }
             Intent::OpenNode(node) => self.open_node = *node,
             Intent::Home => self.open_node = None,
             Intent::ShowSubmitJob(show) => {
-                (self.form, self.policies) = (show.then_some(FormKind::Job), false);
+                self.form = show.then_some(FormKind::Job);
             }
             Intent::ShowNewReservation(show) => {
-                (self.form, self.policies) = (show.then_some(FormKind::Reservation), false);
+                self.form = show.then_some(FormKind::Reservation);
             }
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ToggleCaptions => self.captions_off = !self.captions_off,
@@ -100,12 +99,16 @@ impl PageState {
                 self.projector = !self.projector;
                 self.captions_off &= !self.projector;
             }
-            Intent::ShowPolicies(show) => self.policies = *show,
+            Intent::ShowPolicies(true) => self.set_dock(Some(Some(Tab::Policy))),
+            Intent::ShowPolicies(false) if self.open_tab() == Some(Tab::Policy) => self.set_dock(Some(None)),
+            Intent::ShowPolicies(false) => {}
+            Intent::ShowPage(page) => self.full_page = *page,
             Intent::ShowMenu(place) => self.menu = *place,
             Intent::TakePen(direction) => (self.pen, self.menu) = (*direction, None),
+            Intent::Dismiss if self.full_page.is_some() => self.full_page = None,
             Intent::Dismiss if self.menu.is_some() => self.menu = None,
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
-            Intent::Dismiss if self.policies => self.policies = false,
+
             Intent::Dismiss if self.new_cluster => self.new_cluster = false,
             Intent::Dismiss if self.replay_check => self.replay_check = false,
             Intent::Dismiss if self.form.is_some() => self.form = None,
@@ -123,6 +126,9 @@ impl PageState {
     /// Another run has begun: its accounts and messages are numbered anew.
     pub const fn forget_run(&mut self) {
         (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);
+        if matches!(self.full_page, Some(FullPage::Scenes | FullPage::Files)) {
+            self.full_page = None;
+        }
     }
 
     /// The selection was cleared.
@@ -166,7 +172,8 @@ mod tests {
         assert!(!page.apply(&Intent::Dismiss), "now it is for what lies below");
         page.apply(&Intent::ShowPolicies(true));
         page.apply(&Intent::ShowPolicies(true));
-        assert!(page.policies);
-        assert!(page.apply(&Intent::Dismiss) && !page.policies);
+        assert_eq!(page.open_tab(), Some(Tab::Policy));
+        page.apply(&Intent::ShowPolicies(false));
+        assert_eq!(page.open_tab(), None);
     }
 }

@@ -2,7 +2,7 @@
 
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
-use switchyard_actions::past::PastView;
+
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
 use switchyard_engine::run_source::axis_begin;
@@ -64,8 +64,6 @@ pub struct TapeView {
     pub branches: Vec<String>,
     /// Which of them is shown.
     pub branch: usize,
-    /// What all of it takes.
-    pub past: PastView,
 }
 
 impl TapeView {
@@ -87,7 +85,7 @@ impl TapeView {
             left: time.history().branches()[branch].left().map(|left| share(left.at)),
             branches: branches.iter().map(ToString::to_string).collect(),
             branch,
-            past: PastView::of(time),
+
             ..TapeView::default()
         };
         tape.follow(time);

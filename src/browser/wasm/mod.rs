@@ -6,6 +6,7 @@ mod shell;
 mod worker;
 
 use std::sync::Arc;
+use switchyard_panels::system_text::TextImage;
 
 use bevy::a11y::AccessibilityPlugin;
 use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
@@ -76,6 +77,8 @@ impl Platform for Shell {
                 }
             }
             Command::ShowControls(json) => shell::show_controls(json),
+            Command::ShowText(json) => shell::show_text(json),
+            Command::SetTheme { is_light } => shell::set_theme(is_light),
             Command::ShowScript(json) => shell::show_script(json),
             Command::PlaceScript(json) => shell::place_script(json),
             Command::PickFile => shell::pick_file(),
@@ -86,13 +89,16 @@ impl Platform for Shell {
             Command::SaveCanvas { name, part } => shell::save_canvas(name, &part),
             Command::Copy(text) => shell::copy(text),
             Command::SetAddress(fragment) => shell::set_address(fragment),
+            Command::PushAddress(fragment) => shell::push_address(fragment),
+            Command::SetRun(run) => shell::set_run(&run.to_string()),
+            Command::SetTitle(title) => shell::set_title(title),
             Command::HideOpening => shell::hide_opening(),
             Command::ShowLinkError(message) => shell::notify(message),
             Command::Share { fragment, about, report } => shell::share(fragment, about, report),
             Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
             Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),
-            Command::FinishLab(name) => shell::finish_lab(name),
+            Command::MarkLab { name, stage } => shell::mark_lab(name, stage),
             Command::ResetProgress => shell::reset_progress(),
             Command::OpenAssignDialog => shell::assign(),
             Command::OpenRecorder => shell::record(),
@@ -153,8 +159,16 @@ impl Platform for Shell {
         shell::show_opening(kind, text, progress, covers)
     }
 
-    fn finished_labs(&self) -> String {
-        shell::finished_labs()
+    fn labs(&self, stage: &str) -> String {
+        shell::labs(stage)
+    }
+
+    fn is_caption_hovered(&self) -> bool {
+        shell::is_caption_hovered()
+    }
+
+    fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8> {
+        shell::rasterize(&serde_json::json!(image).to_string())
     }
 
     fn is_assigned(&self, lab_file: &str) -> bool {

@@ -16,6 +16,8 @@ extern "C" {
     pub(super) fn surroundings() -> u8;
     pub(super) fn claim(lists: &[f32], has_pen: bool);
     pub(super) fn leave();
+    #[wasm_bindgen(js_name = setTheme)]
+    pub(super) fn set_theme(is_light: bool);
     #[wasm_bindgen(js_name = toggleFullScreen)]
     pub(super) fn toggle_full_screen();
     #[wasm_bindgen(js_name = openFullPage)]
@@ -29,8 +31,7 @@ extern "C" {
     pub(super) fn in_address() -> String;
     #[wasm_bindgen(js_name = figureStart)]
     pub(super) fn figure_start() -> Option<String>;
-    #[wasm_bindgen(js_name = setAddress)]
-    pub(super) fn set_address(fragment: &str);
+
     #[wasm_bindgen(js_name = hasControls)]
     pub(super) fn has_controls() -> bool;
     #[wasm_bindgen(js_name = showOpening)]
@@ -49,10 +50,9 @@ extern "C" {
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "progress"])]
 extern "C" {
-    #[wasm_bindgen(js_name = finishedLabs)]
-    pub(super) fn finished_labs() -> String;
-    #[wasm_bindgen(js_name = finishLab)]
-    pub(super) fn finish_lab(name: &str);
+    pub(super) fn labs(stage: &str) -> String;
+    #[wasm_bindgen(js_name = markLab)]
+    pub(super) fn mark_lab(name: &str, stage: &str);
     #[wasm_bindgen(js_name = resetProgress)]
     pub(super) fn reset_progress();
 }
@@ -122,4 +122,25 @@ extern "C" {
 extern "C" {
     #[wasm_bindgen(js_namespace = window)]
     pub(super) fn open(address: &str, target: &str, features: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "history"])]
+extern "C" {
+    #[wasm_bindgen(js_name = setAddress)]
+    pub(super) fn set_address(fragment: &str);
+    #[wasm_bindgen(js_name = pushAddress)]
+    pub(super) fn push_address(fragment: &str);
+    #[wasm_bindgen(js_name = setRun)]
+    pub(super) fn set_run(run: &str);
+    #[wasm_bindgen(js_name = setTitle)]
+    pub(super) fn set_title(title: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "text"])]
+extern "C" {
+    #[wasm_bindgen(js_name = show)]
+    pub(super) fn show_text(json: &str);
+    #[wasm_bindgen(js_name = isCaptionHovered)]
+    pub(super) fn is_caption_hovered() -> bool;
+    pub(super) fn rasterize(json: &str) -> Vec<u8>;
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { allowHurryingFrames } from './clock.mjs';
 import { reach, WAYS } from './labs.mjs';
-import { visitReady } from './visit.mjs';
+import { defineLinesOf, visitReady } from './visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { Visit, VisitOptions } from './visit.mjs' */
@@ -64,9 +64,10 @@ async function inspect({ hasDiagram, isFigure }) {
   if (hasDiagram && !(picture && picture.width >= 300 && picture.height >= 120 && picture.bottom <= innerHeight)) {
     problems.push(`the diagram is ${picture ? `${picture.width} by ${picture.height}` : 'missing'}`);
   }
-  if (isFigure) problems.push(...[...document.querySelectorAll('[aria-label="Lab"] [data-clipped]')].map((one) => `"${one.textContent}" needs scrolling`));
-  const textOf = (/** @type {Element} */ one) => [...one.querySelectorAll('*')].map((part) => part.ariaLabel ?? part.textContent).join('\n');
-  const texts = Object.fromEntries(regions.map((one) => [one.ariaLabel, textOf(one)]));
+  for (const name of ['caption', 'steps', 'verdict', ...(isFigure ? ['worksheet'] : [])]) {
+    if (document.querySelector(`[data-block="${name}"][tabindex]`)) problems.push(`the ${name} needs scrolling`);
+  }
+  const texts = Object.fromEntries(regions.map((one) => [one.ariaLabel, window.linesOf(one).join('\n')]));
   return { problems, texts: { ...texts, Lab: `${texts['Your answer'] ?? ''}\n${texts.Lab ?? ''}` } };
 }
 
@@ -76,7 +77,7 @@ async function inspect({ hasDiagram, isFigure }) {
  */
 async function activate(name) {
   const buttons = [...document.querySelectorAll('#controls > :not([inert]) button')];
-  const button = buttons.find((one) => one.textContent === name);
+  const button = buttons.find((one) => (one.ariaLabel ?? one.textContent) === name);
   if (!(button instanceof HTMLElement)) throw new Error(`no button ${name} among: ${buttons.map((one) => one.textContent).join(' | ')}`);
   button.click();
   for (let frame = 0; frame < 3; frame += 1) await window.nextFrame?.();
@@ -107,6 +108,7 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
   /** @param {string} control */
   const press = (control) => (control.length === 1 ? visited.key(control) : visited.page.evaluate(activate, control));
 
+  await visited.page.evaluate(defineLinesOf);
   await visited.act({ lab: { open: name } });
   for (const [id, control, says, region = 'Lab'] of WAYS[name] ?? assert.fail(`add ${name} to WAYS`)) {
     const texts = await look(id);

@@ -76,6 +76,7 @@ interface Course {
 
 declare global {
   interface Window {
+    linesOf(parent: Element): string[];
     deferredDrawing?: { draw(): void };
     skipTime(milliseconds: number): void;
     nextFrame?(): Promise<unknown>;

@@ -282,12 +282,16 @@ export class Visit {
    */
   async locate(name, region) {
     const end = Date.now() + TIMEOUT_MS;
-    for (let last; ;) {
+    /** @type {{ id?: string, clipped: boolean, x: number, y: number } | undefined} */
+    let last;
+    for (;;) {
       await this.#refresh(last?.clipped ? last.id : '');
-      const controls = await this.frame.locator(scope(region)).locator(':is(button, input):not([aria-disabled])').evaluateAll((all) => all.map((control) => {
+      const controls = await this.frame.locator(scope(region)).locator(':is(button, input, a):not([aria-disabled])').evaluateAll((all, wanted) => all.map((control) => {
+        if (control.dataset.id === wanted && control.closest('.text[tabindex]')) control.scrollIntoView({ block: 'nearest' });
         const { x, y, width, height } = control.getBoundingClientRect();
-        return { name: control.ariaLabel ?? control.textContent, id: control.dataset.id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
-      }));
+        const name = control.ariaLabel ?? (control.querySelector('h3, b') ?? control).textContent;
+        return { name, id: control.dataset.id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
+      }), last?.id);
       const found = controls.find((control) => (typeof name === 'string' ? control.name === name : name.test(control.name)));
       if (found && last && !found.clipped && Math.hypot(found.x - last.x, found.y - last.y) < 3) return [found.x, found.y];
       assert.ok(Date.now() < end, `no control ${name} in sight among: ${controls.map((control) => control.name).join(' | ')}`);
@@ -330,7 +334,8 @@ export class Visit {
    */
   async text(region) {
     await this.#refresh();
-    return this.frame.locator(scope(region)).locator('*').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent).join('\n'));
+    await this.frame.evaluate(defineLinesOf);
+    return this.frame.locator(scope(region)).evaluateAll((all) => all.flatMap(window.linesOf).join('\n'));
   }
 
   /**
@@ -404,6 +409,16 @@ export class Visit {
     const { data } = await (await this.devtools()).send('Page.captureScreenshot', { optimizeForSpeed: true });
     return Buffer.from(data, 'base64');
   }
+}
+
+/** Runs in the page. `linesOf` lists the texts and names within an element, with one line for each row of a table. */
+export function defineLinesOf() {
+  window.linesOf = (parent) => [...parent.children].flatMap((element) => {
+    const inner = window.linesOf(element);
+    if (element.matches('tr')) return inner.join(', ');
+    if (element.ariaLabel) return element.matches('a') ? element.ariaLabel : [element.ariaLabel, ...inner];
+    return element.firstElementChild ? inner : element.textContent.trimEnd() || [];
+  });
 }
 
 /** @param {string} [region] */

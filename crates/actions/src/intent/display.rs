@@ -136,6 +136,8 @@ pub enum Tab {
     Script,
     /// One day of the inference services.
     Inference,
+    /// The scheduling policies and time limits to choose from.
+    Policy,
 }
 
 impl Tab {
@@ -156,15 +158,50 @@ impl Tab {
             Tab::Now => "Forecast",
             Tab::Script => "Scheduler",
             Tab::Inference => "Inference",
+            Tab::Policy => "Policy",
         }
     }
 
     /// The five tabs of Details, each with its views.
     pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
-        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Inference, Tab::Gantt, Tab::Now, Tab::Script]),
+        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Inference, Tab::Gantt, Tab::Now, Tab::Policy, Tab::Script]),
         ("Metrics", &[Tab::Charts, Tab::Compare]),
         ("Raft", &[Tab::Raft, Tab::Invariants]),
         ("Operations", &[Tab::Events, Tab::Automation]),
         ("Terminal", &[Tab::Terminal]),
     ];
+}
+
+/// A page that covers the cluster, and has its own address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FullPage {
+    Learn,
+    Glossary,
+    Scenes,
+    Files,
+}
+
+impl FullPage {
+    pub const fn title(self) -> &'static str {
+        match self {
+            FullPage::Learn => "Learn",
+            FullPage::Glossary => "Glossary",
+            FullPage::Scenes => "Scenes",
+            FullPage::Files => "Your own files",
+        }
+    }
+
+    pub const fn link(self) -> &'static str {
+        match self {
+            FullPage::Learn => "v=1&page=learn",
+            FullPage::Glossary => "v=1&page=glossary",
+            FullPage::Scenes => "v=1&page=scenes",
+            FullPage::Files => "v=1&page=files",
+        }
+    }
+
+    pub const fn lists_labs(self) -> bool {
+        matches!(self, FullPage::Learn | FullPage::Glossary)
+    }
 }

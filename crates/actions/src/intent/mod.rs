@@ -13,10 +13,11 @@ use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 use crate::events::EventFilter;
 use crate::kept_run::KeptRun;
 use crate::queue::{Column, QueueFilter};
+use crate::scenes::Scene;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
 
-pub use display::{Colouring, LaneOf, MenuPlace, Palette, Tab};
+pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     CheckIntent, CompareIntent, Download, ExportIntent, File, LabIntent, NowIntent, PlannerIntent,
     PresentIntent, ScriptIntent, TeachIntent,
@@ -124,6 +125,9 @@ pub enum Intent {
     Complete(Arc<str>),
     /// The policies to choose from appear, or go away.
     ShowPolicies(bool),
+    /// Open a page over the cluster, or return to the cluster.
+    ShowPage(Option<FullPage>),
+    OpenScene(Scene),
     /// The colours of jobs stand for this.
     ColourBy(Colouring),
     /// Look at this, or at nothing.

@@ -95,7 +95,7 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         Intent::Seek { secs } => Action::Seek(SimTime::from_micros((secs.max(0.0) * 1e6).round() as u64)),
         Intent::GoLive => Action::GoLive,
         Intent::SwitchBranch(branch) => Action::SwitchBranch(*branch),
-        Intent::BoundHistory { mb } => Action::BoundHistory((*mb).clamp(BOUNDS[0], BOUNDS[BOUNDS.len() - 1])),
+        Intent::BoundHistory { mb } => Action::BoundHistory((*mb).clamp(BOUNDS[0], BOUNDS[1])),
         Intent::SetSpeed(speed) if *speed > 0.0 => Action::SetSpeed(pace::clamp(*speed)),
         Intent::SetSpeed(speed) => return Err(IntentError::Speed { found: *speed }),
         Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),

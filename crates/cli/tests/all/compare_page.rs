@@ -127,7 +127,7 @@ fn seeds_and_several_limit_models() {
     let intents =
         [CompareIntent::ToggleLimits("exact".into()), CompareIntent::Workloads(5), CompareIntent::Run];
     let saved = Saved::of("page-seeds", &source, &intents);
-    insta::assert_snapshot!(saved.finished.names[3], @"Backfill (EASY) · limits exact");
+    insta::assert_snapshot!(saved.finished.names[3], @"EASY backfill · limits exact");
     saved.assert_same_report();
 }
 

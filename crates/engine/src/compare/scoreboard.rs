@@ -16,7 +16,7 @@ use crate::recorded::Calibration;
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
 /// The policies that a script is compared with, and their titles.
 pub const RIVALS: [(&str, &str); 3] =
-    [("fcfs", "FCFS"), ("easy-machine", "EASY backfill"), ("slurm", "Slurm")];
+    [("fcfs", "FCFS"), ("easy-machine", "EASY backfill"), ("slurm", "Slurm backfill")];
 /// The index of the rival that the headline compares a script with.
 pub const BASELINE: usize = 2;
 

@@ -27,6 +27,8 @@ pub struct ListEntry {
     /// Whether the visitor has played it to its end.
     #[serde(skip)]
     pub is_done: bool,
+    #[serde(skip)]
+    pub is_started: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -85,10 +87,11 @@ impl LabList {
         CHAPTERS.iter().flat_map(|(title, _)| self.chapter(title)).collect()
     }
 
-    /// Marks the labs whose names are among the words of `names`, and no others.
-    pub fn set_done(&mut self, names: &str) {
+    /// Marks the visitor's progress. Both arguments are lab names, separated by spaces.
+    pub fn set_progress(&mut self, started: &str, done: &str) {
         for entry in &mut self.0 {
-            entry.is_done = names.split(' ').any(|name| name == entry.name);
+            [entry.is_started, entry.is_done] =
+                [started, done].map(|names| names.split(' ').any(|name| name == entry.name));
         }
     }
 

@@ -107,8 +107,12 @@ pub struct LabView {
 impl LabView {
     /// The text as a caption: its first sentence is the headline, and the rest is the supporting line.
     pub fn caption(&self) -> (&str, &str) {
-        let ends_sentence = |at: &usize| self.text[..*at].ends_with(['.', '?', '!']);
-        let end = self.text.match_indices(' ').map(|(at, _)| at).find(ends_sentence);
+        // Chinese and Japanese have no space after a sentence.
+        let end = self.text.char_indices().find_map(|(at, mark)| {
+            let end = at + mark.len_utf8();
+            ("。？！".contains(mark) || ".?!؟।".contains(mark) && self.text[end..].starts_with(' '))
+                .then_some(end)
+        });
         end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
     }
 

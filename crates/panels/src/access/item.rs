@@ -9,7 +9,7 @@ use switchyard_actions::keymap;
 pub struct Item {
     /// The AccessKit id: the same from frame to frame.
     pub id: u64,
-    /// An ARIA role, or `text` for a label.
+    /// An ARIA role, `text` for a label, or `html` for the place of a block of HTML.
     pub role: &'static str,
     pub name: String,
     /// Its place, in logical pixels.
@@ -26,7 +26,7 @@ impl Item {
 
     /// None for a node that only holds others, or has nothing to say.
     pub(super) fn of(id: u64, node: &Node, rect: Rect) -> Option<Self> {
-        let role = role(node)?;
+        let role = role(node).filter(|_| node.class_name() != Some(crate::html::PROXY))?;
         let is_text = matches!(node.role(), Role::Label | Role::Paragraph);
         let name =
             node.label().or(node.value().filter(|_| is_text)).or(node.placeholder()).unwrap_or("").trim();
@@ -114,6 +114,7 @@ fn role(node: &Node) -> Option<&'static str> {
         Role::ProgressIndicator => "progressbar",
         Role::Image => "img",
         Role::Group => "group",
+        Role::Document => "html",
         _ => return None,
     })
 }

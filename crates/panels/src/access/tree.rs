@@ -1,6 +1,7 @@
 //! egui's AccessKit tree as named regions in reading order, without the containers that only serve the layout.
 
 use std::collections::HashMap;
+use switchyard_actions::intent::FullPage;
 
 use egui::accesskit::{Node, NodeId, TreeUpdate};
 use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
@@ -110,6 +111,8 @@ impl Tree<'_> {
                 .map(|((_, name), rank)| (rank, *name))
         };
         let heading = children.iter().find(|item| item.role == "heading").map(|item| item.name.as_str());
+        let heading =
+            heading.or_else(|| ctx.data(|data| data.get_temp::<FullPage>(layer.id)).map(FullPage::title));
         let has_controls = children.iter().any(|item| !item.is_text());
         let popup = self.popups.iter().find(|(popup, _)| has_controls && *popup == layer.id);
         let (role, (rank, name)) = match (listed(layer.id), popup) {

@@ -22,7 +22,7 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font, muted, paint_label, strong, strong_font};
 
 /// The label and the tooltip of the button that opens the example.
-pub(crate) const EXAMPLE: (&str, &str) = (
+const EXAMPLE: (&str, &str) = (
     "Inference beside training",
     "Start a cluster that serves a model by day, and lends its GPUs to training at night",
 );

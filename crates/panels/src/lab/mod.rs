@@ -1,13 +1,13 @@
-//! Labs and incidents: the Learn page, a step's buttons in the action bar, its worksheet and its diagram.
+//! Labs and incidents: a step's buttons in the action bar, its worksheet and its diagram.
 
 mod answers;
 mod diagram;
-mod learn;
+
 mod steps;
 mod worksheet;
 
 pub(crate) use answers::verdict_ui;
 pub(crate) use diagram::diagram_ui;
-pub use learn::{LearnView, learn_ui};
+
 pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

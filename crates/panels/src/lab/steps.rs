@@ -1,17 +1,15 @@
 //! A lab's answers and buttons, which replace the four actions in the action bar.
 
-use egui::{Align, FontId, Id, Rect, Sense, Ui, pos2, vec2};
+use egui::{Align, FontId, Id, Rect, Response, Sense, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::{self, LabView};
+use switchyard_lessons::lab::LabView;
 
-use super::answers::card_id;
 use crate::access::Accessible;
-use crate::action_bar::grid;
-use crate::control::{Control, Look, put_text, take_left, take_right, wrapped};
+use crate::control::{Control, Look, put_text, take_right, wrapped};
+use crate::html::{Html, group, text};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 
-const GAP: f32 = 8.0;
 /// From this height on, there is room for two rows of buttons.
 const TWO_ROWS: f32 = 80.0;
 /// Longer answers, or more of them, go into the worksheet.
@@ -29,55 +27,24 @@ pub(crate) fn has_many_buttons(view: &LabView) -> bool {
 }
 
 pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
-    let back = Intent::Lab(LabIntent::Back);
+    let mut html = Html::new(ui, step_id(view), out);
+    let back =
+        view.can_go_back.then(|| html.sends(text("button.quiet", "Back"), &Intent::Lab(LabIntent::Back)));
     let answers = view.answers.iter().filter(|_| answers_fit_in_bar(view));
-    let look = |control: &lab::Control| match control.is_main {
-        true => Look::Gold,
-        false if view.answers.is_empty() => Look::Raised,
-        false => Look::Quiet,
-    };
-    let mut controls: Vec<(Control<'_>, &Intent, Option<&str>)> = Vec::new();
-    controls.extend(view.can_go_back.then_some((Control::new("Back", Look::Quiet), &back, None)));
-    controls.extend(answers.map(|answer| (Control::new(&answer.text, Look::Raised), &answer.intent, None)));
-    controls.extend(
-        view.buttons
-            .iter()
-            .map(|button| (Control::new(&button.text, look(button)), &button.intent, button.key.as_deref())),
-    );
-    let widths: Vec<f32> = controls.iter().map(|(control, ..)| control.width(ui) + 8.0).collect();
-
-    let answers = usize::from(view.can_go_back)..widths.len() - view.buttons.len();
-    let places = if room.height() >= TWO_ROWS && !answers.is_empty() {
-        // The answers have the first row to themselves.
-        let rows = grid(room, 2, 1);
-        let mut places = cells(rows[1], &[&widths[..answers.start], &widths[answers.end..]].concat());
-        places.splice(answers.start..answers.start, cells(rows[0], &widths[answers]));
-        places
-    } else {
-        cells(room, &widths)
-    };
-
-    // The buttons of the last step are gone, so the keyboard's focus would be lost with them.
-    let (memory, step) = (Id::new("lab step"), Id::new((&view.title, &view.step)));
-    let takes_focus = ui
-        .data(|data| data.get_temp::<(Id, bool)>(memory))
-        .is_some_and(|(last, had_focus)| had_focus && last != step);
-    let cards = view.quiz.as_ref().map_or(0, |_| view.answers.len());
-    if takes_focus && cards > 0 {
-        ui.memory_mut(|memory| memory.request_focus(card_id(0)));
-    }
-    let mut has_focus = (0..cards).any(|card| ui.memory(|memory| memory.has_focus(card_id(card))));
-    for (place, ((control, intent, key), cell)) in controls.into_iter().zip(places).enumerate() {
-        let response = control.show(ui, step.with(place), cell).shortcut(key);
-        if takes_focus && cards == 0 && place == usize::from(view.can_go_back) {
-            response.request_focus();
-        }
-        has_focus |= response.has_focus();
-        if response.clicked() {
-            out.push(intent.clone());
-        }
-    }
-    ui.data_mut(|data| data.insert_temp(memory, (step, has_focus)));
+    let answers =
+        group("div.answers", answers.map(|answer| html.sends(text("button", &answer.text), &answer.intent)));
+    let buttons = view.buttons.iter().map(|button| {
+        let tag = match button.is_main {
+            true => "button.gold",
+            false if view.answers.is_empty() => "button",
+            false => "button.quiet",
+        };
+        html.sends(text(tag, &button.text), &button.intent).set_some("aria-keyshortcuts", button.key.as_ref())
+    });
+    let tag = if room.height() >= TWO_ROWS { "div.steps.two-rows" } else { "div.steps" };
+    let content = group(tag, back).with([answers]).with(buttons);
+    pass_focus(ui, view, &html.proxies, usize::from(view.can_go_back));
+    html.show("steps", room, content);
     if let Some(progress) = view.progress {
         let line =
             Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
@@ -89,25 +56,22 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     }
 }
 
-/// One centered row if the buttons fit; otherwise two rows if there is room, or else narrower buttons whose labels wrap.
-fn cells(room: Rect, widths: &[f32]) -> Vec<Rect> {
-    let wanted = widths.iter().map(|width| width + GAP).sum::<f32>() - GAP;
-    if wanted > room.width() && room.height() >= TWO_ROWS && widths.len() > 1 {
-        return grid(room, widths.len(), widths.len().div_ceil(2));
+/// The buttons of the last step are gone, so if one of them had the keyboard's focus, the control at `first` takes it.
+pub(super) fn pass_focus(ui: &Ui, view: &LabView, controls: &[Response], first: usize) {
+    let (memory, step, pass) = (Id::new("lab focus"), step_id(view), ui.ctx().cumulative_pass_nr());
+    let focused = ui.data(|data| data.get_temp::<(Id, u64)>(memory));
+    if focused.is_some_and(|(last_step, last_pass)| last_step != step && last_pass + 1 == pass)
+        && let Some(control) = controls.get(first)
+    {
+        control.request_focus();
     }
-    // Short labels keep their width, and the long ones share what is left.
-    let mut cap = widths.iter().copied().fold(0.0, f32::max);
-    let total = |cap: f32| widths.iter().map(|width| width.min(cap) + GAP).sum::<f32>() - GAP;
-    while cap > 30.0 && total(cap) > room.width() {
-        cap -= 2.0;
+    if controls.iter().any(Response::has_focus) {
+        ui.data_mut(|data| data.insert_temp(memory, (step, pass)));
     }
-    let mut row = Rect::from_center_size(room.center(), vec2(total(cap), room.height().min(44.0)));
-    let cell = |width: &f32| {
-        let cell = take_left(&mut row, width.min(cap));
-        take_left(&mut row, GAP);
-        cell
-    };
-    widths.iter().map(cell).collect()
+}
+
+fn step_id(view: &LabView) -> Id {
+    Id::new((&view.title, &view.step))
 }
 
 /// The way out of a lab, and its title if there is room.

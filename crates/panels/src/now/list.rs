@@ -163,23 +163,12 @@ impl<'a> List<'a> {
     }
 
     fn paint_cell(&self, ui: &Ui, cell: Rect, column: Column, row: &Row) {
-        let (live, colours, beside) = (self.live, UiColours::of(ui), row.beside.first());
+        let (colours, beside) = (UiColours::of(ui), row.beside.first());
         let moved =
             if beside.is_some_and(|(range, _)| *range != row.start) { colours.info } else { colours.muted };
-        let (text, colour) = match column {
-            Column::Place => (row.place.to_string(), colours.muted),
-            Column::Job => (live.label(row.job), colours.text),
-            Column::User => (row.user.clone(), colours.text),
-            Column::Asks => (row.asks.clone(), colours.text),
-            Column::Why => (row.why.clone(), colours.muted),
-            Column::About => (row.start.about.words(live), colours.text),
-            Column::Calibrated => {
-                (row.calibrated.map(|range| range.words(live)).unwrap_or_default(), colours.text)
-            }
-            Column::Latest => (row.start.latest_words(live), colours.text),
-            Column::ByLimits => (row.start.by_limits.words(live), colours.muted),
-            Column::WhatIf => (beside.map(|(range, _)| range.about.words(live)).unwrap_or_default(), moved),
-            Column::Shift => (beside.and_then(|(_, secs)| *secs).map(shift).unwrap_or_default(), moved),
+        let colour = match column {
+            Column::Place | Column::Why | Column::ByLimits => colours.muted,
+            Column::WhatIf | Column::Shift => moved,
             Column::Bar => {
                 let (cell, apart) =
                     (cell.shrink2(vec2(4.0, 0.0)), vec2(0.0, if beside.is_some() { 3.5 } else { 0.0 }));
@@ -190,12 +179,13 @@ impl<'a> List<'a> {
                 }
                 return;
             }
+            _ => colours.text,
         };
         let is_strong = matches!(column, Column::Job | Column::About | Column::WhatIf);
         paint_text(
             ui,
             cell,
-            text,
+            cell_text(self.live, column, row),
             if is_strong { strong_font(12.5) } else { FontId::proportional(12.5) },
             colour,
         );
@@ -219,4 +209,36 @@ fn paint_text(ui: &Ui, cell: Rect, text: String, font: FontId, colour: Color32) 
     let galley =
         ui.painter().layout_job(LayoutJob { wrap, ..LayoutJob::simple_singleline(text, font, colour) });
     ui.painter().galley(cell.left_center() - vec2(0.0, galley.size().y / 2.0), galley, colour);
+}
+
+fn cell_text(live: &LiveCluster, column: Column, row: &Row) -> String {
+    let beside = row.beside.first();
+    match column {
+        Column::Place => row.place.to_string(),
+        Column::Job => live.label(row.job),
+        Column::User => row.user.clone(),
+        Column::Asks => row.asks.clone(),
+        Column::Why => row.why.clone(),
+        Column::About => row.start.about.words(live),
+        Column::Calibrated => row.calibrated.map(|range| range.words(live)).unwrap_or_default(),
+        Column::Latest => row.start.latest_words(live),
+        Column::ByLimits => row.start.by_limits.words(live),
+        Column::WhatIf => beside.map(|(range, _)| range.about.words(live)).unwrap_or_default(),
+        Column::Shift => beside.and_then(|(_, secs)| *secs).map(shift).unwrap_or_default(),
+        Column::Bar => String::new(),
+    }
+}
+
+/// The headings and rows of every column that has text.
+pub(crate) fn table(live: &LiveCluster, answer: &Answer) -> Vec<Vec<String>> {
+    let has_text = |column| answer.rows.iter().any(|row| !cell_text(live, column, row).is_empty());
+    let columns: Vec<_> = COLUMNS.into_iter().filter(|(column, ..)| has_text(*column)).collect();
+    let mut rows = vec![columns.iter().map(|(.., name, _)| (*name).to_owned()).collect()];
+    rows.extend(
+        answer
+            .rows
+            .iter()
+            .map(|row| columns.iter().map(|(column, ..)| cell_text(live, *column, row)).collect()),
+    );
+    rows
 }

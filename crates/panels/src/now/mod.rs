@@ -2,7 +2,7 @@
 
 mod controls;
 mod intro;
-mod list;
+pub(crate) mod list;
 mod queues;
 #[cfg(test)]
 mod tests;

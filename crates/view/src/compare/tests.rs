@@ -96,9 +96,9 @@ fn a_new_price_changes_the_results_without_running_again() {
 #[test]
 fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
-    insta::assert_snapshot!(results.headline, @"The mean wait is 3 min with Backfill (EASY) and 7.3 min with Strict FIFO.");
+    insta::assert_snapshot!(results.headline, @"The mean wait is 3 min with EASY backfill and 7.3 min with FCFS.");
     assert!(results.cautions[0].starts_with("These results cover only 1 workload"));
-    insta::assert_snapshot!(results.decisions[0].words, @"At 00:02:00, Backfill (EASY) starts job 3 out of order. With Strict FIFO, it waits 13 min longer.");
+    insta::assert_snapshot!(results.decisions[0].words, @"At 00:02:00, EASY backfill starts job 3 out of order. With FCFS, it waits 13 min longer.");
     let users = &results.tables.last().unwrap().rows;
     assert_eq!([&users[1][1..], &users[2][1..]], [["2", "270.0", "270.0"], ["1", "780.0", "0.0"]]);
     assert_eq!([0, 1].map(|variant| results.plots[0].reading(variant, 0.5)), ["up to 2", "up to 1"]);
@@ -160,7 +160,7 @@ fn the_sentence_claims_no_more_than_there_is() {
         said(&days(2), &[Workloads(2), Against("easy-machine".into()), Run])
             .ends_with("longer in 2 of 2 parts, which could be due to chance.")
     );
-    assert!(said(&JOBS[..2], &[Run]).ends_with("with both Backfill (EASY) and Strict FIFO."));
+    assert!(said(&JOBS[..2], &[Run]).ends_with("with both EASY backfill and FCFS."));
     assert!(said(&JOBS[..1], &[Run]).starts_with("No job has to wait"));
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
     insta::assert_snapshot!(said(&JOBS, &[ToEnd]), @"With EASY (aggregate), 3 jobs finished in 15 min, with a mean wait of 3 min.");
@@ -255,7 +255,7 @@ fn what_is_beyond_the_limits_is_refused() {
     }
     state.apply(&Run, "", AsGiven).unwrap();
     state.progress(1);
-    insta::assert_snapshot!(headline(&state), @"Run 2 of 60: Strict FIFO · limits exact");
+    insta::assert_snapshot!(headline(&state), @"Run 2 of 60: FCFS · limits exact");
     state.apply(&Cancel, "", AsGiven).unwrap();
     assert_eq!((&*headline(&state), state.needs_worker()), ("Canceled after 1 of 60 runs.", false));
 

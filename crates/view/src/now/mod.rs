@@ -46,16 +46,12 @@ pub const POLICIES: [(&str, &str); 7] = [
     ("Oldest first", "order=fifo"),
     ("Shortest limit first", "order=shortest"),
     ("Largest first", "order=largest"),
-    ("Oldest first, no backfill", "fcfs"),
+    ("FCFS", "fcfs"),
 ];
 
 /// The same for a dump with queues.
-pub const QUEUE_POLICIES: [(&str, &str); 4] = [
-    ("Kueue", "kueue"),
-    ("Volcano", "volcano"),
-    ("Volcano with bin packing", "volcano-binpack"),
-    ("KAI", "kai"),
-];
+pub const QUEUE_POLICIES: [(&str, &str); 4] =
+    [("Kueue", "kueue"), ("Volcano", "volcano"), ("Volcano, bin packing", "volcano-binpack"), ("KAI", "kai")];
 
 #[derive(Clone, Debug, Default)]
 pub struct NowView {

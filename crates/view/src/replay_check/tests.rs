@@ -53,7 +53,7 @@ fn calibration_replays_the_outage_until_it_is_excluded() {
         (results.fit, results.remedy, &*results.chart.matched),
         (Fit::Good, None, "10 of 10 weeks are within 20%")
     );
-    insta::assert_snapshot!(results.scope, @"Switchyard replayed 140 jobs from t.swf on 1 CPU, using Backfill (EASY).");
+    insta::assert_snapshot!(results.scope, @"Switchyard replayed 140 jobs from t.swf on 1 CPU, using EASY backfill.");
     let [outage] = &results.chart.outages[..] else { panic!() };
     assert_eq!((&*outage.dates, &*outage.length, outage.is_excluded), ("Jan 15", "20 h", Some(false)));
     assert!((outage.x.start - 0.2).abs() < 1e-6 && results.chart.miss.is_none());

@@ -88,8 +88,10 @@ impl ScriptState {
         let against = self.challenge.as_ref().map_or(RIVALS[BASELINE].0, |challenge| &challenge.against);
         for (index, (name, title)) in RIVALS.into_iter().enumerate() {
             let kind = if name == against { "baseline" } else { "" };
-            let note = if title.contains(' ') { "" } else { kind };
-            rows.push(json!({ "name": title, "note": note, "kind": kind, "cells": cells(rivals.get(index), false) }));
+
+            rows.push(
+                json!({ "name": title, "note": "", "kind": kind, "cells": cells(rivals.get(index), false) }),
+            );
         }
         let jobs = self
             .scores

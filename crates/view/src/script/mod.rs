@@ -249,7 +249,7 @@ impl ScriptState {
         match intent {
             ScriptIntent::Edit => {
                 self.focuses += 1;
-                [Intent::ShowPolicies(false), Intent::OpenTab(Tab::Script)].map(Effect::Send).into()
+                vec![Effect::Send(Intent::OpenTab(Tab::Script))]
             }
             ScriptIntent::Run(text) => {
                 self.runs += 1;

@@ -21,7 +21,7 @@ fn the_next_lab_follows_the_chapters_and_skips_labs_outside_them() {
     };
     assert_eq!(placed("b"), (Some((1, 2)), Intent::Lab(LabIntent::Open("a".into()))));
     assert_eq!(placed("c"), (None, Intent::Lab(LabIntent::ShowList)));
-    list.set_done("a removed bb");
+    list.set_progress("", "a removed bb");
     assert_eq!(list.0.iter().map(|entry| entry.is_done).collect::<Vec<_>>(), [true, false, false]);
     let unknown = LabList::read(format!("[{}]", entry("a", "\"raft\"")).as_bytes());
     assert!(unknown.unwrap_err().contains("choose one of Scheduling, "));

@@ -1,0 +1,25 @@
+//! The presenter view as part of a link.
+
+/// The demonstrations, in the order in which the presenter view offers them.
+const NAMES: [&str; 4] = ["election", "partition", "node-failure", "backfill"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Presentation {
+    Menu,
+    Demonstration(usize),
+}
+
+impl Presentation {
+    pub(crate) fn read(name: &str) -> Option<Self> {
+        let index = NAMES.iter().position(|known| *known == name);
+        index.map(Self::Demonstration).or((name == "menu").then_some(Self::Menu))
+    }
+
+    /// The value of the `present` key.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Menu => "menu",
+            Self::Demonstration(index) => NAMES[index],
+        }
+    }
+}

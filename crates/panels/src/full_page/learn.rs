@@ -1,0 +1,136 @@
+//! Learn: the course as a page of chapters, and its glossary.
+
+use switchyard_actions::intent::{FullPage, Intent, LabIntent, TeachIntent};
+use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, ListEntry};
+
+use super::{Contents, leaves};
+use crate::html::{Element, Html, group, picture, text};
+
+#[derive(Clone, Copy, Debug)]
+pub struct LearnView<'a> {
+    pub list: &'a LabList,
+    pub glossary: &'a Glossary,
+    pub is_loading: bool,
+    /// Why a lab or the list can't be opened.
+    pub problem: Option<&'a str>,
+}
+
+impl LearnView<'_> {
+    fn subtitle(&self, usual: &str) -> Element {
+        match self.problem {
+            Some(problem) => text("p.problem", problem),
+            None => text("p", if self.is_loading { "Loading\u{2026}" } else { usual }),
+        }
+    }
+}
+
+pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, has_essay: bool) -> Contents {
+    let labs = view.list.course();
+    let mut body = Vec::new();
+    if !labs.is_empty() {
+        body.push(group("div.suggestions", [suggestion(html, &labs)]).with(has_essay.then(|| essay(html))));
+        body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(html, view.list, index))));
+    } else if !view.is_loading {
+        body.push(html.sends(text("button", "Try again"), &Intent::Lab(LabIntent::ShowList)));
+    }
+    Contents {
+        title: "Learn how a GPU cluster works, one idea at a time.",
+        subtitle: view
+            .subtitle("Each lab takes about three minutes: make a prediction, try it, and see why."),
+        body: group("div.course", body),
+        footer: vec![progress(html, &labs), other_links(html)],
+    }
+}
+
+/// Suggests the first lab that is new, then one that is unfinished, and after the last one an incident.
+fn suggestion(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
+    let is_visited = |lab: &&ListEntry| lab.is_done || lab.is_started;
+    let next = labs.iter().filter(|lab| !lab.is_done).min_by_key(|lab| lab.is_started);
+    let Some(lab) = next else {
+        let words = lines(
+            "You've finished every lab",
+            "What broke?",
+            "Track down a hidden fault using real admin commands.",
+        );
+        let start = html.sends(text("button.gold", "Start an incident"), &Intent::Lab(LabIntent::Incident));
+        return group("div.tile.next", [picture("Operations"), words, start]);
+    };
+    let label = if labs.iter().any(is_visited) { "Up next" } else { "Start here" };
+    let start = html.lab_link(text("a.button.gold", "Start the lab"), &lab.name);
+    group(
+        "div.tile.next",
+        [picture(lab.chapter.as_deref().unwrap_or_default()), lines(label, &lab.title, &lab.about), start],
+    )
+}
+
+fn essay(html: &mut Html<'_>) -> Element {
+    let words =
+        lines("Or read the essay", "Why is my job pending?", "The main ideas, with interactive figures.");
+    html.external_link(group("a.tile.next", [words]), "essay/index.html")
+}
+
+fn lines(label: &str, title: &str, about: &str) -> Element {
+    group("div", [text("p.muted", label), text("h3", title), text("p.muted", about)])
+}
+
+fn chapter(html: &mut Html<'_>, list: &LabList, index: usize) -> Element {
+    let (title, about) = CHAPTERS[index];
+    let labs = list.chapter(title);
+    let done = labs.iter().filter(|lab| lab.is_done).count();
+    let count = text("p.muted", format!("{done} of {}", labs.len()));
+    let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1)), count]);
+    let links = labs.iter().map(|lab| {
+        let (mark, state) = match (lab.is_done, lab.is_started) {
+            (true, _) => ("span.mark.done", Some("done")),
+            (false, true) => ("span.mark.started", Some("started")),
+            (false, false) => ("span.mark", None),
+        };
+        let link = group("a", [text(mark, ""), text("span", &lab.title)])
+            .set("title", &lab.about)
+            .set_some("aria-label", state.map(|state| format!("{} ({state})", lab.title)));
+        group("li", [html.lab_link(link, &lab.name)])
+    });
+    group(
+        "div.tile.chapter",
+        [picture(title), heading, text("p.muted", about), meter(done, labs.len()), group("ul", links)],
+    )
+}
+
+fn meter(done: usize, all: usize) -> Element {
+    text("div.meter", "").set("--done", format!("{}%", 100 * done / all.max(1)))
+}
+
+fn progress(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
+    let done = labs.iter().filter(|lab| lab.is_done).count();
+    let started = labs.iter().filter(|lab| lab.is_started && !lab.is_done).count();
+    let rest = if started > 0 { format!(", {started} started") } else { String::new() };
+    let reset = || html.sends(text("button.quiet", "Reset progress"), &Intent::Lab(LabIntent::ResetProgress));
+    group("div", [text("p", format!("{done} of {} labs done{rest}", labs.len()))])
+        .with((done + started > 0).then(reset))
+}
+
+fn other_links(html: &mut Html<'_>) -> Element {
+    let links = [
+        html.sends(text("button.quiet", "Diagnose an incident"), &Intent::Lab(LabIntent::Incident)),
+        html.lab_link(text("a.button.quiet", "Sandbox"), "sandbox"),
+        leaves(html, text("button.quiet", "Guided tour"), Intent::ExplainNext),
+        html.page_link(text("a.button.quiet", "Glossary"), FullPage::Glossary),
+        leaves(html, text("button.quiet", "Present"), Intent::ToggleProjector),
+        leaves(html, text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
+        leaves(html, text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
+    ];
+    group("div.links", links)
+}
+
+pub(super) fn glossary(html: &mut Html<'_>, view: LearnView<'_>) -> Contents {
+    let terms = view.glossary.0.iter().map(|(term, meaning, name)| {
+        let link = view.list.find(name).map(|lab| group("dd", [html.lab_link(text("a", &lab.title), name)]));
+        group("div", [text("dt", term), text("dd.muted", meaning)]).with(link)
+    });
+    Contents {
+        title: "Glossary",
+        subtitle: view.subtitle("Each term links to the lab that demonstrates it."),
+        body: group("dl.glossary", terms),
+        footer: vec![html.page_link(text("a.button", "All labs"), FullPage::Learn)],
+    }
+}

@@ -1,0 +1,88 @@
+//! Gives each page, lab, scene and demonstration its own title and history entry.
+
+use bevy::prelude::*;
+use switchyard_actions::intent::{FullPage, Tab};
+use switchyard_actions::scenes::Scene;
+use switchyard_link::Presentation;
+use switchyard_view::present::DEMONSTRATIONS;
+
+use super::{Opener, address};
+use crate::browser::{Browser, Command};
+use crate::driver::Simulation;
+use crate::labs::Labs;
+use crate::panels::Page;
+use crate::present::Presenter;
+
+/// Where the visitor is. Moving to another place adds a history entry, and any other change only rewrites the current one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) enum Place {
+    #[default]
+    Cluster,
+    Page(FullPage),
+    /// A lab or an incident, by its title.
+    Lesson(String),
+    Presenter(Presentation),
+}
+
+impl Place {
+    /// `run` is the link of the run, which is empty if that must stay out of the address bar.
+    pub(super) fn address(&self, run: String) -> String {
+        match self {
+            Place::Cluster | Place::Lesson(_) => run,
+            Place::Page(page) => page.link().to_owned(),
+            Place::Presenter(presentation) => {
+                format!("{}&present={}", if run.is_empty() { "v=1" } else { &run }, presentation.name())
+            }
+        }
+    }
+
+    /// The address of a demonstration keeps the moment before it, so that opening it plays the demonstration again.
+    pub(super) const fn follows_run(&self) -> bool {
+        !matches!(self, Place::Page(_) | Place::Presenter(Presentation::Demonstration(_)))
+    }
+
+    fn title(&self, scene: Option<Scene>) -> String {
+        match self {
+            Place::Cluster => {
+                scene.filter(|scene| *scene != Scene::Cluster).map_or("", Scene::title).to_owned()
+            }
+            Place::Page(page) => page.title().to_owned(),
+            Place::Lesson(title) => title.clone(),
+            Place::Presenter(Presentation::Menu) => "Presenter view".to_owned(),
+            Place::Presenter(Presentation::Demonstration(index)) => {
+                format!("{} demo", DEMONSTRATIONS[*index].0)
+            }
+        }
+    }
+}
+
+/// This runs before the current link is updated, so that link still describes the place that is being left.
+pub(super) fn follow(
+    (simulation, page, browser): (Res<Simulation>, Res<Page>, Res<Browser>),
+    (labs, presenter): (Res<Labs>, Res<Presenter>),
+    mut opener: NonSendMut<Opener>,
+    mut seen: Local<Option<(Place, u64, Option<Tab>)>>,
+) {
+    if opener.is_opening() {
+        return;
+    }
+    let place = match (page.0.full_page, labs.title()) {
+        (Some(page), _) => Place::Page(page),
+        (None, Some(title)) => Place::Lesson(title),
+        (None, None) if page.0.projector => Place::Presenter(presenter.presentation()),
+        (None, None) => Place::Cluster,
+    };
+    let (given, has_entry) = (opener.opened_text.take(), std::mem::take(&mut opener.has_entry));
+    let now = (place.clone(), simulation.run, page.0.open_tab());
+    if given.is_none() && seen.as_ref() == Some(&now) {
+        return;
+    }
+    let adds_entry = seen.replace(now).is_some_and(|(before, ..)| before != place) && !has_entry;
+    if adds_entry {
+        address::save(&browser);
+    }
+    browser.run(Command::SetRun(simulation.run));
+    let title = place.title(Scene::of(&simulation.source, page.0.open_tab()));
+    address::move_to(&browser, place, given, adds_entry);
+    browser.run(Command::SetTitle(&title));
+}

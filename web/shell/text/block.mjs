@@ -1,0 +1,91 @@
+// One block of HTML over the canvas: its place, and the size and direction of its text.
+
+import { make } from '../make.mjs';
+import { directionOf } from './direction.mjs';
+import { render, setChildren } from './render.mjs';
+
+/** @import { Description, Rendered } from './render.mjs' */
+/** @typedef {{ name: string, key: string, box: number[], holes: number[][], content: Description }} Update in logical pixels */
+
+/** These blocks have a fixed height, so their text shrinks to the first of `SIZES` that fits. */
+const FITTED = new Set(['caption', 'steps', 'verdict']);
+const SIZES = [1, 0.94, 0.88, 0.81, 0.75, 0.65, 0.55, 0.45];
+/** The app makes room for these according to their height. */
+const MEASURED = new Set(['worksheet', 'terminal']);
+const DIRECTED = 'h2, h3, p, a, button, th, dd, table, .body, .verdict, .goal, .setting, .answers';
+
+export class Block {
+  element = make('div', { className: 'text' });
+  #name;
+  #key = '';
+  /** @type {Rendered | undefined} */
+  #content;
+  #sizes = new ResizeObserver(() => this.#measure());
+
+  /** @param {string} name */
+  constructor(name) {
+    this.#name = name;
+    this.element.dataset.block = name;
+    // These observers also notice what a translator or a late font changes.
+    new MutationObserver(() => this.#adapt()).observe(this.element, { subtree: true, childList: true, characterData: true });
+    new ResizeObserver(() => this.#fit()).observe(this.element, { box: 'border-box' });
+    document.fonts.addEventListener('loadingdone', () => this.#fit());
+  }
+
+  /**
+   * @param {Update} update
+   * @param {number} scale CSS pixels for each logical one
+   */
+  update({ key, box: [left, top, width, height], holes, content }, scale) {
+    const cuts = holes.map(([x, y, w, h]) => `M${x - left} ${y - top}h${w}v${h}h${-w}Z`).join('');
+    Object.assign(this.element.style, {
+      left: `${Math.round(left * scale)}px`,
+      top: `${Math.round(top * scale)}px`,
+      width: `${width}px`,
+      height: `${height}px`,
+      scale: scale === 1 ? '' : scale,
+      clipPath: cuts && `path(evenodd, "M0 0h${width}v${height}H0Z${cuts}")`,
+    });
+    this.#content = render(content, this.#content);
+    setChildren(this.element, [this.#content.node]);
+    if (key === this.#key) return;
+    this.#key = key;
+    this.element.scrollTop = 0;
+    this.#sizes.disconnect();
+    if (MEASURED.has(this.#name)) this.#sizes.observe(this.#content.node);
+  }
+
+  /** Empties the block, so that a search doesn't find its text. */
+  clear() {
+    this.element.remove();
+    this.element.replaceChildren();
+    [this.#content, this.#key] = [undefined, ''];
+  }
+
+  #adapt() {
+    for (const part of this.element.querySelectorAll(DIRECTED)) {
+      const direction = directionOf(part.textContent);
+      if (part.getAttribute('dir') !== direction) part.setAttribute('dir', direction);
+    }
+    this.#fit();
+  }
+
+  #fit() {
+    const { element } = this;
+    const fits = () => element.scrollHeight <= element.clientHeight + 1 && element.scrollWidth <= element.clientWidth + 1;
+    for (const size of FITTED.has(this.#name) ? SIZES : []) {
+      element.style.setProperty('--fit', String(size));
+      if (fits()) break;
+    }
+    if (fits()) element.removeAttribute('tabindex');
+    else element.tabIndex = 0;
+    if (this.#name === 'terminal') element.scrollTop = element.scrollHeight;
+  }
+
+  #measure() {
+    const { element } = this;
+    const height = this.#content?.node.clientHeight;
+    // A horizontal scroll bar needs room too.
+    if (height) window.wasmBindings.switchyard_control('height', this.#key, String(height + element.offsetHeight - element.clientHeight));
+  }
+}

@@ -1,0 +1,69 @@
+// Paints the visible HTML onto a canvas, so that an exported picture has its caption.
+
+/** @param {CanvasRenderingContext2D} context with one unit for each CSS pixel of the page */
+export function paintText(context) {
+  for (const block of document.querySelectorAll('div.text')) {
+    const bounds = block.getBoundingClientRect();
+    const scale = Number.parseFloat(getComputedStyle(block).scale) || 1;
+    context.save();
+    context.beginPath();
+    context.rect(bounds.x, bounds.y, bounds.width, bounds.height);
+    context.clip();
+    for (const element of block.querySelectorAll('*')) paintElement(context, element, bounds, scale);
+    context.restore();
+  }
+}
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Element} element
+ * @param {DOMRect} bounds
+ * @param {number} scale
+ */
+function paintElement(context, element, bounds, scale) {
+  const [style, box] = [getComputedStyle(element), element.getBoundingClientRect()];
+  context.fillStyle = style.backgroundColor;
+  context.strokeStyle = style.borderLeftColor;
+  context.beginPath();
+  context.roundRect(box.x, box.y, box.width, box.height, Number.parseFloat(style.borderTopLeftRadius) * scale);
+  context.fill();
+  if (Number.parseFloat(style.borderLeftWidth) > 0) context.stroke();
+
+  context.fillStyle = style.color;
+  context.font = `${style.fontWeight} ${Number.parseFloat(style.fontSize) * scale}px ${style.fontFamily}`;
+  context.direction = style.direction === 'rtl' ? 'rtl' : 'ltr';
+  context.textAlign = 'left';
+  for (const line of [...element.childNodes].flatMap((node) => (node instanceof Text ? visibleLines(node, bounds) : []))) {
+    const [text, { x, y }] = [line.toString(), line.getBoundingClientRect()];
+    context.fillText(text.trimEnd(), x, y + context.measureText(text).fontBoundingBoxAscent);
+  }
+}
+
+/**
+ * Finds where the browser has wrapped a text.
+ * @param {Text} node
+ * @param {DOMRect} bounds
+ */
+function visibleLines(node, bounds) {
+  const rangeOf = (/** @type {number} */ start, /** @type {number} */ length) => {
+    const range = new Range();
+    range.setStart(node, start);
+    range.setEnd(node, start + length);
+    return range;
+  };
+  /** @type {Range[]} */
+  const lines = [];
+  for (const { 0: paragraph, index: start } of node.data.matchAll(/.+/g)) {
+    const whole = rangeOf(start, paragraph.length).getBoundingClientRect();
+    if (whole.bottom < bounds.top || whole.top > bounds.bottom) continue;
+    let lineBottom = -Infinity;
+    for (const { 0: letter, index } of paragraph.matchAll(/^\s+|\S\p{M}*/gu)) {
+      const range = rangeOf(start + index, letter.length);
+      const { bottom, height } = range.getBoundingClientRect();
+      if (bottom > lineBottom + height / 3) lines.push(range);
+      else lines[lines.length - 1].setEnd(node, range.endOffset);
+      lineBottom = bottom;
+    }
+  }
+  return lines;
+}

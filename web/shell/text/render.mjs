@@ -1,0 +1,93 @@
+// Turns the elements of crates/panels/src/html/ into DOM nodes. An update is compared with the previous description and never
+// with the DOM, because a translator may have replaced any text there.
+
+/** @typedef {{ tag: string, attributes: [string, string][], text: string, children: Description[] }} Description */
+/** @typedef {{ node: HTMLElement | SVGElement, description: Description, children: Rendered[] }} Rendered */
+
+const SVG = 'http://www.w3.org/2000/svg';
+
+/**
+ * Returns `before` with its node updated, or a new node if the tag differs.
+ * @param {Description} description
+ * @param {Rendered} [before]
+ * @returns {Rendered}
+ */
+export function render(description, before) {
+  if (before && isSame(before.description, description)) return before;
+  const old = before?.description.tag === description.tag ? before : create(description.tag);
+  const { node } = old;
+  setAttributes(node, new Map(description.attributes), new Map(old.description.attributes));
+  if (description.text !== old.description.text) setText(node, description.text, old.description.text);
+  const children = description.children.map((child, index) => render(child, old.children[index]));
+  if (!description.text) setChildren(node, children.map((child) => child.node));
+  return { node, description, children };
+}
+
+/**
+ * @param {Description} a
+ * @param {Description} b
+ * @returns {boolean}
+ */
+function isSame(a, b) {
+  return a.tag === b.tag && a.text === b.text && String(a.attributes) === String(b.attributes)
+    && a.children.length === b.children.length && a.children.every((child, index) => isSame(child, b.children[index]));
+}
+
+/**
+ * @param {string} tag with its classes
+ * @returns {Rendered}
+ */
+function create(tag) {
+  const [name, ...classes] = tag.split('.');
+  const node = name === 'svg' || name === 'use' ? document.createElementNS(SVG, name) : document.createElement(name);
+  node.classList.add(...classes);
+  return { node, description: { tag, attributes: [], text: '', children: [] }, children: [] };
+}
+
+/**
+ * @param {HTMLElement | SVGElement} node
+ * @param {Map<string, string>} now
+ * @param {Map<string, string>} before
+ */
+function setAttributes(node, now, before) {
+  for (const name of before.keys()) if (!now.has(name)) node.removeAttribute(name);
+  for (const [name, value] of now) {
+    if (before.get(name) === value) continue;
+    if (name.startsWith('--')) node.style.setProperty(name, value);
+    else node.setAttribute(name, value);
+  }
+}
+
+/**
+ * Replaces only the part that differs, so that a selection survives a number that counts up.
+ * @param {Element} node
+ * @param {string} now
+ * @param {string} before
+ */
+function setText(node, now, before) {
+  const text = node.firstChild;
+  if (!(text instanceof Text) || text.nextSibling || text.data !== before) {
+    node.textContent = now;
+    return;
+  }
+  const shortest = Math.min(now.length, before.length);
+  let [start, end] = [0, 0];
+  while (start < shortest && now[start] === before[start]) start += 1;
+  while (start + end < shortest && now.at(-1 - end) === before.at(-1 - end)) end += 1;
+  text.replaceData(start, before.length - start - end, now.slice(start, now.length - end));
+}
+
+/**
+ * Leaves the children that are already in place alone, because moving one would take its focus away.
+ * @param {Element} node
+ * @param {Node[]} children
+ */
+export function setChildren(node, children) {
+  const wanted = new Set(children);
+  for (const child of [...node.childNodes]) if (!wanted.has(child)) child.remove();
+  let next = node.firstChild;
+  for (const child of children) {
+    if (child === next) next = next.nextSibling;
+    else node.insertBefore(child, next);
+  }
+}
