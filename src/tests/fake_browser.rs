@@ -79,7 +79,9 @@ impl Platform for FakeBrowser {
         None
     }
 
-    fn has_manual(&self) -> bool {
+    fn has_essay(&self) -> bool { true }
+
+fn has_manual(&self) -> bool {
         true
     }
 

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod fake_browser;
+mod history;
 mod intents;
 mod links_and_files;
 mod modes;

@@ -36,7 +36,7 @@ async function focused(visited) {
 /**
  * What a screen reader does to press a control: focus and a click without a pointer.
  * @param {Visit} visited
- * @param {'button' | 'switch'} role
+ * @param {'button' | 'link' | 'switch'} role
  * @param {string | RegExp} name
  */
 async function activate(visited, role, name) {
@@ -58,7 +58,7 @@ test('regions come in reading order, and every control of every tab has a name',
   await activate(visited, 'button', 'Details');
   assert.ok((await tree(visited)).some((node) => /^Invariants: (\d+)\/\1$/.test(node.name)));
   // Each tab opens its first view, and the names after it are its other views.
-  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Operations', 'Automation', 'Terminal', 'Jobs', 'Gantt', 'Forecast']) {
+  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Operations', 'Terminal', 'Jobs', 'Gantt', 'Policy']) {
     await activate(visited, 'button', tab);
     const nodes = await tree(visited);
     assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);
@@ -83,7 +83,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Restart');
   await activate(visited, 'button', 'Menu');
-  assert.equal(await focused(visited), 'button Look inside a node');
+  assert.equal(await focused(visited), 'button Scenes');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));
@@ -112,7 +112,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await visited.until('time passes', (state) => state.playing);
   await activate(visited, 'button', 'Learn');
   assert.equal(await focused(visited), 'dialog Learn');
-  await activate(visited, 'button', 'Start the lab');
+  await activate(visited, 'link', 'Start the lab');
   await visited.untilText(/Lab \d/);
   assert.equal(await focused(visited), 'region What is happening');
   assertNoErrors(visited);

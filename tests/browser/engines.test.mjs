@@ -163,6 +163,27 @@ async function cancelInTerminal(session) {
   return digest;
 }
 
+/** Opens a lab from Learn with the mouse, takes a step, and goes back. */
+async function browseLabs(session, name) {
+  const { engine } = session;
+  const click = async (selector) => {
+    const box = await session.poll(selector, () => engine.evaluate((selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON(), selector), Boolean);
+    await engine.move(Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2));
+    await engine.click();
+  };
+  const untilTitle = (title) => session.poll(title, () => engine.evaluate(() => document.title), (shown) => shown.startsWith(title));
+  await session.act({ show_page: 'learn' });
+  await click('.next .gold');
+  await session.until('the lab', (state) => state.lab?.ready);
+  await click('.steps .gold');
+  await session.until('its second step', (state) => state.lab.step === 'guess');
+  await takePicture(session, `${name}-lab`);
+  await engine.evaluate(() => history.back());
+  await untilTitle('Learn');
+  await session.frames(6);
+  await takePicture(session, `${name}-learn`);
+}
+
 /** @param {Session} session */
 async function runTrace(session) {
   await session.engine.evaluate(({ name, base64 }) => {
@@ -224,6 +245,7 @@ async function visit(t, name) {
   await selectByClick(session);
   const results = { first, backfill: await turnOffBackfill(session), terminal: await cancelInTerminal(session), trace: await runTrace(session) };
   await takePicture(session, `${name}-trace`);
+  await browseLabs(session, name);
   const figure = await embed(t, session, address);
   assert.ok(figure.t === 900 && figure.leader, JSON.stringify(figure));
   const missing = requests.filter(({ name, bytes }) => bytes === undefined && name !== '/favicon.ico').map(({ name }) => decodeURIComponent(name));

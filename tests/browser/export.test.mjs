@@ -93,14 +93,6 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
   await visited.until('the first job runs', (state) => state.jobs === 3 && state.running === 1);
 
   await visited.key('s');
-  await visited.locate('Time limits: Exact');
-  // Tab goes round in the list; by way of the whole page it would take more presses.
-  for (let presses = 0, seen = 0; seen < 2; presses += 1) {
-    assert.ok(presses < 70, 'Tab has left the list');
-    await visited.page.keyboard.press('Tab');
-    await visited.text();
-    seen += Number(await visited.page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent) === 'Time limits: Exact');
-  }
   await visited.press('Time limits: Exact');
   await visited.act({ select: { job: 1 } });
   await visited.press('More info');

@@ -27,7 +27,7 @@ const camera = async (visited) =>
 
 test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and out", async (t) => {
   const visited = await visitReady(t);
-  await visited.act({ show_policies: true });
+  await visited.act({ show_page: 'scenes' });
   await visited.press("Llama 3's 16,384 GPUs");
   await visited.untilCaption(/every 3 hours\. That is Meta's published rate.*assumptions/);
   await visited.runTo(1200);

@@ -26,7 +26,7 @@ test('the example is short in the morning, and scaling up early fixes that at th
   const visited = await visitReady(t);
   await visited.act({ open_tab: 'queue' });
   assert.doesNotMatch(await visited.text(), /^Inference$/m);
-  await visited.act({ show_policies: true });
+  await visited.act({ show_page: 'scenes' });
   await visited.press('Inference beside training');
   await visited.untilText(/6,144 GPU-hours \(\$18,432\), 100\.0%/, PANEL);
   await visited.runTo(29_400);

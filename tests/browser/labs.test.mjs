@@ -28,7 +28,7 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.press('Learn');
   await visited.untilText(/Start here\sBackfill/);
   await visited.press('Glossary');
-  await visited.untilText(/Backfill, Starting a job ahead of its turn/);
+  await visited.untilText(/Backfill\nStarting a job ahead of its turn/);
   await visited.press('Backfill');
   await reach(visited, 'backfill', 'look');
 

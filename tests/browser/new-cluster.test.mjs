@@ -22,7 +22,7 @@ async function answerTo(visited, question) {
 test('an engineer describes 64 DGX H100 nodes and answers three questions', async (t) => {
   const visited = await visitReady(t);
   await visited.press(/^Cluster:/);
-  await visited.press('New cluster');
+  await visited.press('Build a cluster');
   await visited.untilText(/Hardware: NVIDIA DGX H100/);
   await visited.press(/^Workload:/);
   // Escape closes the list, and not the form.

@@ -44,7 +44,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   await visited.act({ set_policy: 'eazy' });
   await visited.until('a refusal', (state) => /^Unknown policy "eazy"; choose one of fcfs, /.test(state.notice));
   await visited.act({ set_policy: 'seed-lab-easy' });
-  await visited.until('another one', (state) => state.notice.includes('The seed-lab-easy policy is already selected'));
+  await visited.until('another one', (state) => state.notice.includes('Multifactor (EASY) is already selected'));
   assert.deepEqual((await visited.state()).violations, []);
   assertNoErrors(visited);
 });

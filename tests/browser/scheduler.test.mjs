@@ -30,8 +30,7 @@ test('the editor behaves like a text field, and keeps its text', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
   const { page } = visited;
   const [editor, keys] = [editorOf(visited), page.keyboard];
-  await visited.press(/^Cluster: /);
-  await visited.press('Write a scheduler');
+  await visited.act({ script: 'edit' });
   await page.locator('#script textarea:focus').waitFor();
   await keys.press('Control+a');
   // K, B and Space are shortcuts outside the editor.

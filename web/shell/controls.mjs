@@ -72,7 +72,8 @@ export function showControls(json) {
     canvas,
   ];
   const place = places.find((one) => one instanceof Element && one.isConnected && !one.closest('[inert]'));
-  const moves = hadFocus && !isLeaving && place instanceof HTMLElement && place !== document.activeElement;
+  // Focusing a field would clear the reader's selection. Keys reach the app from anywhere.
+  const moves = hadFocus && !isLeaving && !hasSelection() && place instanceof HTMLElement && place !== document.activeElement;
   if (moves) place.focus({ preventScroll: options.framed || !place.closest('.text') });
   following = false;
   focusPending = false;
@@ -115,17 +116,22 @@ export function watchControls() {
 
 function usePointer() {
   [usesPointer, isLeaving] = [true, false];
+  clearSelection();
+}
+
+function clearSelection() {
   if (hasSelection()) getSelection()?.removeAllRanges();
 }
 
 function hasSelection() {
-  return getSelection()?.isCollapsed === false;
+  const selection = getSelection();
+  return selection?.isCollapsed === false && !document.activeElement?.matches('input, textarea');
 }
 
 /** @param {MouseEvent} event */
 function onClick(event) {
   const target = event.target instanceof Element && event.target.closest('button, a, .terminal');
-  if (!(target instanceof HTMLElement) || (target.matches('.terminal') && hasSelection())) return;
+  if (!(target instanceof HTMLElement)) return;
   // The browser opens links in a new tab or window itself.
   if (target instanceof HTMLAnchorElement && (target.target || event.ctrlKey || event.metaKey || event.shiftKey)) return;
   event.preventDefault();
@@ -162,6 +168,7 @@ function forwardKey(event) {
   event.stopPropagation();
   // What a soft keyboard or an input method writes comes as an input event.
   if (event.isComposing || ['Unidentified', 'Process', 'Dead'].includes(event.key)) return;
+  if (event.type === 'keydown' && !event.ctrlKey && !event.metaKey && event.key !== 'Shift') clearSelection();
   // The browser follows links and selects text.
   const selectsAll = (event.ctrlKey || event.metaKey) && event.key === 'a' && !(event.target instanceof HTMLInputElement);
   if (selectsAll || (event.key === 'Enter' && event.target instanceof HTMLAnchorElement)) return;

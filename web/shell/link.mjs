@@ -3,6 +3,7 @@
 import { keptLink } from './kept.mjs';
 import { notify } from './notice.mjs';
 import { options } from './options.mjs';
+import { build } from './site.mjs';
 
 export { hideOpening, showOpening } from './opening.mjs';
 export { share } from './share.mjs';
@@ -48,6 +49,11 @@ export function figureStart() {
 
 export function hasControls() {
   return options.controls !== 'none';
+}
+
+/** The minimal folder has neither the manual nor the essay, but a development build has the essay. */
+export function hasEssay() {
+  return hasManual() || (!options.framed && !build.worker);
 }
 
 export function hasManual() {

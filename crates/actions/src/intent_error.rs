@@ -62,7 +62,7 @@ pub enum IntentError {
     )]
     ScriptBackfills,
     /// That policy is in force, or will be.
-    #[error("The {name} policy is already selected.")]
+    #[error("{} is already selected.", crate::policy::policy_title(name))]
     PolicyStands { name: Arc<str> },
     /// Not a number that time can pass at.
     #[error("The speed must be a number greater than 0, not {found}.")]

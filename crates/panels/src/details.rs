@@ -73,7 +73,7 @@ pub(crate) fn details_ui(
         ui.painter().hline(panel.x_range(), tabs.bottom(), Stroke::new(1.0, UiColours::of(ui).line));
         let copy = take_right(&mut tabs, 32.0);
         tabs_ui(ui, tabs, view.tab(), page.selected.is_some(), out);
-        copy_ui(ui, copy.shrink2(vec2(0.0, 3.0)).translate(vec2(8.0, 0.0)), page, view);
+        copy_ui(ui, copy.shrink2(vec2(0.0, 3.0)).translate(vec2(10.0, 0.0)), page, view);
         rest.min.y += 8.0;
         let mut row = views_ui(ui, &mut rest, (view.tab(), &page.hidden_tabs), row_height, out);
         if tools_width(view) > 0.0 {
@@ -221,7 +221,7 @@ fn tabs_ui(ui: &Ui, row: Rect, open: Tab, has_selection: bool, out: &mut Outbox)
     let tabs: Vec<(&str, &[Tab])> = Tab::GROUPS.into_iter().chain(selection).collect();
     let size = if row.width() >= ROOMY { 15.0 } else { 13.0 };
     let words: f32 = tabs.iter().map(|(name, _)| text_width(ui, name, medium_font(size))).sum();
-    let padding = ((row.width() + 16.0 - words) / tabs.len() as f32).clamp(8.0, 30.0);
+    let padding = ((row.width() + 6.0 - words) / tabs.len() as f32).clamp(2.0, 30.0);
     let mut row = row.expand2(vec2((padding / 2.0).min(10.0), 0.0));
     for (name, views) in tabs {
         let is_open = views.contains(&open);

@@ -124,7 +124,7 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
         menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),
     ];
     items.extend(
-        view.has_manual.then(|| menu_item(ui, "Essay: Why is my job pending?", Intent::OpenEssay, out)),
+        view.has_essay.then(|| menu_item(ui, "Essay: Why is my job pending?", Intent::OpenEssay, out)),
     );
     items.extend(view.has_manual.then(|| menu_item(ui, "Manual", Intent::OpenManual, out)));
     items

@@ -1,5 +1,6 @@
 //! The Policy view: the schedulers, the time limits, and every policy with what it means.
 
+use crate::focus::is_key_pressed_for;
 use crate::page::scrolling;
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align, Button, Layout, Response, TextFormat, Ui};
@@ -8,7 +9,7 @@ use switchyard_actions::policy::{LimitChoice, PolicyChoice, PolicyView, policy_t
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
-use crate::rows::follow_arrows;
+use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, rule, strong_font};
 
@@ -21,7 +22,8 @@ pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
         ui.spacing_mut().item_spacing.y = 2.0;
         let rows: Vec<Response> = view.choices.iter().map(|choice| row_ui(ui, choice)).collect();
         for (row, choice) in rows.iter().zip(&view.choices) {
-            if row.clicked() && (!choice.in_force || view.asked.is_some()) {
+            if choice.in_force && is_key_pressed_for(ui, &Intent::ShowPolicies(true)) { focus(row); }
+if row.clicked() && (!choice.in_force || view.asked.is_some()) {
                 out.push(Intent::SetPolicy(choice.name.clone()));
             }
         }

@@ -7,7 +7,7 @@ use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::keymap::key_for;
 use switchyard_terminal::{PROMPT, TerminalView};
 
-use crate::focus::{is_entered, is_pressed};
+use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 
@@ -108,8 +108,7 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
     let opened = typed.drawn + 2 < pass && !ui.input(egui::InputState::has_touch_screen);
     typed.drawn = pass;
     // Its key also asks for a terminal that is open already, and shows that there is a keyboard.
-    let shortcut = key_for(&Intent::OpenTab(Tab::Terminal)).map(egui::Event::Text);
-    let by_key = shortcut.is_some_and(|key| ui.input(|input| input.events.contains(&key)));
+    let by_key = is_key_pressed_for(ui, &Intent::OpenTab(Tab::Terminal));
     if clicked || opened || (by_key && !response.has_focus()) {
         response.request_focus();
     }

@@ -1,4 +1,4 @@
-// Makes the pictures of docs/. Films are smooth on any machine: time passes only from picture to picture.
+// Makes the pictures of docs/ and of the Scenes page. Films are smooth on any machine: time passes only from picture to picture.
 // node tests/browser/tools/capture.mjs [FILE ...]     WebP files need ffmpeg
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -10,7 +10,7 @@ import { launch } from '../harness/browser.mjs';
 import { allowSkippingTime, holdClock, tick } from '../harness/clock.mjs';
 import { deferDrawing } from '../harness/drawing.mjs';
 import { CHECKOUT, CLI } from '../harness/first-yard.mjs';
-import { openLink } from '../harness/links.mjs';
+import { opened, openLink } from '../harness/links.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
@@ -180,19 +180,46 @@ async function picture(browser, address, name) {
   await page.close();
 }
 
+/** The cards of the Scenes page: the width, height, left and top of the part of the window that each one shows. */
+const CARDS = { cluster: '960:436:10:92', llama3: '776:352:120:170' };
+
+/**
+ * @param {import('playwright-core').Browser} browser
+ * @param {string} address
+ */
+async function sceneCards(browser, address) {
+  for (const colorScheme of /** @type {const} */ (['dark', 'light'])) {
+    for (const [name, crop] of Object.entries(CARDS)) {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, deviceScaleFactor: 2, colorScheme });
+      await page.addInitScript(allowSkippingTime);
+      await page.addInitScript(deferDrawing);
+      await page.goto(`${address}#v=1&scene=${name}&paused=1`);
+      const visited = new Visit(page, []);
+      await visited.ready();
+      await opened(visited);
+      await visited.settle();
+      const path = join(CHECKOUT, `assets/scenes/${name}-${colorScheme}.webp`);
+      const filters = `scale=1280:720,crop=${crop},scale=776:352`;
+      execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-f', 'image2pipe', '-i', '-', '-vf', filters, '-quality', '80', path], { input: await visited.shot(name) });
+      await page.close();
+    }
+  }
+}
+
 /** @type {Record<string, string>} The commands that draw the examples of docs/tasks/, run in docs/samples/. */
 const DRAWINGS = {
   'schedule.svg': 'replay jobs.txt --slurm-conf slurm.conf --gantt ../images/schedule.svg',
   'figure.svg': 'figure ../tasks/share.md --theme dark -o ../images/figure.svg',
 };
 
-const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys);
+const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes');
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
 if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among ${all.join(', ')}.`);
 const site = await serveSite();
 const browser = await launch();
 for (const name of wanted) {
   if (name in DRAWINGS) execFileSync(CLI[0], [...CLI.slice(1), ...DRAWINGS[name].split(' ')], { cwd: new URL('../samples', IMAGES) });
+  else if (name === 'scenes') await sceneCards(browser, site.address);
   else if (name in PICTURES) await picture(browser, site.address, name);
   else await film(browser, site.address, name, FILMS[name]);
 }

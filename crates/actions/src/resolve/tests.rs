@@ -128,7 +128,7 @@ fn backfill_toggles_what_was_asked_for_last_even_before_it_is_committed() {
 fn a_policy_is_asked_for_once() {
     let mut world = world(2, vec![], 30);
     let intent = |name: &str| Intent::SetPolicy(name.into());
-    insta::assert_snapshot!(resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(), @"The easy-machine policy is already selected.");
+    insta::assert_snapshot!(resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(), @"EASY backfill is already selected.");
     let action = resolve(&intent("fcfs"), &at(&world, &[])).unwrap();
     assert_eq!(action, Action::Apply(vec![Command::SetPolicy("fcfs".into())]));
     world.apply(Command::SetPolicy("fcfs".into())).unwrap();

@@ -39,15 +39,17 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>, out: &mut Outbox) {
     let modal = modal.show(ctx, |ui| {
         ui.allocate_space(rect.size());
         let mut html = Html::new(ui, id.with(view.page.title()), out);
-        let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
+        let brand = group("a.brand", [picture("logo"), text("span", "Switchyard").set("translate", "no")]);
+let brand = html.sends(brand, &Intent::ShowPage(None)).set("href", "index.html");
+let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
         let back = html.sends(text("button.quiet.close", back), &Intent::ShowPage(None));
         let Contents { title, subtitle, body, footer } = match view.page {
-            FullPage::Learn => learn::course(&mut html, view.learn, view.behind.has_manual),
+            FullPage::Learn => learn::course(&mut html, view.learn, view.behind.has_essay),
             FullPage::Glossary => learn::glossary(&mut html, view.learn),
             FullPage::Scenes => scenes::scenes(&mut html, view.scene, view.behind),
             FullPage::Files => files::files(&mut html),
         };
-        let brand = group("div.brand", [picture("logo"), text("span", "Switchyard").set("translate", "no")]);
+        
         let header = group("div.header", [brand, back, text("h2", title), subtitle]);
         html.show("page", rect, group("div.page", [header, body, group("div.footer", footer)]));
     });

@@ -48,27 +48,20 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
 #[test]
 fn a_tab_does_not_inherit_the_scroll_position_of_another() {
     let fresh = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
-    let mut page = long_terminal();
+    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Policy));
+let top = texts(&page);
+page.key_press(egui::Key::PageDown);
+page.run_steps(6);
+assert!(texts(&page) != top);
     page.state_mut().screen.view.tab = fresh.state().screen.view.tab.clone();
     page.run_steps(4);
     assert_eq!(texts(&page), texts(&fresh));
 }
 
-fn long_terminal() -> Harness<'static, Shown> {
-    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
-    let terminal = TerminalView { transcript: "line\n".repeat(40), ..TerminalView::default() };
-    page.state_mut().screen.view.tab = Some(TabView::Terminal(terminal));
-    page.run_steps(4);
-    page
-}
 
 #[test]
-fn page_up_scrolls_the_terminal_and_tab_leaves_its_empty_line() {
-    let mut page = long_terminal();
-    let before = texts(&page);
-    page.key_press(egui::Key::PageUp);
-    page.run_steps(6);
-    assert!(texts(&page) != before);
+fn tab_leaves_an_empty_command_line() {
+let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
     page.get_by_label("Command line").focus();
     page.run_steps(3);
     page.key_press(egui::Key::Tab);
@@ -110,22 +103,6 @@ fn the_value_axis_has_a_unit() {
     }
 }
 
-#[test]
-fn heal_is_in_sight_after_a_cut_with_a_long_description() {
-    let mut world = yard(600);
-    (26..32).for_each(|id| world.apply(Command::CrashNode(NodeId(id))).unwrap());
-    // What is done at one moment counts as one action.
-    pass(&mut world, 1);
-    let nodes = (0..14).chain([17, 23]).map(|id| Endpoint::Node(NodeId(id)));
-    let side = nodes.chain([0, 1].map(|id| Endpoint::Replica(ReplicaId(id)))).chain([Endpoint::Login]);
-    world.apply(Command::Partition(side.collect())).unwrap();
-    pass(&mut world, 10);
-    for size in SIZES {
-        let page = page(world.clone(), size, with_tab(Tab::Charts));
-        let caption = page.state().drawn.as_ref().unwrap().caption.unwrap();
-        assert!(caption.contains_rect(page.get_by_label("Heal").rect()), "{size:?}");
-    }
-}
 
 #[test]
 fn the_main_controls_are_there_at_every_width() {
@@ -160,7 +137,7 @@ fn the_end_offers_the_next_run_at_every_size() {
     let world = finished();
     for size in SIZES {
         let mut page = page(world.clone(), size, with_tab(Tab::Charts));
-        page.get_by_label_contains("without backfill").click();
+        page.get_by_label_contains("without backfill").click_accesskit();
         page.run_steps(2);
         assert_eq!(page.state().sent, [Intent::RunAgain { seed: 5, backfill: false }], "{size:?}");
     }

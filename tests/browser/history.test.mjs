@@ -1,0 +1,99 @@
+// Back, Forward and reloading: each page, lab, scene and demonstration has its own address, title and history entry.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { opened } from './harness/links.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+const HOME = 'Switchyard: a GPU cluster simulator';
+
+async function arrive(visited, title, address) {
+  const expected = [title === HOME ? HOME : `${title} – Switchyard`, address.source];
+  await visited.page.waitForFunction(([title, address]) => document.title === title && new RegExp(address).test(location.hash), expected)
+    .catch(async () => assert.fail(`expected ${expected}, but got ${await visited.page.title()} at ${visited.page.url()}`));
+  return opened(visited);
+}
+
+const go = ({ page }, by) => page.evaluate((by) => history.go(by), by);
+
+test('Back leads from a lab to Learn, and on to the run as it was left', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.act('kill_node');
+  const { digest } = await visited.runTo(900);
+  await visited.press('Learn');
+  await arrive(visited, 'Learn', /^#v=1&page=learn$/);
+  await visited.press('Start the lab');
+  await visited.press('Next');
+  await arrive(visited, 'Backfill', /lab=backfill&step=guess/);
+
+  await go(visited, -1);
+  await arrive(visited, 'Learn', /page=learn/);
+  await visited.untilText(/Up next[^]*Backfill \(started\)[^]*0 of \d+ labs done, 1 started/);
+  await go(visited, -1);
+  assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
+  await go(visited, 2);
+  assert.equal((await arrive(visited, 'Backfill', /step=guess/)).lab.step, 'guess');
+  assertNoErrors(visited);
+});
+
+test('Scenes opens from its address, and Details offers only the views of the chosen scene', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&page=scenes' });
+  await visited.untilText(/A small cluster\nYou are here/);
+  await visited.press('Kubernetes quotas');
+  assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas$/)).policy, 'kueue');
+  await visited.press('Pending');
+  await visited.untilText(/Pending\nQueues\nGantt\nPolicy\nScheduler/, 'Details');
+  await go(visited, -1);
+  await visited.untilText(/Kubernetes quotas\nYou are here/);
+  await visited.press('Write a scheduler');
+  await arrive(visited, 'Write a scheduler', /scene=scheduler/);
+  await visited.untilText(/Pending\nGantt\nPolicy\nScheduler/, 'Details');
+  await visited.act({ open_tab: 'now' });
+  await visited.untilText(/Take a snapshot/, 'Forecast panel');
+  assertNoErrors(visited);
+});
+
+test("going back keeps a run of the visitor's own files, which never gets into the address", async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&page=files' });
+  await visited.untilText(/Drop files here/);
+  await visited.dropBytes('own.json', JSON.stringify({ version: 1, name: 'own', seed: 1, workload: { jobs: [{ at: '0 s', nodes: 1, runs: '9 h' }] } }));
+  await visited.until('its run', (state) => state.scenario === 'own');
+  await visited.act({ show_page: 'scenes' });
+  await arrive(visited, 'Scenes', /page=scenes/);
+  await go(visited, -1);
+  assert.equal((await arrive(visited, HOME, /^$/)).scenario, 'own');
+  assertNoErrors(visited);
+});
+
+test('a demonstration plays from its address, and Back undoes it', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=election' });
+  await arrive(visited, 'Leader election demo', /present=election$/);
+  await visited.untilCaption(/is down/);
+  await visited.press('Back');
+  await arrive(visited, 'Presenter view', /present=menu$/);
+  await visited.press('Node failure');
+  await arrive(visited, 'Node failure demo', /present=node-failure$/);
+  assert.doesNotMatch(visited.page.url(), /crash/);
+  await go(visited, -1);
+  await arrive(visited, 'Presenter view', /present=menu$/);
+  await visited.until('a healthy cluster', (state) => state.nodes.every((node) => node.up));
+  assertNoErrors(visited);
+});
+
+test('each action links to its lab, even on a phone', async (t) => {
+  const visited = await visitReady(t, { settings: PHONE, hash: 'v=1&scene=cluster&paused=1' });
+  const labs = { kill_node: 'partition', kill_leader: 'leader-lost', partition_during_write: 'minority', toggle_backfill: 'backfill' };
+  for (const [action, lab] of Object.entries(labs)) {
+    await visited.act('same_start_again');
+    await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
+    await visited.act(action);
+    await visited.page.locator(`a[href="#v=1&lab=${lab}"]`).waitFor();
+  }
+  await visited.tap(...await visited.locate('Try the lab'));
+  await arrive(visited, 'Backfill', /lab=backfill/);
+  assertNoErrors(visited);
+});
