@@ -14,6 +14,7 @@
   const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
+  const NEEDS_SERVER = 'A light figure needs a web server. From disk, it shows the <img> inside the element.';
   const STYLE = `
     :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
     @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
@@ -56,6 +57,7 @@
     #root = this.attachShadow({ mode: 'open' });
     #sheet = new CSSStyleSheet();
     #section = add('section', this.#root);
+    #still = add('slot', this.#root, { hidden: true, onslotchange: () => this.#update() });
     #box = add('div', this.#root);
     #stage = add('div', this.#box);
     #button = add('button', this.#box, { onclick: () => this.load().catch(() => {}) });
@@ -170,10 +172,11 @@
       const site = document.createElement('a');
       site.href = settings.src || SCRIPT?.replace(/[^/]*(\?.*)?$/, '');
       if (!/(\/|\.html)$/.test(site.pathname)) site.pathname += '/';
-      check('src', /^https?:/.test(site.protocol), 'the HTTP or HTTPS URL of the Switchyard folder');
-      settings.site = site.origin + site.pathname;
+      if (site.protocol === 'file:' && location.protocol === 'file:') settings.disk = `file://${site.host}`;
+      else check('src', /^https?:/.test(site.protocol), 'the HTTP or HTTPS URL of the Switchyard folder');
+      settings.site = (settings.disk ?? site.origin) + site.pathname;
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
-      settings.origin = settings.sandbox || origin === 'null' ? '*' : site.origin;
+      settings.origin = settings.sandbox || settings.disk || origin === 'null' ? '*' : site.origin;
       // Light text means a dark page.
       const [, red, green] = getComputedStyle(this.#exit).borderColor.split(' ');
       if (settings.theme === 'auto') settings.theme = +red + 2 * +green > 1.5 ? 'dark' : 'light';
@@ -198,9 +201,13 @@
         this.#alert.hidden = true;
         if (invalid) this.#report(problem('attribute', invalid));
       }
+      // Browsers load no modules from disk.
+      this.#section.hidden = Boolean(figure && settings.disk && this.querySelector('img, svg'));
+      this.#still.hidden = !this.#section.hidden;
       if (invalid) return;
       if (figure) {
         if (this.#frame) this.#stop();
+        if (settings.disk) return void Object.assign(this.#alert, { hidden: this.#section.hidden, textContent: NEEDS_SERVER });
         const url = new URL('figure/figure.js', site).href;
         if (!this.#figure) {
           this.#figure = import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ Figure }) => new Figure(this, this.#section, this.#show.bind(this)));
@@ -304,6 +311,7 @@
       this.#update();
       if (!yards.has(this)) throw problem('unloaded', 'The element is not in the document.');
       if (this.#invalid) throw problem('attribute', this.#invalid);
+      if (this.getAttribute('figure') && this.#read().disk) throw problem('site', NEEDS_SERVER);
       if (this.#figure && this.hasAttribute('figure')) return (await this.#figure).call(type, payload);
       this.#wanted = true;
       this.#used = ++lastId;
