@@ -1,6 +1,7 @@
 // The Share dialog. It is HTML: a browser copies or shares only within a real click, and text in a canvas can't be selected.
 
 import { make } from './make.mjs';
+import { linkTo, publicAddressField } from './public-address.mjs';
 import { copyText } from './report.mjs';
 
 /** Some mail and chat programs cut longer addresses. */
@@ -36,23 +37,33 @@ function code(name, url, fragment, figure) {
  */
 export function share(fragment, about, report) {
   document.getElementById('share')?.remove();
-  // The query is about the frame that this page stands in.
-  const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
+  let url = linkTo(fragment);
   const texts = fragment
-    ? [['Copy link', 'Link', url], ['Copy embed code', 'Embed code'], ['Copy Hugo shortcode', 'Shortcode'], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
-    : [['Copy report', 'Report', report]];
-  const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
+    ? [['Copy link', 'Link'], ['Copy embed code', 'Embed code'], ['Copy Hugo shortcode', 'Shortcode'], ['Copy report', 'Report']]
+    : [['Copy report', 'Report']];
+  const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false });
   const warning = url.length > SAFE_LENGTH ? `This link is ${url.length.toLocaleString('en')} characters long. Some chat apps may truncate it.` : '';
   const status = make('p', { className: 'fine', role: 'status' }, warning);
 
   const kind = make('select', {}, ...Object.entries(FIGURES).map(([value, name]) => make('option', { value }, name)));
-  kind.onchange = () => Object.assign(field, { ariaLabel: 'Embed code', value: code('Embed code', url, fragment, kind.value) });
+  kind.onchange = () => show('Embed code');
   const embedAs = make('p', { hidden: !hasFigures(fragment) }, make('label', {}, 'Embed as ', kind));
+  const address = fragment && publicAddressField(() => {
+    url = linkTo(fragment);
+    show(field.ariaLabel ?? 'Link');
+  });
+  show(texts[0][1]);
 
-  /** @param {string} name @param {string} text */
-  async function copy(name, text) {
-    Object.assign(field, { ariaLabel: name, value: text });
-    let copied = await copyText(text);
+  /** @param {string} name */
+  function show(name) {
+    const value = { Link: url, Report: fragment ? `${report}\nLink: ${url}` : report }[name] ?? code(name, url, fragment, kind.value);
+    Object.assign(field, { ariaLabel: name, value });
+  }
+
+  /** @param {string} name */
+  async function copy(name) {
+    show(name);
+    let copied = await copyText(field.value);
     if (!copied) {
       field.focus({ preventScroll: true });
       field.select();
@@ -62,19 +73,19 @@ export function share(fragment, about, report) {
     status.textContent = copied ? `${name} copied.` : 'The browser blocked access to the clipboard. Copy the selected text manually.';
   }
 
-  const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text ?? code(name, url, fragment, kind.value)) }, words));
+  const buttons = texts.map(([words, name]) => make('button', { onclick: () => copy(name) }, words));
   if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url })) {
-    const onclick = () => navigator.share({ title: document.title, url }).catch((error) => (error.name === 'AbortError' ? undefined : copy('Link', url)));
+    const onclick = () => navigator.share({ title: document.title, url }).catch((error) => (error.name === 'AbortError' ? undefined : copy('Link')));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
   buttons[0].className = 'first';
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() }, '×');
-  const card = make('div', { className: 'card' }, make('h1', {}, 'Share'), make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), embedAs, field, status, close);
+  const card = make('div', { className: 'card' }, make('h1', {}, 'Share'), make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), embedAs, field, address, status, close);
   const dialog = make('dialog', { id: 'share', ariaLabel: 'Share' }, card);
   dialog.onclose = () => dialog.remove();
   dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };
-  // The app listens on the document, and would put its own selection on the clipboard.
-  dialog.oncopy = (event) => event.stopPropagation();
+  // The app listens on the document, and would take the clipboard for its own fields.
+  dialog.oncopy = dialog.oncut = dialog.onpaste = (event) => event.stopPropagation();
   document.body.append(dialog);
   dialog.showModal();
 }

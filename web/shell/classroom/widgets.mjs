@@ -3,6 +3,7 @@
 import { element } from '../elements.mjs';
 import { make } from '../make.mjs';
 import { notify } from '../notice.mjs';
+import { linkTo, publicAddressField } from '../public-address.mjs';
 import { copyText } from '../report.mjs';
 import { file } from '../save.mjs';
 
@@ -104,16 +105,17 @@ new ResizeObserver(() => { element('stage').style.bottom = `${element('bars').of
  * @param {string} fragment
  */
 export function linkField(fragment) {
-  const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
+  const url = linkTo(fragment);
   const text = make('textarea', { className: 'link', readOnly: true, rows: 3, value: url });
   // Otherwise the field scrolls to its end when it gets the focus.
   text.setSelectionRange(0, 0);
   const copy = button('Copy link', async () => {
     text.select();
-    say((await copyText(url)) || document.execCommand('copy') ? 'Link copied.' : 'Copy the selected link manually.');
+    say((await copyText(text.value)) || document.execCommand('copy') ? 'Link copied.' : 'Copy the selected link manually.');
   }, MAIN);
   const warning = url.length > SAFE_LENGTH ? hint('This link is long, and some chat apps may truncate it. Post it on your course page.') : '';
-  return { shown: make('div', {}, field('Link', text), warning), copy };
+  const address = publicAddressField(() => { text.value = linkTo(fragment); });
+  return { shown: make('div', {}, field('Link', text), warning, address), copy };
 }
 
 /**
