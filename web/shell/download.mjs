@@ -9,10 +9,10 @@ const GZIP_FIRST_BYTE = 0x1f;
 /**
  * The module as a response that can be compiled while it arrives.
  * @param {ModuleFile} file
- * @param {{ signal?: AbortSignal, onProgress: (bytes: { current: number, total: number }) => void, onComplete?: () => void }} options
+ * @param {RequestInit & { onProgress?: (bytes: { current: number, total: number }) => void, onComplete?: () => void }} options
  */
-export async function downloadModule(file, { signal, onProgress, onComplete }) {
-  const response = await smallest(file, signal);
+export async function downloadModule(file, { onProgress, onComplete, ...init }) {
+  const response = await smallest(file, init);
   if (!response.ok || !response.body) throw new Error(`${file.path}: ${response.status} ${response.statusText}`);
   const total = Number(response.headers.get('Content-Length')) || Number(file.bytes);
   const bytes = Number(file.bytes) || total;
@@ -20,7 +20,7 @@ export async function downloadModule(file, { signal, onProgress, onComplete }) {
   const count = new TransformStream({
     transform(chunk, controller) {
       unpacked += chunk.byteLength;
-      onProgress({ current: (total * unpacked) / bytes, total });
+      onProgress?.({ current: (total * unpacked) / bytes, total });
       controller.enqueue(chunk);
     },
     // Safari rejects `flush: undefined`.
@@ -32,18 +32,18 @@ export async function downloadModule(file, { signal, onProgress, onComplete }) {
 /**
  * Asks for the module itself, which a server may send with brotli. If it comes uncompressed, breaks off and takes the `.gz`.
  * @param {ModuleFile} file
- * @param {AbortSignal} [signal]
+ * @param {RequestInit} init
  */
-async function smallest({ path, gzip, bytes }, signal) {
+async function smallest({ path, gzip, bytes }, init) {
   const first = new AbortController();
-  signal?.addEventListener('abort', () => first.abort());
-  const response = await fetchFile(path, { signal: first.signal }, gzip);
-  if (!gzip || !('DecompressionStream' in window) || !isUncompressed(response, bytes)) return response;
+  init.signal?.addEventListener('abort', () => first.abort());
+  const response = await fetchFile(path, { ...init, signal: first.signal }, gzip);
+  if (!gzip || !('DecompressionStream' in self) || !isUncompressed(response, bytes)) return response;
   first.abort();
-  const packed = await fetch(gzip, { signal }).catch(() => undefined);
+  const packed = await fetch(gzip, init).catch(() => undefined);
   // Some servers answer a missing file with their front page.
   const isThere = packed?.ok && !packed.headers.get('Content-Type')?.startsWith('text/html');
-  return isThere ? packed : fetch(path, { signal });
+  return isThere ? packed : fetch(path, init);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { downloadModule } from './download.mjs';
 import { make } from './make.mjs';
+import { keepModule } from './offline/register.mjs';
 import { build } from './site.mjs';
 
 const FILE = { path: build.engineModule ?? 'worker/full_bg.wasm', gzip: build.engineGzip, bytes: build.engineBytes };
@@ -57,7 +58,7 @@ async function compile() {
         if (total > 0) bar.value = current / total;
       },
     });
-    return await WebAssembly.compileStreaming(response);
+    return await WebAssembly.compileStreaming(keepModule(FILE.path, response));
   } finally {
     clearTimeout(timer);
     status.remove();

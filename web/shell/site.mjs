@@ -1,17 +1,17 @@
-// Reads files of the page's own folder.
+// Reads files of the page's own folder. The service worker uses this too, and has no document.
 
 /**
  * What the build says about its files in the `data-` attributes of the script `#app`. Under Trunk it says nothing.
  * Only `cargo xtask dist` sets more than `module` and `bytes`.
  * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
-export const build = { ...document.getElementById('app')?.dataset };
+export const build = { ...self.document?.getElementById('app')?.dataset };
 
 /** The address of the JavaScript that wasm-bindgen wrote, unless it is bundled. Both Trunk and xtask name it in such a link. */
-export const bindings = /** @type {HTMLLinkElement | null} */ (document.querySelector('link[rel=modulepreload][href*=switchyard-app]'))?.href ?? '';
+export const bindings = /** @type {HTMLLinkElement | null} */ (self.document?.querySelector('link[rel=modulepreload][href*=switchyard-app]'))?.href ?? '';
 
 /** In a sandboxed frame or from `file:` the page's own folder counts as another origin. */
-export const isOpaque = window.origin === 'null';
+export const isOpaque = self.origin === 'null';
 
 let isFetchRefused = location.protocol === 'file:';
 

@@ -1,10 +1,12 @@
 // Fetches and starts the app. Pages that Trunk built start it themselves, with `web/loader.mjs`.
 
 import { downloadModule } from './download.mjs';
-import { progress, starting } from './loading.mjs';
+import { progress, starting, whenReady } from './loading.mjs';
+import { keepModule, prepareOffline } from './offline/register.mjs';
 import { bindings, build } from './site.mjs';
 
 start().catch((reason) => window.switchyardShell.fail('start', reason));
+whenReady.then(prepareOffline);
 
 async function start() {
   if (!build.module) throw new Error('The #app script has no data-module attribute');
@@ -18,7 +20,7 @@ async function start() {
     return;
   }
   const [module, app] = await parts;
-  const wasm = await app.default({ module_or_path: module });
+  const wasm = await app.default({ module_or_path: keepModule(file.path, module) });
   window.wasmBindings = app;
   // Scripts around the page wait for this event, whichever tool built it.
   dispatchEvent(new CustomEvent('TrunkApplicationStarted', { detail: { wasm } }));

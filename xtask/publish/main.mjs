@@ -8,13 +8,14 @@ import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { licenses } from './licenses.mjs';
 import { MINIMAL_ZIP, minimalFolder } from './minimal.mjs';
 import { withoutNames } from './names.mjs';
+import { addOfflineList, OFFLINE_LIST } from './offline.mjs';
 import { publishedPage } from './page.mjs';
 import { zip } from './zip.mjs';
 
 const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11]';
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
-/** A compressed copy would hide an owner's change to a lab, and copies of the fallback scripts would be a fifth of the folder. */
-const LEFT_PLAIN = /^(labs|incidents|hugo)\/|\.data\.js$/;
+/** A compressed copy would hide an owner's change to a lab or removal of offline.json, and copies of the fallback scripts would be a fifth of the folder. */
+const LEFT_PLAIN = /^(labs|incidents|hugo)\/|^offline\.json$|\.data\.js$/;
 
 async function main() {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' } } });
@@ -31,6 +32,9 @@ async function main() {
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
   const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), files.get('manual/notices.txt')];
   files.set('licenses.txt', Buffer.from(notices.join('\n\n')));
+  const installed = readFolder(join(CHECKOUT, 'assets/icons/installed'), 'icons/').set('app.webmanifest', readFileSync(join(CHECKOUT, 'web/app.webmanifest')));
+  for (const [name, bytes] of installed) files.set(name, bytes);
+  const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
   files.set(MINIMAL_ZIP, zip(minimalFolder(files), 'switchyard'));
   files.set('examples/index.html', Buffer.from(String(files.get('examples/index.html')).replace('id="download" hidden', 'id="download"')));
 
@@ -44,8 +48,11 @@ async function main() {
     files.set(`${name}.gz`, gzip).set(`${name}.br`, brotli);
     Object.assign(sizes[name], { gzip: gzip.length, brotli: brotli.length });
   }
-  const sum = (/** @type {'bytes' | 'gzip' | 'brotli'} */ key) => firstVisit.reduce((sum, name) => sum + (sizes[name][key] ?? sizes[name].bytes), 0);
-  const manifest = { version, first_visit: { files: firstVisit, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli'), problems }, files: sizes };
+  const total = (/** @type {string[]} */ names) => {
+    const sum = (/** @type {'bytes' | 'gzip' | 'brotli'} */ key) => names.reduce((sum, name) => sum + (sizes[name][key] ?? sizes[name].bytes), 0);
+    return { files: names, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli') };
+  };
+  const manifest = { version, first_visit: { ...total(firstVisit), problems }, background: total(background), files: sizes };
   files.set('manifest.json', Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
   writeFolder(folder, files);
 }

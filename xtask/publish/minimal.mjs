@@ -1,6 +1,7 @@
 // The minimal folder: what a site needs to show the app and the element, with one copy of each file.
 
 import { gzipSync } from 'node:zlib';
+import { addOfflineList } from './offline.mjs';
 
 /** @import { Files } from './files.mjs' */
 
@@ -31,5 +32,6 @@ export function minimalFolder(published) {
   }
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   if (bytes >= LIMIT_BYTES) throw new Error(`The minimal folder is ${bytes} bytes, but must be smaller than ${LIMIT_BYTES}.`);
+  addOfflineList(files);
   return files;
 }

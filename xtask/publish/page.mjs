@@ -31,6 +31,8 @@ export async function publishedPage(site, compressor, address) {
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
   const worker = addWorker(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
   const engineWorker = addWorker(files, 'engine-worker.js', await bundle(site, ['shell/worker.mjs'], 'worker/full.js'));
+  // Its name must stay the same, and its place sets its scope.
+  files.set('service-worker.js', Buffer.from(await bundle(site, ['shell/offline/worker.mjs'], bindings)));
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
   for (const name of files.keys()) if (name === bindings || /^(shell|fonts|worker)\//.test(name)) files.delete(name);
 

@@ -6,14 +6,15 @@ import { readFileSync } from 'node:fs';
 
 /**
  * @typedef {{ bytes: number, gzip?: number, brotli?: number }} Sizes
- * @typedef {{ version: string, first_visit: Required<Sizes> & { files: string[], problems: string[] }, files: Record<string, Sizes & { sha256: string }> }} Manifest
+ * @typedef {Required<Sizes> & { files: string[] }} Total
+ * @typedef {{ version: string, first_visit: Total & { problems: string[] }, background: Total, files: Record<string, Sizes & { sha256: string }> }} Manifest
  */
 
 const LIMITS = /** @type {const} */ ([['brotli', 4_400_000, 'with brotli'], ['bytes', 20_000_000, 'uncompressed']]);
 
 /** @type {Manifest} */
-const { first_visit: total, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
-console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total }, ['bytes', 'gzip', 'brotli']);
+const { first_visit: total, background, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total, 'later, for offline use': background }, ['bytes', 'gzip', 'brotli']);
 const modules = Object.entries(files).filter(([name]) => /^engine\/.*\.wasm$/.test(name));
 if (modules.length > 0) console.table(Object.fromEntries(modules), ['bytes', 'gzip', 'brotli']);
 for (const problem of total.problems) {

@@ -98,6 +98,8 @@ async function newContext(browser, settings) {
     ...settings,
   });
   context.setDefaultTimeout(TIMEOUT_MS);
+  // Playwright's own `serviceWorkers: 'block'` throws in sandboxed frames.
+  if (settings?.serviceWorkers !== 'allow') await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
   return context;
 }
 

@@ -241,7 +241,7 @@ async function overWebDriver(t, start) {
  * @returns {Promise<Engine>}
  */
 async function overPlaywright(t) {
-  const page = await newTab(t, { viewport: SIZE });
+  const page = await newTab(t, { viewport: SIZE, serviceWorkers: 'allow' });
   /** @type {string[]} */
   const problems = [];
   page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));

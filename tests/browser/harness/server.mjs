@@ -22,6 +22,7 @@ const TYPES = {
   '.ttf': 'font/ttf',
   '.txt': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
   '.webp': 'image/webp',
 };
 
@@ -33,6 +34,8 @@ const BASE = '/some/folder/';
  * @property {string} [folder] what is served instead of the site
  * @property {boolean} [cors] false leaves out `Access-Control-Allow-Origin: *`, which GitHub Pages sends
  * @property {boolean} [brotli] sends the `.br` beside a file
+ * @property {boolean} [offline] lets the page save itself for offline use, which would only slow down most tests
+ * @property {(name: string) => Promise<Buffer | undefined>} [read] gives the files instead of the folder
  * @property {string} [script] runs in the app's page before its own scripts
  * @property {(name: string, address: string) => Record<string, string>} [headers] more headers for a file
  */
@@ -41,15 +44,16 @@ const BASE = '/some/folder/';
  * Starts on a free port; answers the address, the files asked for so far with their bytes, and how to stop.
  * @param {Serving} [serving]
  */
-export async function serveSite({ folder = SITE, cors = true, brotli = false, script, headers = () => ({}) } = {}) {
+export async function serveSite({ folder = SITE, cors = true, brotli = false, offline = false, read = (name) => readFile(join(folder, name)), script, headers = () => ({}) } = {}) {
   if (folder === SITE && !existsSync(join(SITE, 'index.html'))) throw new Error(`${SITE} has no index.html; run "cargo xtask build", or set SITE.`);
   /** @type {{ name: string, bytes?: number }[]} */
   const requests = [];
   const server = createServer(async (request, response) => {
     const path = new URL(request.url ?? '/', address).pathname.replace(/\/$/, '/index.html');
     const name = path.startsWith(BASE) ? path.slice(BASE.length) : path;
+    if (name === 'offline.json' && !offline) return response.end('{}');
     const isEncoded = brotli && existsSync(join(folder, `${name}.br`));
-    const file = name === path ? undefined : await readFile(join(folder, isEncoded ? `${name}.br` : name)).catch(() => undefined);
+    const file = name === path ? undefined : await read(isEncoded ? `${name}.br` : name).catch(() => undefined);
     const body = file && script && name === 'index.html' ? Buffer.from(String(file).replace(/<meta charset.*?>/, (meta) => `${meta}<script>${script}</script>`)) : file;
     requests.push({ name, bytes: body?.length });
     if (cors) response.setHeader('Access-Control-Allow-Origin', '*');

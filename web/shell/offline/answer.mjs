@@ -1,0 +1,50 @@
+// Chooses between the server and the saved copy. Without working storage, everything comes from the server.
+
+import { APP, copyOf, EDITABLE, fetchPage, hashOf } from './files.mjs';
+import { pinned } from './pages.mjs';
+import { read, readNewest, write } from './store.mjs';
+
+/** A network that is connected but doesn't answer counts as offline after this long. */
+const PATIENCE_MS = 3000;
+
+/** The server comes first, so that nobody is stuck on an old build. @param {Request} request @param {string} name */
+export async function answerPage(request, name) {
+  const saved = await readNewest(name).catch(() => undefined);
+  return saved ? orSaved(fetch(request), saved) : fetch(request);
+}
+
+/** A page gets the files of its own build. @param {Request} request @param {string} name @param {string} client */
+export async function answerFile(request, name, client) {
+  // These are named by their content, so any build's copy is the right one.
+  if (name.startsWith('assets/')) return (await readNewest(name).catch(() => undefined)) ?? fetch(request);
+  const build = await pinned(client).catch(() => undefined);
+  if (!build) return fetch(request);
+  const saved = await read(build, name).catch(() => undefined);
+  if (!EDITABLE.test(name)) return saved ?? fetch(request);
+  const latest = withEdits(request, name, build, saved);
+  return saved ? orSaved(latest, saved) : latest;
+}
+
+/**
+ * A lab that the host has added or changed shows up right away. Rejects if the change came with another build.
+ * @param {Request} request
+ * @param {string} name
+ * @param {string} build
+ * @param {Response} [saved]
+ */
+async function withEdits(request, name, build, saved) {
+  const response = await fetch(request);
+  const copy = response.ok ? await copyOf(response) : undefined;
+  if (copy && hashOf(copy) === hashOf(saved)) return copy;
+  await fetchPage(build, APP);
+  if (copy) await write(build, name, copy.clone()).catch(() => {});
+  return copy ?? response;
+}
+
+/** @param {Promise<Response>} fetched @param {Response} saved @returns {Promise<Response>} */
+function orSaved(fetched, saved) {
+  return new Promise((resolve) => {
+    setTimeout(resolve, PATIENCE_MS, saved);
+    fetched.then((response) => resolve(response.status < 500 ? response : saved), () => resolve(saved));
+  });
+}

@@ -1,0 +1,53 @@
+// The service worker. It belongs to no build: one worker serves old and new pages side by side, each from its own cache.
+
+import { answerFile, answerPage } from './answer.mjs';
+import { APP, buildOf } from './files.mjs';
+import { buildsInUse, pin } from './pages.mjs';
+import { removeUnused, save } from './save.mjs';
+import { FOLDER, removeAll } from './store.mjs';
+
+/** @import { FetchEvent, Order, Scope } from './types.js' */
+
+const SAVED_PAGES = [APP, 'essay/index.html'];
+
+const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
+/** Tabs take turns, so that a file is downloaded once. */
+let saving = Promise.resolve();
+
+scope.addEventListener('install', () => scope.skipWaiting());
+
+scope.addEventListener('fetch', (event) => {
+  const { request, clientId } = event;
+  if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
+  const name = request.url.replace(/[?#].*/, '').replace(/\/$/, `/${APP}`).slice(FOLDER.length);
+  if (request.mode !== 'navigate') event.respondWith(answerFile(request, name, clientId));
+  else if (SAVED_PAGES.includes(name)) event.respondWith(openPage(event, name));
+});
+
+scope.addEventListener('message', (event) => {
+  const { data, source, ports: [port] } = event;
+  saving = saving.then(() => saveFor(source.id, data)).then(() => port.postMessage(''), (error) => port.postMessage(String(error)));
+  event.waitUntil(saving);
+});
+
+/** @param {FetchEvent} event @param {string} name */
+async function openPage(event, name) {
+  const page = await answerPage(event.request, name);
+  const build = await buildOf(page);
+  if (build && event.resultingClientId) await pin(event.resultingClientId, build).catch(() => {});
+  // The folder is gone, or something else has taken its place.
+  if (!build && name === APP && (page.ok || page.status === 404)) event.waitUntil(scope.registration.unregister().then(removeAll));
+  return page;
+}
+
+/** @param {string} client @param {Order} order */
+async function saveFor(client, order) {
+  try {
+    // On a first visit, the page was opened without this worker.
+    await pin(client, order.build);
+    await scope.clients.claim();
+    await save(order);
+  } finally {
+    await removeUnused(order.build, await buildsInUse(scope.clients));
+  }
+}
