@@ -22,7 +22,7 @@ test('the essay shows its still pictures and runs its cluster, and a figure with
   assert.match(await cluster.evaluate(async (element) => (await Object(element).pause()).link), /dgx-h100/);
   assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
   await page.locator('#scattered > img').evaluate((image) => image.remove());
-  await page.getByText('A light figure needs a web server').waitFor();
+  await page.getByRole('alert').getByText('A light figure needs a web server').waitFor();
 });
 
 test('Share and assignments warn about a local link, and take a public address', PUBLISHED, async (t) => {
