@@ -34,7 +34,7 @@ pub(crate) trait Platform: Send + Sync {
     /// The root font size, in CSS pixels.
     fn font_size(&self) -> Option<f32>;
     fn has_essay(&self) -> bool;
-fn has_manual(&self) -> bool;
+    fn has_manual(&self) -> bool;
     /// Whether the page has room for a lab's questions.
     fn has_controls(&self) -> bool;
     /// Unix time and the local offset from UTC, both in seconds.

@@ -129,7 +129,8 @@ pub(super) fn refresh(
                 ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
                     .then(|| LedgerView::of(world)),
                 hidden_tabs: switchyard_panels::hidden_tabs(world),
-                has_manual: browser.has_manual(), has_essay: browser.has_essay(),
+                has_manual: browser.has_manual(),
+                has_essay: browser.has_essay(),
                 tape: TapeView::of(simulation.time()),
                 lab: None,
                 diagram: None,

@@ -79,9 +79,11 @@ impl Platform for FakeBrowser {
         None
     }
 
-    fn has_essay(&self) -> bool { true }
+    fn has_essay(&self) -> bool {
+        true
+    }
 
-fn has_manual(&self) -> bool {
+    fn has_manual(&self) -> bool {
         true
     }
 

@@ -1,8 +1,8 @@
 //! The keyboard's focus: one ring for all controls, the keys that they share, and lists that scroll to it.
 
+use egui::{Align, Context, EventFilter, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
-use egui::{Align, Context, EventFilter, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
 
 use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;
@@ -36,8 +36,8 @@ pub(crate) fn is_pressed(ui: &Ui, key: Key) -> bool {
 }
 
 pub(crate) fn is_key_pressed_for(ui: &Ui, intent: &Intent) -> bool {
-let typed = key_for(intent).map(|key| egui::Event::Text(key.to_lowercase()));
-typed.is_some_and(|key| ui.input(|input| input.events.contains(&key)))
+    let typed = key_for(intent).map(|key| egui::Event::Text(key.to_lowercase()));
+    typed.is_some_and(|key| ui.input(|input| input.events.contains(&key)))
 }
 
 /// Whether Enter was pressed in a text field.

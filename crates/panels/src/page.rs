@@ -84,7 +84,8 @@ pub struct PageView {
     pub menu: Option<MenuView>,
     /// The form for a job or a reservation, while one is open.
     pub form: Option<FormView>,
-    pub has_manual: bool, pub has_essay: bool,
+    pub has_manual: bool,
+    pub has_essay: bool,
 }
 
 /// What the page is drawn over.

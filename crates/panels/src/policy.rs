@@ -22,8 +22,10 @@ pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
         ui.spacing_mut().item_spacing.y = 2.0;
         let rows: Vec<Response> = view.choices.iter().map(|choice| row_ui(ui, choice)).collect();
         for (row, choice) in rows.iter().zip(&view.choices) {
-            if choice.in_force && is_key_pressed_for(ui, &Intent::ShowPolicies(true)) { focus(row); }
-if row.clicked() && (!choice.in_force || view.asked.is_some()) {
+            if choice.in_force && is_key_pressed_for(ui, &Intent::ShowPolicies(true)) {
+                focus(row);
+            }
+            if row.clicked() && (!choice.in_force || view.asked.is_some()) {
                 out.push(Intent::SetPolicy(choice.name.clone()));
             }
         }

@@ -4,7 +4,6 @@ use crate::html::{Element, Html, group, measured_height, proxy, text};
 use egui::text::{CCursor, CCursorRange};
 use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, Sense, TextEdit, TextStyle, Ui, vec2};
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::keymap::key_for;
 use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};

@@ -130,9 +130,11 @@ impl Platform for Shell {
         ((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60)
     }
 
-    fn has_essay(&self) -> bool { shell::has_essay() }
+    fn has_essay(&self) -> bool {
+        shell::has_essay()
+    }
 
-fn has_manual(&self) -> bool {
+    fn has_manual(&self) -> bool {
         shell::has_manual()
     }
 

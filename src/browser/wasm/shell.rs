@@ -38,8 +38,9 @@ extern "C" {
     pub(super) fn show_opening(kind: &str, words: &str, share: f64, covers: bool) -> String;
     #[wasm_bindgen(js_name = hideOpening)]
     pub(super) fn hide_opening();
-    #[wasm_bindgen(js_name = hasEssay)] pub(super) fn has_essay() -> bool;
-#[wasm_bindgen(js_name = hasManual)]
+    #[wasm_bindgen(js_name = hasEssay)]
+    pub(super) fn has_essay() -> bool;
+    #[wasm_bindgen(js_name = hasManual)]
     pub(super) fn has_manual() -> bool;
     #[wasm_bindgen(js_name = openManual)]
     pub(super) fn open_manual();

@@ -40,8 +40,8 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>, out: &mut Outbox) {
         ui.allocate_space(rect.size());
         let mut html = Html::new(ui, id.with(view.page.title()), out);
         let brand = group("a.brand", [picture("logo"), text("span", "Switchyard").set("translate", "no")]);
-let brand = html.sends(brand, &Intent::ShowPage(None)).set("href", "index.html");
-let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
+        let brand = html.sends(brand, &Intent::ShowPage(None)).set("href", "index.html");
+        let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
         let back = html.sends(text("button.quiet.close", back), &Intent::ShowPage(None));
         let Contents { title, subtitle, body, footer } = match view.page {
             FullPage::Learn => learn::course(&mut html, view.learn, view.behind.has_essay),
@@ -49,7 +49,7 @@ let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to th
             FullPage::Scenes => scenes::scenes(&mut html, view.scene, view.behind),
             FullPage::Files => files::files(&mut html),
         };
-        
+
         let header = group("div.header", [brand, back, text("h2", title), subtitle]);
         html.show("page", rect, group("div.page", [header, body, group("div.footer", footer)]));
     });

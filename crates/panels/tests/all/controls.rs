@@ -4,12 +4,9 @@ use egui::{Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
-use switchyard_model::{NodeId, ReplicaId};
-use switchyard_panels::{TabView, UiColours};
-use switchyard_sim::{Command, Endpoint};
-use switchyard_terminal::TerminalView;
+use switchyard_panels::UiColours;
 
-use crate::harness::{Open, SIZES, Shown, finished, page, pass, yard};
+use crate::harness::{Open, SIZES, Shown, finished, page, yard};
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }
@@ -49,19 +46,18 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
 fn a_tab_does_not_inherit_the_scroll_position_of_another() {
     let fresh = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
     let mut page = page(yard(60), SIZES[0], with_tab(Tab::Policy));
-let top = texts(&page);
-page.key_press(egui::Key::PageDown);
-page.run_steps(6);
-assert!(texts(&page) != top);
+    let top = texts(&page);
+    page.key_press(egui::Key::PageDown);
+    page.run_steps(6);
+    assert!(texts(&page) != top);
     page.state_mut().screen.view.tab = fresh.state().screen.view.tab.clone();
     page.run_steps(4);
     assert_eq!(texts(&page), texts(&fresh));
 }
 
-
 #[test]
 fn tab_leaves_an_empty_command_line() {
-let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
+    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
     page.get_by_label("Command line").focus();
     page.run_steps(3);
     page.key_press(egui::Key::Tab);
@@ -102,7 +98,6 @@ fn the_value_axis_has_a_unit() {
         assert!(texts(&page).iter().any(|(text, _)| text == lowest_tick), "{size:?}");
     }
 }
-
 
 #[test]
 fn the_main_controls_are_there_at_every_width() {

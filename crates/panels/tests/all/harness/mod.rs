@@ -132,7 +132,8 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         import: None,
         menu: None,
         form: None,
-        has_manual: true, has_essay: true,
+        has_manual: true,
+        has_essay: true,
         hidden_tabs: switchyard_panels::hidden_tabs(world),
     };
     Screen { view, caption: caption.unwrap_or_else(|| headline(world, Controls::Full, false)) }
