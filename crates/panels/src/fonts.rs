@@ -32,3 +32,23 @@ pub(crate) fn definitions() -> FontDefinitions {
 pub(crate) fn covers(character: char) -> bool {
     character <= '\u{ff}' || "–—‘’“”…↑↓−".contains(character)
 }
+
+#[cfg(test)]
+mod tests {
+    use egui::epaint::text::{Fonts, TextOptions};
+    use egui::{Color32, FontId};
+
+    #[test]
+    fn other_alphabets_get_room() {
+        let mut fonts = Fonts::new(TextOptions::default(), super::definitions());
+        let mut fonts = fonts.with_pixels_per_point(1.0);
+        let mut width = |text: &str| {
+            fonts
+                .layout_no_wrap(text.to_owned(), FontId::proportional(100.0), Color32::WHITE)
+                .size()
+                .x
+                .round() as u32
+        };
+        assert_eq!(["视觉", "Да", "ęł"].map(&mut width), [200, 116, 96]);
+    }
+}

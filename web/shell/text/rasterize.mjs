@@ -43,7 +43,10 @@ export function rasterize(json) {
     // The app has only estimated the width, so a line that is too long gets condensed.
     context.fillText(line, align * Math.max(width - measure(line), 0), Math.round(image.baselines[index] * image.scale), width);
   });
-  return new Uint8Array(context.getImageData(0, 0, width, height).data.buffer);
+  const { data } = context.getImageData(0, 0, width, height);
+  // egui strengthens the edges of its glyphs in the same way, so the two match in weight.
+  for (let alpha = 3; alpha < data.length; alpha += 4) data[alpha] *= 2 - data[alpha] / 255;
+  return new Uint8Array(data.buffer);
 }
 
 /**

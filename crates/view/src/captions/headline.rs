@@ -50,6 +50,14 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
             "Round GPUs serve a model. Training jobs, in color, use the GPUs that inference doesn't need.";
         return Caption::new(Topic::Headline, "Inference and training share this cluster.", body);
     }
+    if world.policy().discipline.queue_kind().is_some() && world.queues().teams.len() > 1 {
+        let body = "Each team can borrow the quota that others leave idle. With Reclaim on, the owner takes it back.";
+        return Caption::new(
+            Topic::Headline,
+            format!("{} teams share this cluster.", world.queues().teams.len()),
+            body,
+        );
+    }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
     let body = if world.fleet().racks().len() > RACKS_PER_POD {
         format!("Lit tiles are nodes at work. {click} a group of racks to zoom in.")

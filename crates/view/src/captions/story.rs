@@ -118,6 +118,11 @@ fn lab_for(action: &Command) -> Option<LabLink> {
         }
         Command::CrashReplica(_) => ("leader-lost", "Raft leader election", "How many replicas can fail?"),
         Command::SetBackfill(_) => ("backfill", "Backfill", "Which jobs can skip ahead?"),
+        Command::SetReclaim(_) => ("quotas", "Quotas", "Can a team get its GPUs back?"),
+        Command::SetPolicy(name) if name.ends_with("pack") => {
+            ("packing", "Packing", "Why keep whole nodes free?")
+        }
+        Command::SetPolicy(_) => ("five-schedulers", "Five schedulers", "How do schedulers differ?"),
         _ => return None,
     };
     Some(LabLink { name, title, question })
