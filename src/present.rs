@@ -63,9 +63,15 @@ impl Presenter {
         self.requested = Some(presentation);
     }
 
+    pub(crate) const fn has_request(&self) -> bool {
+        self.requested.is_some()
+    }
+
     pub(crate) fn presentation(&self) -> Presentation {
-        let shown = || self.talk.as_ref()?.demonstration.map(Presentation::Demonstration);
-        self.requested.or_else(shown).unwrap_or(Presentation::Menu)
+        self.talk
+            .as_ref()
+            .and_then(|talk| talk.demonstration)
+            .map_or(Presentation::Menu, Presentation::Demonstration)
     }
 
     fn begin(&mut self, slides: Slides, simulation: &mut Simulation, undoes: bool) {

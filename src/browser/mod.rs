@@ -8,11 +8,11 @@ pub(crate) mod wasm;
 
 use std::any::Any;
 use std::sync::Arc;
-use switchyard_panels::system_text::TextImage;
 
 use bevy::prelude::*;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
 

@@ -4,7 +4,6 @@ mod draw;
 mod explain;
 mod hall;
 
-use crate::browser::Browser;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
@@ -19,10 +18,13 @@ use switchyard_view::captions::{
 use switchyard_view::cost::Cost;
 use switchyard_view::embed::Controls;
 
+pub(crate) use self::draw::Drawn;
 use self::explain::Explanation;
+pub(crate) use self::explain::TourMessage;
 use crate::access::Announce;
 use crate::app::{AppSystems, BeforeSimulate};
 use crate::baseline::Baseline;
+use crate::browser::Browser;
 use crate::camera::Orbit;
 use crate::driver::{Notice, Simulation};
 use crate::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
@@ -32,9 +34,6 @@ use crate::present::Presenter;
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Ringed, Selected};
 use crate::script::Scripting;
-
-pub(crate) use self::draw::Drawn;
-pub(crate) use self::explain::TourMessage;
 
 /// The world is looked at this often, in seconds.
 const EVERY: f64 = 0.1;

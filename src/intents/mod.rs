@@ -99,8 +99,9 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Enter(line) => send(world, PageMessage::Enter(line)),
         Intent::Complete(line) => send(world, PageMessage::Complete(line)),
         Intent::OpenMenu => send(world, PageMessage::OpenMenu),
-        // Escape is shorthand: it closes the export dialog, and then the topmost layer of the page.
+        // Escape is shorthand: it closes the export dialog and cancels a lab that is loading, and then the topmost layer of the page.
         Intent::Dismiss => {
+            route(world, Intent::Lab(LabIntent::CloseList));
             route(world, Intent::Export(ExportIntent::Close));
             send(world, PageMessage::Dismiss);
         }

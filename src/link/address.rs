@@ -56,11 +56,17 @@ pub(super) fn move_to(browser: &Browser, place: Place, given: Option<String>, ad
     match (given, adds_entry) {
         (Some(text), true) => browser.run(Command::PushAddress(&text)),
         (Some(text), false) => browser.run(Command::SetAddress(&text)),
-        (None, true) => {
-            mark_stale();
-            browser.run(Command::PushAddress(&fragment()));
-        }
+        (None, true) => push(browser),
         (None, false) => {}
+    }
+}
+
+pub(super) fn push(browser: &Browser) {
+    mark_stale();
+    browser.run(Command::PushAddress(&fragment()));
+    // That was the link of the last frame, whose run a lab may just have replaced.
+    if PLACE.with_borrow(Place::follows_run) {
+        ADDRESS.with_borrow_mut(|address| address.latest = Some(write_after(browser, 0)));
     }
 }
 

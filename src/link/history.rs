@@ -10,8 +10,11 @@ use super::{Opener, address};
 use crate::browser::{Browser, Command};
 use crate::driver::Simulation;
 use crate::labs::Labs;
+use crate::modes::Lesson;
 use crate::panels::Page;
 use crate::present::Presenter;
+
+const _: () = assert!(Presentation::DEMONSTRATIONS == DEMONSTRATIONS.len());
 
 /// Where the visitor is. Moving to another place adds a history entry, and any other change only rewrites the current one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -59,7 +62,7 @@ impl Place {
 /// This runs before the current link is updated, so that link still describes the place that is being left.
 pub(super) fn follow(
     (simulation, page, browser): (Res<Simulation>, Res<Page>, Res<Browser>),
-    (labs, presenter): (Res<Labs>, Res<Presenter>),
+    (labs, lesson, presenter): (Res<Labs>, Res<State<Lesson>>, Res<Presenter>),
     mut opener: NonSendMut<Opener>,
     mut seen: Local<Option<(Place, u64, Option<Tab>)>>,
 ) {
@@ -69,6 +72,8 @@ pub(super) fn follow(
     let place = match (page.0.full_page, labs.title()) {
         (Some(page), _) => Place::Page(page),
         (None, Some(title)) => Place::Lesson(title),
+        // It isn't known yet whether the demonstration can start.
+        (None, None) if page.0.projector && presenter.has_request() => return,
         (None, None) if page.0.projector => Place::Presenter(presenter.presentation()),
         (None, None) => Place::Cluster,
     };
@@ -77,12 +82,19 @@ pub(super) fn follow(
     if given.is_none() && seen.as_ref() == Some(&now) {
         return;
     }
-    let adds_entry = seen.replace(now).is_some_and(|(before, ..)| before != place) && !has_entry;
+    let opens_scene = given.as_ref().is_some_and(|text| Scene::ALL.iter().any(|scene| scene.link() == *text));
+    let adds_entry =
+        seen.replace(now).is_some_and(|(before, ..)| before != place || opens_scene) && !has_entry;
     if adds_entry {
         address::save(&browser);
     }
     browser.run(Command::SetRun(simulation.run));
-    let title = place.title(Scene::of(&simulation.source, page.0.open_tab()));
+    // Browsers store and sync titles too, so that of a dropped lab stays out.
+    let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
+    let title = match place {
+        Place::Lesson(_) if is_dropped && *lesson == Lesson::Lab => "Your lab".to_owned(),
+        _ => place.title(Scene::of(&simulation.source, page.0.open_tab())),
+    };
     address::move_to(&browser, place, given, adds_entry);
     browser.run(Command::SetTitle(&title));
 }

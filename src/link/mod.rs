@@ -10,7 +10,6 @@ mod pending;
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-
 pub(crate) use current::{fragment, is_private, share_plan};
 pub(crate) use open::Opener;
 

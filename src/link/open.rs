@@ -1,6 +1,5 @@
 //! The state of opening a link, from the request until its run is on the page or it has failed.
 
-use crate::present::Presenter;
 use std::sync::Arc;
 
 use bevy::ecs::system::SystemParam;
@@ -8,6 +7,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Camera, Display, Link, Opening, Presentation};
+use switchyard_view::embed::Controls;
 
 use super::pending::{Outcome, PendingLink};
 use super::{address, current};
@@ -19,6 +19,7 @@ use crate::labs::Labs;
 use crate::modes::{LinkState, SwitchState};
 use crate::panels::Page;
 use crate::planner::Planning;
+use crate::present::Presenter;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 
@@ -197,7 +198,7 @@ pub(super) struct Shown<'w> {
 impl Shown<'_> {
     /// A link from the history also leaves the presenter view, but opening a lab doesn't.
     fn move_to(&mut self, link: &Link, is_from_history: bool) {
-        self.page.0.full_page = link.page;
+        self.page.0.full_page = link.page.filter(|_| self.page.0.controls == Controls::Full);
         let is_lesson = link.questions || matches!(link.origin.base, Base::Incident(_));
         if let Some(presentation) = link.present {
             self.page.0.projector = true;
@@ -273,7 +274,12 @@ pub(super) fn work(
             Ok(Outcome::Ready) => opener.show(*pending, &mut shown),
             Ok(Outcome::Cancelled) => {
                 opener.failure = Some("The user canceled loading the link.".to_owned());
-                forget_address(&browser, &shown.simulation);
+                if opener.has_entry && !shown.simulation.is_placeholder {
+                    // The entry may be the only record of that run.
+                    address::push(&browser);
+                } else {
+                    forget_address(&browser, &shown.simulation);
+                }
             }
             Err(error) => {
                 opener.fail(error.to_string());

@@ -61,7 +61,6 @@ struct Made {
     colours: Colouring,
     /// Changes in the terminal.
     typed: u32,
-
     price: Option<Price>,
     shows_gap: bool,
     at: f64,
@@ -90,7 +89,6 @@ pub(super) fn refresh(
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
-
         price: world.price(),
         shows_gap: captions.shown().focus.shows_gap,
         at: time.elapsed_secs_f64(),

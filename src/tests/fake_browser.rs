@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
-use switchyard_panels::system_text::TextImage;
 
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::{Module, Output, Server, json};
 

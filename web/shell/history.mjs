@@ -9,7 +9,7 @@ const OWN_TITLE = document.title;
 /** Each entry stores the run that it describes. Going back to the run that is still shown needn't start it again. */
 let run = '';
 
-/** @param {string} number counts from the start of this document */
+/** @param {string} number the run's number, counted since the page loaded */
 export function setRun(number) {
   run = `${performance.timeOrigin} ${number}`;
 }

@@ -35,10 +35,8 @@ export function keepBrowserKeys() {
     if (options.framed && !event.isTrusted) return;
     if (document.querySelector('dialog[open]')) return;
     if (event.target instanceof Element && event.target.closest('#script')) return;
-    if (event.type === 'keydown' && event.isTrusted && !isBrowserKey(event) && scrollText(event.key)) {
-      event.preventDefault();
-      return event.stopImmediatePropagation();
-    }
+    // The app still gets the key, because it may come from a presenter's clicker.
+    if (event.type === 'keydown' && event.isTrusted && isInSight() && !isBrowserKey(event) && scrollText(event.key)) event.preventDefault();
     const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
     const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
     if (counts) last = event.key;

@@ -9,7 +9,7 @@ export { hideOpening, showOpening } from './opening.mjs';
 export { share } from './share.mjs';
 export { notify };
 
-/** Until the app has asked for its first link, a change of the address needs no telling. */
+/** Address changes are ignored until the app has read its first link. */
 let started = false;
 /** The element names its frame so, since the address of one that it loads again has the reader's changes. */
 let hostsLink = window.name.match(/^switchyard#(.*)/s)?.[1];

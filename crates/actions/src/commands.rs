@@ -2,8 +2,7 @@
 //!
 //! The rows of faults come from the catalog in `switchyard_sim::faults`.
 
-use switchyard_model::Fleet;
-use switchyard_model::Names;
+use switchyard_model::{Fleet, Names};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
     Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology,

@@ -22,7 +22,7 @@ pub mod kubernetes;
 pub mod mark;
 pub mod message;
 pub mod pace;
-mod past;
+
 pub mod policy;
 pub mod queue;
 pub mod quorum;

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_forecast::LIMIT_BASED_START;
-use switchyard_model::Names;
-use switchyard_model::SimTime;
+use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
 

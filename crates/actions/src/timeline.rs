@@ -6,7 +6,10 @@ use switchyard_model::{Price, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Event, History, Progress, Record, World};
 
 use crate::message::last_word;
-use crate::past::FIRST_BOUND;
+/// The lowest and the highest memory limit that a script can set for a run's history, in MB.
+pub(crate) const BOUNDS: [u32; 2] = [32, 512];
+/// With this default, the first screen's cluster keeps a copy of each minute of a day.
+const FIRST_BOUND: u32 = 256;
 
 /// A run that goes fast has this long between two copies, in seconds of the visitor's time.
 const COPY_SECS: f64 = 0.25;
@@ -116,11 +119,6 @@ impl Timeline {
     pub fn set_price(&mut self, price: Option<Price>) {
         self.history.set_price(price);
         self.past.iter_mut().for_each(|past| past.set_price(price));
-    }
-
-    /// About how many bytes the past takes.
-    pub fn weight(&self) -> usize {
-        self.history.copies() * self.history.world().weight()
     }
 
     /// The world at the moment that is shown.
@@ -315,6 +313,20 @@ mod tests {
 
     const fn at(secs: u64) -> SimTime {
         SimTime::from_secs(secs)
+    }
+
+    #[test]
+    fn less_memory_keeps_fewer_copies_and_reaches_back_as_far() {
+        let mut time = Timeline::new(world(4, vec![job(1, "a", 100, 600, 3)], 0));
+        time.run_until(SimTime::from_secs(6 * 3_600), u64::MAX, 60.0);
+        assert_eq!(time.history().copies(), 361);
+        time.set_bound(8);
+        assert!(time.history().copies() * time.world().weight() <= 8_000_000);
+        assert!(time.history().copies() > 10 && time.history().copies() < 100);
+        time.run_until(SimTime::from_secs(12 * 3_600), u64::MAX, 60.0);
+        assert!(time.history().copies() * time.world().weight() <= 8_000_000, "it stays so as time goes on");
+        time.seek(SimTime::from_secs(150));
+        assert_eq!((time.world().now(), time.world().counts().running), (SimTime::from_secs(150), 1));
     }
 
     #[test]

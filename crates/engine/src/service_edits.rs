@@ -29,7 +29,7 @@ impl RunSource {
         let (name, csv) = (&file.name, file.text().map_err(|error| error.to_string())?);
         let [old] = self.scenario.services() else {
             return Err(format!(
-                "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" in the cluster menu, and drop the file again."
+                "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" under Scenes, and drop the file again."
             ));
         };
         let mut service = old.clone();

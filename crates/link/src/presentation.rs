@@ -10,6 +10,8 @@ pub enum Presentation {
 }
 
 impl Presentation {
+    pub const DEMONSTRATIONS: usize = NAMES.len();
+
     pub(crate) fn read(name: &str) -> Option<Self> {
         let index = NAMES.iter().position(|known| *known == name);
         index.map(Self::Demonstration).or((name == "menu").then_some(Self::Menu))

@@ -228,7 +228,7 @@ impl Link {
         if let Some(packed) = keys.text("z") {
             keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
         }
-        if let Some(page) = keys.text("page").and_then(value_of) {
+        if let Some(page) = keys.get("page", "learn, glossary, scenes or files", value_of)? {
             return Ok(Link { page: Some(page), ..Link::default() });
         }
         // A scene stands for its keys, which the link's own keys override.
@@ -237,7 +237,8 @@ impl Link {
         {
             keys.pairs = [scene.plan().entries().collect(), pairs(scene.display_keys()), keys.pairs].concat();
         }
-        let present = keys.text("present").and_then(Presentation::read);
+        let present =
+            keys.get("present", "menu, election, partition, node-failure or backfill", Presentation::read)?;
         let ticket = keys
             .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
         if let Some(ticket) = ticket {

@@ -1,8 +1,7 @@
 //! The bar along the bottom: playback on the left, the four actions in the middle, and the cluster on the right.
 
 use egui::{Align, Align2, FontId, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2};
-use switchyard_actions::intent::FullPage;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::pace;
 use switchyard_actions::switch::SwitchView;
@@ -16,7 +15,6 @@ use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
-
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, tooltip};

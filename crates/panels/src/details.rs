@@ -1,6 +1,5 @@
 //! The Details panel: a row of numbers, five tabs, and the view that is open.
 
-use crate::copy::copy_ui;
 use egui::{
     Align, Align2, FontId, Label, Layout, Rect, RichText, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
     WidgetType, pos2, vec2,
@@ -17,6 +16,7 @@ use crate::access::{Accessible, group};
 use crate::baseline::table_ui;
 use crate::charts::charts_ui;
 use crate::control::{Control, Look, row_in, take_left, take_right, take_top, text_width};
+use crate::copy::copy_ui;
 use crate::events::{events_ui, filter_ui};
 use crate::gantt::{gantt_legend, gantt_ui, lanes_switch};
 use crate::inspector::inspector_ui;

@@ -1,6 +1,5 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
-use crate::html::{Html, group, text};
 use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::grouped;
@@ -9,8 +8,8 @@ use switchyard_view::cost::Cost;
 use switchyard_view::metrics::{Metric, MetricsView};
 
 use crate::access::Accessible;
-
 use crate::control::{Control, Look, take_bottom, take_left, take_top, text_width, wrapped};
+use crate::html::{Html, group, text};
 use crate::metric_charts::{AXIS, paint_cost_chart, paint_sparkline};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;

@@ -1,14 +1,14 @@
 //! The Policy view: the schedulers, the time limits, and every policy with what it means.
 
-use crate::focus::is_key_pressed_for;
-use crate::page::scrolling;
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align, Button, Layout, Response, TextFormat, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
 
 use crate::access::Accessible;
+use crate::focus::is_key_pressed_for;
 use crate::outbox::Outbox;
+use crate::page::scrolling;
 use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, rule, strong_font};

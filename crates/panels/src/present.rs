@@ -1,6 +1,5 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use crate::html::{Html, group, text};
 use egui::{Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
@@ -11,6 +10,7 @@ use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::backfill_gap::gap_area;
 use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
+use crate::html::{Html, group, text};
 use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};

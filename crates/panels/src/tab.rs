@@ -1,13 +1,13 @@
 //! What the open tab of the dock shows.
 
 use std::sync::Arc;
-use switchyard_actions::policy::is_snapshot;
-use switchyard_sim::World;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::Tab;
+use switchyard_actions::policy::is_snapshot;
 use switchyard_actions::timeline::Timeline;
+use switchyard_sim::World;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;

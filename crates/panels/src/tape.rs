@@ -13,7 +13,6 @@ use crate::focus::slider_key;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::area_at;
-
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font, tooltip};
 

@@ -1,12 +1,12 @@
 //! The terminal: what was printed, and the line that is typed.
 
-use crate::html::{Element, Html, group, measured_height, proxy, text};
 use egui::text::{CCursor, CCursorRange};
 use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, Sense, TextEdit, TextStyle, Ui, vec2};
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
+use crate::html::{Element, Html, group, measured_height, proxy, text};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 

@@ -212,11 +212,11 @@ fn cluster(world: &World) -> MenuGroup {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Endpoint;
     use switchyard_sim::faults::{Fault, FaultKind};
 
     use super::*;
-    use switchyard_actions::testing::{job, pass, world};
 
     fn words(world: &World, thing: Thing) -> Vec<String> {
         let menu = MenuView::of(world, MenuPlace { on: Some(thing), at: (0.0, 0.0) });

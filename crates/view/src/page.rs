@@ -3,7 +3,6 @@
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, Tab};
 use switchyard_actions::queue::QueueFilter;
-
 use switchyard_model::NodeId;
 
 use crate::embed::Controls;
@@ -108,7 +107,6 @@ impl PageState {
             Intent::Dismiss if self.full_page.is_some() => self.full_page = None,
             Intent::Dismiss if self.menu.is_some() => self.menu = None,
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
-
             Intent::Dismiss if self.new_cluster => self.new_cluster = false,
             Intent::Dismiss if self.replay_check => self.replay_check = false,
             Intent::Dismiss if self.form.is_some() => self.form = None,

@@ -2,7 +2,6 @@
 
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
-
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
 use switchyard_engine::run_source::axis_begin;

@@ -6,7 +6,6 @@ mod shell;
 mod worker;
 
 use std::sync::Arc;
-use switchyard_panels::system_text::TextImage;
 
 use bevy::a11y::AccessibilityPlugin;
 use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
@@ -17,6 +16,7 @@ use bevy::time::TimePlugin;
 use bevy::window::WindowResolution;
 use bevy::winit::{WinitPlugin, WinitSettings};
 use switchyard_engine::run_source::RunSource;
+use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
 use tracing_wasm::WASMLayerConfigBuilder;

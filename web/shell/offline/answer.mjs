@@ -20,6 +20,8 @@ export async function answerFile(request, name, client) {
   const build = await pinned(client).catch(() => undefined);
   if (!build) return fetch(request);
   const saved = await read(build, name).catch(() => undefined);
+  // Code that wasn't saved may come from the server only while that has the same build.
+  if (!saved && /^(embed|engine|figure)\b/.test(name)) await fetchPage(build, APP);
   if (!EDITABLE.test(name)) return saved ?? fetch(request);
   const latest = withEdits(request, name, build, saved);
   return saved ? orSaved(latest, saved) : latest;

@@ -2,14 +2,18 @@
 
 import { FOLDER, PAGES } from './store.mjs';
 
+/** @type {Map<string, string>} A copy for when storage is full. */
+const recent = new Map();
+
 /** @param {string} client @param {string} build */
 export async function pin(client, build) {
+  recent.set(client, build);
   await (await caches.open(PAGES)).put(`${FOLDER}?${client}`, new Response(build));
 }
 
 /** @param {string} client */
 export async function pinned(client) {
-  return (await caches.match(`${FOLDER}?${client}`, { cacheName: PAGES }))?.text();
+  return recent.get(client) ?? (await caches.match(`${FOLDER}?${client}`, { cacheName: PAGES }))?.text();
 }
 
 /** Also forgets the pages that were closed. @param {import('./types.js').Scope['clients']} clients */

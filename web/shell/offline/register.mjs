@@ -3,7 +3,7 @@
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
 import { isOpaque } from '../site.mjs';
-import { FOLDER, removeAll } from './store.mjs';
+import { FOLDER, read, removeAll } from './store.mjs';
 
 /** Lets a link's lab, and whatever that needs, download first. */
 const DELAY_MS = 2000;
@@ -41,7 +41,12 @@ export async function prepareOffline() {
 async function prepare() {
   if (!isPossible) return 'off';
   await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
-  const response = await fetch('offline.json', { cache: 'no-cache' });
+  const response = await fetch('offline.json', { cache: 'no-cache' }).catch(async (error) => {
+    if (!(await read(build ?? '', 'index.html'))) throw error;
+  });
+  // The page was opened from its saved copy.
+  if (!response) return 'ready';
+  if (response.redirected) throw new Error('offline.json was redirected');
   // Some servers answer a missing file with 403, or with their front page.
   if ([403, 404, 410].includes(response.status) || (response.ok && response.headers.get('Content-Type')?.startsWith('text/html'))) return turnOff();
   /** @type {import('./types.js').List} */

@@ -19,18 +19,23 @@ export async function save(order) {
 
 /**
  * Keeps the builds of open pages, and one complete build to start from.
- * @param {string} current
+ * @param {Order} order
  * @param {Set<string>} used
  */
-export async function removeUnused(current, used) {
-  let hasComplete = Boolean(await read(current, APP));
+export async function removeUnused({ build: current, pages }, used) {
+  let hasComplete = await hasPages(current, Object.keys(pages));
   for (const build of await builds()) {
-    if (!hasComplete && (await read(build, APP))) hasComplete = true;
+    if (!hasComplete && build !== current && (await read(build, APP))) hasComplete = true;
     else if (build !== current && !used.has(build)) await remove(build);
   }
 }
 
-/** One file at a time, which leaves the connection to the visitor. @param {Order} order @param {string} page */
+/** @param {string} build @param {string[]} pages */
+async function hasPages(build, pages) {
+  return (await Promise.all(pages.map((page) => read(build, page)))).every(Boolean);
+}
+
+/** Downloads one file at a time, so the page's own requests aren't slowed down. @param {Order} order @param {string} page */
 async function savePage({ build, pages, modules }, page) {
   await fetchPage(build, page);
   /** @type {Map<string, Response>} */

@@ -35,9 +35,14 @@ async function openPage(event, name) {
   const page = await answerPage(event.request, name);
   const build = await buildOf(page);
   if (build && event.resultingClientId) await pin(event.resultingClientId, build).catch(() => {});
-  // The folder is gone, or something else has taken its place.
-  if (!build && name === APP && (page.ok || page.status === 404)) event.waitUntil(scope.registration.unregister().then(removeAll));
+  if (!build && name === APP && (page.ok || page.status === 404)) event.waitUntil(removeIfGone());
   return page;
+}
+
+/** A maintenance page or a deployment can hide the app for a while, so only a missing list shows that the folder is gone. */
+async function removeIfGone() {
+  const { status } = await fetch('offline.json', { cache: 'no-cache' });
+  if ([404, 410].includes(status)) await scope.registration.unregister().then(removeAll);
 }
 
 /** @param {string} client @param {Order} order */
@@ -48,6 +53,6 @@ async function saveFor(client, order) {
     await scope.clients.claim();
     await save(order);
   } finally {
-    await removeUnused(order.build, await buildsInUse(scope.clients));
+    await removeUnused(order, await buildsInUse(scope.clients));
   }
 }

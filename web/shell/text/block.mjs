@@ -18,6 +18,8 @@ export class Block {
   element = make('div', { className: 'text' });
   #name;
   #key = '';
+  /** The terminal shows its newest output until the reader scrolls up. */
+  #followsEnd = false;
   /** @type {Rendered | undefined} */
   #content;
   #sizes = new ResizeObserver(() => this.#measure());
@@ -29,6 +31,9 @@ export class Block {
     // These observers also notice what a translator or a late font changes.
     new MutationObserver(() => this.#adapt()).observe(this.element, { subtree: true, childList: true, characterData: true });
     new ResizeObserver(() => this.#fit()).observe(this.element, { box: 'border-box' });
+    this.element.addEventListener('scroll', () => {
+      this.#followsEnd &&= this.element.scrollTop + this.element.clientHeight >= this.element.scrollHeight - 2;
+    });
     document.fonts.addEventListener('loadingdone', () => this.#fit());
   }
 
@@ -46,7 +51,9 @@ export class Block {
       scale: scale === 1 ? '' : scale,
       clipPath: cuts && `path(evenodd, "M0 0h${width}v${height}H0Z${cuts}")`,
     });
-    this.#content = render(content, this.#content);
+    const before = this.#content;
+    this.#content = render(content, before);
+    this.#followsEnd ||= this.#name === 'terminal' && this.#content !== before;
     setChildren(this.element, [this.#content.node]);
     if (key === this.#key) return;
     this.#key = key;
@@ -79,7 +86,7 @@ export class Block {
     }
     if (fits()) element.removeAttribute('tabindex');
     else element.tabIndex = 0;
-    if (this.#name === 'terminal') element.scrollTop = element.scrollHeight;
+    if (this.#followsEnd) element.scrollTop = element.scrollHeight;
   }
 
   #measure() {

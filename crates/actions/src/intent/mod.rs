@@ -5,6 +5,11 @@ mod parts;
 
 use std::sync::Arc;
 
+pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
+pub use parts::{
+    CheckIntent, CompareIntent, Download, ExportIntent, File, LabIntent, NowIntent, PlannerIntent,
+    PresentIntent, ScriptIntent, TeachIntent,
+};
 use serde::{Deserialize, Serialize};
 pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 use switchyard_model::{NodeId, Price};
@@ -16,12 +21,6 @@ use crate::queue::{Column, QueueFilter};
 use crate::scenes::Scene;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
-
-pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
-pub use parts::{
-    CheckIntent, CompareIntent, Download, ExportIntent, File, LabIntent, NowIntent, PlannerIntent,
-    PresentIntent, ScriptIntent, TeachIntent,
-};
 
 /// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -123,7 +122,7 @@ pub enum Intent {
     Enter(Arc<str>),
     /// This line is completed in the terminal.
     Complete(Arc<str>),
-    /// The policies to choose from appear, or go away.
+    /// Open or close the Policy view.
     ShowPolicies(bool),
     /// Open a page over the cluster, or return to the cluster.
     ShowPage(Option<FullPage>),
@@ -246,8 +245,9 @@ pub enum CutDirection {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use super::*;
     use switchyard_model::ReplicaId;
+
+    use super::*;
 
     #[test]
     fn intents_are_written_as_the_host_page_and_the_tests_write_them() {

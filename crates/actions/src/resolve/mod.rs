@@ -11,23 +11,21 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cut::partition;
+pub use cut::{side_of, usual_side};
+pub use lesson::is_partitioned;
+pub use power::{has_power, is_busy};
 use power::{kill_leader, power, power_of_all};
 use switchyard_model::{NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
 use crate::intent::Intent;
 use crate::intent_error::IntentError;
-use crate::past::BOUNDS;
 use crate::policy::{policy_asked, policy_wanted};
 use crate::slots::Slots;
 use crate::switch::backfill_wanted;
 use crate::thing::Thing;
-use crate::timeline::StopCondition;
+use crate::timeline::{BOUNDS, StopCondition};
 use crate::{pace, selection};
-
-pub use cut::{side_of, usual_side};
-pub use lesson::is_partitioned;
-pub use power::{has_power, is_busy};
 
 /// A change of the world or of playback.
 #[derive(Clone, Debug, PartialEq)]

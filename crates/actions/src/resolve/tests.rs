@@ -1,10 +1,11 @@
 //! Intents and what they come to, worked by hand.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
+use switchyard_model::{JobId, ReplicaId};
+
 use super::cut::everyone;
 use super::*;
 use crate::testing::{job, pass, world};
-use switchyard_model::{JobId, ReplicaId};
 
 fn at<'a>(world: &'a World, selection: &'a [Thing]) -> Situation<'a> {
     Situation { world, selection, playing: true, speed: 60.0 }

@@ -4,12 +4,12 @@ mod checks;
 mod request;
 
 use std::sync::Arc;
-use switchyard_scheduler::Policy;
 
 pub use request::PlanFiles;
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{Fleet, FleetSpec};
+use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_POLICY};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant, table};
@@ -124,7 +124,7 @@ impl RunSource {
             }
         };
 
-        // The cluster menu offers the scheduler of a slurm.conf even if the run begins with another.
+        // The Policy view offers the scheduler of a slurm.conf even if the run begins with another.
         if let Some(policy) = given.conf_policy() {
             start_with(&mut scenario, policy);
         }

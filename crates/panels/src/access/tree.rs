@@ -1,10 +1,10 @@
 //! egui's AccessKit tree as named regions in reading order, without the containers that only serve the layout.
 
 use std::collections::HashMap;
-use switchyard_actions::intent::FullPage;
 
 use egui::accesskit::{Node, NodeId, TreeUpdate};
 use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
+use switchyard_actions::intent::FullPage;
 
 use super::Item;
 

@@ -5,6 +5,7 @@ use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, ListEntry};
 
 use super::{Contents, leaves};
 use crate::html::{Element, Html, group, picture, text};
+use crate::page::PageView;
 
 #[derive(Clone, Copy, Debug)]
 pub struct LearnView<'a> {
@@ -24,11 +25,13 @@ impl LearnView<'_> {
     }
 }
 
-pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, has_essay: bool) -> Contents {
+pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, behind: &PageView) -> Contents {
     let labs = view.list.course();
     let mut body = Vec::new();
     if !labs.is_empty() {
-        body.push(group("div.suggestions", [suggestion(html, &labs)]).with(has_essay.then(|| essay(html))));
+        body.push(
+            group("div.suggestions", [suggestion(html, &labs)]).with(behind.has_essay.then(|| essay(html))),
+        );
         body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(html, view.list, index))));
     } else if !view.is_loading {
         body.push(html.sends(text("button", "Try again"), &Intent::Lab(LabIntent::ShowList)));
@@ -38,7 +41,7 @@ pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, has_essay: bool) 
         subtitle: view
             .subtitle("Each lab takes about three minutes: make a prediction, try it, and see why."),
         body: group("div.course", body),
-        footer: vec![progress(html, &labs), other_links(html)],
+        footer: vec![progress(html, &labs), other_links(html, behind.state.projector)],
     }
 }
 
@@ -109,13 +112,17 @@ fn progress(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
         .with((done + started > 0).then(reset))
 }
 
-fn other_links(html: &mut Html<'_>) -> Element {
+fn other_links(html: &mut Html<'_>, is_presenting: bool) -> Element {
     let links = [
         html.sends(text("button.quiet", "Diagnose an incident"), &Intent::Lab(LabIntent::Incident)),
         html.lab_link(text("a.button.quiet", "Sandbox"), "sandbox"),
         leaves(html, text("button.quiet", "Guided tour"), Intent::ExplainNext),
         html.page_link(text("a.button.quiet", "Glossary"), FullPage::Glossary),
-        leaves(html, text("button.quiet", "Present"), Intent::ToggleProjector),
+        leaves(
+            html,
+            text("button.quiet", if is_presenting { "Stop presenting" } else { "Present" }),
+            Intent::ToggleProjector,
+        ),
         leaves(html, text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
         leaves(html, text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
     ];

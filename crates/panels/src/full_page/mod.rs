@@ -44,7 +44,7 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>, out: &mut Outbox) {
         let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
         let back = html.sends(text("button.quiet.close", back), &Intent::ShowPage(None));
         let Contents { title, subtitle, body, footer } = match view.page {
-            FullPage::Learn => learn::course(&mut html, view.learn, view.behind.has_essay),
+            FullPage::Learn => learn::course(&mut html, view.learn, view.behind),
             FullPage::Glossary => learn::glossary(&mut html, view.learn),
             FullPage::Scenes => scenes::scenes(&mut html, view.scene, view.behind),
             FullPage::Files => files::files(&mut html),

@@ -6,6 +6,7 @@ use egui::{Align2, FontId, Id, Key, Rect, Sense, Stroke, Ui, Vec2, WidgetInfo, p
 use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::span;
 use switchyard_model::{Service, SimDuration};
 use switchyard_view::inference::{DayChart, InferenceView, scale_up_early};
@@ -43,7 +44,7 @@ pub(crate) fn inference_ui(ui: &mut Ui, view: Option<&InferenceView>, can_restar
             "This run has no inference service. Add one in New cluster, or open the example.",
         ));
         if can_restart && ui.button(EXAMPLE.0).explained(EXAMPLE.1).clicked() {
-            out.push(Intent::InferenceExample);
+            out.push(Intent::OpenScene(Scene::Inference));
         }
         return;
     };

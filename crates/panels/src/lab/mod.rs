@@ -8,6 +8,5 @@ mod worksheet;
 
 pub(crate) use answers::verdict_ui;
 pub(crate) use diagram::diagram_ui;
-
 pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

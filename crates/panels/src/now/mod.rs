@@ -8,11 +8,10 @@ mod queues;
 mod tests;
 
 use egui::{Align, Button, Id, Label, Layout, Rect, RichText, Stroke, Ui, UiBuilder, vec2};
+use queues::queues_ui;
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_view::now::{Answer, Line, LiveCluster, NowView};
-
-use queues::queues_ui;
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;

@@ -9,16 +9,14 @@ mod tests;
 
 use std::sync::Arc;
 
-use switchyard_model::{SimDuration, SimTime};
-
+pub use state::NowState;
 pub use switchyard_forecast::{
     Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
     Start, Step, TeamCost, shift,
 };
+use switchyard_model::{SimDuration, SimTime};
 pub use switchyard_workload::kubernetes::dump_command;
 pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
-
-pub use state::NowState;
 
 use crate::queues::QueuesView;
 
