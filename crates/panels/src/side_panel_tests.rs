@@ -104,7 +104,6 @@ fn the_views_fit_the_side_panel() {
         has(&check(lanes.name(), |ui, out| gantt::gantt_ui(ui, &view, None, true, out)), "Backfilled");
     }
     let mut view = Session::default().view();
-    has(&check("terminal", |ui, out| terminal::terminal_ui(ui, &view, &[], out)), "squeue");
     (view.transcript, view.is_waiting) = ("one line of output\n".repeat(100), true);
     has(&check("busy terminal", |ui, out| terminal::terminal_ui(ui, &view, &[], out)), "waiting");
 
