@@ -70,7 +70,8 @@ pub(crate) fn plugin(app: &mut App) {
             AppSystems::Present,
             AppSystems::Publish,
         )
-            .chain(),
+            .chain()
+            .run_if(not(export::is_waiting)),
     );
     app.configure_sets(
         Update,
@@ -110,5 +111,6 @@ pub(crate) fn plugin(app: &mut App) {
         replay_check::plugin,
         crate::script::plugin,
         crate::text::plugin,
+        crate::hero::plugin,
     ));
 }

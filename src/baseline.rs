@@ -10,6 +10,7 @@ use switchyard_sim::Intervention;
 use crate::app::AppSystems;
 use crate::browser::Browser;
 use crate::driver::{Notice, Simulation};
+use crate::hero::Hero;
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::Worker;
@@ -52,6 +53,10 @@ impl Baseline {
         self.progress
     }
 
+    pub(crate) const fn is_busy(&self) -> bool {
+        self.asked.is_some()
+    }
+
     fn close(&mut self) {
         *self = Baseline { run: self.run, closed: std::mem::take(&mut self.acts), ..default() };
     }
@@ -66,7 +71,7 @@ impl Baseline {
             self.acts.clone_from(&wanted.acts);
             (self.view, self.progress) = (None, None);
         }
-        if self.closed.starts_with(&self.acts) {
+        if self.closed.starts_with(&self.acts) && self.asked.is_none() {
             return Ok(false);
         }
         let worker = self.worker.get_or_insert_with(|| Worker::start(browser, &simulation.source));
@@ -102,7 +107,10 @@ impl Baseline {
             );
         }
         let is_old = |view: &BaselineView| view.difference.at != wanted.at && now - self.asked_at >= EVERY;
-        if self.asked.is_none() && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old)) {
+        if self.asked.is_none()
+            && !self.closed.starts_with(&self.acts)
+            && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old))
+        {
             worker.send(&wanted);
             (self.asked, self.asked_at) = (Some(wanted), now);
         }
@@ -112,7 +120,10 @@ impl Baseline {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Baseline>().add_message::<BaselineMessage>();
-    app.add_systems(Update, follow.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(
+        Update,
+        follow.after(AppSystems::Simulate).before(AppSystems::Mirror).run_if(not(resource_exists::<Hero>)),
+    );
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }
 

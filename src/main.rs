@@ -32,6 +32,7 @@ mod modules {
     pub(crate) mod export;
     #[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
     pub(crate) mod gui;
+    pub(crate) mod hero;
     pub(crate) mod host;
     pub(crate) mod input;
     pub(crate) mod intents;

@@ -8,6 +8,7 @@ use switchyard_view::layout::control::formation;
 use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
 use crate::driver::{Notice, Simulation};
+use crate::export::Studio;
 use crate::gui::{EguiInput, EguiPostUpdateSet};
 use crate::intents::reactions::Interacted;
 use crate::scene::CurrentScene;
@@ -81,7 +82,7 @@ fn decide_redraw(
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
     (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
-    scene: Res<CurrentScene>,
+    (scene, studio): (Res<CurrentScene>, Option<Res<Studio>>),
     simulation: Res<Simulation>,
     mut redraw: ResMut<RedrawState>,
 ) {
@@ -109,11 +110,15 @@ fn decide_redraw(
     redraw.picture = now - redraw.changed < SETTLES && around.0.in_sight;
     redraw.stale += 1;
     redraw.panels = redraw.picture
+        && !around.0.is_hero
         && (!playing
             || has_moved
             || now - redraw.touched < FOLLOWS
             || redraw.stale >= PANELS_EVERY
             || time.delta_secs() > SLOW);
+    if let Some(studio) = studio {
+        (redraw.picture, redraw.panels) = (!studio.is_waiting(), !studio.is_waiting());
+    }
     if redraw.panels {
         redraw.stale = 0;
     } else {

@@ -26,6 +26,12 @@ export interface Attributes {
   sandbox?: boolean | string | null;
   /** The title on the poster, which is also the accessible name. */
   label?: string | null;
+  /** Shows the cluster alone on a transparent background, in the page's colors. */
+  hero?: boolean | string | null;
+  /** The hero's invitation to click, or `none`. */
+  hint?: string | null;
+  /** A selector for the element whose paragraphs set the time, the camera and the actions as the reader scrolls. */
+  story?: string | null;
   /** Draws a light figure instead of the 3D app. The attributes below describe its cluster. */
   figure?: 'nodes' | 'gantt' | 'chart' | 'raft' | null;
   plot?: 'pending' | 'utilization' | 'position' | 'progress' | null;
@@ -77,6 +83,7 @@ export type Command =
   | { name: 'setTimeLimit'; job: number; limit: number }
   | { name: 'holdJob' | 'releaseJob' | 'cancelJob' | 'selectJob'; job: number }
   | { name: 'openTab'; tab: 'charts' | 'gantt' | 'queue' | 'queues' | 'inference' | 'raft' | 'terminal' | 'events' | 'invariants' | 'compare' | 'now' | 'automation' | 'policy' | 'script' }
+  | { name: 'lookAt'; target: string }
   | { name: 'colorBy'; by: 'account' | 'job' | 'state' | 'utilization' | 'wait' | 'term' }
   | { name: 'colourBy'; by: 'account' | 'job' | 'state' | 'utilisation' | 'wait' | 'term' };
 

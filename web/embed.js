@@ -1,4 +1,5 @@
-// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. With `figure`, it draws a light figure instead. See embed.d.ts.
+// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. With `figure`, it draws a light figure instead.
+// `hero` and `story` each load an add-on from embed/. See embed.d.ts.
 
 /** @import { Command, Methods, Problem, State, Status } from './embed.js' */
 
@@ -11,7 +12,7 @@
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
   const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until'];
-  const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
+  const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label', 'hero', 'hint', 'story'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const NEEDS_SERVER = 'A light figure needs a web server. From disk, it shows the <img> inside the element.';
@@ -20,11 +21,12 @@
     @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
     :host([controls=none]) { --height: 440px }
     :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
-    :host([figure]) div { background: none; pointer-events: none }
+    :host([hero]) { outline: 0 }
+    :host([figure]) div, :host([hero]) div { background: none; pointer-events: none }
     section { height: 370px }
     @container (width < 760px) { section { height: calc(322px + max(var(--controls), 1) * 48px) } }
     @container (width < 600px) { section { height: calc(414px + var(--controls) * 48px) } }
-    :host([figure]) button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
+    :host([figure]) button, :host([hero]) div > button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
     .light { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
@@ -84,6 +86,11 @@
     #frame;
     /** @type {Promise<import('./figure/figure.js').Figure> | undefined} */
     #figure;
+    /** @type {import('./embed/types.js').AddOn | undefined} */
+    #addOn;
+    #addOnUrl = '';
+    /** @type {Promise<void> | undefined} */
+    #addOnLoaded;
     /** @type {State | undefined} */
     #current;
     /** @type {Status} */
@@ -140,6 +147,7 @@
       this.#visible = false;
       removeEventListener('message', this.#receive);
       this.#figure?.then((figure) => figure.remove(), () => {});
+      this.#useAddOn('');
       this.#stop();
     }
 
@@ -152,6 +160,9 @@
       const settings = Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name) ?? '']));
       // Minifiers drop the value of `controls`, which is a boolean attribute on other elements.
       settings.controls ||= this.dataset.controls ?? '';
+      const addOn = this.hasAttribute('hero') ? 'hero' : settings.story && 'story';
+      if (addOn) settings.controls ||= 'none';
+      if (addOn) settings.start ||= 'visible';
       /** @type {(name: string, valid: boolean, expected: string) => void} */
       const check = (name, valid, expected) => {
         if (!valid) settings.invalid = `${name}="${settings[name].slice(0, 80)}" must be ${expected}.`;
@@ -175,6 +186,10 @@
       if (site.protocol === 'file:' && location.protocol === 'file:') settings.disk = `file://${site.host}`;
       else check('src', /^https?:/.test(site.protocol), 'the HTTP or HTTPS URL of the Switchyard folder');
       settings.site = (settings.disk ?? site.origin) + site.pathname;
+      check('figure', !addOn || !settings.figure, `left out of a ${addOn}`);
+      check('story', addOn !== 'hero' || !settings.story, 'left out of a hero');
+      // Browsers load no modules from disk, so a story becomes an ordinary embed there.
+      settings.addOn = addOn && !(settings.disk && settings.story) ? addOn : '';
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
       settings.origin = settings.sandbox || settings.disk || origin === 'null' ? '*' : site.origin;
       // Light text means a dark page.
@@ -187,8 +202,9 @@
     #update() {
       if (!yards.has(this)) return;
       const settings = this.#read();
-      const { figure, width, height, theme, controls, site, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
+      if (settings.addOn === 'hero') settings.controls = 'none';
+      const { figure, addOn, width, height, theme, controls, site, label, invalid = '' } = settings;
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || (addOn === 'hero' ? '' : 'clamp(360px, 95svh, var(--height))') });
       this.#section.style.height = height;
       this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
       this.#box.style.colorScheme = theme;
@@ -205,6 +221,9 @@
       this.#section.hidden = Boolean(figure && settings.disk && this.querySelector('img, svg'));
       this.#still.hidden = !this.#section.hidden;
       if (invalid) return;
+      this.#useAddOn(addOn && new URL(`embed/${addOn}.js`, site).href);
+      if (addOn && !this.#addOn) return;
+      this.#addOn?.update(settings);
       if (figure) {
         if (this.#frame) this.#stop();
         if (settings.disk) return void Object.assign(this.#alert, { hidden: this.#section.hidden, textContent: NEEDS_SERVER });
@@ -218,7 +237,7 @@
       if (figure) return;
       // WebKit doesn't repaint an image when only its fragment changes.
       const poster = settings.poster || new URL(`poster.svg?${theme}#${theme}`, site).href;
-      if (poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
+      if (addOn !== 'hero' && poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
 
       const old = this.#settings;
       this.#settings = settings;
@@ -229,8 +248,8 @@
         () => { if (type !== 'setOptions') this.#alert.hidden = !this.#invalid; },
         (error) => /link|invalid|refused/.test(error.code) && this.#report(error),
       );
-      if (changed('site', 'poster', 'state', ...LINK_KEYS)) this.#alert.hidden = true;
-      if (changed('site', 'sandbox')) this.#close();
+      if (changed('site', 'poster', 'state', ...LINK_KEYS) && !addOn) this.#alert.hidden = true;
+      if (changed('site', 'sandbox', 'addOn')) this.#close();
       if (changed('state', ...LINK_KEYS)) {
         const seek = settings.t && !changed('state', 'lab', 'seed', 'policy');
         const link = new URLSearchParams(seek ? this.#link : fragment(settings.state));
@@ -244,6 +263,20 @@
       const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
       if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
       SwitchYard.#assignFrames();
+    }
+
+    /** @param {string} url empty for none */
+    #useAddOn(url) {
+      if (url === this.#addOnUrl) return;
+      this.#addOn?.remove();
+      [this.#addOn, this.#addOnUrl] = [undefined, url];
+      /** @param {string} message empty once the problem is gone */
+      const report = (message) => (message ? this.#report(problem('attribute', message)) : Object.assign(this.#alert, { hidden: true }));
+      const parts = { root: this.#root, stage: this.#stage, report, update: () => this.#update(), post: this.#post.bind(this) };
+      this.#addOnLoaded = url ? import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ default: AddOn }) => {
+        if (url === this.#addOnUrl) this.#addOn ??= new AddOn(this, parts);
+        this.#update();
+      }, () => this.#report(problem('site', `Failed to load ${url}. It needs a web server, and another origin must allow CORS.`))) : undefined;
     }
 
     /** A run without a link would be lost by unloading, so it ranks highest. */
@@ -263,9 +296,9 @@
 
     /** Always a new frame: navigating one would add to the host's history. */
     #open(page = this.#settings.site.replace(/\/$/, '/index.html')) {
-      const { site, theme, controls, sandbox, label } = this.#settings;
-      const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin })}#${this.#link}`;
-      const frame = add('iframe', this.#stage, { src, name: `switchyard#${this.#start}`, title: label, allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
+      const { site, theme, controls, sandbox, label, addOn } = this.#settings;
+      const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin, ...(addOn === 'hero' && { hero: '1' }) })}#${this.#link}`;
+      const frame = add('iframe', this.#stage, { src, name: `switchyard#${this.#start}`, title: label, inert: addOn === 'hero', allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
       frame.onload = async () => {
         this.#post({ type: 'hello' });
         // Many short waits, so that a busy page is not taken for a missing one.
@@ -313,6 +346,8 @@
       if (this.#invalid) throw problem('attribute', this.#invalid);
       if (this.getAttribute('figure') && this.#read().disk) throw problem('site', NEEDS_SERVER);
       if (this.#figure && this.hasAttribute('figure')) return (await this.#figure).call(type, payload);
+      if (this.#addOnUrl && !this.#addOn) await this.#addOnLoaded;
+      if (this.#addOnUrl && !this.#addOn) throw problem('site', `Failed to load ${this.#addOnUrl}.`);
       this.#wanted = true;
       this.#used = ++lastId;
       // Vue's proxies cannot be posted.
@@ -356,7 +391,7 @@
       if (type === 'error') {
         const error = problem(payload.code, payload.message);
         if (id) return request?.reject(error);
-        if (error.code !== 'failed') return this.#report(error);
+        if (error.code !== 'failed') return this.#report(this.#addOn?.explain?.(error) ?? error);
         if (this.#status === 'failed') return;
         this.#show('failed');
       } else if (type === 'ready' || type === 'state') {
@@ -381,7 +416,9 @@
 
     /** @param {Status} status */
     #show(status) {
+      const isNew = status !== this.#status;
       this.#status = status;
+      if (isNew) this.#addOn?.onStatus(status);
       this.#action.textContent = this.#frame ? 'Loading…' : this.#current ? 'Continue' : 'Start';
       this.#size.hidden = Boolean(this.#current);
     }

@@ -14,11 +14,16 @@ interface Window {
     switchyard_open_link(fragment: string): string | undefined;
     /** Internal: between src/link and web/shell/history.mjs. */
     switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
+    /** Internal: for web/shell/hero.mjs and web/shell/studio/. */
+    switchyard_hero(json: string): void;
+    switchyard_studio(json: string): void;
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'height' | 'reveal', id: string, value: string): void;
   };
+  /** Defined by encoders.js, which loads with the first clip. */
+  switchyardEncoders?: typeof import('./encoders/main.mjs');
   switchyardShell: {
     classroom: typeof import('./shell/classroom/main.mjs');
     fail: typeof import('./shell/failure.mjs').fail;
@@ -30,11 +35,13 @@ interface Window {
     mayStart(): boolean;
     pickFile(): void;
     pickFolder(): void;
+    placePins(json: string): void;
     progress: typeof import('./shell/progress.mjs');
     save: typeof import('./shell/save.mjs');
     script: typeof import('./shell/script/main.mjs');
     showControls(json: string): void;
     stored: typeof import('./shell/stored.mjs');
+    studio: typeof import('./shell/studio/main.mjs');
     text: { show(json: string): void; isCaptionHovered(): boolean; rasterize(json: string): Uint8Array };
     workers: typeof import('./shell/workers.mjs');
   };

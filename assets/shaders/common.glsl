@@ -18,8 +18,10 @@ layout(std140) uniform Paints {
     vec4 color[MATERIALS];
     // The first component is METAL, TILE, FLAT, JOB or GOLD.
     vec4 finish[MATERIALS];
-    // Then 1 in the dark theme, and 0 in the light one.
+    // With premultiplied alpha, like every pixel.
     vec4 background;
+    // The first component is 1 in the dark theme, and 0 in the light one.
+    vec4 theme;
 } paints;
 
 int material_of(vec4 look) {

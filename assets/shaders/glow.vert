@@ -16,9 +16,9 @@ void main() {
     shape = vec4(place, measures.xy) / max(measures.z, 0.0001);
 
     int material = material_of(look);
-    color = vec4(paints.color[material].rgb, mix(look.y, look.z, paints.background.a));
+    color = vec4(paints.color[material].rgb, mix(look.y, look.z, paints.theme.x));
     // A tile's light is more saturated than its face.
-    float brightest = max(color.r, max(color.g, color.b));
+    float brightest = max(max(color.r, 0.001), max(color.g, color.b));
     if (int(paints.finish[material].x) == TILE) color.rgb = brightest * pow(color.rgb / brightest, vec3(1.6));
 
     vec3 offset = look.w > 0.5 ? eye.right.xyz * place.x + eye.up.xyz * place.y : turned(turn, vec3(place.x, 0.0, place.y));

@@ -7,11 +7,11 @@ out vec4 pixel;
 void main() {
 #ifdef MIRROR
     float fade = clamp(1.0 - shading.x / 0.45, 0.0, 1.0);
-    vec3 shown = mix(paints.background.rgb, color, mix(0.13, 0.22, paints.background.a) * fade * fade);
+    pixel = mix(paints.background, vec4(color, 1.0), mix(0.13, 0.22, paints.theme.x) * fade * fade);
 #else
     vec2 inside = max(1.0 - on_face * on_face, 0.0);
     vec3 shown = mix(color, vec3(1.0), shading.z * inside.x * inside.y);
     shown *= 1.0 - shading.y * (1.0 - smoothstep(0.0, 0.3, shading.x));
-#endif
     pixel = vec4(shown, 1.0);
+#endif
 }

@@ -120,6 +120,15 @@ pub(crate) enum Command<'a> {
         name: &'a str,
         part: [f32; 4],
     },
+    /// Opens the dialog for a picture or a clip, whose file gets this name and an extension.
+    OpenStudio {
+        name: &'a str,
+        is_clip: bool,
+    },
+    /// The canvas has the frame that this dialog asked for.
+    FrameDrawn,
+    /// Moves a hero's pins to positions given as JSON.
+    PlacePins(&'a str),
     Copy(&'a str),
 
     /// Sets the fragment in the address bar.

@@ -18,6 +18,7 @@ use super::orbit::{Orbit, advance};
 use super::{Aiming, FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
 use crate::captions::Captions;
+use crate::hero::Hero;
 use crate::intents::IntentMessage;
 use crate::render::Picture;
 use crate::scene::CurrentScene;
@@ -179,10 +180,12 @@ fn take_link(orbit: &mut Orbit, camera: Camera, scene: &SceneState) {
 fn aim(
     (orbit, scene, free): (Res<Orbit>, Res<CurrentScene>, Res<FreeRect>),
     window: Single<&Window>,
+    hero: Option<Res<Hero>>,
     mut sight: ResMut<Sight>,
     mut picture: ResMut<Picture>,
 ) {
     let size = window.size().max(Vec2::ONE);
-    sight.set_if_neq(Sight(sight::Sight::new(&orbit.now, size, free_rect(&free, size).center())));
+    let view = View { yaw_deg: orbit.now.yaw_deg + hero.map_or(0.0, |hero| hero.sway_deg()), ..orbit.now };
+    sight.set_if_neq(Sight(sight::Sight::new(&view, size, free_rect(&free, size).center())));
     picture.rack_scale = rack_scale(scene.0.racks.len());
 }

@@ -20,6 +20,7 @@ use super::explain::Explanation;
 use super::hall::HallOverlay;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
+use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
@@ -54,6 +55,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
+    studio: Option<Res<Studio>>,
     (scene, flights, subjects): (Res<CurrentScene>, Res<Flights>, Res<Subjects>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
@@ -63,6 +65,10 @@ fn draw(
     let Some(free) = free.0 else { return Ok(()) };
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
+    if studio.is_some_and(|studio| !studio.has_captions()) {
+        paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
+        return Ok(());
+    }
     let focus = &captions.shown().focus;
     let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
     let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));

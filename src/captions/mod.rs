@@ -27,6 +27,7 @@ use crate::baseline::Baseline;
 use crate::browser::Browser;
 use crate::camera::Orbit;
 use crate::driver::{Notice, Simulation};
+use crate::hero::Hero;
 use crate::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
 use crate::labs::Labs;
 use crate::panels::{Page, Shown};
@@ -98,7 +99,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_message::<TourMessage>().add_plugins(draw::plugin);
     app.add_systems(Update, note_goal.in_set(BeforeSimulate::NoteGoal));
     let systems = (notice_interruptions, explain::answer, explain::hover, narrate).chain();
-    app.add_systems(Update, systems.in_set(AppSystems::Narrate));
+    app.add_systems(Update, systems.in_set(AppSystems::Narrate).run_if(not(resource_exists::<Hero>)));
 }
 
 fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {

@@ -8,6 +8,7 @@ mod memory;
 mod new_run;
 mod playback;
 mod reading;
+mod retake;
 mod scene_update;
 mod swap;
 
@@ -18,6 +19,7 @@ pub(crate) use frame::FrameCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
+pub(crate) use retake::Retake;
 pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
@@ -27,13 +29,11 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
-
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 
 use crate::app::{AppSystems, InputSource};
 use crate::browser::{Browser, Command};
-
 use crate::modes::LinkState;
 
 /// Starts another run, before this frame's intents are carried out.

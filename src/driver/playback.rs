@@ -13,6 +13,7 @@ use switchyard_view::slow_motion::{SlowMotion, next_fault};
 use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
+use crate::export::Studio;
 use crate::modes::Lesson;
 
 /// Events between two looks at the clock.
@@ -177,7 +178,7 @@ pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     time: Res<Time<Real>>,
     (seen, lesson): (Res<InSight>, Res<State<Lesson>>),
-    mut cost: ResMut<FrameCost>,
+    (mut cost, studio): (ResMut<FrameCost>, Option<Res<Studio>>),
     mut notices: MessageWriter<Notice>,
 ) {
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
@@ -215,12 +216,17 @@ pub(crate) fn advance(
     let budget = cost.budget(real_secs, is_large, playback.seek.is_some());
     // A cycle of Kueue, Volcano or KAI can't be split, so a long one is made up for by skipping frames. At the default
     // speed, that would look like a stutter.
-    let may_rest = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED && playback.seek.is_none();
+    let may_rest = line.world().queue_scheduler().is_some()
+        && studio.is_none()
+        && speed > FIRST_SPEED
+        && playback.seek.is_none();
     let until = if may_rest && cost.should_rest() { before } else { until };
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = match playback.slow {
         Some(_) => u64::MAX,
+        // A clip must be the same on a slow machine.
+        None if studio.is_some() => u64::MAX,
         None if may_rest => QUEUES_SLICE,
         None => SLICE,
     };

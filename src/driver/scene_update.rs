@@ -11,6 +11,8 @@ use switchyard_view::staging::{Attention, Staging};
 use super::Simulation;
 use crate::camera::{FreeRect, Orbit};
 use crate::captions::Captions;
+use crate::export::Studio;
+use crate::hero::Hero;
 use crate::labs::Labs;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, ReducedMotion, Selected};
@@ -56,6 +58,7 @@ pub(super) fn update_scene(
     (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
     (orbit, free, labs): (Res<Orbit>, Res<FreeRect>, Res<Labs>),
     (clock, reduced): (Res<Time<Real>>, Res<ReducedMotion>),
+    (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
@@ -74,7 +77,8 @@ pub(super) fn update_scene(
         things: &things,
         lab: labs.view(),
         has_details: page.0.open_tab().is_some(),
-        room: free.0.map_or(Vec2::MAX, |free| free.size()),
+        // A hero looks the same at every size, so that one still picture matches it.
+        room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
     });
     let looks_elsewhere = (scene_builder.subject, scene_builder.staging) != (subject, staging);
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
@@ -93,7 +97,8 @@ pub(super) fn update_scene(
         return;
     }
     *frames = frames.wrapping_add(1);
-    let is_due = frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
+    let is_due = studio.is_some()
+        || frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
     // A link's camera looks for its thing in the first picture of the run.
     let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
     if !is_due && !is_new && !looks_elsewhere && !*is_gliding && playback.playing && !messages {

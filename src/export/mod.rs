@@ -1,5 +1,7 @@
 //! The export dialog: stops time while it is open, and hands its files to the browser.
 
+mod studio;
+
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{ExportIntent, File};
@@ -8,6 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
 
+pub(crate) use self::studio::{Studio, is_waiting};
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
@@ -15,6 +18,7 @@ use crate::camera::FreeRect;
 use crate::driver::{Notice, Purpose, Simulation};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
+use crate::modes::Lesson;
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::is_awake;
 use crate::render::Painting;
@@ -31,16 +35,22 @@ struct Dialog {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Dialog>();
-    app.add_systems(Update, carry_out.after(AppSystems::Simulate).before(AppSystems::Mirror));
-    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
+    app.init_resource::<Dialog>().add_plugins(studio::plugin);
+    app.add_systems(
+        Update,
+        carry_out
+            .after(AppSystems::Simulate)
+            .before(AppSystems::Mirror)
+            .run_if(not(resource_exists::<Studio>)),
+    );
+    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing).run_if(not(resource_exists::<Studio>)));
     app.add_systems(Last, save_scene.after(Painting).run_if(is_awake));
 }
 
 fn carry_out(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
-    (baseline, browser): (Res<Baseline>, Res<Browser>),
+    (baseline, browser, lesson): (Res<Baseline>, Res<Browser>, Res<State<Lesson>>),
     mut intents: MessageReader<Routed<ExportIntent>>,
     mut notices: MessageWriter<Notice>,
 ) {
@@ -61,6 +71,14 @@ fn carry_out(
             (ExportIntent::Close, Some(_)) => {
                 dialog.export = None;
                 simulation.playback.playing |= dialog.was_playing;
+            }
+            (ExportIntent::Clip, Some(_)) if !has_clip(&simulation, *lesson.get()) => {}
+            (ExportIntent::Picture | ExportIntent::Clip, Some(export)) => {
+                let name = export.name(File::Scenario);
+                browser.run(Command::OpenStudio {
+                    name: name.trim_end_matches(".json"),
+                    is_clip: *intent == ExportIntent::Clip,
+                });
             }
             (ExportIntent::CopyCommand, Some(export)) => {
                 browser.run(Command::Copy(&export.command()));
@@ -99,8 +117,14 @@ pub(crate) fn save_scenario(browser: &Browser, source: &RunSource) -> Result<(),
     Ok(())
 }
 
+/// A lab controls its own time, so it can't be rewound for a clip.
+fn has_clip(simulation: &Simulation, lesson: Lesson) -> bool {
+    !lesson.is_active() && !simulation.world().interventions().is_empty()
+}
+
 fn draw(
     mut contexts: EguiContexts,
+    (simulation, lesson): (Res<Simulation>, Res<State<Lesson>>),
     (dialog, baseline, free): (Res<Dialog>, Res<Baseline>, Res<FreeRect>),
     mut intents: ResMut<PanelIntents>,
 ) -> Result {
@@ -108,7 +132,7 @@ fn draw(
         export_ui(
             contexts.ctx_mut()?,
             export,
-            baseline.view().is_some(),
+            (baseline.view().is_some(), has_clip(&simulation, *lesson.get())),
             dialog.picture.is_some(),
             &mut intents.0,
         );

@@ -10,6 +10,7 @@ use switchyard_actions::intent::{
     CheckIntent, CompareIntent, ExportIntent, Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent,
     ScriptIntent, Tab, TeachIntent,
 };
+use switchyard_actions::thing::Thing;
 
 use crate::app::AppSystems;
 use crate::baseline::BaselineMessage;
@@ -104,6 +105,18 @@ fn route(world: &mut World, intent: Intent) {
             route(world, Intent::Lab(LabIntent::CloseList));
             route(world, Intent::Export(ExportIntent::Close));
             send(world, PageMessage::Dismiss);
+        }
+        Intent::LookAt(thing) => {
+            let inside = thing.filter(|thing| !matches!(thing, Thing::Node(_))).and_then(Thing::node);
+            // A part is drawn, or told apart from its neighbors, only while it is selected.
+            let part = thing.filter(|thing| inside.is_some() || thing.part().is_some());
+            let closer = thing.filter(|_| part.is_none()).map(Intent::Show);
+            for step in
+                [Intent::Home, Intent::OpenNode(inside), Intent::Select(part)].into_iter().chain(closer)
+            {
+                reactions::notify(world, &step);
+                route(world, step);
+            }
         }
         Intent::InferenceExample => {
             send(world, DriverMessage(intent));

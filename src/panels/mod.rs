@@ -35,7 +35,9 @@ use crate::browser::{Browser, Command};
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
 use crate::driver::Simulation;
+use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::hero::Hero;
 use crate::intents::IntentMessage;
 use crate::modes::Lesson;
 use crate::present::Presenter;
@@ -99,7 +101,12 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, send_intents.in_set(InputSource::Panels));
     app.add_systems(
         Update,
-        (carry_out, forecast::advance, inference::advance, mirror::refresh)
+        (
+            carry_out,
+            forecast::advance,
+            inference::advance,
+            mirror::refresh.run_if(not(resource_exists::<Hero>)),
+        )
             .chain()
             .in_set(AppSystems::Mirror),
     );
@@ -225,7 +232,7 @@ fn draw(
     (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
-    mut intents: ResMut<PanelIntents>,
+    (mut intents, studio): (ResMut<PanelIntents>, Option<Res<Studio>>),
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::redraw::RedrawState>),
     (presenter, browser, mut scripting): (Res<Presenter>, Res<Browser>, ResMut<Scripting>),
 ) -> Result {
@@ -239,6 +246,11 @@ fn draw(
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
+    if studio.is_some_and(|studio| !studio.has_captions()) {
+        let page = ctx.content_rect().size();
+        free_rect.set_if_neq(FreeRect(Some(Rect::new(0.0, 0.0, page.x, page.y))));
+        return Ok(());
+    }
     let stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
     // Labs and Details need the usual panels, which Present only enlarges.
     let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() {

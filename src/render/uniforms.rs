@@ -14,6 +14,7 @@ pub(crate) struct Materials {
     pub color: [[f32; 4]; MATERIAL_COUNT],
     pub finish: [[f32; 4]; MATERIAL_COUNT],
     pub background: [f32; 4],
+    pub theme: [f32; 4],
 }
 
 impl Default for Materials {

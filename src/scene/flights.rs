@@ -6,7 +6,6 @@ use bevy::prelude::*;
 use switchyard_model::{JobId, NodeId};
 use switchyard_view::layout::labels::{Label, tag};
 use switchyard_view::layout::lane::Lane;
-
 use switchyard_view::layout::paths::{Way, slot_pose};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::{Animation, SceneState};
@@ -15,6 +14,7 @@ use super::draw_list::{DrawList, Frame, Pen};
 use super::queue::LanePlaces;
 use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
+use crate::hero::Hero;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
@@ -72,7 +72,7 @@ struct Block {
 fn take_off(
     scene: Res<CurrentScene>,
     places: Res<LanePlaces>,
-    reduced: Res<ReducedMotion>,
+    (reduced, hero): (Res<ReducedMotion>, Option<Res<Hero>>),
     time: Res<Time<Real>>,
     mut flights: ResMut<Flights>,
 ) {
@@ -84,6 +84,7 @@ fn take_off(
         let Animation::Started { job, colour, slots } = animation else { continue };
         flights.recent.push_back(now);
         if reduced.0
+            || hero.is_some() && !flights.blocks.is_empty()
             || scene.0.staging.hides_queue
             || flights.recent.len() > MOST_PER_SECOND
             || flights.blocks.len() + slots.len() > MOST_BLOCKS

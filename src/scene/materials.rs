@@ -1,4 +1,4 @@
-//! The colours of the scene follow the theme, and what colours stand for.
+//! The colors of the scene follow the theme, what colors stand for, and a hero's host page.
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Palette;
@@ -6,32 +6,48 @@ use switchyard_panels::{Theme, UiColours};
 
 use super::CurrentScene;
 use crate::app::AppSystems;
+use crate::export::Studio;
+use crate::hero::Hero;
 use crate::render::{Materials, Picture};
 use crate::theme::Look;
-use crate::theme::palette::table;
+use crate::theme::palette::{HostColors, table};
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, repaint.in_set(AppSystems::Mirror));
 }
 
+#[derive(Clone, Copy, PartialEq)]
+struct Style {
+    theme: Theme,
+    palette: Palette,
+    host: Option<HostColors>,
+    is_transparent: bool,
+}
+
 fn repaint(
-    look: Res<Look>,
-    scene: Res<CurrentScene>,
+    (look, scene): (Res<Look>, Res<CurrentScene>),
+    (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
     mut picture: ResMut<Picture>,
-    mut shown: Local<Option<(Theme, Palette)>>,
+    mut shown: Local<Option<Style>>,
 ) {
-    let now = (look.0, scene.0.palette);
-    if *shown != Some(now) {
-        *shown = Some(now);
-        picture.materials = materials(now.0, now.1);
+    let is_transparent = hero.is_some() || studio.is_some_and(|studio| studio.is_transparent());
+    let style = Style {
+        theme: look.0,
+        palette: scene.0.palette,
+        host: hero.and_then(|hero| hero.colors()),
+        is_transparent,
+    };
+    if shown.replace(style) != Some(style) {
+        picture.materials = materials(style);
     }
 }
 
-fn materials(theme: Theme, palette: Palette) -> Materials {
-    let mut materials =
-        Materials { background: UiColours::of_theme(theme).backdrop.to_normalized_gamma_f32(), ..default() };
-    materials.background[3] = f32::from(theme == Theme::Dark);
-    for (index, (finish, color)) in table(theme, palette).enumerate() {
+fn materials(Style { theme, palette, host, is_transparent }: Style) -> Materials {
+    let mut materials = Materials { theme: [f32::from(theme == Theme::Dark), 0.0, 0.0, 0.0], ..default() };
+    if !is_transparent {
+        materials.background = UiColours::of_theme(theme).backdrop.to_normalized_gamma_f32();
+    }
+    for (index, (finish, color)) in table(theme, palette, host).enumerate() {
         materials.color[index] = color.extend(1.0).to_array();
         materials.finish[index][0] = f32::from(finish as u8);
     }

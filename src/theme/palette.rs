@@ -1,6 +1,7 @@
 //! The scene's materials in both themes. Records refer to them by number, so a change of theme only rewrites one table.
 
 use bevy::prelude::*;
+use serde::Deserialize;
 use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
@@ -116,16 +117,51 @@ impl MaterialId {
     }
 }
 
+/// The colors that a host page gives its hero, in sRGB.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
+pub(crate) struct HostColors {
+    jobs: [[f32; 3]; 3],
+    /// Multiplies the color of every dark material.
+    tint: [f32; 3],
+}
+
+impl HostColors {
+    /// The still picture is recolored by adding up layers, so these must be linear mixes.
+    fn jobs(self) -> [Vec3; ACCOUNTS] {
+        let [first, second, third] = self.jobs.map(Vec3::from);
+        let lighter = |color: Vec3| color.lerp(Vec3::ONE, 0.25);
+        [
+            second,
+            lighter(third),
+            lighter(first),
+            first,
+            second.midpoint(third),
+            third,
+            first.midpoint(second),
+            second.lerp(Vec3::ONE, 0.1),
+        ]
+    }
+}
+
 /// The finish and the sRGB color of every material, in the order of [`MaterialId::index`].
-pub(crate) fn table(theme: Theme, palette: Palette) -> impl Iterator<Item = (Finish, Vec3)> {
-    let plain = PLAIN
-        .iter()
-        .map(move |&(finish, dark, light)| (finish, if theme == Theme::Dark { dark } else { light }));
+pub(crate) fn table(
+    theme: Theme,
+    palette: Palette,
+    host: Option<HostColors>,
+) -> impl Iterator<Item = (Finish, Vec3)> {
+    let tint = host.map_or(Vec3::ONE, |host| host.tint.into());
+    let plain = PLAIN.iter().map(move |&(finish, dark, light)| {
+        let color = rgb(if theme == Theme::Dark { dark } else { light });
+        (finish, if color.max_element() < 0.5 { color * tint } else { color })
+    });
+    let job_colors = host.map_or(colours::jobs(palette).map(rgb), HostColors::jobs);
     let jobs = [Finish::Tile, Finish::Job, Finish::Flat]
         .into_iter()
-        .flat_map(move |finish| colours::jobs(palette).map(|color| (finish, color)));
-    plain.chain(jobs).chain(TERM_COLORS.map(|color| (Finish::Flat, color))).map(|(finish, color)| {
-        let [_, red, green, blue] = color.to_be_bytes().map(f32::from);
-        (finish, Vec3::new(red, green, blue) / 255.0)
-    })
+        .flat_map(move |finish| job_colors.map(|color| (finish, color)));
+    plain.chain(jobs).chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
+}
+
+fn rgb(hex: u32) -> Vec3 {
+    let [_, red, green, blue] = hex.to_be_bytes().map(f32::from);
+    Vec3::new(red, green, blue) / 255.0
 }

@@ -14,6 +14,7 @@ use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
 use crate::captions::Jumping;
 use crate::driver::{Notice, Simulation};
+use crate::hero::Hero;
 use crate::intents::reactions::{Confirmation, TimeJump};
 use crate::modes::Lesson;
 use crate::panels::Page;
@@ -30,7 +31,7 @@ struct Told {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_systems(Update, tell.in_set(AppSystems::Publish));
+    app.add_systems(Update, tell.in_set(AppSystems::Publish).run_if(not(resource_exists::<Hero>)));
 }
 
 fn tell(

@@ -7,6 +7,7 @@ use switchyard_view::page_scale::page_scale;
 
 use super::guest::CurrentSurroundings;
 use crate::browser::Browser;
+use crate::export::Studio;
 use crate::panels::Page;
 
 /// The text size that browsers begin with, in pixels.
@@ -19,18 +20,24 @@ pub(super) fn plugin(app: &mut App) {
     let size = font_size.map_or(1.0, |px| px / USUAL_PX).clamp(SIZES.0, SIZES.1);
     app.add_systems(
         Last,
-        move |window: Single<&mut Window>, page: Res<Page>, around: Res<CurrentSurroundings>| {
+        move |window: Single<&mut Window>,
+              page: Res<Page>,
+              around: Res<CurrentSurroundings>,
+              studio: Option<Res<Studio>>| {
             let is_shown_large = around.0.full_screen == Some(true) && around.0.controls != Controls::Full;
-            grow(window.into_inner(), size, page.0.projector || is_shown_large);
+            let css_size = window.physical_size().as_vec2() / window.resolution.base_scale_factor();
+            let scale = match studio {
+                Some(studio) => css_size.x / studio.logical_width(),
+                None => page_scale(css_size.into(), size, page.0.projector || is_shown_large),
+            };
+            grow(window.into_inner(), scale);
         },
     );
 }
 
 /// Has all that is measured in logical pixels grow, as the browser's zoom does.
-fn grow(mut window: Mut<Window>, size: f32, projector: bool) {
-    let density = window.resolution.base_scale_factor();
-    let scale = page_scale((window.physical_size().as_vec2() / density).into(), size, projector);
-    let wished = density * scale;
+fn grow(mut window: Mut<Window>, scale: f32) {
+    let wished = window.resolution.base_scale_factor() * scale;
     if (window.scale_factor() - wished).abs() > 0.001 {
         window.resolution.set_scale_factor_override(((scale - 1.0).abs() > f32::EPSILON).then_some(wished));
     }

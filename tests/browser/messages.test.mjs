@@ -104,7 +104,7 @@ test('a conversation with a host', async (t) => {
       ['heal', {}, async () => (await app.state()).partitions === 0],
       ['killLeader', {}, ({ leader }) => leader === null],
     ];
-    assert.deepEqual([...cases.map(([name]) => name), 'resetCamera', 'setCaptions'].sort(), Object.keys(COMMANDS).sort());
+    assert.deepEqual([...cases.map(([name]) => name), 'lookAt', 'resetCamera', 'setCaptions'].sort(), Object.keys(COMMANDS).sort());
     // Only a figure without controls gives up the caption's band.
     await talk.ask('setOptions', { controls: 'none' });
     for (const on of [true, true, false]) {

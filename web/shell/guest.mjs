@@ -24,6 +24,7 @@ export function surroundings() {
     stayedInSight(),
     document.fullscreenEnabled,
     document.fullscreenElement,
+    options.hero,
   ].reduce((bits, isSet, place) => (isSet ? bits | (1 << place) : bits), 0);
 }
 

@@ -10,6 +10,7 @@ import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile, pickFolder } from './files.mjs';
 import * as guest from './guest.mjs';
+import { placePins, watchHero } from './hero.mjs';
 import * as history from './history.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
@@ -22,6 +23,7 @@ import * as progress from './progress.mjs';
 import * as save from './save.mjs';
 import * as script from './script/main.mjs';
 import * as stored from './stored.mjs';
+import * as studio from './studio/main.mjs';
 import { isCaptionHovered } from './text/main.mjs';
 import { rasterize } from './text/rasterize.mjs';
 import { hasWebGl2 } from './webgl.mjs';
@@ -34,7 +36,7 @@ function mayStart() {
 }
 
 const text = { show: showText, isCaptionHovered, rasterize };
-window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, script, showControls, stored, text, workers };
+window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -51,6 +53,7 @@ ignoreFalsePointerOut(canvas);
 guest.setUpEmbedding(canvas);
 watchControls();
 watchFiles();
+watchHero();
 history.watchHistory();
 watchAssignments();
 resumeRecording();

@@ -1,5 +1,7 @@
 // The closed list of a host's requests: checks one, and words it for the app. docs/messages.schema.json states the same rules.
 
+import { TARGET, thingOf } from './target.mjs';
+
 /** @typedef {{ expected: string, fits: (value: unknown) => boolean }} Rule */
 /** @typedef {string | number | undefined} Id */
 /** @typedef {{ code: string, message: string, kind?: string }} Problem */
@@ -30,6 +32,8 @@ const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 const replica = { ...oneOf(...LETTERS), expected: 'an uppercase letter' };
 const index = integer(0, 1_000_000);
 const job = integer(0, Number.MAX_SAFE_INTEGER);
+/** @type {Rule} */
+const target = { expected: 'home, or an object such as rack:2, node:9, replica:A, job:7 or nvswitch:9.0', fits: (value) => typeof value === 'string' && TARGET.test(value) };
 const duration = number(1, 365 * DAY);
 
 /** @param {number} seconds */
@@ -67,6 +71,7 @@ export const COMMANDS = {
   colorBy: act({ by: oneOf('account', 'job', 'state', 'utilization', 'wait', 'term') }, ({ by }) => ({ colour_by: by === 'utilization' ? 'utilisation' : by })),
   colourBy: act({ by: oneOf('account', 'job', 'state', 'utilisation', 'wait', 'term') }, ({ by }) => ({ colour_by: by })),
   setCaptions: { rules: { on: oneOf(true, false) }, line: ({ on }) => `captions ${on}` },
+  lookAt: act({ target }, ({ target }) => ({ look_at: thingOf(target) })),
   resetCamera: act({}, () => 'home'),
 };
 

@@ -11,6 +11,7 @@ const listeners = [];
 export const options = {
   /** Whether the page stands in another, with or without `embed=1`. */
   framed: window.top !== window,
+  hero: window.top !== window && query.get('hero') === '1',
   theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
   controls: CONTROLS.find((word) => word === query.get('controls')) ?? (embed ? 'minimal' : 'full'),
 };

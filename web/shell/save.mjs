@@ -11,7 +11,7 @@ const KEEP_MS = 60_000;
 const PNG_SCALE = 2;
 
 /** @param {string} name @param {Blob} blob */
-function download(name, blob) {
+export function download(name, blob) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);
   link.download = name;
@@ -25,7 +25,7 @@ function noPicture(name) {
 }
 
 /** @param {string} name @param {HTMLCanvasElement} canvas */
-function downloadCanvas(name, canvas) {
+export function downloadCanvas(name, canvas) {
   canvas.toBlob((blob) => (blob ? download(name, blob) : noPicture(name)));
 }
 

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BEST_QUALITY, Compressor } from './compress.mjs';
+import { bundleEncoders, encoderLicenses, ENCODERS } from './encoders.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { licenses } from './licenses.mjs';
 import { MINIMAL_ZIP, minimalFolder } from './minimal.mjs';
@@ -30,7 +31,8 @@ async function main() {
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
-  const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), files.get('manual/notices.txt')];
+  files.set(ENCODERS, await bundleEncoders());
+  const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), ...encoderLicenses(), files.get('manual/notices.txt')];
   files.set('licenses.txt', Buffer.from(notices.join('\n\n')));
   const installed = readFolder(join(CHECKOUT, 'assets/icons/installed'), 'icons/').set('app.webmanifest', readFileSync(join(CHECKOUT, 'web/app.webmanifest')));
   for (const [name, bytes] of installed) files.set(name, bytes);

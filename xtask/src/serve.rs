@@ -7,7 +7,8 @@ use std::time::{Duration, SystemTime};
 use tiny_http::{Header, Request, Response, Server};
 
 use crate::problem::{Outcome, Problem};
-use crate::{build, engine, paths};
+use crate::run::{command, run};
+use crate::{build, engine, node, paths};
 
 /// What the page is made from.
 const SOURCES: [&str; 8] =
@@ -27,16 +28,16 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
     build::build(release)?;
     println!("\n== Serving at http://127.0.0.1:{port}/ and watching for changes. Press Ctrl+C to stop.");
     std::thread::spawn(move || answer_all(&server, &paths::site()));
-    // Only the figures need the engine, so the app is served meanwhile.
-    if let Err(problem) = engine::build(release) {
-        println!("\nerror: {problem} Serving the app without the JavaScript library.");
+    // Only figures and clips need the rest, so the app is served meanwhile.
+    if let Err(problem) = build_extras(release) {
+        println!("\nerror: {problem} Serving the app without light figures or clips.");
     }
     loop {
         std::thread::sleep(PAUSE);
         let changed = newest(&paths::root());
         if changed != built {
             built = changed;
-            match build::build(release).and_then(|_| engine::build(release)) {
+            match build::build(release).and_then(|_| build_extras(release)) {
                 Ok(()) => println!("\n== Rebuilt. Reload http://127.0.0.1:{port}/ to see the changes."),
                 Err(problem) => println!("\nerror: {problem} Still serving the previous build."),
             }
@@ -106,6 +107,16 @@ fn kind(path: &Path) -> &'static str {
     }
 }
 
+fn build_extras(release: bool) -> Outcome {
+    engine::build(release)?;
+    // The encoders come from npm, which nothing else here needs.
+    let encoders = node::ensure_packages()
+        .and_then(|()| run(command("node").arg("xtask/publish/encoders.mjs").arg(paths::site())));
+    if let Err(problem) = encoders {
+        println!("\nwarning: {problem} Everything but exporting clips works.");
+    }
+    Ok(())
+}
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

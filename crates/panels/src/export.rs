@@ -12,22 +12,38 @@ use crate::widgets::{dialog, muted, rule, strong};
 const BUTTON_WIDTH: f32 = 56.0;
 
 /// The dialog. For a picture of the scene it is `hidden` for a frame, and keeps the focus.
-pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, hidden: bool, out: &mut Outbox) {
+pub fn export_ui(
+    ctx: &Context,
+    export: &Export,
+    (has_baseline, has_clip): (bool, bool),
+    hidden: bool,
+    out: &mut Outbox,
+) {
     let mut modal = Modal::new(Id::new("export")).frame(Frame::NONE);
     if hidden {
         modal = modal.backdrop_color(egui::Color32::TRANSPARENT);
     }
     let modal = modal.show(ctx, |ui| {
         ui.multiply_opacity(if hidden { 0.0 } else { 1.0 });
-        dialog(ui, "Export", 520.0, &mut |ui| contents_ui(ui, export, has_baseline, out))
+        dialog(ui, "Export", 520.0, &mut |ui| contents_ui(ui, export, has_baseline, has_clip, out))
     });
     if modal.inner || modal.should_close() {
         out.push(Intent::Export(ExportIntent::Close));
     }
 }
 
-fn contents_ui(ui: &mut Ui, export: &Export, has_baseline: bool, out: &mut Outbox) {
+fn contents_ui(ui: &mut Ui, export: &Export, has_baseline: bool, has_clip: bool, out: &mut Outbox) {
     ui.label(muted(ui, export.title()));
+    rule(ui);
+    let picture = ("Create", "Create a picture".to_owned(), ExportIntent::Picture);
+    row_ui(ui, "Picture", "The cluster alone, at any size up to 4K.", vec![picture], out);
+    let clip = has_clip.then(|| ("Create", "Create a clip".to_owned(), ExportIntent::Clip));
+    let about = if has_clip {
+        "Your last action, as a video or a GIF."
+    } else {
+        "Available after an action outside a lab, such as Kill a node."
+    };
+    row_ui(ui, "Clip", about, clip.into_iter().collect(), out);
     rule(ui);
     for Row { title, about, files } in export.rows(has_baseline) {
         let buttons = files.iter().map(|&file| {

@@ -23,11 +23,12 @@ pub struct Surroundings {
     pub in_sight: bool,
     /// Whether it fills the screen; nothing if it may not.
     pub full_screen: Option<bool>,
+    pub is_hero: bool,
 }
 
 impl Surroundings {
     /// From the bits of `web/shell/guest.mjs`.
-    pub fn from_bits(bits: u8) -> Self {
+    pub fn from_bits(bits: u16) -> Self {
         let is_set = |place: u8| bits & (1 << place) != 0;
         Surroundings {
             controls: match (is_set(0), is_set(1)) {
@@ -40,6 +41,7 @@ impl Surroundings {
             reduced_motion: is_set(4),
             in_sight: is_set(5),
             full_screen: is_set(6).then_some(is_set(7)),
+            is_hero: is_set(8),
         }
     }
 }

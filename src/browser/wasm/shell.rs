@@ -8,12 +8,14 @@ extern "C" {
     pub(super) fn pick_file();
     #[wasm_bindgen(js_name = pickFolder)]
     pub(super) fn pick_folder();
+    #[wasm_bindgen(js_name = placePins)]
+    pub(super) fn place_pins(json: &str);
     pub(super) fn fail(kind: &str, detail: &str);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "guest"])]
 extern "C" {
-    pub(super) fn surroundings() -> u8;
+    pub(super) fn surroundings() -> u16;
     pub(super) fn claim(lists: &[f32], has_pen: bool);
     pub(super) fn leave();
     #[wasm_bindgen(js_name = setTheme)]
@@ -145,4 +147,12 @@ extern "C" {
     #[wasm_bindgen(js_name = isCaptionHovered)]
     pub(super) fn is_caption_hovered() -> bool;
     pub(super) fn rasterize(json: &str) -> Vec<u8>;
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "studio"])]
+extern "C" {
+    #[wasm_bindgen(js_name = open)]
+    pub(super) fn open_studio(name: &str, is_clip: bool);
+    #[wasm_bindgen(js_name = frameDrawn)]
+    pub(super) fn frame_drawn();
 }

@@ -19,6 +19,7 @@ use super::{Painting, Picture};
 use crate::browser::{Browser, Command};
 use crate::camera::Sight;
 use crate::driver::FrameCost;
+use crate::export::Studio;
 use crate::redraw::{RedrawState, is_awake};
 
 /// Everything that draws.
@@ -59,7 +60,7 @@ fn paint(
     painters: NonSendMut<Painters>,
     mut picture: ResMut<Picture>,
     sight: Res<Sight>,
-    painted: Res<Painted>,
+    (painted, studio): (Res<Painted>, Option<Res<Studio>>),
     (redraw, time, cost): (Res<RedrawState>, Res<Time<Real>>, Res<FrameCost>),
     window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
@@ -67,7 +68,7 @@ fn paint(
     let Painters { gl, scene, panels: panel_painter, governor, pinned } = painters.into_inner();
     // A still picture has no frame rate to keep up.
     let quality = pinned.unwrap_or_else(|| {
-        if redraw.is_moving() {
+        if redraw.is_moving() && studio.is_none() {
             governor.count(time.delta_secs_f64(), cost.computed_secs());
             governor.quality
         } else {
@@ -75,8 +76,12 @@ fn paint(
         }
     });
     let share = (quality.density() / window.resolution.base_scale_factor()).min(1.0);
-    let size = gl.fit((window.physical_size().as_vec2() * share).round().as_uvec2());
-    if painted.is_shown() {
+    let size = gl.fit(
+        studio
+            .as_ref()
+            .map_or((window.physical_size().as_vec2() * share).round().as_uvec2(), |studio| studio.pixels()),
+    );
+    if painted.is_shown() && !studio.is_some_and(|studio| studio.is_settling()) {
         scene.paint(gl, &mut picture, &sight, size, quality);
     }
     for (mut output, settings) in &mut panels {

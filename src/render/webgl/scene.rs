@@ -121,8 +121,8 @@ impl ScenePainter {
         // The nearest point has the greatest depth.
         context.depth_func(Context::GEQUAL);
         context.clear_depth(0.0);
-        let [red, green, blue, _] = picture.materials.background;
-        context.clear_color(red, green, blue, 1.0);
+        let [red, green, blue, alpha] = picture.materials.background;
+        context.clear_color(red, green, blue, alpha);
         opaque(context);
         context.clear(Context::COLOR_BUFFER_BIT | Context::DEPTH_BUFFER_BIT);
 
@@ -145,7 +145,12 @@ impl ScenePainter {
             context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_COLOR);
             draw(&programs.glow, &self.halos);
         }
-        context.blend_func(Context::SRC_ALPHA, Context::ONE_MINUS_SRC_ALPHA);
+        context.blend_func_separate(
+            Context::SRC_ALPHA,
+            Context::ONE_MINUS_SRC_ALPHA,
+            Context::ONE,
+            Context::ONE_MINUS_SRC_ALPHA,
+        );
         draw(&programs.curtain, &self.curtains);
         draw(&programs.line, &self.segments);
     }

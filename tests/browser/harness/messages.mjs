@@ -86,6 +86,7 @@ export const SAMPLES = [
     submitJob: { nodes: 1, runtime: 60, limit: 60 },
     setTimeLimit: { job: 7, limit: 60 },
     openTab: { tab: 'raft' },
+    lookAt: { target: 'rack:1' },
     colorBy: { by: 'wait' },
     colourBy: { by: 'wait' },
   }).flatMap(([names, rest]) => names.split(' ').map((name) => request('command', { name, ...rest }))),

@@ -127,6 +127,8 @@ pub enum Intent {
     /// Open a page over the cluster, or return to the cluster.
     ShowPage(Option<FullPage>),
     OpenScene(Scene),
+    /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
+    LookAt(Option<Thing>),
     /// The colours of jobs stand for this.
     ColourBy(Colouring),
     /// Look at this, or at nothing.

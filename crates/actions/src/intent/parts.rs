@@ -170,6 +170,10 @@ pub enum ExportIntent {
     /// While the dialog is open.
     Save(File),
     CopyCommand,
+    /// Opens the settings for a picture of the scene alone.
+    Picture,
+    /// Opens the settings for a clip of the last action.
+    Clip,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

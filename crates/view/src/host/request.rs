@@ -83,6 +83,9 @@ fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
     if let Intent::Select(thing) = intent {
         selection::only(world, *thing)?;
     }
+    if let Intent::LookAt(Some(thing)) = intent {
+        selection::visible(world, *thing)?;
+    }
     let situation = Situation { world, selection: &[], playing: false, speed: 1.0 };
     if let Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) = resolve(intent, &situation)? {
         let mut copy = world.clone();

@@ -1,0 +1,46 @@
+//! Plays the last action again for a clip, on a copy of the run.
+
+use switchyard_actions::timeline::Timeline;
+use switchyard_model::SimTime;
+use switchyard_sim::Intervention;
+
+use super::{Playback, Simulation};
+
+/// A clip plays at the visitor's speed, within these bounds.
+const SPEEDS: (f64, f64) = (30.0, 600.0);
+/// It begins this many seconds of play before the action.
+const LEAD_IN_SECS: f64 = 1.0;
+
+/// Holds the visitor's own run in the meantime.
+pub(crate) struct Retake {
+    pub(crate) action: Intervention,
+    time: Timeline,
+    playback: Playback,
+}
+
+impl Simulation {
+    /// Pauses shortly before the last action. Once it plays, time stops again at that action.
+    pub(crate) fn begin_retake(&mut self) -> Option<Retake> {
+        let action = self.world().interventions().last()?.clone();
+        let speed = self.playback.speed.clamp(SPEEDS.0, SPEEDS.1);
+        let start =
+            SimTime::from_micros(action.at.as_micros().saturating_sub((LEAD_IN_SECS * speed * 1e6) as u64));
+        let copy = Timeline::new(self.time.history().again(start));
+        let (time, playback) = (std::mem::replace(&mut self.time, copy), std::mem::take(&mut self.playback));
+        self.playback.set_speed(speed);
+        (self.playback.playing, self.playback.stop_at) = (false, Some(action.at));
+        Some(Retake { action, time, playback })
+    }
+
+    /// Goes on at the pace that the action had when the visitor took it.
+    pub(crate) fn play_consequences(&mut self) {
+        self.playback.playing = true;
+        if !self.slow_down() {
+            self.playback.pace_the_lease(self.time.world());
+        }
+    }
+
+    pub(crate) fn end_retake(&mut self, retake: Retake) {
+        (self.time, self.playback) = (retake.time, retake.playback);
+    }
+}

@@ -1,0 +1,132 @@
+// <switch-yard story="SELECTOR"> follows the reader through paragraphs with `data-t`, `data-camera` and `data-action`.
+// All actions are part of the run from the start, so going to any step, in either direction, is only a seek and a camera move.
+
+/** @import { Problem, Status, SwitchYardElement } from '../embed.js' */
+/** @import { AddOn, Parts } from './types.js' */
+/** @typedef {{ element: HTMLElement, t: number, camera: string, action?: string }} Step */
+
+const ATTRIBUTES = ['data-t', 'data-camera', 'data-action'];
+/** A step begins when its top passes this share of the window's height. */
+const READING_LINE = 0.7;
+const UNITS = { '': 1, s: 1, min: 60, h: 3600, d: 86_400 };
+
+/**
+ * A step keeps the time and the camera of the one before, unless it sets its own.
+ * @param {Element} story
+ * @param {number} start
+ */
+function readSteps(story, start) {
+  /** @type {Step[]} */
+  const steps = [];
+  for (const element of story.querySelectorAll(ATTRIBUTES.map((name) => `[${name}]`).join())) {
+    if (!(element instanceof HTMLElement)) continue;
+    const before = steps.at(-1);
+    const { t: time, camera = before?.camera ?? 'home', action } = element.dataset;
+    const [, number, unit = ''] = time?.trim().match(/^(\d+(?:\.\d+)?) ?(s|min|h|d)?$/) ?? [];
+    const t = time === undefined ? (before?.t ?? start) + (action ? 1 : 0) : Number(number) * Object(UNITS)[unit];
+    if (!(t <= 30 * UNITS.d)) throw new Error(`data-t="${time}" must be a time of up to 30 days, such as 600 or 10min.`);
+    if (action && steps.some((earlier) => earlier.t >= t)) throw new Error(`data-action="${action}" needs a data-t that is later than that of every step before it.`);
+    steps.push({ element, t, camera, action });
+  }
+  return steps;
+}
+
+/** @implements {AddOn} */
+export default class Story {
+  #host;
+  #parts;
+  /** @type {Step[]} */
+  #steps = [];
+  /** @type {Step | undefined} */
+  #current;
+  /** The time and the camera that the app was last sent to. */
+  #shown = { t: -1, camera: '' };
+  #isBusy = false;
+  #link = '';
+  #problem = '';
+  #changes = new MutationObserver(() => this.#parts.update());
+  #removal = new AbortController();
+
+  /** @param {SwitchYardElement} host @param {Parts} parts */
+  constructor(host, parts) {
+    this.#host = host;
+    this.#parts = parts;
+    const { signal } = this.#removal;
+    // Capturing also notices a story that scrolls inside another element.
+    for (const kind of ['scroll', 'resize']) addEventListener(kind, () => this.#follow(), { signal, capture: true, passive: true });
+    addEventListener('DOMContentLoaded', parts.update, { signal });
+  }
+
+  /** @param {Record<string, string>} settings */
+  update(settings) {
+    // The paragraphs may not have been parsed yet.
+    if (document.readyState === 'loading') return void Object.assign(settings, { start: 'click' });
+    const link = new URLSearchParams(settings.state.replace(/^[^#]*#|^https?:.*/, '') || (settings.lab ? '' : 'scene=cluster'));
+    this.#read(settings.story, Number(settings.t || link.get('t')) || 600);
+    const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${action}` : []));
+    if (actions.length > 0) link.set('i', [link.get('i') ?? [], actions].flat().join());
+    if (this.#steps.length > 0) link.set('t', `${this.#steps[0].t}`);
+    link.set('paused', '1');
+    settings.state = `${link}`;
+    if (settings.state !== this.#link) [this.#link, this.#shown] = [settings.state, { t: -1, camera: '' }];
+    // This waits until the element has opened the link.
+    queueMicrotask(() => this.#follow());
+  }
+
+  /** @param {Status} status */
+  onStatus(status) {
+    this.#shown = { t: -1, camera: '' };
+    if (status !== 'ready') return;
+    // The paragraphs take the place of the captions.
+    this.#host.command({ name: 'setCaptions', on: false }).catch(() => {});
+    this.#follow();
+  }
+
+  /** @param {Problem} problem */
+  explain(problem) {
+    return /\baction\b/.test(problem.message) ? { code: 'attribute', message: `Check data-action. ${problem.message}` } : problem;
+  }
+
+  remove() {
+    this.#removal.abort();
+    this.#changes.disconnect();
+    this.#current?.element.removeAttribute('aria-current');
+  }
+
+  /** @param {string} selector @param {number} start */
+  #read(selector, start) {
+    let problem = '';
+    try {
+      const story = CSS.supports(`selector(${selector})`) && document.querySelector(selector);
+      if (story) this.#changes.observe(story, { subtree: true, childList: true, attributeFilter: ATTRIBUTES });
+      this.#steps = story ? readSteps(story, start) : [];
+      if (this.#steps.length === 0) problem = `story="${selector}" must select an element that contains steps, such as <p data-camera="rack:2">.`;
+    } catch (error) {
+      [this.#steps, problem] = [[], Object(error).message];
+    }
+    if (problem !== this.#problem) this.#parts.report(problem);
+    this.#problem = problem;
+  }
+
+  /** Only one request is under way at a time, so fast scrolling skips the steps in between. */
+  async #follow() {
+    const step = this.#steps.filter(({ element }) => element.getBoundingClientRect().top < READING_LINE * innerHeight).at(-1) ?? this.#steps[0];
+    if (step?.element !== this.#current?.element) {
+      this.#current?.element.removeAttribute('aria-current');
+      step?.element.setAttribute('aria-current', 'step');
+    }
+    this.#current = step;
+    const before = this.#shown;
+    if (!step || this.#isBusy || this.#host.status !== 'ready' || (step.t === before.t && step.camera === before.camera)) return;
+    [this.#isBusy, this.#shown] = [true, step];
+    try {
+      if (step.t !== before.t) await this.#host.seek(step.t);
+      await this.#host.command({ name: 'lookAt', target: step.camera });
+    } catch (error) {
+      const { code, message } = Object(error);
+      if (/invalid|refused/.test(code)) this.#parts.report(`data-camera="${step.camera}" can’t be shown. ${message.replace(/^In the lookAt command, "target"/, 'It')}`);
+    }
+    this.#isBusy = false;
+    this.#follow();
+  }
+}
