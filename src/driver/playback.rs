@@ -14,6 +14,7 @@ use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
 use crate::modes::Lesson;
+use crate::panels::Page;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
@@ -175,6 +176,7 @@ impl Playback {
 /// Lets the world go on for this frame.
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
+    page: Res<Page>,
     time: Res<Time<Real>>,
     (seen, lesson): (Res<InSight>, Res<State<Lesson>>),
     mut cost: ResMut<FrameCost>,
@@ -196,7 +198,9 @@ pub(crate) fn advance(
         return cost.simulated(began.elapsed().as_secs_f64());
     }
     // Out of sight only a moment that somebody waits for is still reached.
-    if !seen.0 && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now()) {
+    if (!seen.0 || page.0.full_page.is_some())
+        && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
+    {
         return;
     }
     if !simulation.playback.playing {

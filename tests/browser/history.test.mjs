@@ -32,7 +32,7 @@ test('Back leads from a lab to Learn, and on to the run as it was left', async (
 
   await go(visited, -1);
   await arrive(visited, 'Learn', /page=learn/);
-  await visited.untilText(/Up next[^]*Backfill \(started\)[^]*0 of \d+ labs done, 1 started/);
+  await visited.untilText(/Up next[\s\S]*Backfill \(started\)[\s\S]*0 of \d+ labs done, 1 started/);
   await go(visited, -1);
   assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
   await go(visited, 2);
@@ -60,12 +60,26 @@ test('Scenes opens from its address, and Details offers only the views of the ch
 test("going back keeps a run of the visitor's own files, which never gets into the address", async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=files' });
   await visited.untilText(/Drop files here/);
-  await visited.dropBytes('own.json', JSON.stringify({ version: 1, name: 'own', seed: 1, workload: { jobs: [{ at: '0 s', nodes: 1, runs: '9 h' }] } }));
+  await visited.dropBytes('own.json', JSON.stringify({ version: 1, name: 'own', seed: 1, workload: { jobs: [{ at: '0 s', nodes: 1, runs: '9 h', limit: '9 h' }] } }));
   await visited.until('its run', (state) => state.scenario === 'own');
   await visited.act({ show_page: 'scenes' });
   await arrive(visited, 'Scenes', /page=scenes/);
   await go(visited, -1);
   assert.equal((await arrive(visited, HOME, /^$/)).scenario, 'own');
+  assertNoErrors(visited);
+});
+
+test('Back returns to a forecast, and time stands still behind a page', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&page=files' });
+  const { now_micros } = await opened(visited);
+  await visited.settle();
+  assert.equal((await visited.state()).now_micros, now_micros);
+  await visited.press('Open the example');
+  await visited.locate('Find a job or user');
+  await visited.act({ lab: { open: 'backfill' } });
+  await arrive(visited, 'Backfill', /lab=backfill/);
+  await go(visited, -1);
+  await visited.locate('Find a job or user');
   assertNoErrors(visited);
 });
 

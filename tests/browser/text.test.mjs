@@ -75,7 +75,7 @@ test("a translator's text stays until the wording changes, and translated button
   await visited.settle();
   assert.match(await visited.text(), /^IF THE SMALL JOBS GO FIRST/);
   await visited.press('LATER');
-  await visited.untilText(/^Backfill lets small jobs[^]*Turn on backfill/);
+  await visited.untilText(/^Backfill lets small jobs[\s\S]*Turn on backfill/);
   assert.doesNotMatch(await visited.text(), /LATER|SMALL/);
   assertNoErrors(visited);
 });

@@ -20,6 +20,8 @@ export class Block {
   #key = '';
   /** The terminal shows its newest output until the reader scrolls up. */
   #followsEnd = false;
+  /** @type {Map<string, number>} How far each page was scrolled, so that going back returns there. */
+  #offsets = new Map();
   /** @type {Rendered | undefined} */
   #content;
   #sizes = new ResizeObserver(() => this.#measure());
@@ -30,8 +32,13 @@ export class Block {
     this.element.dataset.block = name;
     // These observers also notice what a translator or a late font changes.
     new MutationObserver(() => this.#adapt()).observe(this.element, { subtree: true, childList: true, characterData: true });
-    new ResizeObserver(() => this.#fit()).observe(this.element, { box: 'border-box' });
+    new ResizeObserver(() => {
+      // A block can't scroll until it is back in the document.
+      if (name === 'page') this.#restoreScroll();
+      this.#fit();
+    }).observe(this.element, { box: 'border-box' });
     this.element.addEventListener('scroll', () => {
+      if (name === 'page') this.#offsets.set(this.#key, this.element.scrollTop);
       this.#followsEnd &&= this.element.scrollTop + this.element.clientHeight >= this.element.scrollHeight - 2;
     });
     document.fonts.addEventListener('loadingdone', () => this.#fit());
@@ -57,7 +64,7 @@ export class Block {
     setChildren(this.element, [this.#content.node]);
     if (key === this.#key) return;
     this.#key = key;
-    this.element.scrollTop = 0;
+    this.#restoreScroll();
     this.#sizes.disconnect();
     if (MEASURED.has(this.#name)) this.#sizes.observe(this.#content.node);
   }
@@ -67,6 +74,10 @@ export class Block {
     this.element.remove();
     this.element.replaceChildren();
     [this.#content, this.#key] = [undefined, ''];
+  }
+
+  #restoreScroll() {
+    this.element.scrollTop = this.#offsets.get(this.#key) ?? 0;
   }
 
   #adapt() {

@@ -107,12 +107,8 @@ pub struct LabView {
 impl LabView {
     /// The text as a caption: its first sentence is the headline, and the rest is the supporting line.
     pub fn caption(&self) -> (&str, &str) {
-        // Chinese and Japanese have no space after a sentence.
-        let end = self.text.char_indices().find_map(|(at, mark)| {
-            let end = at + mark.len_utf8();
-            ("。？！".contains(mark) || ".?!؟।".contains(mark) && self.text[end..].starts_with(' '))
-                .then_some(end)
-        });
+        let mut ends = self.text.char_indices().map(|(at, mark)| at + mark.len_utf8());
+        let end = ends.find(|at| is_between_sentences(&self.text[..*at], &self.text[*at..]));
         end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
     }
 
@@ -135,6 +131,22 @@ impl LabView {
         let note = self.note.as_ref().filter(|_| before.note.is_none());
         met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| (*words).to_owned()))
     }
+}
+
+fn is_between_sentences(before: &str, after: &str) -> bool {
+    // As in "e.g. job 3".
+    let is_abbreviation = || {
+        let is_short = before
+            .rsplit([' ', '.'])
+            .nth(1)
+            .is_some_and(|word| word.chars().count() <= 2 && word.starts_with(char::is_alphabetic));
+        before.ends_with('.')
+            && is_short
+            && after.split(' ').nth(1).is_some_and(|word| word.chars().all(char::is_lowercase))
+    };
+    // Chinese and Japanese have no space after a sentence.
+    before.ends_with(['。', '？', '！'])
+        || before.ends_with(['.', '?', '!', '؟', '।']) && after.starts_with(' ') && !is_abbreviation()
 }
 
 impl Player {
@@ -262,5 +274,24 @@ impl Player {
             None => ("Next", true),
         };
         view.buttons.push(Control { is_main, ..Control::new(text, LabIntent::Next) });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::LabView;
+
+    #[test]
+    fn the_headline_is_the_first_sentence_in_any_language() {
+        for (title, space, body) in [
+            ("Which job, e.g. job 3?", " ", "Guess."),
+            ("It is up.", " ", "n14 isn't."),
+            ("会发生什么？", "", "猜一猜。"),
+        ] {
+            assert_eq!(
+                LabView { text: [title, space, body].concat(), ..LabView::default() }.caption(),
+                (title, body)
+            );
+        }
     }
 }

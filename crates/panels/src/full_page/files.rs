@@ -27,7 +27,7 @@ pub(super) fn files(html: &mut Html<'_>) -> Contents {
         text("code", SACCT),
     ];
     let snapshots = [
-        leaves(html, text("button", "Open the example"), Intent::Now(NowIntent::OpenExample)),
+        html.sends(text("button", "Open the example"), &Intent::Now(NowIntent::OpenExample)),
         leaves(html, text("button", "Take a snapshot"), Intent::OpenTab(Tab::Now)),
     ];
     let forecast = [

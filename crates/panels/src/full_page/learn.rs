@@ -115,6 +115,7 @@ fn progress(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
 fn other_links(html: &mut Html<'_>, is_presenting: bool) -> Element {
     let links = [
         html.sends(text("button.quiet", "Diagnose an incident"), &Intent::Lab(LabIntent::Incident)),
+        html.page_link(text("a.button.quiet", "Scenes"), FullPage::Scenes),
         html.lab_link(text("a.button.quiet", "Sandbox"), "sandbox"),
         leaves(html, text("button.quiet", "Guided tour"), Intent::ExplainNext),
         html.page_link(text("a.button.quiet", "Glossary"), FullPage::Glossary),

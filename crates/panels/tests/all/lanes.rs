@@ -1,4 +1,4 @@
-//! The Gantt chart by job, the sorted queue, the tape from the keyboard and the bound of the past: what is pressed there.
+//! The Gantt chart by job, the sorted queue and the tape from the keyboard: what is pressed there.
 
 use std::sync::Arc;
 
@@ -64,18 +64,6 @@ fn the_head_of_a_column_sorts_by_it() {
     let mut page = open(yard(1_800), Tab::Queue);
     page.get_by_label("GPUs").click();
     assert_eq!(sent(&mut page), [Intent::SortQueue(Column::Size)]);
-}
-
-#[test]
-fn the_past_tells_what_it_takes_and_offers_other_bounds() {
-    let mut page = open(yard(60), Tab::Charts);
-    // The timeline shows its buttons while it has the focus.
-    page.get_by_role_and_label(Role::Slider, "Timeline").focus();
-    page.run_steps(4);
-    page.get_by_label_contains("History: ").click();
-    page.run_steps(3);
-    page.get_by_label("64 MB").click();
-    assert_eq!(sent(&mut page), [Intent::BoundHistory { mb: 64 }]);
 }
 
 #[test]

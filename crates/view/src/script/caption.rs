@@ -98,7 +98,7 @@ pub(super) fn verdict(scores: &Scores, world: &World) -> Option<Caption> {
     let effect = match ratio {
         0.47..0.53 => "halves the mean wait".to_owned(),
         ..0.98 => format!("cuts the mean wait by {:.0}%", 100.0 * (1.0 - ratio)),
-        ..1.02 => format!("matches {other}'s mean wait"),
+        ..1.02 => format!("matches the mean wait of {other}"),
         ..1.95 => format!("raises the mean wait by {:.0}%", 100.0 * (ratio - 1.0)),
         ..1_000.0 => format!("multiplies the mean wait by {}", amount(ratio)),
         _ => format!("raises the mean wait to {}", rounded(mean)),

@@ -167,7 +167,7 @@ fn the_headline_follows_the_results() {
         caption::verdict(&scores, &world).unwrap().title
     };
     assert_eq!(title(500.0, 20_000.0), "Your scheduler halves the mean wait but starves job 121.");
-    assert_eq!(title(1_005.0, 10_000.0), "Your scheduler matches Slurm's mean wait.");
+    assert_eq!(title(1_005.0, 10_000.0), "Your scheduler matches the mean wait of Slurm backfill.");
     assert_eq!(title(1_400.0, 20_000.0), "Your scheduler raises the mean wait by 40% and starves job 121.");
     assert_eq!(title(3_400.0, 100.0), "Your scheduler multiplies the mean wait by 3.4.");
 }

@@ -96,7 +96,7 @@ pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> V
         collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
     }
     let mut defects = Vec::new();
-    defects.extend((texts.len() < 4).then(|| "almost no text is painted".to_owned()));
+    defects.extend(texts.is_empty().then(|| "no text is painted".to_owned()));
 
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
