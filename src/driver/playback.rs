@@ -15,6 +15,7 @@ use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
 use crate::export::Studio;
 use crate::modes::Lesson;
+use crate::panels::Page;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
@@ -176,6 +177,7 @@ impl Playback {
 /// Lets the world go on for this frame.
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
+    page: Res<Page>,
     time: Res<Time<Real>>,
     (seen, lesson): (Res<InSight>, Res<State<Lesson>>),
     (mut cost, studio): (ResMut<FrameCost>, Option<Res<Studio>>),
@@ -197,7 +199,9 @@ pub(crate) fn advance(
         return cost.simulated(began.elapsed().as_secs_f64());
     }
     // Out of sight only a moment that somebody waits for is still reached.
-    if !seen.0 && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now()) {
+    if (!seen.0 || page.0.full_page.is_some())
+        && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
+    {
         return;
     }
     if !simulation.playback.playing {
