@@ -37,6 +37,11 @@ pub(crate) struct FigureArgs {
 pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
     let folder = args.output.as_deref().filter(|path| path.is_dir());
     let file = args.output.as_deref().filter(|path| folder.is_none() && path.as_os_str() != "-");
+    if let Some(extension) = file.and_then(Path::extension)
+        && !["svg", "png"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+    {
+        return refuse!("--output can't be a .{} file; use .svg or .png", extension.to_string_lossy());
+    }
     paths::check(&[&args.article], &[("--output", file)])?;
     let figures = chosen(args)?;
     if figures.len() > 1 && folder.is_none() {

@@ -30,7 +30,9 @@ fn it_draws_one_figure_or_a_folder_of_them() {
 #[test]
 fn it_says_what_is_wrong() {
     let (good, bad) = (file("figure-good.md", POST), file("figure-bad.md", &POST.replace("1h", "60")));
-    let cases: [(&[&str], &str); 4] = [
+    let gif = scratch("figure.gif");
+    let cases: [(&[&str], &str); 5] = [
+        (&[&good, "--id", "gap", "-o", gif.to_str().unwrap()], "can't be a .gif file; use .svg or .png"),
         (&[&good], "several figures (gap, figure-2)"),
         (&[&good, "--id", "3"], "choose one of gap, figure-2"),
         (&[&bad, "--id", "gap"], "gap: jobs, line 1, runs: \"60\" is not valid"),

@@ -64,6 +64,7 @@ impl Control {
 pub(super) fn read(text: &str, description: &Description) -> Result<Vec<Control>, FigureError> {
     let mut controls: Vec<Control> = Vec::new();
     for (line, fields) in fields::lines("controls", text)?.iter().enumerate() {
+        fields::check_unique("controls", line, fields)?;
         let Some((first, extras)) = fields.split_first() else { continue };
         let refuse = |problem: String| FigureError::new(&place("controls", line, &first.key), &problem);
         if line == MOST_CONTROLS {
@@ -92,7 +93,7 @@ fn control(first: &Field, extras: &[Field], description: &Description) -> Result
         extras.iter().find(|field| !["label", "labels", "step"].contains(&field.key.as_str()))
     {
         return Err(format!(
-            "unknown key {}; use label, labels or step, and put each control on its own line",
+            "unknown key {}; use label, labels or step, and separate controls with semicolons",
             quoted(&field.key)
         ));
     }

@@ -29,6 +29,9 @@ fn event(fields: &[Field], cluster: &Description) -> Result<Intervention, String
         return Err("expected a time and an action, such as 10min kill n3".to_owned());
     };
     let at = duration(time).map_err(|expected| format!("{} is not valid; {expected}", quoted(time)))?;
+    if let Some(second) = names.iter().find(|name| **name != "0" && duration(name).is_ok()) {
+        return Err(format!("{} starts another event; separate events with semicolons", quoted(second)));
+    }
     let hosts = names.iter().map(|name| host(name, cluster)).collect::<Result<Vec<_>, _>>()?;
     let command = match (*verb, hosts.as_slice()) {
         ("kill", [Endpoint::Node(node)]) => Command::CrashNode(*node),

@@ -1,5 +1,7 @@
 //! The syntax that `jobs`, `events`, `settings` and `controls` share: lines of words and `key=value` pairs.
 
+use std::collections::BTreeSet;
+
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_settings::duration;
 
@@ -41,6 +43,14 @@ pub(super) fn lines(attribute: &str, text: &str) -> Result<Vec<Vec<Field>>, Figu
     }
     lines.extend((!line.is_empty()).then_some(line));
     Ok(lines)
+}
+
+/// Refuses a line that has a key twice. That usually means that a site generator has turned line breaks into spaces.
+pub(super) fn check_unique(attribute: &str, line: usize, fields: &[Field]) -> Result<(), FigureError> {
+    let mut seen = BTreeSet::new();
+    let Some(field) = fields.iter().find(|field| !seen.insert(&field.key)) else { return Ok(()) };
+    let problem = format!("this key is repeated; separate {attribute} with semicolons");
+    Err(FigureError::new(&place(attribute, line, &field.key), &problem))
 }
 
 /// Names a field for an error, as in `jobs, line 2, runs`.

@@ -80,6 +80,7 @@ impl JobLine {
 pub(super) fn read(text: &str) -> Result<Vec<JobLine>, FigureError> {
     let mut jobs: Vec<JobLine> = Vec::new();
     for (line, fields) in fields::lines("jobs", text)?.into_iter().enumerate() {
+        fields::check_unique("jobs", line, &fields)?;
         let refuse = |key: &str, problem: &str| FigureError::new(&place("jobs", line, key), &problem);
         let (at, runs) = (SimTime::ZERO, SimDuration::ZERO);
         let mut job = JobLine {

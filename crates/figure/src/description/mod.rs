@@ -5,7 +5,7 @@ mod events;
 mod fields;
 mod jobs;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use switchyard_model::{SimDuration, SimTime};
@@ -140,8 +140,12 @@ impl Description {
                 .set(name, text(attributes, name))
                 .map_err(|problem| FigureError::new(name, &problem))?;
         }
+        let mut keys = BTreeSet::new();
         for field in fields::lines("settings", text(attributes, "settings"))?.concat() {
             let refuse = |problem| FigureError::new(&format!("settings, {}", field.key), &problem);
+            if !keys.insert(crate::scenario::check_setting(&field.key, &field.value).map_err(refuse)?) {
+                return Err(refuse("this key is repeated; give each setting once".to_owned()));
+            }
             description.set(&field.key, &field.value).map_err(refuse)?;
         }
         description.controls = controls::read(text(attributes, "controls"), &description)?;

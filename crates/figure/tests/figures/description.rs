@@ -32,7 +32,15 @@ fn a_mistake_names_its_field() {
         (r#"figure="raft" settings="bakfill=off""#, "settings, bakfill", "unknown setting"),
         (r#"figure="raft" settings="hardware=dgx-h100""#, "settings, hardware", "doesn't support"),
         (r#"figure="raft" settings="placement=nice""#, "settings, placement", "best-fit"),
-        (r#"figure="raft" controls="backfill placement""#, "controls, line 1, backfill", "its own line"),
+        (r#"figure="raft" controls="backfill placement""#, "controls, line 1, backfill", "semicolons"),
+        (
+            r#"figure="gantt" jobs="nodes=2 runs=60min nodes=4 runs=30min""#,
+            "jobs, line 1, nodes",
+            "semicolons",
+        ),
+        (r#"figure="raft" events="1s kill A 2s restart A""#, "events, line 1", "semicolons"),
+        (r#"figure="raft" controls="backfill label=A label=B""#, "controls, line 1, label", "semicolons"),
+        (r#"figure="raft" settings="backfill=on; backfill=off""#, "settings, backfill", "repeated"),
         (r#"figure="raft" controls="backfill; placement; seed=1..3""#, "controls, line 3, seed", "at most 2"),
         (r#"figure="raft" controls="checkpoint""#, "controls, line 1, checkpoint", "MIN..MAX"),
         (
