@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec, ServicePlan};
+use switchyard_model::{Job, JobId, JobSpec, ServicePlan};
 
 /// Accounts with a colour of their own; the ninth and later ones share them.
 pub const COLOURS: usize = 8;
@@ -14,6 +14,10 @@ const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
 pub const INFERENCE: u8 = u8::MAX;
 /// The color of the first team that shares a cluster with a service, and of training as a whole.
 pub const TRAINING: u8 = 3;
+/// The color of the reader's job, which is pink as in a figure.
+pub const YOURS: u8 = 7;
+/// The colors that this leaves for accounts.
+const BESIDE_YOURS: [u8; 7] = [0, 5, 2, 6, 3, 1, 4];
 
 /// All accounts of a workload, by name. The order never changes in a run, so a colour stays with its account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,6 +28,10 @@ pub struct Accounts {
     training: usize,
     /// The IDs of all model replicas.
     model_replicas: Range<u64>,
+    /// The reader's job.
+    yours: Option<JobId>,
+    /// The place of its account, if that has no other jobs.
+    your_account: Option<usize>,
 }
 
 impl Accounts {
@@ -32,7 +40,15 @@ impl Accounts {
         // Collecting would sort one name for each job first.
         let mut names = BTreeSet::new();
         names.extend(jobs.iter().map(|job| &job.spec.account));
-        Accounts { training: names.len(), names: names.into_iter().cloned().collect(), model_replicas: 0..0 }
+        Accounts { training: names.len(), names: names.into_iter().cloned().collect(), ..Accounts::default() }
+    }
+
+    /// Gives the reader's job a color that no other job has.
+    #[must_use]
+    pub fn with_yours(self, yours: Option<JobId>, jobs: &[Job]) -> Self {
+        let Some(own) = yours.and_then(|id| jobs.iter().find(|job| job.spec.id == id)) else { return self };
+        let is_alone = jobs.iter().filter(|job| job.spec.account == own.spec.account).count() == 1;
+        Accounts { yours, your_account: self.place(&own.spec.account).filter(|_| is_alone), ..self }
     }
 
     /// Adds the accounts of these services.
@@ -61,6 +77,8 @@ impl Accounts {
         match self.place(account) {
             None => 0,
             Some(place) if place >= self.training => INFERENCE,
+            place if place == self.your_account => YOURS,
+            Some(place) if self.yours.is_some() => BESIDE_YOURS[place % BESIDE_YOURS.len()],
             Some(place) if self.training > FAR_APART.len() => (place % (256 - COLOURS)) as u8,
             Some(0) if !self.model_replicas.is_empty() => TRAINING,
             Some(place) => FAR_APART[place],
@@ -72,9 +90,15 @@ impl Accounts {
         self.model_replicas.contains(&job.id.0)
     }
 
-    /// The number of a job's color: that of its account, unless it is a model replica.
+    /// The number of a job's color: that of its account, unless it is a model replica or the reader's job.
     pub fn color_of(&self, job: &JobSpec) -> u8 {
-        if self.is_model_replica(job) { INFERENCE } else { self.number(&job.account) }
+        if self.yours == Some(job.id) {
+            YOURS
+        } else if self.is_model_replica(job) {
+            INFERENCE
+        } else {
+            self.number(&job.account)
+        }
     }
 
     /// All names, by place.

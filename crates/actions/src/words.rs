@@ -200,7 +200,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         }
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
         Thing::Job(job) if world.is_model_replica(job) => format!("Model replica {}", world.job_name(job)),
-        Thing::Job(job) => format!("Job {}", world.job_name(job)),
+        Thing::Job(job) => world.names().job_title(job),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
         // With a hardware preset, "leaf" and "spine" are the switches of the compute network.
         Thing::Leaf(rack) if world.fabric().is_some() => format!("Top-of-rack switch in {}", rack_name(rack)),

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use switchyard_link::Link;
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{Names, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Intervention, Scenario, World};
 
 use crate::description::{Attributes, Control, Description, FigureError, Kind, LONGEST, Series, Variable};
@@ -11,7 +11,7 @@ use crate::draw::{self, Scene};
 use crate::frame::{Frame, Size};
 use crate::outlook::{Outcome, Outlook, Run, attempts};
 use crate::scenario;
-use crate::words::{JobNames, Window};
+use crate::words::Window;
 
 /// How many seconds a figure takes to play, unless it plays in real time.
 const PLAYING_SECS: f64 = 15.0;
@@ -33,7 +33,7 @@ pub(crate) enum Source {
 pub struct Figure {
     source: Source,
     kind: Kind,
-    names: JobNames,
+    names: Names,
     /// The option that each control is set to.
     chosen: Vec<usize>,
     /// The window before any action of the reader's made it longer.
@@ -65,13 +65,9 @@ impl Figure {
         };
         let window = Window { from: description.from, until };
         let (scenario, start) = build(&adjusted(&description, &chosen)?, until)?;
-        let id = |index: usize| JobId(index as u64 + 1);
-        let jobs = description.jobs.iter().enumerate();
-        let given = jobs.filter_map(|(index, job)| Some((id(index), job.name.clone()?))).collect();
-        let names = JobNames { yours: description.yours().map(id), given };
         let (kind, script, pictured) = (description.kind, description.events.clone(), description.pictured);
         let source = Source::Described(Box::new(description), Box::new(scenario));
-        let mut figure = Figure::of_world(source, kind, start, window, script, names);
+        let mut figure = Figure::of_world(source, kind, start, window, script);
         figure.chosen = chosen;
         figure.pictured = pictured.unwrap_or(figure.pictured);
         figure.compare()?;
@@ -84,9 +80,9 @@ impl Figure {
         mut start: World,
         window: Window,
         script: Vec<Intervention>,
-        names: JobNames,
     ) -> Figure {
         start.stop_checking();
+        let names = start.names().clone();
         let own = Outcome::of(start.clone(), &script, window, kind, names.yours);
         Figure {
             source,

@@ -9,7 +9,7 @@ use switchyard_sim::Intervention;
 
 use crate::description::{self, Attributes, FigureError, Kind, Series, text};
 use crate::figure::{Figure, RAFT_LENGTH, Source};
-use crate::words::{JobNames, Window};
+use crate::words::Window;
 
 /// A figure simulates its link in one go, so it must be quick to reach.
 const MOST_EVENTS: u64 = 5_000_000;
@@ -74,7 +74,7 @@ impl Figure {
         let length = if kind == Kind::Raft { RAFT_LENGTH } else { SimDuration::from_secs(3_600) };
         let window = Window { from, until: from + length };
         let source = Source::Shared(Box::new(link), write_link);
-        let mut figure = Figure::of_world(source, kind, start, window, script, JobNames::default());
+        let mut figure = Figure::of_world(source, kind, start, window, script);
         if !matches!(kind, Kind::Chart(_)) {
             figure.picture(from);
         }

@@ -1,7 +1,7 @@
-//! Times and names as a figure's sentences write them.
+//! Times as a figure's sentences write them.
 
 use switchyard_drawing::{Axis, time_step};
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime};
 
 /// A figure that covers less time than this shows seconds instead of hours and minutes.
 const SHORT: SimDuration = SimDuration::from_secs(300);
@@ -38,33 +38,5 @@ impl Window {
         let step = time_step((self.length().as_secs_f64() / ticks as f64).max(finest));
         let label = |secs: f64| self.clock(SimTime::from_secs(secs as u64)).replace(".0 s", " s");
         Axis::stepped(self.from.as_secs_f64(), self.until.as_secs_f64(), step, &label)
-    }
-}
-
-/// What a figure calls its jobs.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct JobNames {
-    /// The job that the author marked as the reader's.
-    pub(crate) yours: Option<JobId>,
-    pub(crate) given: Vec<(JobId, String)>,
-}
-
-impl JobNames {
-    /// For a label or the start of a sentence.
-    pub(crate) fn title(&self, job: JobId) -> String {
-        self.name(job, "Your job", "Job")
-    }
-
-    /// For the middle of a sentence.
-    pub(crate) fn inline(&self, job: JobId) -> String {
-        self.name(job, "your job", "job")
-    }
-
-    fn name(&self, job: JobId, yours: &str, other: &str) -> String {
-        match self.given.iter().find(|(id, _)| *id == job) {
-            Some((_, name)) => name.clone(),
-            None if self.yours == Some(job) => yours.to_owned(),
-            None => format!("{other} {}", job.0),
-        }
     }
 }

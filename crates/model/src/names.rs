@@ -18,6 +18,12 @@ pub struct Names {
     /// Whether the named jobs are model replicas. Those names come from a service's plan, and are never stored.
     #[serde(skip)]
     are_model_replicas: bool,
+    /// Labels replace both the noun and the number. A scenario stores them with its jobs.
+    #[serde(skip)]
+    labels: Arc<BTreeMap<JobId, Arc<str>>>,
+    /// The reader's job, which is called "your job" unless it has a label.
+    #[serde(skip)]
+    pub yours: Option<JobId>,
     /// The cluster's wall clock, if it is known.
     pub clock: Option<LocalClock>,
 }
@@ -26,25 +32,34 @@ impl Names {
     /// Names such as `4711_3` or `training/j09`. A job that isn't listed is known by its number.
     pub fn new(jobs: impl IntoIterator<Item = (JobId, Arc<str>)>, clock: Option<LocalClock>) -> Names {
         let named = jobs.into_iter().filter(|(job, name)| **name != *job.to_string());
-        Names { jobs: Arc::new(named.collect()), are_model_replicas: false, clock }
+        Names { jobs: Arc::new(named.collect()), clock, ..Names::default() }
     }
 
     pub(crate) fn of_model_replicas(replicas: impl IntoIterator<Item = (JobId, Arc<str>)>) -> Names {
         Names { are_model_replicas: true, ..Names::new(replicas, None) }
     }
 
+    /// Makes sentences call a job `label` instead of `job 17`.
+    pub fn set_label(&mut self, job: JobId, label: Arc<str>) {
+        Arc::make_mut(&mut self.labels).insert(job, label);
+    }
+
     /// A job in the middle of a sentence: `job 17` or `model replica chat-3`.
     pub fn job_phrase(&self, job: JobId) -> String {
-        self.with_noun(job, "job", "model replica")
+        self.with_noun(job, "job", "model replica", "your job")
     }
 
     /// A job at the start of a sentence: `Job 17` or `Model replica chat-3`.
     pub fn job_title(&self, job: JobId) -> String {
-        self.with_noun(job, "Job", "Model replica")
+        self.with_noun(job, "Job", "Model replica", "Your job")
     }
 
-    fn with_noun(&self, job: JobId, ordinary: &str, replica: &str) -> String {
+    fn with_noun(&self, job: JobId, ordinary: &str, replica: &str, yours: &str) -> String {
+        if let Some(label) = self.labels.get(&job) {
+            return label.to_string();
+        }
         match self.jobs.get(&job) {
+            _ if self.yours == Some(job) => yours.to_owned(),
             Some(name) if self.are_model_replicas => format!("{replica} {name}"),
             Some(name) => format!("{ordinary} {name}"),
             None => format!("{ordinary} {job}"),

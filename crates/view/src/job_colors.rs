@@ -50,7 +50,7 @@ impl JobColours {
             .services()
             .into_iter()
             .fold(Accounts::of(world.jobs()), |all, plan| all.with_services(plan));
-        Self::with_accounts(world.jobs(), accounts)
+        Self::with_accounts(world.jobs(), accounts.with_yours(world.names().yours, world.jobs()))
     }
 
     fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {

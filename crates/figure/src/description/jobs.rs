@@ -72,6 +72,7 @@ impl JobLine {
         (job.at, job.nodes, job.gpus, job.runs, job.limit) =
             (self.at, self.nodes, self.gpus, self.runs, self.limit());
         job.account = self.team.as_deref().unwrap_or(if self.is_yours { "you" } else { "others" }).into();
+        (job.label, job.yours) = (self.name.as_deref().map(Into::into), self.is_yours);
         job.user = job.account.clone();
         job
     }

@@ -132,7 +132,7 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
 fn position(scene: &Scene<'_>, place: u64) -> Sentence {
     let Some(job) = scene.yours() else { return Sentence::new(scene.counts(), String::new()) };
     let (id, submitted) = (job.spec.id, job.spec.submit);
-    let name = scene.names.title(id);
+    let name = scene.names.job_title(id);
     let is_later = |other: JobId| scene.job(other).is_some_and(|other| other.spec.submit > submitted);
     let start = scene.outlook.own.start(id).filter(|_| job.state != JobState::Pending);
     let started_first = attempts(scene.world)

@@ -171,7 +171,7 @@ impl Chart<'_> {
     }
 
     fn bar_label(&mut self, attempt: &Attempt, parts: &[Bar; 2]) -> Option<Rect> {
-        let (name, number) = (self.scene.names.title(attempt.job), attempt.job.0.to_string());
+        let (name, number) = (self.scene.names.job_title(attempt.job), attempt.job.0.to_string());
         let short = if self.scene.is_yours(attempt.job) { "You" } else { &number };
         let key = format!("job{number}.{}", attempt.number);
         [name.as_str(), short]
@@ -198,7 +198,7 @@ impl Chart<'_> {
         } else {
             counted(nodes.into(), "node")
         };
-        let (name, title) = (self.scene.names.inline(id), self.scene.names.title(id));
+        let (name, title) = (self.scene.names.job_phrase(id), self.scene.names.job_title(id));
         let choices: [(&str, &str); 3] = [
             (&format!("Reserved for {name}"), &format!("Needs {needs}")),
             ("Reserved", &format!("for {name}")),
@@ -224,7 +224,7 @@ impl Chart<'_> {
     fn expected(&mut self, job: &JobRecord) -> Option<()> {
         let (id, limit) = (job.spec.id, job.spec.limit);
         let (at, held) = self.scene.outlook.own.start_after(id, self.scene.world.now())?;
-        let (key, name) = (format!("expected{}", id.0), self.scene.names.title(id));
+        let (key, name) = (format!("expected{}", id.0), self.scene.names.job_title(id));
         let bar = self.outline(&key, id, held, at, limit)?;
         let with_limit = format!("{name}, {}", short_span(limit));
         let texts =

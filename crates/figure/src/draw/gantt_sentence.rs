@@ -18,7 +18,7 @@ pub(super) fn sentence(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
 
 fn waiting(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
     let (id, outlook, now) = (job.spec.id, scene.outlook, scene.world.now());
-    let (name, start) = (scene.names.title(id), outlook.own.start_after(id, now).map(|(at, _)| at));
+    let (name, start) = (scene.names.job_title(id), outlook.own.start_after(id, now).map(|(at, _)| at));
     let headline = match start {
         Some(at) => format!("{name} won’t start until {}.", scene.clock(at)),
         None => format!("{name} is pending."),
@@ -50,7 +50,7 @@ fn with_shorter_limit(scene: &Scene<'_>, job: JobId, start: Option<SimTime>) -> 
 }
 
 fn started(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
-    let (id, name) = (job.spec.id, scene.names.title(job.spec.id));
+    let (id, name) = (job.spec.id, scene.names.job_title(job.spec.id));
     if job.state == JobState::Finished(Outcome::TimeLimit) {
         let detail = format!("It needed more than its limit of {}.", long_span(job.spec.limit));
         return Sentence::new(format!("{name} timed out at {}.", scene.clock(job.ended_at)), detail);
@@ -82,8 +82,11 @@ fn others(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
         Some((attempt.job, world.passed(attempt.job, attempt.number)?.job))
     };
     if let Some((job, overtaken)) = attempts(world).filter_map(overtaking).last() {
-        let headline =
-            format!("{} was backfilled ahead of {}.", scene.names.title(job), scene.names.inline(overtaken));
+        let headline = format!(
+            "{} was backfilled ahead of {}.",
+            scene.names.job_title(job),
+            scene.names.job_phrase(overtaken)
+        );
         return Sentence::new(headline, start_of(scene, overtaken));
     }
     let first =
@@ -95,7 +98,7 @@ fn others(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
 fn start_of(scene: &Scene<'_>, job: JobId) -> String {
     let Some(start) = scene.outlook.own.start(job) else { return String::new() };
     let verb = if start <= scene.world.now() { "started" } else { "starts" };
-    let own = format!("{} {verb} at {}", scene.names.title(job), scene.clock(start));
+    let own = format!("{} {verb} at {}", scene.names.job_title(job), scene.clock(start));
     match scene
         .outlook
         .baseline

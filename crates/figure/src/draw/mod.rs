@@ -12,20 +12,20 @@ mod raft_sentence;
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::words::{counted_are, node_name};
 use switchyard_drawing::{Canvas, Color, Label, Plot};
-use switchyard_model::{JobId, NodeId, SimTime};
+use switchyard_model::{JobId, Names, NodeId, SimTime};
 use switchyard_sim::{Command, Event, JobRecord, World};
 
 use crate::description::{Kind, Series};
 use crate::frame::{Frame, Size};
 use crate::outlook::Outlook;
-use crate::words::{JobNames, Window};
+use crate::words::Window;
 
 /// What a drawing is made from.
 #[derive(Debug)]
 pub(crate) struct Scene<'a> {
     pub(crate) world: &'a World,
     pub(crate) outlook: &'a Outlook,
-    pub(crate) names: &'a JobNames,
+    pub(crate) names: &'a Names,
     pub(crate) window: Window,
 }
 

@@ -272,7 +272,7 @@ fn draw_card(
         Shape::Nodes { nodes, .. } if nodes > 1 => counted(nodes.into(), "node"),
         shape => counted(shape.total().gpus.into(), "GPU"),
     };
-    let name = scene.names.title(job);
+    let name = scene.names.job_title(job);
     grid.caption(canvas, &key, card, [&|label| label.bold(&name, color), &|label| label.plain(&size, color)]);
     if place == 0 && !grid.is_stacked {
         let (y, stop) = (card.center().y, card.right() + AISLE * 0.75);

@@ -68,7 +68,7 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
     let Some(job) = loss.job.and_then(|job| scene.job(job)) else {
         return Sentence::new(format!("{node} is down, but it had no jobs."), usual.to_string());
     };
-    let name = scene.names.inline(job.spec.id);
+    let name = scene.names.job_phrase(job.spec.id);
     let is_idle = |node: &&NodeId| {
         scene.world.cluster_state().node(**node).is_some_and(switchyard_sim::NodeRecord::is_idle)
     };
@@ -96,7 +96,7 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
 fn blocked(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
     let idle: Vec<u32> = scene.world.fleet().nodes().iter().map(|node| idle_gpus(scene, node)).collect();
     let (total, most) = (idle.iter().sum::<u32>(), idle.iter().copied().max().unwrap_or(0));
-    let (name, needed) = (scene.names.title(job.spec.id), job.spec.shape.total().gpus);
+    let (name, needed) = (scene.names.job_title(job.spec.id), job.spec.shape.total().gpus);
     let are_idle = format!("{} idle,", counted_are(total.into(), "GPU"));
     let with_room = |gpus: u32| idle.iter().filter(|idle| **idle >= gpus).count() as u32;
     match job.spec.shape {
@@ -115,7 +115,7 @@ fn blocked(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
             are_idle,
             format!(
                 "but {} needs {nodes} nodes with {} each.",
-                scene.names.inline(job.spec.id),
+                scene.names.job_phrase(job.spec.id),
                 per_node.gpus
             ),
         ),
@@ -124,7 +124,7 @@ fn blocked(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
 }
 
 fn started(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
-    let (name, wait) = (scene.names.title(job.spec.id), job.started_at.since(job.spec.submit));
+    let (name, wait) = (scene.names.job_title(job.spec.id), job.started_at.since(job.spec.submit));
     let headline = match job.state {
         JobState::Finished(Outcome::Completed) => {
             format!("{name} completed at {}.", scene.clock(job.ended_at))

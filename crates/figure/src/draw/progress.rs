@@ -201,7 +201,8 @@ fn sentence(scene: &Scene<'_>, history: &History, elapsed: SimDuration) -> Sente
         hours if hours > 1.05 => format!("{hours:.1} hours").replace(".0 ", " "),
         _ => long_span(span),
     };
-    let (name, work) = (scene.names.title(job.spec.id), span(SimDuration::from_secs(history.work as u64)));
+    let (name, work) =
+        (scene.names.job_title(job.spec.id), span(SimDuration::from_secs(history.work as u64)));
     let headline = match job.state {
         JobState::Finished(Outcome::Completed) => {
             format!("{name} finished {work} of work in {}.", span(elapsed))

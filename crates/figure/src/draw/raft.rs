@@ -152,9 +152,9 @@ fn log_entry(scene: &Scene<'_>, replica: &Replica, index: u64) -> Option<raft::E
         .raft()
         .map(|raft| if index <= raft.status().commit { Safety::Committed } else { Safety::Durable });
     let long = match (job, decoded(entry)) {
-        (Some(job), _) => scene.names.title(job),
-        (_, Some(Entry::Start { job, .. })) => format!("Start {}", scene.names.inline(job)),
-        (_, Some(Entry::Finish { job, .. })) => format!("End {}", scene.names.inline(job)),
+        (Some(job), _) => scene.names.job_title(job),
+        (_, Some(Entry::Start { job, .. })) => format!("Start {}", scene.names.job_phrase(job)),
+        (_, Some(Entry::Finish { job, .. })) => format!("End {}", scene.names.job_phrase(job)),
         (_, Some(Entry::Node { node, state: NodeState::Up, .. })) => {
             format!("{} is up", scene.node_name(node))
         }

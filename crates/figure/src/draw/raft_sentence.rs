@@ -51,7 +51,7 @@ fn leadership(scene: &Scene<'_>, sides: &[Vec<ReplicaId>]) -> Sentence {
 }
 
 fn about_job(scene: &Scene<'_>, job: &JobSpec, sides: &[Vec<ReplicaId>]) -> Sentence {
-    let (world, name) = (scene.world, scene.names.title(job.id));
+    let (world, name) = (scene.world, scene.names.job_title(job.id));
     let voters = world.voters().count();
     let copies = copies(world, job.id);
     let stored = format!("stored on {} of {voters} replicas", copies.len());

@@ -1,8 +1,11 @@
 //! Open in 3D, and figures of shared runs.
 
+use switchyard_actions::accounts::{Accounts, YOURS};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::thing_name;
 use switchyard_figure::Figure;
 use switchyard_link::{Files, Link, Opening};
-use switchyard_model::SimTime;
+use switchyard_model::{JobId, SimTime};
 
 use crate::{BACKFILL, attributes, choose, click, figure, minute};
 
@@ -15,6 +18,23 @@ fn assert_opens_the_same_run(figure: &mut Figure, at: SimTime) {
     while !opening.advance().unwrap() {}
     let (opened, own) = (opening.time.world(), figure.seek(at));
     assert_eq!((opened.now(), opened.digest()), (at, own.digest()));
+    assert_eq!(opened.names(), own.names());
+}
+
+#[test]
+fn your_job_keeps_its_name_and_has_a_color_of_its_own() {
+    let plain = r#"figure="gantt" jobs="runs=1h team=a; runs=1h team=b; runs=1h team=c; runs=2h team=c""#;
+    let mut named = figure(&plain.replace("2h", "2h yours").replace("=a", "=a name='Big job'"));
+    assert_opens_the_same_run(&mut named, minute(5));
+    let world = named.seek(minute(5));
+    assert_eq!(
+        [1, 2, 4].map(|id| thing_name(world, Thing::Job(JobId(id)))),
+        ["Big job", "Job 2", "Your job"]
+    );
+    let accounts = Accounts::of(world.jobs()).with_yours(world.names().yours, world.jobs());
+    let is_pink: Vec<_> = world.jobs().iter().map(|job| accounts.color_of(&job.spec) == YOURS).collect();
+    assert_eq!(is_pink, [false, false, false, true]);
+    assert_eq!(world.digest(), figure(plain).seek(minute(5)).digest());
 }
 
 #[test]

@@ -56,8 +56,8 @@ pub(super) fn lanes_ui(
             out.push(Intent::Select(Some(Thing::Job(bar.job))));
         }
         let words = format!(
-            "Job {}\n{} from {}",
-            view.names.job(bar.job),
+            "{}\n{} from {}",
+            view.names.job_title(bar.job),
             told(bar.kind, bar.backfilled),
             span_of(bar.hours)
         );
@@ -85,7 +85,9 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
         let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
         let name = place.view.names.job(bar.job);
         let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {name}"));
-        let labels = reserved.into_iter().chain([name]);
+        let names = &place.view.names;
+        let yours = (names.yours == Some(bar.job)).then(|| names.job_title(bar.job));
+        let labels = yours.into_iter().chain(reserved).chain([name]);
         let mut labels = labels.map(|words| painter.layout_no_wrap(words, medium_font(12.0), text));
         if let Some(label) = labels.find(|label| indent + label.size().x + 2.0 <= seen.width()) {
             painter.galley(seen.left_center() + vec2(indent, -label.size().y / 2.0), label, text);

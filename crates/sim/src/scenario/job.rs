@@ -87,6 +87,12 @@ pub struct DetailedJob {
     /// Its own checkpoint interval, in place of the scenario's. Zero means that it writes none.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
     pub checkpoint: Option<SimDuration>,
+    /// What sentences call it instead of "job 3". Like `yours`, it is only for a workload's jobs, and doesn't affect the run.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub label: Option<Arc<str>>,
+    /// Marks the reader's job, which has its own name and color.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub yours: bool,
 }
 
 /// What is wrong with one key of a [`DetailedJob`].
@@ -121,6 +127,9 @@ impl DetailedJob {
             return Err(JobError::new("features", format!("\"{feature}\" is not a valid feature name")));
         }
         (spec.user, spec.account) = (self.user, self.account);
+        if self.label.is_some_and(|label| !(1..=40).contains(&label.chars().count())) {
+            return Err(JobError::new("label", "a label must have 1 to 40 characters"));
+        }
         if self.priority > 1_000 {
             return Err(JobError::new("priority", "the priority must be between 0 and 1000"));
         }

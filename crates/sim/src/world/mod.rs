@@ -29,7 +29,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuFault, Job, NodeId, Price, ReplicaId, RunDigest, SimTime};
+use switchyard_model::{Fleet, GpuFault, Job, Names, NodeId, Price, ReplicaId, RunDigest, SimTime};
 use switchyard_workload::LimitModel;
 
 use self::failures::Failures;
@@ -72,6 +72,8 @@ pub struct World {
     given: Arc<Vec<Job>>,
     limits: LimitModel,
     price: Option<Price>,
+    /// The labels of the scenario's listed jobs.
+    labels: Names,
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,

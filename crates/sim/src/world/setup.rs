@@ -1,6 +1,6 @@
 //! Creates and boots a world.
 
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use switchyard_fabric::Fabric;
 use switchyard_model::{
@@ -55,11 +55,10 @@ impl World {
         self.price = price;
     }
 
-    /// What the cluster's users call its jobs and times. Only model replicas and the jobs of a snapshot have names other than numbers.
+    /// What the cluster's users call its jobs and times. Only model replicas, labeled jobs and the jobs of a snapshot have names.
     pub fn names(&self) -> &Names {
-        static NUMBERS: LazyLock<Names> = LazyLock::new(Names::default);
         let of_snapshot = self.context.environment.initial.as_ref().map(|initial| &initial.names);
-        of_snapshot.or(self.context.services.as_ref().map(|services| &services.names)).unwrap_or(&NUMBERS)
+        of_snapshot.or(self.context.services.as_ref().map(|services| &services.names)).unwrap_or(&self.labels)
     }
 
     /// What a job is called after the word "job": `17`, `4711_3` or `training/j09`.
@@ -122,9 +121,16 @@ impl World {
                 context.idle_nodes = IdleNodes::enabled(nodes);
             }
         }
+        let mut labels = Names::default();
         if let WorkloadSource::DetailedJobs(listed) = scenario.jobs() {
-            for (id, interval) in (1..).zip(listed).filter_map(|(id, job)| Some((id, job.checkpoint?))) {
-                context.progress.set_interval(JobId(id), interval);
+            for (id, job) in (1..).map(JobId).zip(listed) {
+                if let Some(interval) = job.checkpoint {
+                    context.progress.set_interval(id, interval);
+                }
+                if let Some(label) = &job.label {
+                    labels.set_label(id, Arc::clone(label));
+                }
+                labels.yours = labels.yours.or(job.yours.then_some(id));
             }
         }
         context.broken = scenario.broken.iter().collect();
@@ -149,6 +155,7 @@ impl World {
             jobs,
             limits: LimitModel::AsGiven,
             price: scenario.price(),
+            labels,
             submitted: 0,
             planned: planned.into(),
             hidden: Arc::default(),

@@ -34,7 +34,7 @@ pub struct Segment {
 impl StripCard {
     /// There is a strip for a job that has lost work, and for every job where checkpoints are on.
     pub(super) fn of(world: &World, job: JobId, color: u8) -> Option<Self> {
-        let name = world.job_name(job);
+        let name = world.names().job_title(job);
         let (strip, now) = (world.progress_strip(job)?, world.now());
         let has_checkpoints = strip.checkpoints > 0 || has_checkpoints(world);
         let lost = strip.lost.as_hours_f64();
@@ -63,13 +63,13 @@ impl StripCard {
         });
         let title = if lost > 0.0 {
             format!(
-                "Job {name} lost {} {} in {}",
+                "{name} lost {} {} in {}",
                 hours(lost),
                 hours_unit(world, lost),
                 counted(strip.interruptions.max(1).into(), "interruption")
             )
         } else {
-            format!("Job {name} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
+            format!("{name} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
         };
         let mut figures = counted(strip.units.into(), unit(world.fleet()));
         match strip.ettr {

@@ -213,7 +213,7 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
-    let whom = format!("job {}", scene.names.job(kept.job));
+    let whom = scene.names.job_phrase(kept.job);
     let text = if scene.names.clock.is_some() {
         // In a snapshot, only the forecast says when a job is expected to start.
         format!("Reserved for {whom} from {}", kept.from)
