@@ -1,6 +1,6 @@
 //! The JSON that `web/figure/` draws from. Most frames change only a few shapes, so only those are sent.
 
-use switchyard_drawing::{Shape, svg};
+use switchyard_drawing::{Plot, Shape, point, svg};
 
 use std::collections::BTreeMap;
 
@@ -46,6 +46,7 @@ impl Changes {
             "detail": frame.sentence.detail,
             "alt": frame.alt,
             "clock": frame.clock,
+            "plot": frame.plot.as_ref().map(plot),
             "hint": frame.hint,
             "button": frame.button.as_ref().map(|action| &action.label),
             "shapes": shapes,
@@ -65,6 +66,12 @@ fn shape(shape: &Shape) -> Value {
     }
     let spans: Value = svg::spans(shape).iter().map(|(class, text)| json!([class, text])).collect();
     json!({ "key": shape.key, "name": name, "attributes": attributes, "spans": spans })
+}
+
+fn plot(plot: &Plot) -> Value {
+    let area = plot.area;
+    let [from, until] = [area.left, area.right()].map(|x| plot.values(point(x, area.top)).0);
+    json!({ "left": area.left, "width": area.width, "bottom": area.bottom(), "from": from, "until": until })
 }
 
 fn target(Target { rect, state, action }: &Target) -> Value {

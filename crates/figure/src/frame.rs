@@ -1,6 +1,6 @@
 //! Everything that a figure shows at one moment.
 
-use switchyard_drawing::{Canvas, Rect, Shape};
+use switchyard_drawing::{Canvas, Plot, Rect, Shape};
 use switchyard_sim::Command;
 
 /// The room for a drawing, in CSS pixels.
@@ -87,6 +87,8 @@ pub struct Frame {
     pub alt: String,
     /// The simulated time.
     pub clock: String,
+    /// The part of the drawing that has a time axis, in seconds. Dragging in it moves the clock.
+    pub plot: Option<Plot>,
     /// The parts of the drawing that can be clicked.
     pub targets: Vec<Target>,
     /// The button in the bar, if there is one.

@@ -125,6 +125,7 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
     Frame {
         sentence,
         alt: format!("A line chart over time. {title}: at most {}.", text(most)),
+        plot: Some(plot),
         ..Frame::default()
     }
 }

@@ -44,22 +44,17 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
 
     let pending = queue(world);
     let yours = scene.yours().filter(|job| job.state == JobState::Pending);
-    let reservations = world.plan().map_or(&[][..], |plan| &plan.reservations);
     // The reader's job gets the first pick of room for labels, but is drawn on top, so labels and bars are separate passes.
     let visible =
         || attempts(world).filter(|attempt| attempt.until.is_none_or(|until| until > scene.window.from));
-    let mut is_head_drawn = false;
-    let mut outlines = Vec::new();
-    for reservation in reservations.iter().filter(|reservation| pending.contains(&reservation.job)).take(3) {
-        is_head_drawn |= pending.first() == Some(&reservation.job);
-        outlines
-            .extend(scene.job(reservation.job).map(|job| (job, reservation.at, reservation.nodes.clone())));
-    }
-    let reserved: Vec<_> =
-        outlines.iter().map(|(job, at, nodes)| (*job, chart.reservation(job, *at, nodes))).collect();
+    let is_reserved = |job: JobId| scene.reservations().any(|held| held.job == job);
+    let reserved: Vec<_> = scene
+        .reservations()
+        .filter_map(|held| scene.job(held.job).map(|job| (job, chart.reservation(job, held.at, &held.nodes))))
+        .collect();
     let bars: Vec<_> = visible().filter_map(|attempt| Some((attempt, chart.bar(attempt)?))).collect();
 
-    if let Some(job) = yours.filter(|job| outlines.iter().all(|(other, ..)| other.spec.id != job.spec.id)) {
+    if let Some(job) = yours.filter(|job| !is_reserved(job.spec.id)) {
         chart.expected(job);
     }
     if let Some(job) = scene.yours() {
@@ -72,13 +67,16 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
     for (job, bar) in reserved {
         if let Some(bar) = bar {
             chart.reservation_label(job, &bar);
+            chart.real_start(job.spec.id, &bar);
         }
     }
     for (attempt, parts) in bars.iter().filter(|(attempt, _)| !scene.is_yours(attempt.job)) {
         chart.bar_label(attempt, parts);
     }
-    if let Some(job) =
-        pending.first().filter(|job| !is_head_drawn && !scene.is_yours(**job)).and_then(|job| scene.job(*job))
+    if let Some(job) = pending
+        .first()
+        .filter(|job| !is_reserved(**job) && !scene.is_yours(**job))
+        .and_then(|job| scene.job(*job))
     {
         chart.expected(job);
     }
@@ -90,7 +88,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         counted(all.len() as u64, "node"),
         scene.counts()
     );
-    Frame { sentence: sentence(scene, &pending), alt, ..Frame::default() }
+    Frame { sentence: sentence(scene, &pending), alt, plot: Some(chart.gantt.plot), ..Frame::default() }
 }
 
 impl Chart<'_> {
@@ -207,6 +205,33 @@ impl Chart<'_> {
         bar.caption(self.canvas, &format!("reservation{}", id.0), &choices);
     }
 
+    /// Marks when a job really starts, with an arrow from its reservation, if the two differ.
+    fn real_start(&mut self, job: JobId, reservation: &Bar) -> Option<()> {
+        let (planned, start) = (self.scene.differing_reservation(job)?, self.scene.next_start(job)?);
+        let Bar { rect, color, ref tags, .. } = *reservation;
+        let (key, x, tail) = (format!("start{}", job.0), self.x(start), self.x(planned));
+        let ends = [point(x, rect.top), point(x, rect.bottom())];
+        self.canvas.line(&key, &ends).stroke(color, 1.5, 1.0).dash(Dash::Dashed).tag(tags);
+        if (tail - x).abs() > 12.0 {
+            let (y, back) = (rect.top + (rect.height / 2.0).min(14.0), (tail - x).signum());
+            let (tip, barb) = (point(x + 3.0 * back, y), x + 8.0 * back);
+            let arrow = [point(tail, y), tip, point(barb, y - 4.0), tip, point(barb, y + 4.0)];
+            self.canvas.line(&format!("{key}.arrow"), &arrow).stroke(color, 1.5, 1.0).tag(tags);
+        }
+        let (clock, y) = (self.scene.clock(start), self.gantt.plot.area.top - 15.0);
+        let label = |text: String| Label::start(x - 2.0, y).bold(&text, color).tag(tags);
+        self.canvas.first_label(&key, [format!("starts at {clock}"), clock].map(label).to_vec()).map(drop)
+    }
+
+    /// Whether a reservation is drawn on any of these nodes between these times.
+    fn is_taken(&self, nodes: &Placement, from: SimTime, until: SimTime) -> bool {
+        self.scene.reservations().any(|held| {
+            held.at < until
+                && self.scene.job(held.job).is_some_and(|job| from < held.at + job.spec.limit)
+                && nodes.nodes().any(|node| held.nodes.contains(&node))
+        })
+    }
+
     /// A dashed outline for each band, with the tallest one returned.
     fn outline(
         &mut self,
@@ -255,11 +280,14 @@ impl Chart<'_> {
         self.canvas.label("excess", label.bold(&text, Color::Failed).halo().tag("failed")).map(drop)
     }
 
-    /// Where the reader's job would have run without backfill.
+    /// Where the reader's job would have run without backfill, unless a reservation is drawn there.
     fn baseline(&mut self) -> Option<()> {
         let job = self.scene.yours().filter(|job| job.state != JobState::Pending && job.attempt == 1)?;
         let (id, (other, name)) = (job.spec.id, self.scene.outlook.baseline.as_ref()?);
         let later = other.start(id).filter(|later| *later > job.started_at)?;
+        if self.is_taken(&job.placement, later, later + job.spec.limit) {
+            return None;
+        }
         let bar = self.outline("baseline", id, &job.placement, later, job.spec.limit)?;
         let ghost = bar.rect;
         bar.label(self.canvas, "baseline", &[&switchyard_format::capital(name), "Without"]);

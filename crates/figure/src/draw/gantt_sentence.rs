@@ -17,12 +17,12 @@ pub(super) fn sentence(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
 }
 
 fn waiting(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
-    let (id, outlook, now) = (job.spec.id, scene.outlook, scene.world.now());
-    let (name, start) = (scene.names.job_title(id), outlook.own.start_after(id, now).map(|(at, _)| at));
-    let headline = match start {
-        Some(at) => format!("{name} won’t start until {}.", scene.clock(at)),
+    let (id, outlook) = (job.spec.id, scene.outlook);
+    let (name, start) = (scene.names.job_title(id), scene.next_start(id));
+    let headline = reserved(scene, id).unwrap_or_else(|| match start {
+        Some(at) => format!("{name} won’t start until {}{}.", scene.clock(at), early_end(scene, at)),
         None => format!("{name} is pending."),
-    };
+    });
     let detail = with_shorter_limit(scene, id, start)
         .or_else(|| {
             outlook.baseline.as_ref().and_then(|(other, change)| sooner(scene, id, start, other, change))
@@ -96,17 +96,36 @@ fn others(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
 
 /// When a job starts, in this run and in the baseline.
 fn start_of(scene: &Scene<'_>, job: JobId) -> String {
-    let Some(start) = scene.outlook.own.start(job) else { return String::new() };
+    if let Some(sentence) = reserved(scene, job) {
+        return sentence;
+    }
+    let first = scene.outlook.own.start(job);
+    let Some(start) = (if scene.is_pending(job) { scene.next_start(job) } else { first }) else {
+        return String::new();
+    };
     let verb = if start <= scene.world.now() { "started" } else { "starts" };
     let own = format!("{} {verb} at {}", scene.names.job_title(job), scene.clock(start));
-    match scene
-        .outlook
-        .baseline
-        .as_ref()
-        .and_then(|(other, change)| Some((scene.clock(other.start(job)?), change)))
-    {
-        Some((other, _)) if other == scene.clock(start) => format!("{own} either way."),
-        Some((other, change)) => format!("{own}, or {other} {change}."),
-        None => format!("{own}."),
+    let (baseline, after) =
+        (scene.outlook.baseline.as_ref().filter(|_| first == Some(start)), early_end(scene, start));
+    match baseline.and_then(|(other, change)| Some((scene.clock(other.start(job)?), change))) {
+        Some((other, _)) if other == scene.clock(start) => format!("{own} either way{after}."),
+        Some((other, change)) => format!("{own}{after}, or {other} {change}."),
+        None => format!("{own}{after}."),
     }
+}
+
+/// Both times, for a job that doesn't start where its reservation is drawn.
+fn reserved(scene: &Scene<'_>, job: JobId) -> Option<String> {
+    let at = scene.differing_reservation(job)?;
+    let plan = format!("{} is planned for {}", scene.names.job_title(job), scene.clock(at));
+    Some(match scene.next_start(job) {
+        Some(start) => format!("{plan} but starts at {}{}.", scene.clock(start), early_end(scene, start)),
+        None => format!("{plan}."),
+    })
+}
+
+/// The clause that explains why a job can start on nodes that are drawn as taken. It is empty if there is nothing to explain.
+fn early_end(scene: &Scene<'_>, start: SimTime) -> String {
+    let clause = |job| format!(", after {} ends early", scene.names.job_phrase(job));
+    scene.ends_early_before(start).map(clause).unwrap_or_default()
 }

@@ -5,6 +5,7 @@ mod gantt;
 mod gantt_sentence;
 mod nodes;
 mod nodes_sentence;
+mod plan;
 mod progress;
 mod raft;
 mod raft_sentence;

@@ -138,7 +138,12 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         amount(history.lost),
         amount(history.saving)
     );
-    Frame { sentence: sentence(scene, &history, end.since(submitted)), alt, ..Frame::default() }
+    Frame {
+        sentence: sentence(scene, &history, end.since(submitted)),
+        alt,
+        plot: Some(plot),
+        ..Frame::default()
+    }
 }
 
 /// The parts of the gap between the job and its baseline.

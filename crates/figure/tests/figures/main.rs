@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "tests")]
 
 mod description;
+mod early_ends;
 mod essay;
 mod layout;
 mod links;
