@@ -28,6 +28,8 @@ export interface Attributes {
   label?: string | null;
   /** Draws a light figure instead of the 3D app. The attributes below describe its cluster. */
   figure?: 'nodes' | 'gantt' | 'chart' | 'raft' | null;
+  /** Enlarges a figure, from 0.5 to 4 times. */
+  scale?: number | string | null;
   plot?: 'pending' | 'utilization' | 'position' | 'progress' | null;
   nodes?: number | string | null;
   /** Per node. */

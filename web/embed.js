@@ -10,7 +10,7 @@
   const FEW_FRAMES = 3;
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
-  const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until'];
+  const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 'scale'];
   const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
@@ -163,6 +163,7 @@
       }
       check('seed', /^\d*$/.test(settings.seed), 'a non-negative integer');
       check('t', +settings.t >= 0 || !!settings.figure, 'a number of seconds');
+      check('scale', !settings.scale || (+settings.scale >= 0.5 && +settings.scale <= 4), 'a number from 0.5 to 4');
       check('state', /^$|=|^https?:/.test(settings.state), 'a Switchyard link or its fragment');
       for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} is not an attribute. Use state="${name}=…" instead.`;
       for (const name of ['width', 'height']) {
@@ -188,7 +189,7 @@
       if (!yards.has(this)) return;
       const settings = this.#read();
       const { figure, width, height, theme, controls, site, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { zoom: figure && !invalid ? settings.scale : '', width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
       this.#section.style.height = height;
       this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
       this.#box.style.colorScheme = theme;

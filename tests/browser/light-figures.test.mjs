@@ -52,14 +52,14 @@ test('with reduced motion it starts paused, and a control keeps the clock', asyn
 
 test('the keyboard kills a node, restarts it and moves a slider', async (t) => {
   const { page } = await open(t, NODES + element('figure="gantt" controls="limit=5min..70min" t="20min"'), { settings: STILL });
-  await page.getByRole('slider').waitFor();
+  await page.getByRole('slider', { name: 'Time limit' }).waitFor();
   const press = async (/** @type {string[]} */ ...keys) => { for (const key of keys) await page.keyboard.press(key); };
   await press('Tab', 'ArrowRight', 'Enter');
   await untilSentence(page, 'n2 is down, so job 1 is pending again.');
   assert.equal(await page.locator('.targets :focus').getAttribute('aria-label'), 'Restart n2. It is down.');
   await press('Enter');
   await page.getByRole('button', { name: /^Kill n2/ }).waitFor();
-  await press('Tab', 'Tab', 'Tab', 'ArrowRight');
+  await press('Tab', 'Tab', 'Tab', 'Tab', 'ArrowRight');
   assert.ok((await times(page))[1] > 1200, 'an arrow key moves the clock of a Gantt chart');
   await press('Tab', 'Tab', 'End');
   await untilSentence(page, 'With a limit of 50 minutes, it would have started at 00:10.');
@@ -71,7 +71,7 @@ test('on a phone, two controls fit, and a tap partitions the network', async (t)
   const { page } = await open(t, `<switch-yard id="raft" figure="raft" t="5"></switch-yard>${two}`, { settings: { ...PHONE, ...STILL, viewport: { width: 360, height: 740 } } });
   await page.getByRole('button', { name: 'Partition the network' }).tap();
   await page.getByRole('button', { name: 'Heal the network' }).waitFor();
-  await page.getByRole('slider').waitFor();
+  await page.getByRole('slider', { name: 'Runtime' }).waitFor();
   const sizes = await page.locator('.card :is(button, a, .track input, .options input)').evaluateAll((all) => all.map((one) => one.getBoundingClientRect()).filter(({ width }) => width).map(({ width, height }) => Math.min(width, height)));
   assert.ok(Math.min(...sizes) >= 44, `${sizes}`);
   for (const width of [360, 640, 800]) {

@@ -1,8 +1,9 @@
 // Keeps an SVG element in step with the engine's shapes, with a button over each node or replica.
 
 import { html, svg } from './dom.js';
+import { watchDrags } from './drag.js';
 
-/** @import { Changes, Shape, Target } from './types.js' */
+/** @import { Changes, Plot, Shape, Target } from './types.js' */
 
 /** @type {Record<string, number>} */
 const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
@@ -10,28 +11,30 @@ const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 export class Drawing {
   #svg = svg('svg', { role: 'img' });
   #targets = html('div', { class: 'targets', role: 'toolbar', 'aria-label': 'Kill or restart', hidden: '' });
-  element = html('div', { class: 'stage' }, this.#svg, this.#targets);
+  #dragArea = html('div', { class: 'plot', hidden: '' });
+  element = html('div', { class: 'stage' }, this.#svg, this.#dragArea, this.#targets);
+  /** @type {Plot | null} */
+  #plot = null;
   /** @type {Map<string, { element: SVGElement, shape: Shape }>} */
   #drawn = new Map();
 
   /**
    * @param {(action: string) => void} act
-   * @param {(steps: number) => void} step moves the clock, in a drawing that has nothing to click
+   * @param {(time: number) => void} scrub moves the clock, in a drawing that has a time axis
    */
-  constructor(act, step) {
+  constructor(act, scrub) {
+    watchDrags(this.#dragArea, (part) => this.#plot && scrub(this.#plot.from + part * (this.#plot.until - this.#plot.from)));
     this.#targets.onclick = ({ target }) => target instanceof HTMLButtonElement && act(target.dataset.action ?? '');
-    this.element.onkeydown = (event) => {
+    this.#targets.onkeydown = (event) => {
       const direction = ARROWS[event.key];
       if (!direction || event.altKey || event.ctrlKey || event.metaKey) return;
-      if (this.#targets.hidden && /Up|Down/.test(event.key)) return;
       event.preventDefault();
-      if (this.#targets.hidden) step(direction);
-      else this.#moveFocus(direction, /Up|Down/.test(event.key));
+      this.#moveFocus(direction, /Up|Down/.test(event.key));
     };
   }
 
   /** @param {Changes} changes @param {boolean} ringsChanges marks what has changed, where nothing is animated */
-  apply({ shapes, order, targets, alt }, ringsChanges) {
+  apply({ shapes, order, targets, plot, alt }, ringsChanges) {
     if (this.#svg.getAttribute('aria-label') !== alt) this.#svg.setAttribute('aria-label', alt);
     if (shapes.length > 0) for (const element of this.#svg.querySelectorAll('.changed')) element.classList.remove('changed');
     for (const shape of shapes) {
@@ -40,7 +43,9 @@ export class Drawing {
     }
     if (order) this.#arrange(order);
     if (targets) this.#placeTargets(targets);
-    if (this.#targets.hidden && !this.#svg.hasAttribute('tabindex')) this.#svg.tabIndex = 0;
+    this.#plot = plot;
+    this.#dragArea.hidden = !plot;
+    if (plot) Object.assign(this.#dragArea.style, { transform: `translateX(${plot.left}px)`, width: `${plot.width}px`, height: `${plot.bottom}px` });
   }
 
   /** Tiles glide only while time passes, and not when the figure is resized or starts over. @param {boolean} isMoving */
@@ -103,7 +108,6 @@ export class Drawing {
   /** @param {Target[]} targets */
   #placeTargets(targets) {
     this.#targets.hidden = targets.length === 0;
-    if (targets.length > 0) this.#svg.removeAttribute('tabindex');
     const buttons = this.#buttons;
     for (const extra of buttons.slice(targets.length)) extra.remove();
     targets.forEach(({ rect: [left, top, width, height], state, action }, index) => {

@@ -5,7 +5,9 @@ import { html } from './dom.js';
 import { Drawing } from './drawing.js';
 import { DescriptionError, describe, openFigure } from './engine.js';
 import { fontStretch, pageColors } from './host.js';
+import { shareKeys } from './keys.js';
 import { STYLE } from './style.js';
+import { Timeline } from './timeline.js';
 import { colorWords, watchWords } from './words.js';
 
 /** @import { State, Status } from '../embed.js' */
@@ -16,8 +18,6 @@ import { colorWords, watchWords } from './words.js';
 const HOLD_SECONDS = 4;
 /** When more figures than this are running, they take turns, so that the page stays responsive. */
 const DRAWN_PER_FRAME = 3;
-/** An arrow key moves the clock by this part of the whole. */
-const KEY_STEP = 1 / 30;
 
 const style = new CSSStyleSheet();
 style.replaceSync(STYLE);
@@ -55,7 +55,8 @@ reducedMotion.addEventListener('change', () => { if (reducedMotion.matches) for 
 export class Figure {
   #sentence = html('div', { class: 'sentence' });
   #live = html('div', { class: 'unseen', role: 'status' });
-  #drawing = new Drawing((action) => this.#act(action), (steps) => this.#step(steps));
+  #drawing = new Drawing((action) => this.#act(action), (time) => this.#scrub(time));
+  #timeline = new Timeline((part) => this.#scrub(this.#outline.from + part * this.#length), () => this.setPlaying(false));
   #bar = new Bar({
     toggle: () => this.#toggle(),
     choose: (control, option) => this.#choose(control, option),
@@ -104,6 +105,11 @@ export class Figure {
     const root = section.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [style, this.#dimming];
     root.append(this.#card);
+    shareKeys(root);
+  }
+
+  get #length() {
+    return this.#outline.until - this.#outline.from;
   }
 
   /** Follows the element's attributes and the page's theme. @param {Record<string, string>} settings */
@@ -216,7 +222,7 @@ export class Figure {
     this.#time = reducedMotion.matches ? this.#outline.pictured : this.#outline.from;
     this.#bar.build(this.#outline.controls, this.#site);
     this.#bar.showControls(this.#outline.controls);
-    this.#card.replaceChildren(this.#sentence, this.#drawing.element, this.#bar.element, this.#live);
+    this.#card.replaceChildren(this.#sentence, this.#drawing.element, this.#timeline.element, this.#bar.element, this.#live);
     this.setPlaying(!reducedMotion.matches);
     this.measure();
     this.#card.classList.remove('loading');
@@ -264,6 +270,7 @@ export class Figure {
     this.#drawing.setMoving(isMoving || isInput);
     this.#drawing.apply(changes, isInput && reducedMotion.matches);
     this.#bar.apply(changes);
+    this.#timeline.show((this.#time - this.#outline.from) / this.#length, changes.clock);
     const { headline, detail } = changes;
     if (`${headline} ${detail}` === this.#text) return;
     this.#text = `${headline} ${detail}`;
@@ -284,6 +291,11 @@ export class Figure {
     this.#outline = JSON.parse(this.#engine.outline());
     this.#bar.showControls(this.#outline.controls);
     this.#draw({ isInput: true });
+    this.#announce(delay);
+  }
+
+  /** @param {number} [delay] in seconds */
+  #announce(delay = 0) {
     clearTimeout(this.#announcement);
     this.#announcement = window.setTimeout(() => { this.#live.textContent = this.#text; }, 300 + 1000 * delay);
   }
@@ -297,11 +309,12 @@ export class Figure {
     this.#respond();
   }
 
-  /** @param {number} steps */
-  #step(steps) {
-    this.setPlaying(false);
-    this.#seek(this.#time + steps * KEY_STEP * (this.#outline.until - this.#outline.from));
-    this.#respond();
+  /** Pauses at the time that the reader has chosen. @param {number} time */
+  #scrub(time) {
+    this.#isTouched = true;
+    if (this.#isPlaying) this.setPlaying(false);
+    this.#seek(time);
+    this.#announce();
   }
 
   /** @param {number} control @param {number} option */

@@ -11,12 +11,11 @@ export const PALETTE = {
   now: ['#e0a310', '#f4c550'],
   leader: ['#8a5f00', '#f4c550'],
 };
+export const ROLES = [...Object.keys(PALETTE), 'ink', 'muted', 'surface'];
 
 /** @param {number} theme */
 const variables = (theme) => Object.entries(PALETTE).map(([role, values]) => `--${role}: var(--switchyard-${role}, ${values[theme]});`).join('');
-const paints = [...Object.keys(PALETTE), 'ink', 'muted', 'surface']
-  .map((role) => `.fill-${role} { fill: var(--${role}) } .stroke-${role} { stroke: var(--${role}) }`)
-  .join('\n');
+const paints = ROLES.map((role) => `.fill-${role} { fill: var(--${role}) } .stroke-${role} { stroke: var(--${role}) }`).join('\n');
 
 export const STYLE = `
 * { box-sizing: border-box }
@@ -53,13 +52,27 @@ text { paint-order: stroke; white-space: pre }
 .changed { stroke: var(--ink); stroke-width: 2px; stroke-opacity: 1 }
 @keyframes appear { from { opacity: 0 } }
 button { padding: 0; border: 0; font: inherit; color: inherit; background: none; cursor: pointer; touch-action: manipulation }
-.targets button { position: absolute; border-radius: 8px; -webkit-tap-highlight-color: transparent }
+.targets button { position: absolute; z-index: 1; border-radius: 8px; -webkit-tap-highlight-color: transparent }
 .targets button::after {
   content: attr(data-action); display: none; position: absolute; top: calc(100% - 8px); left: 50%; translate: -50%; padding: 4px 10px; border-radius: 6px;
   font-size: 13px; font-weight: 600; white-space: nowrap; color: var(--surface); background: var(--ink); pointer-events: none;
 }
-.targets button:focus-visible { z-index: 1; &::after { display: block } }
-@media (hover: hover) { .targets button:hover { z-index: 1; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
+.targets button:focus-visible { z-index: 2; &::after { display: block } }
+@media (hover: hover) { .targets button:hover { z-index: 2; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
+
+.plot, .timeline { touch-action: pan-y pinch-zoom; -webkit-user-select: none; user-select: none; -webkit-tap-highlight-color: transparent }
+.plot { position: absolute; cursor: ew-resize }
+.plot::after, .timeline::after { content: ''; position: absolute; inset: 0 -12px }
+.timeline { flex: none; position: relative; height: 44px; margin: -22px var(--padding); cursor: pointer }
+.timeline::before, .played, .thumb { content: ''; position: absolute; inset: 21px 0 20px; border-radius: 2px; pointer-events: none }
+.timeline::before { background: var(--line) }
+.played { background: var(--now); transform: scaleX(var(--part)); transform-origin: left }
+.thumb { left: -100%; width: 100%; transform: translateX(calc(100% * var(--part))) }
+.thumb::before { content: ''; position: absolute; top: -5px; right: -6px; width: 11px; height: 11px; border: 1px solid var(--leader); border-radius: 50%; background: var(--now) }
+.timeline:hover .thumb::before { scale: 1.25 }
+:focus-visible ~ .thumb::before { outline: 2px solid var(--baseline); outline-offset: 2px }
+/* These lie on top of the timeline's touch area. */
+.play, .action, .open, .switch { position: relative }
 
 .bar { flex: none; display: flex; align-items: center; gap: 0 20px; height: 54px; padding: 0 var(--padding) 0 calc(var(--padding) - 14px); border-top: 1px solid var(--line); white-space: nowrap }
 .bar svg { flex: none; width: 16px; height: 16px }

@@ -33,11 +33,21 @@ export interface Target {
   action: string;
 }
 
+/** The part of a drawing that has a time axis. */
+export interface Plot {
+  left: number;
+  width: number;
+  bottom: number;
+  from: number;
+  until: number;
+}
+
 export interface Changes {
   headline: string;
   detail: string;
   alt: string;
   clock: string;
+  plot: Plot | null;
   hint: string;
   button: string | null;
   shapes: Shape[];

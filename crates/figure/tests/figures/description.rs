@@ -87,7 +87,7 @@ fn the_manual_lists_the_settings_that_work() {
 fn the_examples_in_the_manual_are_valid() {
     let examples = figures_in(include_str!("../../../../docs/reference/figures.md"));
     let described: Vec<_> = examples.iter().filter(|example| !Figure::is_shared(example)).collect();
-    assert_eq!(described.len(), 3);
+    assert_eq!(described.len(), 4);
     for example in described {
         Figure::new(example).unwrap();
     }

@@ -1,0 +1,31 @@
+// The time slider, which lies on the line above the bar and so takes no room of its own.
+
+import { html } from './dom.js';
+import { watchDrags } from './drag.js';
+
+/** How many presses of an arrow key it takes to get through a figure. */
+const STEPS = 60;
+
+export class Timeline {
+  // Only for the keyboard and screen readers. On iOS, a native slider ignores a touch that misses its thumb.
+  #input = html('input', { class: 'unseen', type: 'range', max: `${STEPS}`, 'aria-label': 'Time' });
+  element = html('div', { class: 'timeline' }, this.#input, html('span', { class: 'played' }), html('span', { class: 'thumb' }));
+
+  /**
+   * @param {(part: number) => void} scrub gets a part of the whole, from 0 to 1
+   * @param {() => void} pause
+   */
+  constructor(scrub, pause) {
+    watchDrags(this.element, scrub);
+    this.#input.oninput = () => scrub(this.#input.valueAsNumber / STEPS);
+    // A screen reader would otherwise read out every tick of the clock.
+    this.#input.onfocus = pause;
+  }
+
+  /** @param {number} part @param {string} clock */
+  show(part, clock) {
+    this.element.style.setProperty('--part', `${part}`);
+    this.#input.valueAsNumber = Math.round(part * STEPS);
+    this.#input.setAttribute('aria-valuetext', clock);
+  }
+}
