@@ -21,9 +21,6 @@
     :host([controls=none]) { --height: 440px }
     :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
     :host([figure]) div { background: none; pointer-events: none }
-    section { height: 370px }
-    @container (width < 760px) { section { height: calc(322px + max(var(--controls), 1) * 48px) } }
-    @container (width < 600px) { section { height: calc(414px + var(--controls) * 48px) } }
     :host([figure]) button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
@@ -38,6 +35,11 @@
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
+  /** A container query can't use a variable, and Safari's ignore `zoom`. @param {number} scale */
+  const figureStyle = (scale) => `
+    section { --scale: ${scale}; height: calc(var(--rows) * ${scale}); --rows: 370px }
+    @container (width < ${760 * scale}px) { section { --rows: calc(322px + max(var(--controls), 1) * 48px) } }
+    @container (width < ${600 * scale}px) { section { --rows: calc(414px + var(--controls) * 48px) } }`;
 
   /** @type {Set<SwitchYard>} */
   const yards = new Set();
@@ -56,6 +58,7 @@
 
     #root = this.attachShadow({ mode: 'open' });
     #sheet = new CSSStyleSheet();
+    #figureSheet = new CSSStyleSheet();
     #section = add('section', this.#root);
     #still = add('slot', this.#root, { hidden: true, onslotchange: () => this.#update() });
     #box = add('div', this.#root);
@@ -125,7 +128,7 @@
       for (const [name, value] of Object.entries(this)) {
         if (ATTRIBUTES.includes(name) && Reflect.deleteProperty(this, name)) Reflect.set(this, name, value);
       }
-      this.#root.adoptedStyleSheets = [this.#sheet];
+      this.#root.adoptedStyleSheets = [this.#sheet, this.#figureSheet];
       this.#sheet.replaceSync(STYLE);
       this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Failed to load ${this.#poster.src}. Check the src and poster attributes.`));
       yards.add(this);
@@ -189,7 +192,8 @@
       if (!yards.has(this)) return;
       const settings = this.#read();
       const { figure, width, height, theme, controls, site, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { zoom: figure && !invalid ? settings.scale : '', width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
+      this.#figureSheet.replaceSync(figureStyle((!invalid && +settings.scale) || 1));
       this.#section.style.height = height;
       this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
       this.#box.style.colorScheme = theme;

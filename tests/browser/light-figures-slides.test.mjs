@@ -39,7 +39,7 @@ async function press(page, keys) {
 }
 
 test('a scaled figure follows the mouse and the keyboard through time', async (t) => {
-  const { page, errors } = await visitHost(t, post('figure="gantt" scale="1.25"'), { drawEveryFrame: true, settings: { viewport: { width: 1000, height: 600 } } });
+  const { page, errors } = await visitHost(t, post('figure="gantt" scale="1.25"'), { drawEveryFrame: true, settings: { viewport: { width: 1016, height: 600 } } });
   const [from, to] = [await across(page.locator('.stroke-now'), 0.5), await across(page.locator('text', { hasText: '01:00' }), 0.5)];
   await press(page, ['Tab', 'End']);
   await untilNear(page, 150);
@@ -52,7 +52,8 @@ test('a scaled figure follows the mouse and the keyboard through time', async (t
   await page.mouse.up();
   await untilNear(page, 60);
   assert.equal((await state(page)).playing, false);
-  assert.deepEqual(await page.locator('switch-yard').boundingBox(), { x: 8, y: 8, width: 984, height: 370 * 1.25 });
+  assert.equal((await page.locator('.play').boundingBox())?.width, 44 * 1.25);
+  assert.deepEqual(await page.locator('.card').boundingBox(), { x: 8, y: 8, width: 1000, height: 370 * 1.25 });
   await page.locator('switch-yard').evaluate((figure) => figure.setAttribute('scale', 'big'));
   await page.getByRole('alert').getByText('scale="big" must be a number').waitFor();
   assert.deepEqual(errors, []);

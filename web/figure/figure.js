@@ -104,7 +104,7 @@ export class Figure {
     this.#showStatus = showStatus;
     const root = section.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [style, this.#dimming];
-    root.append(this.#card);
+    root.append(html('div', { class: 'scaled' }, this.#card));
     shareKeys(root);
   }
 

@@ -20,6 +20,8 @@ const paints = ROLES.map((role) => `.fill-${role} { fill: var(--${role}) } .stro
 export const STYLE = `
 * { box-sizing: border-box }
 [hidden] { display: none !important }
+:host { overflow: clip; direction: ltr }
+.scaled { container-type: inline-size; width: calc(100% / var(--scale, 1)); height: calc(100% / var(--scale, 1)); scale: var(--scale); transform-origin: 0 0 }
 .card {
   ${variables(0)}
   --ink: var(--switchyard-ink, var(--text));
@@ -28,7 +30,7 @@ export const STYLE = `
   --line: color-mix(in srgb, var(--ink) 15%, var(--surface));
   --padding: 24px;
   contain: strict; display: flex; flex-direction: column; height: 100%; border: 1px solid var(--line); border-radius: 12px;
-  color: var(--ink); background: var(--surface); direction: ltr; text-align: left; white-space: normal;
+  color: var(--ink); background: var(--surface); text-align: left; white-space: normal;
   font-size: 14px; font-weight: 400; font-style: normal; line-height: 1.25; letter-spacing: normal; text-indent: 0; text-transform: none;
 }
 .dark { ${variables(1)} }

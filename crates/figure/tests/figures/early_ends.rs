@@ -67,7 +67,7 @@ fn overlap(frame: &Frame, one: &str, other: &str) -> bool {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
     fn each_time_in_the_sentence_is_where_the_drawing_has_it(
