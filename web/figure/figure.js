@@ -56,7 +56,7 @@ export class Figure {
   #sentence = html('div', { class: 'sentence' });
   #live = html('div', { class: 'unseen', role: 'status' });
   #drawing = new Drawing((action) => this.#act(action), (time) => this.#scrub(time));
-  #timeline = new Timeline((part) => this.#scrub(this.#outline.from + part * this.#length), () => this.setPlaying(false));
+  #timeline = new Timeline((part) => this.#scrub((1 - part) * this.#outline.from + part * this.#outline.until), () => this.setPlaying(false));
   #bar = new Bar({
     toggle: () => this.#toggle(),
     choose: (control, option) => this.#choose(control, option),
@@ -106,10 +106,6 @@ export class Figure {
     root.adoptedStyleSheets = [style, this.#dimming];
     root.append(html('div', { class: 'scaled' }, this.#card));
     shareKeys(root);
-  }
-
-  get #length() {
-    return this.#outline.until - this.#outline.from;
   }
 
   /** Follows the element's attributes and the page's theme. @param {Record<string, string>} settings */
@@ -270,7 +266,7 @@ export class Figure {
     this.#drawing.setMoving(isMoving || isInput);
     this.#drawing.apply(changes, isInput && reducedMotion.matches);
     this.#bar.apply(changes);
-    this.#timeline.show((this.#time - this.#outline.from) / this.#length, changes.clock);
+    this.#timeline.show(this.#time, this.#outline, changes);
     const { headline, detail } = changes;
     if (`${headline} ${detail}` === this.#text) return;
     this.#text = `${headline} ${detail}`;

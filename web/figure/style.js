@@ -69,8 +69,8 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .timeline::before, .played, .thumb { content: ''; position: absolute; inset: 21px 0 20px; border-radius: 2px; pointer-events: none }
 .timeline::before { background: var(--line) }
 .played { background: var(--now); transform: scaleX(var(--part)); transform-origin: left }
-.thumb { left: -100%; width: 100%; transform: translateX(calc(100% * var(--part))) }
-.thumb::before { content: ''; position: absolute; top: -5px; right: -6px; width: 11px; height: 11px; border: 1px solid var(--leader); border-radius: 50%; background: var(--now) }
+.thumb { transform: translateX(calc(100% * var(--part))) }
+.thumb::before { content: ''; position: absolute; top: -5px; left: -6.5px; width: 11px; height: 11px; border: 1px solid var(--leader); border-radius: 50%; background: var(--now) }
 .timeline:hover .thumb::before { scale: 1.25 }
 :focus-visible ~ .thumb::before { outline: 2px solid var(--baseline); outline-offset: 2px }
 /* These lie on top of the timeline's touch area. */

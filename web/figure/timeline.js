@@ -3,6 +3,8 @@
 import { html } from './dom.js';
 import { watchDrags } from './drag.js';
 
+/** @import { Changes, Outline } from './types.js' */
+
 /** How many presses of an arrow key it takes to get through a figure. */
 const STEPS = 60;
 
@@ -22,8 +24,13 @@ export class Timeline {
     this.#input.onfocus = pause;
   }
 
-  /** @param {number} part @param {string} clock */
-  show(part, clock) {
+  /** @param {number} time @param {Outline} outline @param {Changes} changes */
+  show(time, { from, until }, { clock, plot }) {
+    const part = (time - from) / (until - from);
+    // Below a time axis, the thumb lines up with the "now" line. The axis of a shared run starts earlier than the slider.
+    const skipped = plot ? (plot.width * (from - plot.from)) / (plot.until - plot.from) : 0;
+    this.element.style.transform = plot ? `translateX(${plot.left + skipped}px)` : '';
+    this.element.style.width = plot ? `${plot.width - skipped}px` : '';
     this.element.style.setProperty('--part', `${part}`);
     this.#input.valueAsNumber = Math.round(part * STEPS);
     this.#input.setAttribute('aria-valuetext', clock);
