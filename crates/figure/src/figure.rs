@@ -15,6 +15,8 @@ use crate::words::Window;
 
 /// How many seconds a figure takes to play, unless it plays in real time.
 const PLAYING_SECS: f64 = 15.0;
+/// How many copies of its run a figure keeps, so that scrubbing replays only a short part of it.
+const SNAPSHOTS: u64 = 12;
 /// The default length of a Raft figure.
 pub(crate) const RAFT_LENGTH: SimDuration = SimDuration::from_secs(20);
 
@@ -46,6 +48,8 @@ pub struct Figure {
     actions: Vec<Intervention>,
     start: World,
     run: Run,
+    /// The run at evenly spaced times from the start of the window, as far as it has been played.
+    snapshots: Vec<Run>,
     outlook: Outlook,
     /// The options of the time limit's slider that let the job start early and finish.
     fitting: Option<RangeInclusive<usize>>,
@@ -95,6 +99,7 @@ impl Figure {
             actions: script.clone(),
             script,
             run: Run::new(start.clone()),
+            snapshots: Vec::new(),
             start,
             outlook: Outlook::new(own, None),
             fitting: None,
@@ -198,8 +203,15 @@ impl Figure {
     /// The cluster at the time `at`, or at the nearest time that the figure covers.
     pub fn seek(&mut self, at: SimTime) -> &World {
         let at = at.clamp(self.window.from, self.window.until);
-        if at < self.run.world.now() {
-            self.run = Run::new(self.start.clone());
+        let now = self.run.world.now();
+        let nearest = self.snapshots.iter().rfind(|run| run.world.now() <= at);
+        if let Some(run) = nearest.filter(|run| at < now || now < run.world.now()) {
+            self.run = run.clone();
+        }
+        let due = (self.snapshots.len() as u64..SNAPSHOTS).map(|index| self.window.part(index, SNAPSHOTS));
+        for time in due.take_while(|time| *time <= at) {
+            self.run.advance(time, &self.actions);
+            self.snapshots.push(self.run.clone());
         }
         self.run.advance(at, &self.actions);
         &self.run.world
@@ -252,6 +264,7 @@ impl Figure {
 
     fn look_ahead(&mut self) {
         self.run = Run::new(self.start.clone());
+        self.snapshots.clear();
         self.outlook.own = self.outcome(self.start.clone());
     }
 
