@@ -91,12 +91,12 @@ test('a figure’s URL fills a frame under the documented policy, and takes only
   const prepare = (/** @type {Page} */ page) => page.route('**/figure/index.html', async (route) => {
     await route.fulfill({ body: await (await fetch(route.request().url())).text(), contentType: 'text/html', headers: { 'Content-Security-Policy': policy } });
   });
-  const keys = new URLSearchParams({ figure: 'gantt', jobs: 'runs=1h; runs=1h yours name=<i>Mine</i>', controls: 'backfill', scale: '1.25', 'color-running': '#008080' });
+  const keys = new URLSearchParams({ figure: 'gantt', jobs: 'runs=1h; runs=1h yours name=<i>Mine</i>', controls: 'backfill', scale: '1.25', 'color-running': '#008080', 'color-surface': 'ivory' });
   const url = `${site}figure/index.html#${keys}`;
   const { page, errors } = await visitHost(t, `${DECK}<iframe src="${url}" width="800" height="500" frameborder="0"></iframe>`, { prepare, drawEveryFrame: true, settings: STILL });
   const frame = page.frameLocator('iframe');
   await frame.getByText('<i>Mine</i> started at 00:00.').waitFor();
-  assert.deepEqual(await frame.locator('.card').boundingBox(), await page.locator('iframe').boundingBox());
+  assert.deepEqual(await frame.locator('.card:not(.dark)').boundingBox(), await page.locator('iframe').boundingBox());
   assert.equal(await frame.locator('rect.fill-running').first().evaluate((bar) => getComputedStyle(bar).fill), 'rgb(0, 128, 128)');
   await frame.getByRole('switch').click();
   await page.waitForFunction(() => document.activeElement === document.body);

@@ -18,6 +18,8 @@ import { colorWords, watchWords } from './words.js';
 const HOLD_SECONDS = 4;
 /** When more figures than this are running, they take turns, so that the page stays responsive. */
 const DRAWN_PER_FRAME = 3;
+/** A sentence with more characters than this gets a smaller font, because its box can't grow. */
+const LONG_SENTENCE = 125;
 
 const style = new CSSStyleSheet();
 style.replaceSync(STYLE);
@@ -270,7 +272,8 @@ export class Figure {
     const { headline, detail } = changes;
     if (`${headline} ${detail}` === this.#text) return;
     this.#text = `${headline} ${detail}`;
-    this.#sentence.replaceChildren(html('p', {}, html('b', headline.endsWith('.') ? { class: 'stop' } : {}, headline), ` ${detail}`));
+    const bold = html('b', headline.endsWith('.') ? { class: 'stop' } : {}, headline);
+    this.#sentence.replaceChildren(html('p', this.#text.length > LONG_SENTENCE ? { class: 'long' } : {}, bold, ` ${detail}`));
   }
 
   /** @param {number} time */

@@ -23,12 +23,25 @@ function findMistake(keys) {
   return keys.get('figure') ? '' : 'figure: it is missing; end the URL with a description, such as #figure=raft';
 }
 
+/** The theme that is readable on this background. @param {string} surface */
+function themeOn(surface) {
+  const context = html('canvas').getContext('2d');
+  if (!context) return 'auto';
+  context.fillStyle = surface;
+  context.fillRect(0, 0, 1, 1);
+  const [red, green, , alpha] = context.getImageData(0, 0, 1, 1).data;
+  if (alpha < 128) return 'auto';
+  return red + 2 * green > 1.5 * 255 ? 'light' : 'dark';
+}
+
 function show() {
   const keys = new URLSearchParams(location.hash.slice(1));
   const mistake = findMistake(keys);
   if (mistake) return document.body.replaceChildren(html('p', { role: 'alert' }, html('b', {}, 'This figure’s URL has a mistake.'), html('br'), mistake));
   for (const role of ROLES) document.body.style.setProperty(`--switchyard-${role}`, keys.get(`color-${role}`));
   const attributes = Object.fromEntries([...keys].filter(([key]) => ATTRIBUTES.includes(key)));
+  const surface = keys.get('color-surface');
+  if (surface && (attributes.theme || 'auto') === 'auto') attributes.theme = themeOn(surface);
   document.title = attributes.label || TITLE;
   document.body.replaceChildren(html('switch-yard', { ...attributes, width: '100%', height: '100%' }));
 }

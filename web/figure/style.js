@@ -74,7 +74,7 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .timeline:hover .thumb::before { scale: 1.25 }
 :focus-visible ~ .thumb::before { outline: 2px solid var(--baseline); outline-offset: 2px }
 /* These lie on top of the timeline's touch area. */
-.play, .action, .open, .switch { position: relative }
+.play, .action, .open, .switch > * { position: relative }
 
 .bar { flex: none; display: flex; align-items: center; gap: 0 20px; height: 54px; padding: 0 var(--padding) 0 calc(var(--padding) - 14px); border-top: 1px solid var(--line); white-space: nowrap }
 .bar svg { flex: none; width: 16px; height: 16px }
@@ -113,20 +113,21 @@ input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; bor
 
 /* embed.js reserves the height of these rows before anything has loaded. */
 @container (width < 760px) {
+  .long { font-size: 13px; line-height: 1.15 }
   .bar:has(.control + .control) { flex-wrap: wrap; height: 102px; .controls { display: flex; gap: 20px; order: -1; width: 100%; padding-left: 14px } }
 }
 @container (width < 900px) { .bar:has(.control + .control) .hint { display: none } }
 @container (width < 600px) {
   .card { --padding: 14px }
   .sentence { height: 80px; font-size: 14px }
-  .sentence .stop { display: block }
+  p:not(.long) > .stop { display: block }
   .bar, .bar:has(.control + .control) { flex-wrap: wrap; gap: 0 10px; height: auto; padding-block: 3px 2px }
   .bar .controls, .bar:has(.control + .control) .controls { display: block; order: -1; width: 100%; padding-left: 14px }
   .control { max-width: none; height: 48px; justify-content: space-between }
   .play { height: 48px; margin-right: -10px }
   .hint { font-size: 12px }
   .action { flex: 1 1 0; font-size: 13px; white-space: normal; line-height: 1.05 }
-  .action span { padding: 8px 10px }
+  .action span { display: grid; align-content: center; min-height: 30px; padding: 3px 10px }
   .action:not([hidden]) + .hint { display: none }
   .open { font-size: 13px }
 }
