@@ -11,7 +11,7 @@
   const FEW_FRAMES = 3;
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
-  const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until'];
+  const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 'scale'];
   const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label', 'hero', 'hint', 'story'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
@@ -23,9 +23,6 @@
     :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
     :host([hero]) { outline: 0 }
     :host([figure]) div, :host([hero]) div { background: none; pointer-events: none }
-    section { height: 370px }
-    @container (width < 760px) { section { height: calc(322px + max(var(--controls), 1) * 48px) } }
-    @container (width < 600px) { section { height: calc(414px + var(--controls) * 48px) } }
     :host([figure]) button, :host([hero]) div > button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
@@ -40,6 +37,11 @@
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
+  /** A container query can't use a variable, and Safari's ignore `zoom`. @param {number} scale */
+  const figureStyle = (scale) => `
+    section { --scale: ${scale}; height: calc(var(--rows) * ${scale}); --rows: 370px }
+    @container (width < ${760 * scale}px) { section { --rows: calc(322px + max(var(--controls), 1) * 48px) } }
+    @container (width < ${600 * scale}px) { section { --rows: calc(414px + var(--controls) * 48px) } }`;
 
   /** @type {Set<SwitchYard>} */
   const yards = new Set();
@@ -58,6 +60,7 @@
 
     #root = this.attachShadow({ mode: 'open' });
     #sheet = new CSSStyleSheet();
+    #figureSheet = new CSSStyleSheet();
     #section = add('section', this.#root);
     #still = add('slot', this.#root, { hidden: true, onslotchange: () => this.#update() });
     #box = add('div', this.#root);
@@ -132,7 +135,7 @@
       for (const [name, value] of Object.entries(this)) {
         if (ATTRIBUTES.includes(name) && Reflect.deleteProperty(this, name)) Reflect.set(this, name, value);
       }
-      this.#root.adoptedStyleSheets = [this.#sheet];
+      this.#root.adoptedStyleSheets = [this.#sheet, this.#figureSheet];
       this.#sheet.replaceSync(STYLE);
       this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Failed to load ${this.#poster.src}. Check the src and poster attributes.`));
       yards.add(this);
@@ -174,6 +177,7 @@
       }
       check('seed', /^\d*$/.test(settings.seed), 'a non-negative integer');
       check('t', +settings.t >= 0 || !!settings.figure, 'a number of seconds');
+      check('scale', !settings.scale || (+settings.scale >= 0.5 && +settings.scale <= 4), 'a number from 0.5 to 4');
       check('state', /^$|=|^https?:/.test(settings.state), 'a Switchyard link or its fragment');
       for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} is not an attribute. Use state="${name}=…" instead.`;
       for (const name of ['width', 'height']) {
@@ -205,6 +209,7 @@
       if (settings.addOn === 'hero') settings.controls = 'none';
       const { figure, addOn, width, height, theme, controls, site, label, invalid = '' } = settings;
       Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || (addOn === 'hero' ? '' : 'clamp(360px, 95svh, var(--height))') });
+      this.#figureSheet.replaceSync(figureStyle((!invalid && +settings.scale) || 1));
       this.#section.style.height = height;
       this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
       this.#box.style.colorScheme = theme;

@@ -69,7 +69,7 @@ export default class Hero {
     this.#parts = parts;
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(STYLE);
-    parts.root.adoptedStyleSheets = [parts.root.adoptedStyleSheets[0], sheet, this.#pins.sheet];
+    parts.root.adoptedStyleSheets = [...parts.root.adoptedStyleSheets, sheet, this.#pins.sheet];
     for (const [index, role] of ROLES.entries()) this.#probes[index].style.color = `var(--switchyard-${role})`;
     this.#figure.append(this.#poster, this.#still, this.#pins.stems, this.#pins.slot, this.#hint, ...this.#probes);
     parts.stage.after(this.#figure);
@@ -128,7 +128,7 @@ export default class Hero {
     this.#children.disconnect();
     this.#figure.remove();
     stage.classList.remove('live');
-    root.adoptedStyleSheets = [root.adoptedStyleSheets[0]];
+    root.adoptedStyleSheets = root.adoptedStyleSheets.slice(0, -2);
   }
 
   /** @param {number[] | null} at in shares of the scene, or null for any busy node */

@@ -11,16 +11,17 @@ export const PALETTE = {
   now: ['#e0a310', '#f4c550'],
   leader: ['#8a5f00', '#f4c550'],
 };
+export const ROLES = [...Object.keys(PALETTE), 'ink', 'muted', 'surface'];
 
 /** @param {number} theme */
 const variables = (theme) => Object.entries(PALETTE).map(([role, values]) => `--${role}: var(--switchyard-${role}, ${values[theme]});`).join('');
-const paints = [...Object.keys(PALETTE), 'ink', 'muted', 'surface']
-  .map((role) => `.fill-${role} { fill: var(--${role}) } .stroke-${role} { stroke: var(--${role}) }`)
-  .join('\n');
+const paints = ROLES.map((role) => `.fill-${role} { fill: var(--${role}) } .stroke-${role} { stroke: var(--${role}) }`).join('\n');
 
 export const STYLE = `
 * { box-sizing: border-box }
 [hidden] { display: none !important }
+:host { overflow: clip; direction: ltr }
+.scaled { container-type: inline-size; width: calc(100% / var(--scale, 1)); height: calc(100% / var(--scale, 1)); scale: var(--scale); transform-origin: 0 0 }
 .card {
   ${variables(0)}
   --ink: var(--switchyard-ink, var(--text));
@@ -29,7 +30,7 @@ export const STYLE = `
   --line: color-mix(in srgb, var(--ink) 15%, var(--surface));
   --padding: 24px;
   contain: strict; display: flex; flex-direction: column; height: 100%; border: 1px solid var(--line); border-radius: 12px;
-  color: var(--ink); background: var(--surface); direction: ltr; text-align: left; white-space: normal;
+  color: var(--ink); background: var(--surface); text-align: left; white-space: normal;
   font-size: 14px; font-weight: 400; font-style: normal; line-height: 1.25; letter-spacing: normal; text-indent: 0; text-transform: none;
 }
 .dark { ${variables(1)} }
@@ -53,13 +54,27 @@ text { paint-order: stroke; white-space: pre }
 .changed { stroke: var(--ink); stroke-width: 2px; stroke-opacity: 1 }
 @keyframes appear { from { opacity: 0 } }
 button { padding: 0; border: 0; font: inherit; color: inherit; background: none; cursor: pointer; touch-action: manipulation }
-.targets button { position: absolute; border-radius: 8px; -webkit-tap-highlight-color: transparent }
+.targets button { position: absolute; z-index: 1; border-radius: 8px; -webkit-tap-highlight-color: transparent }
 .targets button::after {
   content: attr(data-action); display: none; position: absolute; top: calc(100% - 8px); left: 50%; translate: -50%; padding: 4px 10px; border-radius: 6px;
   font-size: 13px; font-weight: 600; white-space: nowrap; color: var(--surface); background: var(--ink); pointer-events: none;
 }
-.targets button:focus-visible { z-index: 1; &::after { display: block } }
-@media (hover: hover) { .targets button:hover { z-index: 1; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
+.targets button:focus-visible { z-index: 2; &::after { display: block } }
+@media (hover: hover) { .targets button:hover { z-index: 2; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
+
+.plot, .timeline { touch-action: pan-y pinch-zoom; -webkit-user-select: none; user-select: none; -webkit-tap-highlight-color: transparent }
+.plot { position: absolute; cursor: ew-resize }
+.plot::after, .timeline::after { content: ''; position: absolute; inset: 0 -12px }
+.timeline { flex: none; position: relative; height: 44px; margin: -22px var(--padding); cursor: pointer }
+.timeline::before, .played, .thumb { content: ''; position: absolute; inset: 21px 0 20px; border-radius: 2px; pointer-events: none }
+.timeline::before { background: var(--line) }
+.played { background: var(--now); transform: scaleX(var(--part)); transform-origin: left }
+.thumb { transform: translateX(calc(100% * var(--part))) }
+.thumb::before { content: ''; position: absolute; top: -5px; left: -6.5px; width: 11px; height: 11px; border: 1px solid var(--leader); border-radius: 50%; background: var(--now) }
+.timeline:hover .thumb::before { scale: 1.25 }
+:focus-visible ~ .thumb::before { outline: 2px solid var(--baseline); outline-offset: 2px }
+/* These lie on top of the timeline's touch area. */
+.play, .action, .open, .switch > * { position: relative }
 
 .bar { flex: none; display: flex; align-items: center; gap: 0 20px; height: 54px; padding: 0 var(--padding) 0 calc(var(--padding) - 14px); border-top: 1px solid var(--line); white-space: nowrap }
 .bar svg { flex: none; width: 16px; height: 16px }
@@ -98,20 +113,21 @@ input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; bor
 
 /* embed.js reserves the height of these rows before anything has loaded. */
 @container (width < 760px) {
+  .long { font-size: 13px; line-height: 1.15 }
   .bar:has(.control + .control) { flex-wrap: wrap; height: 102px; .controls { display: flex; gap: 20px; order: -1; width: 100%; padding-left: 14px } }
 }
 @container (width < 900px) { .bar:has(.control + .control) .hint { display: none } }
 @container (width < 600px) {
   .card { --padding: 14px }
   .sentence { height: 80px; font-size: 14px }
-  .sentence .stop { display: block }
+  p:not(.long) > .stop { display: block }
   .bar, .bar:has(.control + .control) { flex-wrap: wrap; gap: 0 10px; height: auto; padding-block: 3px 2px }
   .bar .controls, .bar:has(.control + .control) .controls { display: block; order: -1; width: 100%; padding-left: 14px }
   .control { max-width: none; height: 48px; justify-content: space-between }
   .play { height: 48px; margin-right: -10px }
   .hint { font-size: 12px }
   .action { flex: 1 1 0; font-size: 13px; white-space: normal; line-height: 1.05 }
-  .action span { padding: 8px 10px }
+  .action span { display: grid; align-content: center; min-height: 30px; padding: 3px 10px }
   .action:not([hidden]) + .hint { display: none }
   .open { font-size: 13px }
 }

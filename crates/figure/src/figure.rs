@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use switchyard_link::Link;
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{Names, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Intervention, Scenario, World};
 
 use crate::description::{Attributes, Control, Description, FigureError, Kind, LONGEST, Series, Variable};
@@ -11,10 +11,12 @@ use crate::draw::{self, Scene};
 use crate::frame::{Frame, Size};
 use crate::outlook::{Outcome, Outlook, Run, attempts};
 use crate::scenario;
-use crate::words::{JobNames, Window};
+use crate::words::Window;
 
 /// How many seconds a figure takes to play, unless it plays in real time.
 const PLAYING_SECS: f64 = 15.0;
+/// How many copies of its run a figure keeps, so that scrubbing replays only a short part of it.
+const SNAPSHOTS: u64 = 12;
 /// The default length of a Raft figure.
 pub(crate) const RAFT_LENGTH: SimDuration = SimDuration::from_secs(20);
 
@@ -33,7 +35,7 @@ pub(crate) enum Source {
 pub struct Figure {
     source: Source,
     kind: Kind,
-    names: JobNames,
+    names: Names,
     /// The option that each control is set to.
     chosen: Vec<usize>,
     /// The window before any action of the reader's made it longer.
@@ -46,6 +48,8 @@ pub struct Figure {
     actions: Vec<Intervention>,
     start: World,
     run: Run,
+    /// The run at evenly spaced times from the start of the window, as far as it has been played.
+    snapshots: Vec<Run>,
     outlook: Outlook,
     /// The options of the time limit's slider that let the job start early and finish.
     fitting: Option<RangeInclusive<usize>>,
@@ -65,13 +69,9 @@ impl Figure {
         };
         let window = Window { from: description.from, until };
         let (scenario, start) = build(&adjusted(&description, &chosen)?, until)?;
-        let id = |index: usize| JobId(index as u64 + 1);
-        let jobs = description.jobs.iter().enumerate();
-        let given = jobs.filter_map(|(index, job)| Some((id(index), job.name.clone()?))).collect();
-        let names = JobNames { yours: description.yours().map(id), given };
         let (kind, script, pictured) = (description.kind, description.events.clone(), description.pictured);
         let source = Source::Described(Box::new(description), Box::new(scenario));
-        let mut figure = Figure::of_world(source, kind, start, window, script, names);
+        let mut figure = Figure::of_world(source, kind, start, window, script);
         figure.chosen = chosen;
         figure.pictured = pictured.unwrap_or(figure.pictured);
         figure.compare()?;
@@ -84,9 +84,9 @@ impl Figure {
         mut start: World,
         window: Window,
         script: Vec<Intervention>,
-        names: JobNames,
     ) -> Figure {
         start.stop_checking();
+        let names = start.names().clone();
         let own = Outcome::of(start.clone(), &script, window, kind, names.yours);
         Figure {
             source,
@@ -99,6 +99,7 @@ impl Figure {
             actions: script.clone(),
             script,
             run: Run::new(start.clone()),
+            snapshots: Vec::new(),
             start,
             outlook: Outlook::new(own, None),
             fitting: None,
@@ -202,8 +203,15 @@ impl Figure {
     /// The cluster at the time `at`, or at the nearest time that the figure covers.
     pub fn seek(&mut self, at: SimTime) -> &World {
         let at = at.clamp(self.window.from, self.window.until);
-        if at < self.run.world.now() {
-            self.run = Run::new(self.start.clone());
+        let now = self.run.world.now();
+        let nearest = self.snapshots.iter().rfind(|run| run.world.now() <= at);
+        if let Some(run) = nearest.filter(|run| at < now || now < run.world.now()) {
+            self.run = run.clone();
+        }
+        let due = (self.snapshots.len() as u64..SNAPSHOTS).map(|index| self.window.part(index, SNAPSHOTS));
+        for time in due.take_while(|time| *time <= at) {
+            self.run.advance(time, &self.actions);
+            self.snapshots.push(self.run.clone());
         }
         self.run.advance(at, &self.actions);
         &self.run.world
@@ -256,6 +264,7 @@ impl Figure {
 
     fn look_ahead(&mut self) {
         self.run = Run::new(self.start.clone());
+        self.snapshots.clear();
         self.outlook.own = self.outcome(self.start.clone());
     }
 

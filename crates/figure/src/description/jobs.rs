@@ -72,6 +72,7 @@ impl JobLine {
         (job.at, job.nodes, job.gpus, job.runs, job.limit) =
             (self.at, self.nodes, self.gpus, self.runs, self.limit());
         job.account = self.team.as_deref().unwrap_or(if self.is_yours { "you" } else { "others" }).into();
+        (job.label, job.yours) = (self.name.as_deref().map(Into::into), self.is_yours);
         job.user = job.account.clone();
         job
     }
@@ -80,6 +81,7 @@ impl JobLine {
 pub(super) fn read(text: &str) -> Result<Vec<JobLine>, FigureError> {
     let mut jobs: Vec<JobLine> = Vec::new();
     for (line, fields) in fields::lines("jobs", text)?.into_iter().enumerate() {
+        fields::check_unique("jobs", line, &fields)?;
         let refuse = |key: &str, problem: &str| FigureError::new(&place("jobs", line, key), &problem);
         let (at, runs) = (SimTime::ZERO, SimDuration::ZERO);
         let mut job = JobLine {
