@@ -21,7 +21,7 @@ const IN_HASTE: Duration = Duration::from_millis(40);
 pub(super) struct DayOutlook(pub Option<(u64, Outlook)>);
 
 pub(super) fn advance(
-    (simulation, page): (Res<Simulation>, Res<Page>),
+    (simulation, page, time): (Res<Simulation>, Res<Page>, Res<Time<Real>>),
     mut outlook: NonSendMut<DayOutlook>,
     mut steps: ResMut<ForecastSteps>,
     mut redraw: ResMut<RedrawState>,
@@ -32,7 +32,9 @@ pub(super) fn advance(
         return;
     }
     let (began, playback) = (Instant::now(), &simulation.playback);
-    let budget = if playback.goal.or(playback.seek).is_some() { IN_HASTE } else { BUDGET };
+    // A machine that draws slowly would otherwise take minutes to finish the day.
+    let share = (time.delta() / 4).clamp(BUDGET, IN_HASTE);
+    let budget = if playback.goal.or(playback.seek).is_some() { IN_HASTE } else { share };
     outlook.0.take_if(|(_, outlook)| !outlook.fits(newest));
     let (_, outlook) =
         outlook.0.get_or_insert_with(|| (simulation.run, Outlook::new(&simulation.source.scenario, newest)));
