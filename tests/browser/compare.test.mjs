@@ -90,7 +90,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
     const block = [label, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
     assert.ok(printed.includes(block), `${block} in ${printed}`);
   }
-  await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, SD`));
+  await visited.untilText(new RegExp(`EASY backfill: mean ${tables[0][2][1]}, SD`));
   assert.deepEqual((await save(visited, /^Report/)).split('\n'), written.replace(/ --html [^<]*/, '').split('\n'));
 
   const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), EASY backfill starts job (\d+)/)).map(Number);

@@ -163,20 +163,24 @@ async function cancelInTerminal(session) {
   return digest;
 }
 
-/** Opens a lab from Learn with the mouse, takes a step, and goes back. */
+/**
+ * Opens a lab from Learn with the mouse, takes a step, and goes back.
+ * @param {Session} session
+ * @param {string} name
+ */
 async function browseLabs(session, name) {
   const { engine } = session;
-  const click = async (selector) => {
+  const click = async (/** @type {string} */ selector) => {
     const box = await session.poll(selector, () => engine.evaluate((selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON(), selector), Boolean);
     await engine.move(Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2));
     await engine.click();
   };
-  const untilTitle = (title) => session.poll(title, () => engine.evaluate(() => document.title), (shown) => shown.startsWith(title));
+  const untilTitle = (/** @type {string} */ title) => session.poll(title, () => engine.evaluate(() => document.title), (shown) => shown.startsWith(title));
   await session.act({ show_page: 'learn' });
   await click('.next .gold');
   await session.until('the lab', (state) => state.lab?.ready);
   await click('.steps .gold');
-  await session.until('its second step', (state) => state.lab.step === 'guess');
+  await session.until('its second step', (state) => state.lab?.step === 'guess');
   await takePicture(session, `${name}-lab`);
   await engine.evaluate(() => history.back());
   await untilTitle('Learn');

@@ -129,7 +129,7 @@ test('with mouse and keys', async (t) => {
 
   await t.test('Escape closes what is open, then leaves', async () => {
     await keyboard.press('g');
-    await figure.untilText(/Start here/);
+    await figure.untilText(/Start the lab/);
     await keyboard.press('Escape');
     await figure.untilText(/Kill the leader/);
     assert.equal(await focusOfHost(figure), 'iframe');

@@ -10,6 +10,11 @@ useBrowser();
 
 const HOME = 'Switchyard: a GPU cluster simulator';
 
+/**
+ * @param {import('./harness/visit.mjs').Visit} visited
+ * @param {string} title
+ * @param {RegExp} address
+ */
 async function arrive(visited, title, address) {
   const expected = [title === HOME ? HOME : `${title} – Switchyard`, address.source];
   await visited.page.waitForFunction(([title, address]) => document.title === title && new RegExp(address).test(location.hash), expected)
@@ -17,10 +22,12 @@ async function arrive(visited, title, address) {
   return opened(visited);
 }
 
+/** @type {(visited: import('./harness/visit.mjs').Visit, by: number) => Promise<void>} */
 const go = ({ page }, by) => page.evaluate((by) => history.go(by), by);
 
 test('Back leads from a lab to Learn, and on to the run as it was left', async (t) => {
-  const visited = await visitReady(t);
+  // With settings, the tab has its own list of started labs.
+  const visited = await visitReady(t, { settings: {} });
   await visited.act('pause');
   await visited.act('kill_node');
   const { digest } = await visited.runTo(900);
@@ -36,7 +43,7 @@ test('Back leads from a lab to Learn, and on to the run as it was left', async (
   await go(visited, -1);
   assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
   await go(visited, 2);
-  assert.equal((await arrive(visited, 'Backfill', /step=guess/)).lab.step, 'guess');
+  assert.equal((await arrive(visited, 'Backfill', /step=guess/)).lab?.step, 'guess');
   assertNoErrors(visited);
 });
 

@@ -16,7 +16,7 @@ const PAUSED = 'v=1&scene=cluster&paused=1';
 const BACKFILL = JSON.parse(readFileSync(new URL('../../traces/labs/backfill.json', import.meta.url), 'utf8'));
 
 /** A link to a lab that has `text` wherever an author can write. */
-function labWith(text) {
+function labWith(/** @type {string} */ text) {
   const answers = [{ text: `1 ${text}`, reply: `Yes. ${text}` }, { text: `2 ${text}`, reply: `No. ${text}` }];
   const steps = [
     { id: 'guess', text: `${text}? ${text}`, start_at: '10 min', answers, point: [[{ node: 0 }, text]] },
@@ -30,6 +30,7 @@ test('captions and terminal output can be selected, found and copied, and so can
   const visited = await visitReady(t, { hash: `${PAUSED}&tab=terminal` });
   const { page } = visited;
   const copied = await page.evaluateHandle(() => {
+    /** @type {(string | null)[]} */
     const all = [];
     addEventListener('copy', (event) => setTimeout(() => event.defaultPrevented || all.push(String(getSelection()).trim())), true);
     return all;
@@ -43,7 +44,7 @@ test('captions and terminal output can be selected, found and copied, and so can
     await visited.frames(3);
     assert.ok((await copied.jsonValue()).at(-1)?.startsWith(text), text);
   }
-  assert.ok(await page.evaluate(() => window.find('watch it recover', false, false, true) && getSelection().anchorNode.parentElement.checkVisibility({ opacityProperty: true })));
+  assert.ok(await page.evaluate(() => Object(window).find('watch it recover', false, false, true) && getSelection()?.anchorNode?.parentElement?.checkVisibility({ opacityProperty: true })));
 
   await visited.act({ enter: 'sacct' });
   await visited.fill('Command line', 'help\n');
@@ -94,6 +95,7 @@ test('other alphabets are laid out properly, and the browser draws them where te
     await visited.shot('other-alphabets');
     // The lab's title is painted. Blanks or question marks would look the same for the first two.
     const clip = await page.locator('p.mirror', { hasText: text }).boundingBox();
+    assert.ok(clip);
     pictures.add((await page.screenshot({ clip })).toString('base64'));
   }
   assert.equal(pictures.size, 3);
@@ -103,14 +105,14 @@ test('other alphabets are laid out properly, and the browser draws them where te
 test('markup in a link, a lab or a command stays text under the documented policy', PUBLISHED, async (t) => {
   const markup = '"><i onclick=x()>&lt;';
   const [policy] = documented('Content security policy');
-  const headers = (_, address) => ({ 'Content-Security-Policy': policy.replaceAll('https://example.org/switchyard/', address).replaceAll('\n', ' ') });
+  const headers = (/** @type {string} */ _, /** @type {string} */ address) => ({ 'Content-Security-Policy': policy.replaceAll('https://example.org/switchyard/', address).replaceAll('\n', ' ') });
   const { address } = await ownServer(t, { headers });
   const { page, errors } = await preparedTab(t);
   await page.route('**/labs/index.json', (route) => route.fulfill({ json: [{ name: markup, title: markup, about: markup, chapter: 'Raft' }] }));
   await page.route('**/labs/glossary.json', (route) => route.fulfill({ json: [[markup, markup, markup]] }));
   await page.goto(`${address}#${labWith(markup)}`);
   const visited = new Visit(page, errors);
-  const showsIn = async (...selectors) => {
+  const showsIn = async (/** @type {string[]} */ ...selectors) => {
     for (const selector of selectors) await page.locator(selector, { hasText: markup }).first().waitFor();
     assert.equal(await page.locator('i, [onclick]').count(), 0);
   };
@@ -129,19 +131,20 @@ test('markup in a link, a lab or a command stays text under the documented polic
   await visited.press('Glossary');
   await showsIn('dt', 'dd a');
   await visited.act({ show_page: 'scenes' });
-  await page.waitForFunction(() => document.querySelector('.scenes img')?.naturalWidth > 0);
+  await page.waitForFunction(() => document.querySelector('.scenes')?.querySelector('img')?.naturalWidth);
   assertNoErrors(visited);
 });
 
 test('an exported picture has its caption', async (t) => {
   const visited = await visitReady(t, { hash: PAUSED, drawEveryFrame: true, settings: { viewport: { width: 640, height: 360 }, colorScheme: 'dark' } });
   const box = await visited.page.locator('.caption h2').boundingBox();
+  assert.ok(box);
   const download = visited.page.waitForEvent('download');
   for (const intent of ['open', { save: 'scene' }]) await visited.act({ export: intent });
   const { data, width } = PNG.sync.read(readFileSync(await (await download).path()));
   let ink = 0;
   for (let y = Math.ceil(box.y); y < box.y + box.height; y += 1) {
-    for (let x = Math.ceil(box.x); x < box.x + box.width; x += 1) ink += data[4 * (y * width + x)] > 128;
+    for (let x = Math.ceil(box.x); x < box.x + box.width; x += 1) ink += Number(data[4 * (y * width + x)] > 128);
   }
   assert.ok(ink > 0.1 * box.width * box.height, `${ink} light pixels`);
 });
@@ -159,7 +162,7 @@ test('axe-core finds nothing, and no text is cut off, from a phone to 4K', async
   for (const link of links) {
     await openLink(visited, `v=1&${link}`);
     // The second size is a laptop at 200% zoom.
-    for (const [width, height, colorScheme] of [[360, 640, 'light'], [640, 360, 'dark'], [3840, 2160, 'light']]) {
+    for (const [width, height, colorScheme] of /** @type {const} */ ([[360, 640, 'light'], [640, 360, 'dark'], [3840, 2160, 'light']])) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme });
       await visited.frames(10);

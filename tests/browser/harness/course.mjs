@@ -42,6 +42,14 @@ async function inspect({ hasDiagram, isFigure }) {
     app.switchyard_state();
     await window.nextFrame?.();
   }
+  // The browser only measures HTML when it paints, which it may not have done between these hurried frames.
+  for (let paint = 0; paint < 3 && isFigure && document.querySelector('[data-block="worksheet"][tabindex]'); paint += 1) {
+    await new Promise((resolve) => new ResizeObserver(resolve).observe(document.body));
+    for (let frame = 0; frame < 3; frame += 1) {
+      app.switchyard_control('reveal', '', '');
+      await window.nextFrame?.();
+    }
+  }
   const regions = [...document.querySelectorAll('#controls > *')];
   /** @param {string} name */
   const region = (name) => regions.find((one) => one.ariaLabel === name);
