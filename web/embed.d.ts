@@ -24,6 +24,8 @@ export interface Attributes {
   src?: string | null;
   /** Sandboxes the frame with `allow-scripts` and any tokens listed here. */
   sandbox?: boolean | string | null;
+  /** Returns the keys to the slide deck after each click. In reveal.js, this is automatic. */
+  slides?: boolean | string | null;
   /** The title on the poster, which is also the accessible name. */
   label?: string | null;
   /** Draws a light figure instead of the 3D app. The attributes below describe its cluster. */

@@ -11,7 +11,7 @@
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
   const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until'];
-  const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
+  const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'slides', 'label'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const NEEDS_SERVER = 'A light figure needs a web server. From disk, it shows the <img> inside the element.';
@@ -54,18 +54,27 @@
   class SwitchYard extends HTMLElement {
     static observedAttributes = ATTRIBUTES;
 
+    static {
+      // A deck may have rescaled its slides.
+      let timer = 0;
+      for (const type of ['resize', 'transitionend']) addEventListener(type, () => {
+        clearTimeout(timer);
+        timer = window.setTimeout(() => { for (const yard of yards) if (yard.#frame) yard.#update(); }, 200);
+      });
+    }
+
     #root = this.attachShadow({ mode: 'open' });
     #sheet = new CSSStyleSheet();
     #section = add('section', this.#root);
     #still = add('slot', this.#root, { hidden: true, onslotchange: () => this.#update() });
     #box = add('div', this.#root);
     #stage = add('div', this.#box);
-    #button = add('button', this.#box, { onclick: () => this.load().catch(() => {}) });
+    #button = add('button', this.#box, { onclick: () => this.load().catch(() => {}), onmousedown: () => !this.#settings.slides });
     #poster = add('img', this.#button, { alt: '', loading: 'lazy' });
     #bar = add('span', this.#button);
     #label = add('strong', this.#bar);
     #action = add('b', this.#bar);
-    #size = add('small', this.#bar, { textContent: 'Downloads about 4 MB' });
+    #size = add('small', this.#bar, { textContent: 'Downloads about 6 MB' });
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
     // Takes the focus after Esc. Its transition reports each change of the host's text colour.
     #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
@@ -177,6 +186,8 @@
       settings.site = (settings.disk ?? site.origin) + site.pathname;
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
       settings.origin = settings.sandbox || settings.disk || origin === 'null' ? '*' : site.origin;
+      settings.slides = this.matches('[slides], .reveal > .slides *') ? '1' : '';
+      settings.displayScale = Math.min(Math.max(this.getBoundingClientRect().width / this.offsetWidth || 1, 1), 4).toFixed(2);
       // Light text means a dark page.
       const [, red, green] = getComputedStyle(this.#exit).borderColor.split(' ');
       if (settings.theme === 'auto') settings.theme = +red + 2 * +green > 1.5 ? 'dark' : 'light';
@@ -230,7 +241,7 @@
         (error) => /link|invalid|refused/.test(error.code) && this.#report(error),
       );
       if (changed('site', 'poster', 'state', ...LINK_KEYS)) this.#alert.hidden = true;
-      if (changed('site', 'sandbox')) this.#close();
+      if (changed('site', 'sandbox', 'slides')) this.#close();
       if (changed('state', ...LINK_KEYS)) {
         const seek = settings.t && !changed('state', 'lab', 'seed', 'policy');
         const link = new URLSearchParams(seek ? this.#link : fragment(settings.state));
@@ -241,6 +252,7 @@
         else apply('setState', { link: this.#link });
       }
       if (changed('theme', 'controls')) apply('setOptions', { theme, controls });
+      if (changed('displayScale')) apply('setOptions', { displayScale: +settings.displayScale });
       const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
       if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
       SwitchYard.#assignFrames();
@@ -263,8 +275,8 @@
 
     /** Always a new frame: navigating one would add to the host's history. */
     #open(page = this.#settings.site.replace(/\/$/, '/index.html')) {
-      const { site, theme, controls, sandbox, label } = this.#settings;
-      const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin })}#${this.#link}`;
+      const { site, theme, controls, sandbox, label, slides, displayScale } = this.#settings;
+      const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin, ...(slides && { slides }), ...(+displayScale > 1 && { displayScale }) })}#${this.#link}`;
       const frame = add('iframe', this.#stage, { src, name: `switchyard#${this.#start}`, title: label, allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
       frame.onload = async () => {
         this.#post({ type: 'hello' });

@@ -80,7 +80,7 @@ const FORMS = {
   setPolicy: act({ policy: text(200) }, ({ policy }) => ({ set_policy: policy })),
   getState: { rules: {}, line: () => 'state' },
   setState: { rules: { link: text(32_000) }, line: ({ link }) => `open ${link}` },
-  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')) }, line: () => 'state' },
+  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')), displayScale: optional(number(1, 4)) }, line: () => 'state' },
 };
 
 export const TYPES = [...Object.keys(FORMS), 'command'];

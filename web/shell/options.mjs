@@ -13,13 +13,18 @@ export const options = {
   framed: window.top !== window,
   theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
   controls: CONTROLS.find((word) => word === query.get('controls')) ?? (embed ? 'minimal' : 'full'),
+  /** Whether the host is a slide deck. */
+  slides: window.top !== window && query.get('slides') === '1',
+  /** How much the host enlarges the frame with a CSS transform. */
+  displayScale: Math.min(Math.max(Number(query.get('displayScale')) || 1, 1), 4),
 };
 
 /**
  * Changes options while the page runs. A missing or unknown word leaves its option as it is.
- * @param {{ theme?: unknown, controls?: unknown }} changes
+ * @param {{ theme?: unknown, controls?: unknown, displayScale?: unknown }} changes
  */
-export function setOptions({ theme, controls }) {
+export function setOptions({ theme, controls, displayScale }) {
+  options.displayScale = Number(displayScale ?? options.displayScale);
   options.theme = THEMES.find((word) => word === theme) ?? options.theme;
   options.controls = CONTROLS.find((word) => word === controls) ?? options.controls;
   for (const listener of listeners) listener();
