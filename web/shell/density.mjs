@@ -1,10 +1,18 @@
-// Under device emulation Chromium reports the emulated `devicePixelRatio`, but an element's size in pixels of the real display.
-// winit divides the second by the first, so the app would be laid out for a window of the wrong size.
+// Gives winit the pixel density at which the canvas is really displayed.
+
+import { options } from './options.mjs';
 
 const POLL_MS = 200;
 
+/** A deck enlarges its slides with a CSS transform, which the browser leaves out of a frame's `devicePixelRatio`. */
+export function includeDisplayScale() {
+  const native = Object.getOwnPropertyDescriptor(window, 'devicePixelRatio')?.get;
+  if (native && options.framed) Object.defineProperty(window, 'devicePixelRatio', { get: () => native.call(window) * options.displayScale });
+}
+
 /**
  * Makes the size in device pixels that a ResizeObserver reports for this canvas agree with `devicePixelRatio`.
+ * They differ under device emulation and on a scaled slide, and winit divides one by the other to get the size of the window.
  * winit observes the canvas again whenever that ratio changes.
  * @param {HTMLCanvasElement} canvas
  */
@@ -37,18 +45,18 @@ function devicePixels(css, reported) {
 }
 
 /**
- * winit learns of a new density from a media query for the old one. When only the emulated density changes, Chromium neither
- * evaluates that query again nor sends any event. So this polls the density, and sends the query's event if the browser has not.
+ * winit learns of a new density from a media query for the old one. Browsers send no event when only the emulated density or the
+ * display scale changes. So this polls the density, and sends the query's event if the browser has not.
  */
 export function reportDensityChanges() {
   const native = window.matchMedia.bind(window);
   window.matchMedia = (query) => {
     const list = native(query);
     const density = devicePixelRatio;
-    if (!list.media.includes('-webkit-device-pixel-ratio') || !list.matches) return list;
-    Object.defineProperty(list, 'matches', { get: () => native(query).matches });
+    if (!list.media.includes('-webkit-device-pixel-ratio')) return list;
+    Object.defineProperty(list, 'matches', { get: () => devicePixelRatio === density });
     const timer = setInterval(() => {
-      if (devicePixelRatio === density || list.matches) return;
+      if (list.matches) return;
       list.dispatchEvent(new MediaQueryListEvent('change', { media: list.media, matches: false }));
     }, POLL_MS);
     list.addEventListener('change', () => clearInterval(timer), { once: true });

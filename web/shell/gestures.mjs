@@ -3,6 +3,7 @@
 
 import { isDrawing, isOnScene, listScrolls } from './claims.mjs';
 import { make } from './make.mjs';
+import { options } from './options.mjs';
 
 /** A finger has a direction after so many pixels, which is before browsers begin to scroll. */
 const SLOP = 7;
@@ -47,7 +48,7 @@ function shareWheel(canvas) {
     if (event.target !== canvas || document.fullscreenElement || event.ctrlKey || event.metaKey) return;
     const hostScrolls = !event.cancelable || performance.now() - passedAt < WHEEL_GAP_MS;
     const onList = listScrolls(event, event.deltaY);
-    if (onList && document.hasFocus() && !hostScrolls) return;
+    if (onList && (document.hasFocus() || options.slides) && !hostScrolls) return;
     event.stopImmediatePropagation();
     if (performance.now() - passedAt >= WHEEL_GAP_MS) {
       if (onList) showHint('Click the list to scroll it');
@@ -118,7 +119,7 @@ function shareTouch(canvas) {
     // Within the frame of the press, egui would take this place for where the finger came down.
     event.stopImmediatePropagation();
     const onList = listScrolls(start, up);
-    decide(Math.abs(across) > Math.abs(up) || (onList && document.hasFocus()) ? 'app' : 'host');
+    decide(Math.abs(across) > Math.abs(up) || (onList && (document.hasFocus() || options.slides)) ? 'app' : 'host');
     if (onList && owner === 'host') showHint('Tap the list to scroll it');
   });
   onFinger('pointerup', () => decide('app'));

@@ -42,7 +42,8 @@ export function keepBrowserKeys() {
     const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
     const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
     if (counts) last = event.key;
-    if (isKept && event.key === 'Escape') leave();
+    // A presenter who has typed something can return to the deck with the clicker.
+    if (isKept && (event.key === 'Escape' || (options.slides && event.key.startsWith('Page')))) leave();
     if (isKept || isBrowserKey(event)) event.stopImmediatePropagation();
   };
   addEventListener('keydown', filter, true);
