@@ -6,7 +6,7 @@ import { PHONE, useBrowser } from './harness/browser.mjs';
 import { JOBS, layoutProblems } from './harness/figures.mjs';
 import { visitHost } from './harness/host.mjs';
 import { ownServer } from './harness/published.mjs';
-import { Visit, visitReady } from './harness/visit.mjs';
+import { Visit } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { Page } from 'playwright-core' */
@@ -135,17 +135,4 @@ test('Open in 3D opens the same moment, paused', async (t) => {
   await app.ready();
   await app.until('the figure’s moment', (state) => !state.opening && !state.playing && state.now_micros === Math.round(time * 1e6));
   await app.untilText(/n2/);
-});
-
-test('Share offers each figure for the current run', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&nodes=8&t=900&paused=1' });
-  for (const name of ['Menu', 'Share']) await visited.press(name);
-  const codes = [];
-  for (const figure of ['nodes', 'gantt', 'chart', 'raft']) {
-    await visited.page.getByLabel('Embed as').selectOption(figure);
-    codes.push(await visited.page.locator('#share textarea').inputValue());
-  }
-  const { page, errors } = await visitHost(t, codes.join('\n'), { settings: STILL });
-  assert.deepEqual(await times(page), [900, 900, 4500, 900]);
-  assert.deepEqual(errors, []);
 });

@@ -162,7 +162,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await visited.press('Share');
   await page.locator('#share').getByText(/stay private/).waitFor();
   const copied = [];
-  for (const [name, said] of [['Copy link', 'Link'], ['Copy embed code', 'Embed code'], ['Copy report', 'Report'], ['Copy Hugo shortcode', 'Shortcode']]) {
+  for (const [name, said] of [['Copy link', 'Link'], ['Copy report', 'Report']]) {
     await page.getByRole('button', { name }).click();
     await page.getByText(`${said} copied.`).waitFor();
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
@@ -170,9 +170,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   const [site, link] = [await siteAddress(), await linkOf(visited)];
   assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&trace_instant=1&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
   assert.equal(copied[0], `${site}#${link}`);
-  assert.equal(copied[1], `<script src="${site}embed.js"></script>\n<switch-yard state="${link.replaceAll('&', '&amp;')}"></switch-yard>`);
-  assert.equal(copied[3], `{{< switchyard state="${link}" >}}`);
-  assert.ok(copied[2].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[2].includes('secret'), copied[2]);
+  assert.ok(copied[1].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[1].includes('secret'), copied[1]);
   await page.keyboard.press('Escape');
   await page.locator('#share').waitFor({ state: 'detached' });
 

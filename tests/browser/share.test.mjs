@@ -1,0 +1,81 @@
+// The Embed half of the Share dialog. links.test.mjs covers the Link half, and next.test.mjs builds the React code.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { kindsFor } from '../../web/shell/share/kinds.mjs';
+import { siteAddress, useBrowser } from './harness/browser.mjs';
+import { untilStatus } from './harness/element.mjs';
+import { AXE, axeFindings } from './harness/figures.mjs';
+import { visitHost } from './harness/host.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+const STATE = 'v=1&nodes=8&t=900&paused=1';
+const settings = /** @type {const} */ ({ reducedMotion: 'reduce' });
+const jobColor = (/** @type {import('playwright-core').Page} */ page) => page.locator('.fill-running').first().evaluate((shape) => getComputedStyle(shape).fill);
+
+test('Share previews an embed and writes its code', async (t) => {
+  const visited = await visitReady(t, { hash: STATE, settings });
+  const [{ page }, site] = [visited, await siteAddress()];
+  const choose = (/** @type {string} */ name) => page.getByRole('radio', { name, exact: true }).check();
+  const embedAs = (/** @type {string} */ name) => page.getByLabel('Embed as').selectOption(name);
+  const code = (/** @type {string} */ format) => choose(format).then(() => page.getByLabel('Embed code').inputValue());
+  for (const name of ['Menu', 'Share']) await visited.press(name);
+  await choose('Embed');
+
+  await t.test('for the 3D cluster', async () => {
+    await page.getByRole('button', { name: 'Copy embed code' }).click();
+    await page.getByText('Embed code copied.').waitFor();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    assert.equal(copied, `<script src="${site}embed.js"></script>\n<switch-yard state="${STATE.replaceAll('&', '&amp;')}"></switch-yard>`);
+    assert.equal(await code('Hugo'), `{{< switchyard state="${STATE}" >}}`);
+    assert.equal(await code('Frame URL'), `${site}?embed=1#${STATE}`);
+  });
+
+  await t.test('for a hero, which plays and has no frame URL', async () => {
+    await embedAs('Hero of this run');
+    assert.match(await page.getByLabel('Embed code').inputValue(), /<switch-yard hero /);
+    await page.getByLabel('Jobs 1').fill('#010203');
+    await choose('Light');
+    assert.equal(await code('Hugo'), '{{< switchyard hero=true state="v=1&nodes=8&t=900" theme="light" color-running="#010203" >}}');
+  });
+
+  await t.test('for each light figure, in the colors of the preview', async (t) => {
+    const codes = [];
+    for (const name of ['Raft logs', 'pending jobs', 'Gantt chart', 'nodes']) {
+      await embedAs(`Light figure: ${name}`);
+      codes.unshift(await code('HTML'));
+    }
+    assert.equal(await jobColor(page), 'rgb(1, 2, 3)');
+    const host = await visitHost(t, codes.join('\n'), { settings });
+    const times = await host.page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].map(async (figure) => (await figure.getState()).t)));
+    assert.deepEqual(times, [900, 900, 4500, 900]);
+    assert.equal(await jobColor(host.page), 'rgb(1, 2, 3)');
+    await host.page.goto(await code('Frame URL'));
+    assert.equal(await jobColor(host.page), 'rgb(1, 2, 3)');
+    assertNoErrors(host);
+  });
+
+  await t.test('Reset removes the colors', async () => {
+    await page.getByRole('button', { name: 'Reset colors' }).click();
+    assert.doesNotMatch(await code('HTML'), /style/);
+    assert.notEqual(await jobColor(page), 'rgb(1, 2, 3)');
+  });
+
+  await t.test('it fits a phone, and axe finds nothing', async () => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    for (const name of ['Link', 'Embed']) await choose(name);
+    await untilStatus(page, 'ready');
+    assert.ok(await page.locator('#share .card').evaluate((card) => card.scrollWidth <= card.clientWidth));
+    await page.evaluate(AXE);
+    assert.deepEqual(await page.evaluate(axeFindings), []);
+  });
+  assertNoErrors(visited);
+});
+
+test('only the 3D cluster shows a run that needs files or is very large', () => {
+  for (const state of ['v=1&trace=0123abcd', 'v=1&incident=7', 'v=1&nodes=257']) {
+    assert.deepEqual(kindsFor(state).filter(({ attributes }) => attributes.state).map(({ name }) => name), ['3D cluster']);
+  }
+});

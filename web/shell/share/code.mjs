@@ -1,0 +1,58 @@
+// Writes the code of an embed for each kind of site.
+
+/**
+ * @typedef {object} Embed
+ * @property {string} page the URL of the app, without a fragment
+ * @property {Record<string, string>} attributes of the element; a boolean one has an empty value
+ * @property {Record<string, string>} colors by role, such as `running`
+ */
+
+/** @type {Record<string, { write(embed: Embed): string, advice: string }>} */
+export const FORMATS = {
+  HTML: { write: html, advice: 'Paste this into your page.' },
+  Hugo: { write: hugo, advice: 'Your site needs the Switchyard folder and its shortcode.' },
+  React: { write: react, advice: 'Paste this into a React 19 or Next.js component.' },
+  'Frame URL': { write: frameUrl, advice: 'Use this on sites that only accept an iframe or its URL.' },
+};
+
+/** @param {Embed} embed */
+function html({ page, attributes, colors }) {
+  const style = prefixed('--switchyard-', colors).map((pair) => pair.join(': ')).join('; ');
+  return `<script ${source(page)}></script>\n<switch-yard ${markup({ ...attributes, ...(style && { style }) }).join(' ')}></switch-yard>`;
+}
+
+/** @param {Embed} embed */
+function hugo({ attributes, colors }) {
+  const parameters = [...Object.entries(attributes), ...prefixed('color-', colors)];
+  return `{{< switchyard ${parameters.map(([name, value]) => `${name}=${JSON.stringify(value || true)}`).join(' ')} >}}`;
+}
+
+/** React 19 loads an async script once, however many components render it. @param {Embed} embed */
+function react({ page, attributes, colors }) {
+  const style = prefixed('--switchyard-', colors).map(([name, color]) => `  '${name}': '${color}',`);
+  const props = [...markup(attributes), ...(style.length > 0 ? ['style={{', ...style, '}}'] : [])];
+  return ['<>', `  <script async ${source(page)} />`, '  <switch-yard', ...props.map((line) => `    ${line}`), '  />', '</>'].join('\n');
+}
+
+/** The frame sets the height. @param {Embed} embed */
+function frameUrl({ page, attributes: { height, ...attributes }, colors }) {
+  const { figure, state, ...options } = attributes;
+  if (!figure) return `${page}?${new URLSearchParams({ embed: '1', ...options })}#${state}`;
+  return `${new URL('figure/index.html', page)}#${new URLSearchParams([...Object.entries(attributes), ...prefixed('color-', colors)])}`;
+}
+
+/** @param {string} page */
+function source(page) {
+  return markup({ src: new URL('embed.js', page).href })[0];
+}
+
+/** HTML and JSX escape attributes in the same way. @param {Record<string, string>} attributes */
+function markup(attributes) {
+  return Object.entries(attributes).map(([name, value]) =>
+    value ? `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')}"` : name);
+}
+
+/** @param {string} prefix @param {Record<string, string>} colors */
+function prefixed(prefix, colors) {
+  return Object.entries(colors).map(([role, color]) => [prefix + role, color]);
+}

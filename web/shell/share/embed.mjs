@@ -1,0 +1,62 @@
+// The Embed half of the Share dialog: the author's choices, their preview, and their code.
+
+import { PALETTE } from '../../figure/style.js';
+import { make } from '../make.mjs';
+import { linkTo } from '../public-address.mjs';
+import { FORMATS } from './code.mjs';
+import { kindsFor } from './kinds.mjs';
+import { paintPreview, showPreview } from './preview.mjs';
+import { choice, copyField } from './widgets.mjs';
+
+/** On a light and a dark page. @type {Record<string, string[]>} */
+const DEFAULTS = { ...PALETTE, surface: ['#ffffff', '#121a28'] };
+
+/** Only these go into the code, so the other colors still follow the host's theme. Kept for the next dialog. @type {Map<string, string>} */
+const picked = new Map();
+
+/** @param {string} fragment */
+export function embedPanel(fragment) {
+  const kinds = kindsFor(fragment);
+  const kind = make('select', { onchange: showKind }, ...kinds.map(({ name }) => make('option', {}, name)));
+  const theme = choice('Theme', ['Match my page', 'Light', 'Dark'], update);
+  const format = choice('Format', Object.keys(FORMATS), update);
+  const swatches = make('div', { className: 'swatches', role: 'group', ariaLabel: 'Colors' });
+  const reset = make('button', { ariaLabel: 'Reset colors', onclick() { picked.clear(); update(); } }, 'Reset');
+  const palette = make('div', {}, make('h2', {}, 'Colors'), reset, swatches);
+  const preview = make('div', { className: 'preview', role: 'group', ariaLabel: 'Preview' });
+  const { field, status, copy } = copyField();
+  field.ariaLabel = 'Embed code';
+
+  function showKind() {
+    const { attributes, colors } = kinds[kind.selectedIndex];
+    swatches.replaceChildren(...Object.entries(colors).map(([name, label]) => {
+      const input = make('input', { type: 'color', name, oninput() { picked.set(name, input.value); update(); } });
+      return make('label', {}, input, label);
+    }));
+    palette.hidden = !swatches.firstChild;
+    // A hero takes its colors and background from the page, which a plain frame can't see.
+    format.offer((name) => name !== 'Frame URL' || !('hero' in attributes));
+    showPreview(preview, attributes);
+    update();
+  }
+
+  function update() {
+    const { attributes, colors: roles } = kinds[kind.selectedIndex];
+    const colors = Object.fromEntries([...picked].filter(([role]) => role in roles));
+    const fixed = { Light: 'light', Dark: 'dark' }[theme.value];
+    const shown = fixed ?? document.documentElement.dataset.theme ?? 'dark';
+    for (const input of swatches.querySelectorAll('input')) input.value = colors[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
+    paintPreview(preview, shown, colors);
+    const { write, advice } = FORMATS[format.value];
+    field.value = write({ page: linkTo(''), attributes: { ...attributes, ...(fixed && { theme: fixed }) }, colors });
+    if (status.textContent !== advice) status.textContent = advice;
+  }
+
+  showKind();
+  const buttons = make('div', { className: 'buttons' }, make('button', { className: 'first', onclick: copy }, 'Copy embed code'));
+  const element = make('div', { className: 'embed' },
+    make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
+    preview,
+    make('div', { className: 'code' }, make('h2', {}, 'Code'), format.element, field, buttons, status));
+  return { element, update };
+}
