@@ -1,8 +1,10 @@
-# Runs the checks on pull requests. The Pages and Release workflows call it before they publish.
+# Runs the checks on pull requests and on main. The Release workflow calls it before it publishes.
 name: Check
 
 on:
   pull_request:
+  push:
+    branches: [main]
   workflow_call:
   workflow_dispatch:
 
@@ -16,7 +18,7 @@ jobs:
       matrix:
         os: [macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
-    # Until these have been seen to pass, a failure doesn't hold back the site or a release.
+    # Until these have been seen to pass, a failure doesn't hold back a release.
     continue-on-error: ${{ github.event_name != 'pull_request' }}
     timeout-minutes: 60
     steps:

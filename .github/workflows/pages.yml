@@ -1,4 +1,4 @@
-# Publishes the folder of `cargo xtask dist` as the repository's site, if the check passes.
+# Publishes the folder of `cargo xtask dist` as the repository's site, if it passes a smoke test.
 name: Pages
 
 on:
@@ -11,14 +11,9 @@ permissions: {}
 concurrency: pages
 
 jobs:
-  check:
-    uses: ./.github/workflows/check.yml
-    permissions:
-      contents: read
-
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     permissions:
       contents: read
       pages: read
@@ -38,12 +33,16 @@ jobs:
       - run: cargo xtask dist --url "$ADDRESS"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
+      - name: Open the app and every kind of embed in Chrome
+        run: npm run test:smoke
+        env:
+          CHROMIUM: google-chrome
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   deploy:
-    needs: [check, build]
+    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

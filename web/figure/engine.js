@@ -24,9 +24,7 @@ export async function openFigure(description) {
     return inTurn(() => LiveFigure.described(description));
   }
   // Only the larger module can open links.
-  const { LiveFigure } = await loadFull().catch((error) => {
-    throw new Error(`${error.message} A figure with state or lab needs engine/full.js and engine/full_bg.wasm, which the minimal folder leaves out.`);
-  });
+  const { LiveFigure } = await loadFull();
   const name = LiveFigure.lab(description);
   const response = name === undefined ? undefined : await fetch(new URL(`../labs/${encodeURIComponent(name)}.json`, import.meta.url));
   if (response && !response.ok) throw new DescriptionError(`lab: there is no lab named "${name}"`);

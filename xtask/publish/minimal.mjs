@@ -1,4 +1,4 @@
-// The minimal folder: what a site needs to show the app and the element, with one copy of each file.
+// The minimal folder: what a site needs to show the app and every kind of embed, with one copy of each file.
 
 import { gzipSync } from 'node:zlib';
 import { addOfflineList } from './offline.mjs';
@@ -10,7 +10,7 @@ const LIMIT_BYTES = 14_000_000;
 const LEFT_OUT = /^(manual\/|essay\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
 const FIGURES = 'engine/figures_bg.wasm';
 /** What light figures need of the engine. */
-const FOR_FIGURES = /^engine\/(load\.js|figures\.js|figures_bg\.wasm)$/;
+const FOR_FIGURES = /^engine\/(load\.js|figures\.js|full\.js|figures_bg\.wasm)$/;
 
 /**
  * Keeps only the gzipped modules, which the page decompresses itself, so the download is the same on every host.
@@ -28,7 +28,9 @@ export function minimalFolder(published) {
   if (figures && loader) {
     files.delete(FIGURES);
     files.set(`${FIGURES}.gz`, gzipSync(figures, { level: 9 }));
-    files.set('engine/load.js', Buffer.from(String(loader).replace('figures_bg.wasm', '$&.gz')));
+    // The app's workers run the same module as `full`, so figures of a link use that copy.
+    const full = `../${page.match(/data-engine-module="(.*?)"/)?.[1]}`;
+    files.set('engine/load.js', Buffer.from(String(loader).replace('figures_bg.wasm', '$&.gz').replace('./full_bg.wasm', full)));
   }
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   if (bytes >= LIMIT_BYTES) throw new Error(`The minimal folder is ${bytes} bytes, but must be smaller than ${LIMIT_BYTES}.`);
