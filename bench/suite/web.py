@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shutil
+import zipfile
 from pathlib import Path
 
 from .inputs import examples
@@ -48,13 +49,18 @@ def wasm() -> Table:
 
 def sizes() -> Table:
     site = json.loads(manifest().read_text())
-    rows = {"A first visit": site["first_visit"]}
+    rows = {"A first visit": site["first_visit"], "Later, for offline use": site["background"]}
     for name, file in site["files"].items():
         if name.endswith(".wasm"):
             rows["`" + re.sub(r"[-.][0-9a-f]{8,}", "", name) + "`"] = file
     table = Table("Download", "Uncompressed, MB", "gzip, MB", "brotli, MB")
     for name, file in rows.items():
         table.add(name, [f"{file[key] / 1e6:.2f}" for key in ("bytes", "gzip", "brotli")])
+    with zipfile.ZipFile(SITE / "switchyard-minimal.zip") as archive:
+        minimal = sum(entry.file_size for entry in archive.infolist())
+    full = sum(path.stat().st_size for path in SITE.rglob("*") if path.is_file())
+    for name, size in [("minimal", minimal), ("full", full)]:
+        table.add(f"The {name} folder, on disk", [f"{size / 1e6:.2f}", "", ""])
     return table
 
 

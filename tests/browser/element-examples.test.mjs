@@ -64,11 +64,10 @@ test('the snippets of the manual do what it says', async (t) => {
     files: { '/moment': `<!doctype html><style>${css}</style>${moment}`, '/frame': frame, '/snippet.js': script },
   });
   const { page, origin } = host;
-  const showsLab = async () => (await host.embedded()).until('the lab', (state) => state.lab?.name === 'backfill');
   await page.getByRole('button', { name: 'Start' }).click();
-  await showsLab();
+  await (await host.embedded()).untilText(/Kill a node/);
   await page.goto(`${origin}/frame`);
-  await showsLab();
+  await (await host.embedded()).until('the lab', (state) => state.lab?.name === 'backfill');
 
   await page.goto(`${origin}/moment`);
   const reserved = await page.locator('switch-yard').boundingBox();

@@ -41,8 +41,8 @@ test('the steps of the manual give a live figure', WITH_HUGO, async (t) => {
   const { page, errors } = await preparedTab(t, {});
   await page.goto(address);
   await page.click('switch-yard button');
-  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/10 nodes are idle/);
-  assert.equal(await page.textContent('figcaption'), 'Small jobs fill the gaps.');
+  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/Kill a node/);
+  assert.equal(await page.textContent('figcaption'), 'Kill a node and watch the cluster recover.');
   assert.deepEqual(errors, []);
 });
 
@@ -59,7 +59,8 @@ test('the post in the manual gives a light figure, whatever the defaults of the 
 test('figures share one script and the defaults, keep text as text, and are links without JavaScript', WITH_HUGO, async (t) => {
   const text = '"><b>bold</b> &amp; \'more\'';
   const figures = ['', `label=\`${text}\` caption=\`${text}\``, 'state="https://example.org/#v=1&i=600:heal" seed=0 t=1.5 theme="light" sandbox=""'];
-  const address = await publish(t, `---\ntitle: Three\n---\n${figures.map((figure) => `{{< switchyard ${figure} >}}`).join('\n\n')}`, DEFAULTS);
+  figures.push('hero=true hint="none" color-running="#14b8a6" color-surface="var(--card)"', 'figure="raft" scale=1.5 hero=false slides=true');
+  const address = await publish(t, `---\ntitle: Several\n---\n${figures.map((figure) => `{{< switchyard ${figure} >}}`).join('\n\n')}`, DEFAULTS);
   const page = await newTab(t, { javaScriptEnabled: false });
   await page.goto(address);
   const attributes = (/** @type {string} */ selector) =>
@@ -70,6 +71,8 @@ test('figures share one script and the defaults, keep text as text, and are link
     { theme: 'dark' },
     { theme: 'dark', label: text },
     { theme: 'light', state: 'https://example.org/#v=1&i=600:heal', seed: '0', t: '1.5', sandbox: '' },
+    { theme: 'dark', hero: '', hint: 'none', style: '--switchyard-running:#14b8a6;--switchyard-surface:var(--card)' },
+    { theme: 'dark', figure: 'raft', scale: '1.5', slides: '' },
   ]);
   assert.equal(await page.textContent('figcaption'), text);
   assert.equal((await attributes('a'))[2].href, `${folder}#v=1&i=600:heal&seed=0&t=1.5`);
@@ -77,7 +80,9 @@ test('figures share one script and the defaults, keep text as text, and are link
 });
 
 test('a wrong parameter stops the build with its place', WITH_HUGO, async (t) => {
-  const said = await publish(t, '---\ntitle: Wrong\n---\n{{< switchyard labb="a" >}}\n{{< switchyard backfill >}}').catch((error) => error.stdout + error.stderr);
+  const said = await publish(t, '---\ntitle: Wrong\n---\n{{< switchyard labb="a" >}}\n{{< switchyard backfill >}}\n{{< switchyard hero="yes" color-yours="red;top:0" >}}').catch((error) => error.stdout + error.stderr);
   assert.match(said, /_index\.md:4.*no parameter "labb"\. Valid parameters: lab, /);
   assert.match(said, /_index\.md:5.*such as lab="backfill"/);
+  assert.match(said, /_index\.md:6.*hero must be true or false/);
+  assert.match(said, /_index\.md:6.*color-yours=.* must be a CSS color/);
 });

@@ -52,6 +52,7 @@ test('the minimal folder is linked from the examples, is under 14 MB, and runs a
   const { host, missing } = await visitFolder(t, folder);
   await host.page.click('switch-yard button');
   const figure = await host.embedded();
+  await host.page.locator('switch-yard').evaluate((element) => element.setAttribute('lab', 'backfill'));
   await figure.until('the lab', (state) => state.lab?.name === 'backfill');
   await host.page.evaluate(async () => {
     const [element] = document.getElementsByTagName('switch-yard');
@@ -98,7 +99,7 @@ test('the npm package installs, type-checks, bundles and runs as its README says
     await page.goto(address);
     await page.click('switch-yard button');
     const figure = await new Host(page, errors, new URL(address).origin).embedded();
-    await figure.until('the lab', (state) => state.lab?.name === 'backfill');
+    await figure.untilText(/Kill a node/);
     await runDroppedTrace(figure);
     assert.deepEqual(errors, []);
   });

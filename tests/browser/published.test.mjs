@@ -110,8 +110,13 @@ test('without the .gz the module itself will do', PUBLISHED, async (t) => {
 test('the manual\'s plain HTML gives a live figure', async (t) => {
   const host = await visitHost(t, documented('Plain HTML')[0]);
   await host.page.click('switch-yard button');
-  await (await host.embedded()).untilText(/10 nodes are idle/);
+  await (await host.embedded()).untilText(/Kill a node/);
   assert.deepEqual(host.errors, []);
+});
+
+test('the download size that the poster and the READMEs state is that of the build, with gzip', PUBLISHED, () => {
+  const size = `about ${Math.round(manifest().first_visit.gzip / 1e6)} MB`;
+  for (const name of ['web/embed.js', 'README.md', 'web/npm/README.md']) assert.ok(readFileSync(join(CHECKOUT, name), 'utf8').includes(size), `${name} must say "${size}"`);
 });
 
 test('link previews get a picture of the stated size, by its full address if that is known', PUBLISHED, () => {

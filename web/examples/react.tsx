@@ -1,22 +1,24 @@
-// Uses a property, a method, and an event of <switch-yard> in React 19.
+// Uses a property, a method, and an event of <switch-yard> in React, with or without server rendering.
 
-import { useRef, useState } from 'react';
+'use client';
+
+import { useEffect, useRef, useState } from 'react';
 import '../embed.js';
-import type { Props, State, SwitchYardElement } from '../embed.js';
-
-declare module 'react' {
-  namespace JSX {
-    interface IntrinsicElements {
-      'switch-yard': Props & DetailedHTMLProps<HTMLAttributes<SwitchYardElement>, SwitchYardElement>;
-    }
-  }
-}
+import type { State, SwitchYardElement } from '../embed.js';
+import type {} from '../react.js';
 
 export default function Cluster() {
   const yard = useRef<SwitchYardElement>(null);
   const [seed, setSeed] = useState('5');
   const [state, setState] = useState<State>();
   const [refusal, setRefusal] = useState('');
+
+  // React doesn't attach an `onstate` prop to an element that was rendered on the server.
+  useEffect(() => {
+    const listening = new AbortController();
+    yard.current?.addEventListener('state', ({ detail }) => detail.private || setState(detail), { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
 
   function killLeader() {
     setRefusal('');
@@ -25,7 +27,7 @@ export default function Cluster() {
 
   return (
     <div>
-      <switch-yard ref={yard} src="/switchyard/index.html" seed={seed} onstate={({ detail }) => detail.private || setState(detail)} />
+      <switch-yard ref={yard} src="/switchyard/index.html" seed={seed} />
       <label>Seed <input type="number" min="0" value={seed} onChange={(event) => setSeed(event.target.value)} /></label>
       <button type="button" onClick={killLeader}>Kill the leader</button>
       <output aria-live="off">{state ? `Leader: ${state.leader ?? 'none'}. Running jobs: ${state.running}. Pending jobs: ${state.pending}.` : 'Not started'}</output>

@@ -32,6 +32,7 @@ const BASE = '/some/folder/';
 /**
  * @typedef {object} Serving
  * @property {string} [folder] what is served instead of the site
+ * @property {string} [base] the path at which it is served
  * @property {boolean} [cors] false leaves out `Access-Control-Allow-Origin: *`, which GitHub Pages sends
  * @property {boolean} [brotli] sends the `.br` beside a file
  * @property {boolean} [offline] lets the page save itself for offline use, which would only slow down most tests
@@ -44,13 +45,13 @@ const BASE = '/some/folder/';
  * Starts on a free port; answers the address, the files asked for so far with their bytes, and how to stop.
  * @param {Serving} [serving]
  */
-export async function serveSite({ folder = SITE, cors = true, brotli = false, offline = false, read = (name) => readFile(join(folder, name)), script, headers = () => ({}) } = {}) {
+export async function serveSite({ folder = SITE, base = BASE, cors = true, brotli = false, offline = false, read = (name) => readFile(join(folder, name)), script, headers = () => ({}) } = {}) {
   if (folder === SITE && !existsSync(join(SITE, 'index.html'))) throw new Error(`${SITE} has no index.html; run "cargo xtask build", or set SITE.`);
   /** @type {{ name: string, bytes?: number }[]} */
   const requests = [];
   const server = createServer(async (request, response) => {
     const path = new URL(request.url ?? '/', address).pathname.replace(/\/$/, '/index.html');
-    const name = path.startsWith(BASE) ? path.slice(BASE.length) : path;
+    const name = path.startsWith(base) ? path.slice(base.length) : path;
     if (name === 'offline.json' && !offline) return response.end('{}');
     const isEncoded = brotli && existsSync(join(folder, `${name}.br`));
     const file = name === path ? undefined : await read(isEncoded ? `${name}.br` : name).catch(() => undefined);
@@ -66,7 +67,7 @@ export async function serveSite({ folder = SITE, cors = true, brotli = false, of
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   /** @type {string} */
-  const address = `http://127.0.0.1:${port}${BASE}`;
+  const address = `http://127.0.0.1:${port}${base}`;
   const stop = () => {
     server.closeAllConnections();
     server.close();

@@ -228,7 +228,10 @@ export class Visit {
    */
   async onPage(x, y) {
     const corner = this.frame.parentFrame() && (await this.frame.locator(':root').boundingBox());
-    return corner ? [corner.x + x, corner.y + y] : [x, y];
+    if (!corner) return [x, y];
+    // A slide deck scales the frame.
+    const scale = Math.round((100 * corner.width) / (await this.frame.evaluate(() => innerWidth))) / 100;
+    return [corner.x + x * scale, corner.y + y * scale];
   }
 
   /**
