@@ -12,7 +12,7 @@ export const FORMATS = {
   HTML: { write: html, advice: 'Paste this into your page.' },
   Hugo: { write: hugo, advice: 'Your site needs the Switchyard folder and its shortcode.' },
   React: { write: react, advice: 'Paste this into a React 19 or Next.js component.' },
-  'Frame URL': { write: frameUrl, advice: 'Use this on sites that only accept an iframe or its URL.' },
+  'Frame URL': { write: frameUrl, advice: 'For sites that only accept frames. A frame can’t see your page’s theme, so choose Light or Dark.' },
 };
 
 /** @param {Embed} embed */
