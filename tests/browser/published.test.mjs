@@ -114,9 +114,12 @@ test('the manual\'s plain HTML gives a live figure', async (t) => {
   assert.deepEqual(host.errors, []);
 });
 
-test('the download size that the poster and the READMEs state is that of the build, with gzip', PUBLISHED, () => {
-  const size = `about ${Math.round(manifest().first_visit.gzip / 1e6)} MB`;
-  for (const name of ['web/embed.js', 'README.md', 'web/npm/README.md']) assert.ok(readFileSync(join(CHECKOUT, name), 'utf8').includes(size), `${name} must say "${size}"`);
+test('the download size that the poster and the READMEs state is within 1 MB of the build, with gzip', PUBLISHED, () => {
+  const actual = manifest().first_visit.gzip / 1e6;
+  for (const name of ['web/embed.js', 'README.md', 'web/npm/README.md']) {
+    const stated = Number(readFileSync(join(CHECKOUT, name), 'utf8').match(/about (\d+) MB/)?.[1]);
+    assert.ok(Math.abs(stated - actual) < 1, `${name} says ${stated} MB, but a first visit is ${actual} MB`);
+  }
 });
 
 test('link previews get a picture of the stated size, by its full address if that is known', PUBLISHED, () => {

@@ -27,7 +27,7 @@ export function linkPanel(fragment, about, report) {
 
   const buttons = names.map((name) => make('button', { onclick: () => showAndCopy(name) }, `Copy ${name.toLowerCase()}`));
   if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url: url() })) {
-    const onclick = () => navigator.share({ title: document.title, url: url() }).catch((error) => error.name === 'AbortError' || showAndCopy('Link'));
+    const onclick = () => navigator.share({ title: document.title, url: url() }).catch((error) => (error.name === 'AbortError' ? undefined : showAndCopy('Link')));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
   buttons[0].className = 'first';
