@@ -10,6 +10,7 @@ import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile, pickFolder } from './files.mjs';
 import * as guest from './guest.mjs';
+import { placePins, watchHero } from './hero.mjs';
 import * as history from './history.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
@@ -23,6 +24,7 @@ import * as save from './save.mjs';
 import * as script from './script/main.mjs';
 import { returnFocusToDeck } from './slides.mjs';
 import * as stored from './stored.mjs';
+import * as studio from './studio/main.mjs';
 import { isCaptionHovered } from './text/main.mjs';
 import { rasterize } from './text/rasterize.mjs';
 import { hasWebGl2 } from './webgl.mjs';
@@ -35,7 +37,7 @@ function mayStart() {
 }
 
 const text = { show: showText, isCaptionHovered, rasterize };
-window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, script, showControls, stored, text, workers };
+window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -54,6 +56,7 @@ ignoreFalsePointerOut(canvas);
 guest.setUpEmbedding(canvas);
 watchControls();
 watchFiles();
+watchHero();
 history.watchHistory();
 watchAssignments();
 resumeRecording();
