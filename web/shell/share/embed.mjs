@@ -10,8 +10,10 @@ import { choice, copyField } from './widgets.mjs';
 
 /** On a light and a dark page. @type {Record<string, string[]>} */
 const DEFAULTS = { ...PALETTE, surface: ['#ffffff', '#121a28'] };
+/** As in web/embed/colors.js. A hero derives missing ones from the first, so its code has all three or none. */
+const HERO_JOBS = { running: '#8160dc', reserved: '#429cec', yours: '#e567ad' };
 
-/** Only these go into the code, so the other colors still follow the host's theme. Kept for the next dialog. @type {Map<string, string>} */
+/** The author's colors by role, kept for the next dialog. @type {Map<string, string>} */
 const picked = new Map();
 
 /** @param {string} fragment */
@@ -42,10 +44,13 @@ export function embedPanel(fragment) {
 
   function update() {
     const { attributes, colors: roles } = kinds[kind.selectedIndex];
-    const colors = Object.fromEntries([...picked].filter(([role]) => role in roles));
+    const chosen = [...picked].filter(([role]) => role in roles);
+    /** @type {Record<string, string>} */
+    const swatch = { ...('hero' in attributes && HERO_JOBS), ...Object.fromEntries(chosen) };
+    const colors = chosen.length > 0 ? swatch : {};
     const fixed = { Light: 'light', Dark: 'dark' }[theme.value];
     const shown = fixed ?? document.documentElement.dataset.theme ?? 'dark';
-    for (const input of swatches.querySelectorAll('input')) input.value = colors[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
+    for (const input of swatches.querySelectorAll('input')) input.value = swatch[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
     paintPreview(preview, shown, colors);
     const { write, advice } = FORMATS[format.value];
     field.value = write({ page: linkTo(''), attributes: { ...attributes, ...(fixed && { theme: fixed }) }, colors });

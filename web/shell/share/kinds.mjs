@@ -3,7 +3,7 @@
 /** As in crates/figure/src/shared.rs. */
 const FIGURE_NODES = 256;
 /** A hero has no controls with which a reader could undo these. */
-const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open)=/;
+const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open|cam)=/;
 
 /** @typedef {{ name: string, attributes: Record<string, string>, colors: Record<string, string> }} Kind `colors` has the label of each role. */
 
