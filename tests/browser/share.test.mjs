@@ -67,7 +67,7 @@ test('Share previews an embed and writes its code', async (t) => {
     await page.setViewportSize({ width: 320, height: 640 });
     for (const name of ['Link', 'Embed']) await choose(name);
     await untilStatus(page, 'ready');
-    assert.ok(await page.locator('#share .card').evaluate((card) => card.scrollWidth <= card.clientWidth));
+    assert.ok(await page.locator('#share > .card').evaluate((card) => card.scrollWidth <= card.clientWidth));
     await page.evaluate(AXE);
     assert.deepEqual(await page.evaluate(axeFindings), []);
   });
