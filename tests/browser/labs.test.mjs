@@ -34,14 +34,7 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
 
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
   await reach(visited, 'mig', 'answer');
-  await visited.page.evaluate(() => {
-    window.open = (address) => {
-      document.body.dataset.opened = String(address);
-      return null;
-    };
-  });
-  await visited.press("NVIDIA's MIG user guide");
-  assert.match((await visited.page.locator('body').getAttribute('data-opened')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
+  assert.match((await visited.page.getByRole('link', { name: "NVIDIA's MIG user guide" }).getAttribute('href')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
   await visited.press('Next lab');
   await reach(visited, 'checkpoints', 'look');
 
