@@ -97,7 +97,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 /// The margins hold the sway, the flights above the racks, and the hint.
 fn leave_margins(window: Single<&Window>, mut free: ResMut<FreeRect>) {
-    let [min, max] = [Vec2::new(0.035, 0.1), Vec2::new(0.965, 0.95)].map(|share| share * window.size());
+    let [min, max] = [Vec2::new(0.05, 0.08), Vec2::new(0.95, 0.92)].map(|share| share * window.size());
     free.set_if_neq(FreeRect(Some(Rect::from_corners(min, max))));
 }
 

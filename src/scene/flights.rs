@@ -114,10 +114,10 @@ fn take_off(
 fn words(scene: &SceneState, job: JobId, slots: &[(NodeId, u8)]) -> String {
     let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect();
     let first = nodes.first().map_or_else(String::new, |node| scene.node_name(*node));
-    let job = scene.names.job(job);
+    let job = scene.names.job_title(job);
     match nodes.len() {
-        0 | 1 => format!("Job {job} started on {first}"),
-        several => format!("Job {job} started on {first} and {} more", several - 1),
+        0 | 1 => format!("{job} started on {first}"),
+        several => format!("{job} started on {first} and {} more", several - 1),
     }
 }
 

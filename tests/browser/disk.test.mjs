@@ -17,7 +17,7 @@ test('the essay shows its still pictures and runs its cluster, and a figure with
   const { page } = await preparedTab(t, {});
   await page.goto(onDisk('essay/index.html'));
   assert.equal(await page.locator('switch-yard[figure] > img:visible').count(), 7);
-  const cluster = page.locator('switch-yard:not([figure])');
+  const cluster = page.locator('switch-yard:not([figure], [story])');
   await cluster.scrollIntoViewIfNeeded();
   assert.match(await cluster.evaluate(async (element) => (await Object(element).pause()).link), /dgx-h100/);
   assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);

@@ -303,7 +303,7 @@ fn the_control_plane() {
 
 #[test]
 fn the_whole_cluster() {
-    let state = ESSAY.split_once(" state=").unwrap().1.split_once(' ').unwrap().0;
+    let state = ESSAY.rsplit_once(" state=").unwrap().1.split_once(' ').unwrap().0;
     let mut figure = Figure::shared(&attributes(&format!("figure=raft t=0 state={state}")), None).unwrap();
     assert_numbers(
         "<section id=\"whole-cluster\"",

@@ -1,0 +1,53 @@
+// Paragraphs that drive the cluster: the manual's example, and the essay's finale.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { siteAddress, useBrowser } from './harness/browser.mjs';
+import { Host, visitHost } from './harness/host.mjs';
+import { assertNoErrors, preparedTab } from './harness/visit.mjs';
+
+useBrowser();
+
+const EXAMPLE = `<!doctype html>${readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8').split(/```(?:html)?/)[1]}`;
+
+/** @param {import('playwright-core').Locator} step */
+const scrollTo = (step) => step.evaluate((step) => scrollBy({ top: step.getBoundingClientRect().top - 0.66 * innerHeight, behavior: 'instant' }));
+
+test('a story follows the reader in both directions, and names a wrong attribute', async (t) => {
+  const host = await visitHost(t, EXAMPLE);
+  const [app, steps] = [await host.embedded(), host.page.locator('#outage > p')];
+  // The time, the open node, and whether node 9 is up.
+  const expected = [[600, null, true], [600, 9, true], [660, null, false], [1020, null, false]];
+  const digests = [];
+  for (const index of [0, 1, 2, 3, 2, 0, 3]) {
+    await scrollTo(steps.nth(index));
+    const { digest, requeued } = await app.until(`step ${index}`, (state) => `${[state.now_micros / 1e6, state.hardware.open, state.nodes[9].up]}` === `${expected[index]}` && state.digest);
+    digests[index] ??= digest;
+    assert.deepEqual([digest, requeued > 0, await steps.nth(index).getAttribute('aria-current')], [digests[index], index === 3, 'step']);
+  }
+
+  for (const [name, value] of [['data-camera', 'rack:99'], ['data-camera', 'shelf'], ['data-action', 'explode'], ['data-t', 'soon']]) {
+    await steps.last().evaluate((step, [name, value]) => step.setAttribute(name, value), [name, value]);
+    await host.page.getByRole('alert').getByText(new RegExp(`${name}.*${value}`)).waitFor();
+  }
+  assertNoErrors(app);
+});
+
+test("the essay's finale leads from an NVSwitch to the hall", async (t) => {
+  const { page, errors } = await preparedTab(t, {});
+  await page.goto(`${await siteAddress()}essay/`);
+  const steps = await page.locator('#zoom > p').all();
+  await scrollTo(steps[0]);
+  const app = await new Host(page, errors, '').embedded();
+  const expected = [[9, 0], [9, 0], [null, 0], [null, 0], [null, 1]];
+  for (const [index, step] of steps.entries()) {
+    await scrollTo(step);
+    const micros = 1e6 * Number(await step.getAttribute('data-t'));
+    await app.until(`step ${index}`, (state) => state.now_micros === micros && state.hardware.open === expected[index][0]);
+    await app.settle();
+    await app.shot(`finale-${index}`); const s = await app.state(); console.log(s.requeued,s.busy,s.units,s.running,s.nodes[9]); //DBG
+  }
+  assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+  assertNoErrors(app);
+});
