@@ -249,7 +249,7 @@ pub(super) fn work(
             None
         }
         State::Requested(link) => {
-            Some(Box::new(PendingLink::new(*link, shown.simulation.run, &mut shown.labs)))
+            Some(Box::new(PendingLink::new(*link, shown.simulation.run, &mut shown.labs, &browser)))
         }
         State::Working(pending) => Some(pending),
         State::Dropped => None,

@@ -1,14 +1,19 @@
 //! A link that is being opened: waits for its files, and computes its run within each frame's budget.
 
+use std::cell::OnceCell;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use bevy::platform::time::Instant;
 use bevy::prelude::default;
 use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::FIRST_SEED;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
-use switchyard_link::{Base, Files, Link, LinkError, Opening};
+use switchyard_link::{Base, Files, Link, LinkError, Machines, Opening};
 use switchyard_view::import::ImportView;
+use switchyard_view::now::EXAMPLE;
 
 use super::address;
 use crate::browser::Browser;
@@ -25,10 +30,15 @@ const QUIET_AT_START_SECS: f64 = 1.5;
 
 const NO_TRACE: &str = "This file is not a trace. Drop the same file that the sender used.";
 
+/// The forecast's example is named by its checksum, like any snapshot, but the site has that file.
+const EXAMPLE_BASE: Base = Base::Trace(0xa703_79e0, Machines::Snapshot);
+
 pub(super) struct PendingLink {
     link: Link,
     pub(super) lab: Option<(Base, Arc<Lab>)>,
     pub(super) case: Option<Arc<Case>>,
+    /// The forecast's example, if the link needs it and it has arrived.
+    example: Rc<OnceCell<Result<RunSource, String>>>,
     /// Which file is missing, and the revision of the dropped ones when that was found out.
     missing: Option<(&'static str, u32)>,
     /// Whether a worker was asked for its jobs.
@@ -47,7 +57,7 @@ pub(super) enum Outcome {
 }
 
 impl PendingLink {
-    pub(super) fn new(link: Link, run: u64, labs: &mut Labs) -> PendingLink {
+    pub(super) fn new(link: Link, run: u64, labs: &mut Labs, browser: &Browser) -> PendingLink {
         let base = link.origin.base.clone();
         let lab = match &base {
             Base::LabFile(lab) => Some((base.clone(), Arc::clone(lab))),
@@ -60,11 +70,20 @@ impl PendingLink {
             let missing = labs.incidents.want();
             labs.fetch(missing);
         }
+        let example = Rc::new(OnceCell::new());
+        if base == EXAMPLE_BASE {
+            let example = Rc::clone(&example);
+            let source = |bytes: Vec<u8>| {
+                RunSource::snapshot(vec![InputFile::new("example.txt", &bytes[..])], FIRST_SEED)
+            };
+            browser.fetch(EXAMPLE, Box::new(move |bytes| drop(example.set(bytes.map(source)))));
+        }
         let now = Instant::now();
         PendingLink {
             link,
             lab,
             case: None,
+            example,
             missing: None,
             has_asked: false,
             opening: None,
@@ -94,6 +113,11 @@ impl PendingLink {
             self.opening = Some(Opening::new(self.link.clone(), source, default())?);
             return Ok(());
         }
+        let example = match self.example.get() {
+            None if self.link.origin.base == EXAMPLE_BASE => return Ok(()),
+            Some(Err(why)) => return Err(format!("the example failed to load ({why})").into()),
+            arrived => arrived.and_then(|example| example.as_ref().ok()),
+        };
         let intake = &mut simulation.intake;
         let revision = intake.import.revision();
         let has_files = self.link.origin.base.needs_files();
@@ -108,6 +132,7 @@ impl PendingLink {
         self.run = simulation.run;
         let prepared = intake.for_link.take().filter(|_| self.has_asked).transpose()?;
         let files = Files::of(&intake.import, self.lab.as_ref());
+        let files = Files { snapshot: example.or(files.snapshot), ..files };
         match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
             Ok(source) if !has_files || source.is_loaded() => {
                 self.opening = Some(Opening::new(self.link.clone(), source, files)?);
@@ -189,7 +214,7 @@ impl PendingLink {
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
         let quiet = if *holds_picture { QUIET_AT_START_SECS } else { QUIET_SECS };
         let kind = match (&self.opening, &self.link.origin.base) {
-            (None, base) if base.needs_files() => "trace",
+            (None, base) if base.needs_files() && *base != EXAMPLE_BASE => "trace",
             _ if self.began.elapsed().as_secs_f64() < quiet => return String::new(),
             (None, _) => "fetch",
             (Some(opening), _) if opening.can_stop() => "progress",
