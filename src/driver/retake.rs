@@ -29,6 +29,9 @@ impl Simulation {
         let (time, playback) = (std::mem::replace(&mut self.time, copy), std::mem::take(&mut self.playback));
         self.playback.set_speed(speed);
         (self.playback.playing, self.playback.stop_at) = (false, Some(action.at));
+        // A clip plays on after the run's last job.
+        self.playback.ended = true;
+        self.scene_builder.forget_traffic();
         Some(Retake { action, time, playback })
     }
 

@@ -25,6 +25,8 @@ use crate::web::guest::CurrentSurroundings;
 
 /// These frames come first and last a second each, so that the new layout and the camera come to rest.
 const SETTLING_FRAMES: u32 = 8;
+/// The app's clock first jumps to a multiple of this, so that whatever blinks starts in the same phase.
+const CLOCK_GRID_SECS: u64 = 600;
 /// A clip of a broken part starts inside its node, and pulls back after this long.
 const CLOSE_UP: Duration = Duration::from_secs(3);
 
@@ -115,7 +117,10 @@ fn receive(world: &mut World) {
     for request in INBOX.take() {
         match request {
             Request::Start(settings) => start(world, settings),
-            Request::Frame => world.resource_mut::<Studio>().is_frame_wanted = true,
+            Request::Frame => match world.get_resource_mut::<Studio>() {
+                Some(mut studio) => studio.is_frame_wanted = true,
+                None => debug_assert!(false, "a frame was requested before the start"),
+            },
             Request::Stop => stop(world),
         }
     }
@@ -169,7 +174,7 @@ fn stop(world: &mut World) {
 
 fn step(
     mut studio: ResMut<Studio>,
-    (baseline, mut clock): (Res<Baseline>, ResMut<TimeUpdateStrategy>),
+    (baseline, time, mut clock): (Res<Baseline>, Res<Time<Real>>, ResMut<TimeUpdateStrategy>),
     (mut simulation, mut page, mut reduced): (ResMut<Simulation>, ResMut<Page>, ResMut<ReducedMotion>),
     mut moved_on: MessageWriter<MovedOn>,
 ) {
@@ -178,6 +183,10 @@ fn step(
     let (frame, is_settling) = (Duration::from_millis(studio.settings.frame_ms), studio.is_settling());
     *clock = TimeUpdateStrategy::ManualDuration(match studio.is_waiting {
         true => Duration::ZERO,
+        false if studio.frames == 0 => {
+            let start = (time.elapsed().as_secs() + 1).next_multiple_of(CLOCK_GRID_SECS);
+            Duration::from_secs(start).saturating_sub(time.elapsed())
+        }
         false if is_settling => Duration::from_secs(1),
         false => frame,
     });

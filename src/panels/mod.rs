@@ -24,6 +24,7 @@ use switchyard_model::NodeId;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
+use switchyard_view::embed::Controls;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
@@ -246,12 +247,15 @@ fn draw(
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
-    if studio.is_some_and(|studio| !studio.has_captions()) {
+    if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
         let page = ctx.content_rect().size();
         free_rect.set_if_neq(FreeRect(Some(Rect::new(0.0, 0.0, page.x, page.y))));
         return Ok(());
     }
-    let stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
+    let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
+    if studio.is_some() {
+        stage.around.controls = Controls::None;
+    }
     // Labs and Details need the usual panels, which Present only enlarges.
     let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() {
         page_ui.present_ui(ctx, view, captions.shown(), &presenter.view(), &mut intents.0)

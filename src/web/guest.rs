@@ -8,6 +8,7 @@ use switchyard_view::embed::Surroundings;
 use crate::app::{BeforeSimulate, InSight};
 use crate::browser::{Browser, Command};
 use crate::driver::Simulation;
+use crate::export::Studio;
 use crate::gui::{EguiContext, EguiPostUpdateSet};
 use crate::intents::reactions::PlayRequested;
 use crate::panels::Page;
@@ -20,7 +21,10 @@ pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<CurrentSurroundings>().add_systems(PreStartup, follow).add_systems(First, follow);
-    app.add_systems(Update, hold_autoplay.in_set(BeforeSimulate::HoldAutoplay));
+    app.add_systems(
+        Update,
+        hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Studio>)),
+    );
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 

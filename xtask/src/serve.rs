@@ -117,6 +117,7 @@ fn build_extras(release: bool) -> Outcome {
     }
     Ok(())
 }
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

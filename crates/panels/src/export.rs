@@ -41,7 +41,7 @@ fn contents_ui(ui: &mut Ui, export: &Export, has_baseline: bool, has_clip: bool,
     let about = if has_clip {
         "Your last action, as a video or a GIF."
     } else {
-        "Available after an action outside a lab, such as Kill a node."
+        "Take an action first, such as killing a node. Not available in labs."
     };
     row_ui(ui, "Clip", about, clip.into_iter().collect(), out);
     rule(ui);

@@ -39,7 +39,6 @@ impl Gl {
             .and_then(|element| element.dyn_into::<HtmlCanvasElement>().ok())
             .ok_or_else(|| format!("the page has no canvas #{id}"))?;
         let attributes = WebGlContextAttributes::new();
-
         attributes.set_antialias(true);
         attributes.set_power_preference(WebGlPowerPreference::HighPerformance);
         let context = canvas.get_context_with_context_options("webgl2", &attributes);

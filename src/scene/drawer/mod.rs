@@ -129,7 +129,10 @@ fn draw_beads(
     mut phase: Local<f32>,
     mut zone: CachedZone<Vec<Vec3>>,
 ) {
-    if simulation.playback.playing {
+    // A clip begins with reduced motion, so its beads always start at the same place.
+    if reduced.0 {
+        *phase = 0.0;
+    } else if simulation.playback.playing {
         *phase = (*phase + time.delta_secs() / BEAD_SECS).fract();
     }
     let inside = sliding.0.as_ref().filter(|_| sliding.is_out() && !reduced.0);

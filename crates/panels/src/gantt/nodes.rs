@@ -83,11 +83,12 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
     if bar.kind != Kind::UntilLimit && seen.height() >= NAME && seen.width() > 34.0 {
         let text = if bar.kind == Kind::Runs { words_on(colour) } else { colours.text };
         let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
-        let name = place.view.names.job(bar.job);
-        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {name}"));
         let names = &place.view.names;
-        let yours = (names.yours == Some(bar.job)).then(|| names.job_title(bar.job));
-        let labels = yours.into_iter().chain(reserved).chain([name]);
+        let name = names.job(bar.job);
+        let has_title = !names.job_title(bar.job).ends_with(&format!(" {name}"));
+        let phrase = if has_title { names.job_phrase(bar.job) } else { name.clone() };
+        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {phrase}"));
+        let labels = reserved.into_iter().chain(has_title.then(|| names.job_title(bar.job))).chain([name]);
         let mut labels = labels.map(|words| painter.layout_no_wrap(words, medium_font(12.0), text));
         if let Some(label) = labels.find(|label| indent + label.size().x + 2.0 <= seen.width()) {
             painter.galley(seen.left_center() + vec2(indent, -label.size().y / 2.0), label, text);

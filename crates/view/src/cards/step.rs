@@ -66,7 +66,7 @@ impl StepCard {
             traffic.bottleneck.as_ref().map(|found| bottleneck_sentence(found) + assumed(found.assumed));
         let profile = traffic.profile.parallelism().title().to_owned();
         Some(StepCard {
-            title: format!("Job {}: time per step", world.job_name(job)),
+            title: format!("{}: time per step", world.names().job_title(job)),
             color,
             profile,
             rows,

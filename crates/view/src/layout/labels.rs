@@ -291,13 +291,13 @@ fn main_job(scene: &SceneState) -> Option<Label> {
     let has_job = |placed: &&PlacedRack<'_>| placed.rack.nodes.iter().any(|node| job_on(node) == Some(job));
     let racks = placed_racks(scene);
     let placed = racks.iter().filter(has_job).rev().max_by_key(|placed| placed.place.row)?;
-    let (name, unit) = (scene.names.job(job), if scene.has_gpus { "GPU" } else { "CPU" });
+    let (name, unit) = (scene.names.job_title(job), if scene.has_gpus { "GPU" } else { "CPU" });
     let text = match scene.stalls.iter().find(|stall| stall.job == job) {
         Some(stall) if stall.cause == StallCause::Restart => {
-            format!("Job {name} is restarting: {} idle", counted(stall.units.all.into(), unit))
+            format!("{name} is restarting: {} idle", counted(stall.units.all.into(), unit))
         }
-        Some(stall) => format!("Job {name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
-        None => format!("Job {name} runs on {}", counted(count as u64, "node")),
+        Some(stall) => format!("{name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
+        None => format!("{name} runs on {}", counted(count as u64, "node")),
     };
     Some(Label::new(
         placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y + 2.2, 0.0)),

@@ -146,6 +146,11 @@ impl SceneBuilder {
         scene
     }
 
+    /// Makes the lights of the racks' switches independent of the scenes before.
+    pub fn forget_traffic(&mut self) {
+        self.racks = Glow::default();
+    }
+
     fn follow_traffic(&mut self, world: &World) {
         let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
         let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
