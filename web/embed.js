@@ -37,7 +37,7 @@
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
-  /** A container query can't use a variable, and Safari's ignore `zoom`. @param {number} scale */
+  /** Container queries can't use variables, and in Safari they ignore `zoom`. @param {number} scale */
   const figureStyle = (scale) => `
     section { --scale: ${scale}; height: calc(var(--rows) * ${scale}); --rows: 370px }
     @container (width < ${760 * scale}px) { section { --rows: calc(322px + max(var(--controls), 1) * 48px) } }
@@ -262,7 +262,7 @@
       /** @type {(type: string, payload: object) => unknown} */
       const apply = (type, payload) => this.#frame && this.#request(type, payload).then(
         () => { if (type !== 'setOptions') this.#alert.hidden = !this.#invalid; },
-        (error) => /link|invalid|refused/.test(error.code) && this.#report(error),
+        (error) => /link|invalid|refused/.test(error.code) && this.#report(this.#addOn?.explain?.(error) ?? error),
       );
       if (changed('site', 'poster', 'state', ...LINK_KEYS) && !addOn) this.#alert.hidden = true;
       if (changed('site', 'sandbox', 'slides', 'addOn')) this.#close();

@@ -34,10 +34,11 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "drawing": web.drawing,
     "what-if": web.what_if,
     "figures": partial(web.results_of, "figures"),
+    "hero": partial(web.results_of, "hero"),
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.
-SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "builds"]
+SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "hero", "builds"]
 USUAL = [name for name in SECTIONS if name not in SLOW]
 
 

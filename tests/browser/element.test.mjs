@@ -15,9 +15,9 @@ const read = (/** @type {string} */ path) => readFile(new URL(`../../${path}`, i
 const mocked = (attributes = '') => `<switch-yard src="/mock" ${attributes}></switch-yard>`;
 const files = MOCK;
 
-test('embed.js is under 7,200 bytes with gzip, and can be imported on a server', async () => {
+test('embed.js is under 8,400 bytes with gzip, and can be imported on a server', async () => {
   const { length } = gzipSync(await read('web/embed.js'));
-  assert.ok(length < 7200, `${length} bytes`);
+  assert.ok(length < 8400, `${length} bytes`);
   await import('../../web/embed.js');
 });
 

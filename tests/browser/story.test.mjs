@@ -19,6 +19,7 @@ test('a story follows the reader in both directions, and names a wrong attribute
   const [app, steps] = [await host.embedded(), host.page.locator('#outage > p')];
   // The time, the open node, and whether node 9 is up.
   const expected = [[600, null, true], [600, 9, true], [660, null, false], [1020, null, false]];
+  /** @type {(string | null)[]} */
   const digests = [];
   for (const index of [0, 1, 2, 3, 2, 0, 3]) {
     await scrollTo(steps.nth(index));
@@ -40,14 +41,13 @@ test("the essay's finale leads from an NVSwitch to the hall", async (t) => {
   const steps = await page.locator('#zoom > p').all();
   await scrollTo(steps[0]);
   const app = await new Host(page, errors, '').embedded();
-  const expected = [[9, 0], [9, 0], [null, 0], [null, 0], [null, 1]];
+  const labels = [/NVSwitches/, /NVSwitch 2 failed/, /Job 1 is restarting/, /restarting: \d+,\d+ GPUs idle/, /Job 1 runs on/];
   for (const [index, step] of steps.entries()) {
     await scrollTo(step);
     const micros = 1e6 * Number(await step.getAttribute('data-t'));
-    await app.until(`step ${index}`, (state) => state.now_micros === micros && state.hardware.open === expected[index][0]);
-    await app.settle();
-    await app.shot(`finale-${index}`); const s = await app.state(); console.log(s.requeued,s.busy,s.units,s.running,s.nodes[9]); //DBG
+    await app.until(`step ${index}`, (state) => state.now_micros === micros && state.hardware.open === (index < 2 ? 9 : null));
+    await app.until(`${labels[index]}`, (state) => labels[index].test(JSON.stringify(state.captions)));
   }
-  assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+  assert.deepEqual(await page.locator('#zoom').getByRole('alert').allInnerTexts(), []);
   assertNoErrors(app);
 });

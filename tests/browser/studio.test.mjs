@@ -1,7 +1,6 @@
 // Exported pictures of the scene alone, and clips of the last action.
 
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs'; //DBG
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
@@ -12,6 +11,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 const hash = 'v=1&scene=cluster&i=700:crash_node:n9&t=800&paused=1';
+const size = { Width: 426, Height: 240, Seconds: 2 };
 
 test('a picture has the chosen size, and can be transparent', async (t) => {
   const visited = await visitReady(t, { hash });
@@ -19,7 +19,6 @@ test('a picture has the chosen size, and can be transparent', async (t) => {
   for (const [Width, Height, isTransparent] of [[3840, 2160, 1], [301, 500, 0]]) {
     await dialog.getByLabel('Transparent').setChecked(Boolean(isTransparent));
     const picture = PNG.sync.read(await saveFrom(dialog, { Width, Height }));
-    writeFileSync(`artefacts/pic${Width}.png`, PNG.sync.write(picture)); //DBG
     assert.deepEqual([picture.width, picture.height, picture.data[3]], [Width, Height, isTransparent ? 0 : 255]);
     const lit = picture.data.filter((red, at) => at % 4 === 0 && red > 150 && picture.data[at + 3] === 255).length;
     assert.ok(lit > 0.01 * Width * Height, `${lit} lit pixels`);
@@ -27,14 +26,12 @@ test('a picture has the chosen size, and can be transparent', async (t) => {
   assertNoErrors(visited);
 });
 
-test('a clip is the same on a slow machine, can be canceled, and leaves the run as it was', async (t) => {
+test('a video can be canceled, plays, and leaves the run as it was', async (t) => {
   const visited = await visitReady(t, { hash });
   const [{ page }, { digest }] = [visited, await opened(visited)];
   const dialog = await openStudio(visited, 'clip');
-  const size = { Width: 426, Height: 240, Seconds: 2 };
   await dialog.getByRole('button', { name: 'Save' }).click();
   await dialog.locator('progress:not([value="0"])').waitFor();
-  await page.screenshot({path:'artefacts/dialog.png'}); //DBG
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await dialog.getByText('Canceled.').waitFor();
 
@@ -44,16 +41,28 @@ test('a clip is the same on a slow machine, can be canceled, and leaves the run 
     return { Width: video.videoWidth, Height: video.videoHeight, Seconds: Math.round(video.duration) };
   }, [...await saveFrom(dialog, size)]);
   assert.deepEqual(played, size);
-  console.log(await dialog.innerText()); //DBG
-
-  await dialog.getByLabel('Format').selectOption('GIF');
-  const first = await saveFrom(dialog, size);
-  assert.equal(first.toString('latin1', 0, 6), 'GIF89a');
-  await page.evaluate(() => setInterval(() => window.skipTime(700), 20));
-  const second = await saveFrom(dialog);
-  writeFileSync('/tmp/a.gif',first); writeFileSync('/tmp/b.gif',second); //DBG
-  assert.ok(first.equals(second), 'the two clips differ');
   await page.keyboard.press('Escape');
   await visited.until('the same run', (state) => state.digest === digest && state.now_micros === 800e6);
   assertNoErrors(visited);
+});
+
+test('a slow machine saves the same GIF', async (t) => {
+  const files = [];
+  for (const delay of [0, 1]) {
+    const visited = await visitReady(t, { hash });
+    const dialog = await openStudio(visited, 'clip');
+    await dialog.getByLabel('Format').selectOption('GIF');
+    // Each look at the clock finds that more time has passed, so every frame runs out of its budget.
+    await dialog.locator('progress').evaluate((progress, delay) => {
+      const now = performance.now.bind(performance);
+      performance.now = () => {
+        if (!Object(progress).hidden) window.skipTime(delay);
+        return now();
+      };
+    }, delay);
+    files.push(await saveFrom(dialog, size));
+    assertNoErrors(visited);
+  }
+  assert.equal(files[0].toString('latin1', 0, 6), 'GIF89a');
+  assert.ok(files[0].equals(files[1]), 'the two clips differ');
 });

@@ -42,7 +42,7 @@ export default class Story {
   /** The time and the camera that the app was last sent to. */
   #shown = { t: -1, camera: '' };
   #isBusy = false;
-  #link = '';
+  #run = '';
   #problem = '';
   #changes = new MutationObserver(() => this.#parts.update());
   #removal = new AbortController();
@@ -62,13 +62,14 @@ export default class Story {
     // The paragraphs may not have been parsed yet.
     if (document.readyState === 'loading') return void Object.assign(settings, { start: 'click' });
     const link = new URLSearchParams(settings.state.replace(/^[^#]*#|^https?:.*/, '') || (settings.lab ? '' : 'scene=cluster'));
-    this.#read(settings.story, Number(settings.t || link.get('t')) || 600);
+    this.#read(settings.story, Number(settings.t || link.get('t') || 600) || 0);
     const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${action}` : []));
     if (actions.length > 0) link.set('i', [link.get('i') ?? [], actions].flat().join());
     if (this.#steps.length > 0) link.set('t', `${this.#steps[0].t}`);
     link.set('paused', '1');
     settings.state = `${link}`;
-    if (settings.state !== this.#link) [this.#link, this.#shown] = [settings.state, { t: -1, camera: '' }];
+    const run = ['state', 'lab', 'seed', 'policy', 't'].map((name) => settings[name]).join();
+    if (run !== this.#run) [this.#run, this.#shown] = [run, { t: -1, camera: '' }];
     // This waits until the element has opened the link.
     queueMicrotask(() => this.#follow());
   }
@@ -119,12 +120,14 @@ export default class Story {
     const before = this.#shown;
     if (!step || this.#isBusy || this.#host.status !== 'ready' || (step.t === before.t && step.camera === before.camera)) return;
     [this.#isBusy, this.#shown] = [true, step];
+    let attribute = `data-t="${step.t}"`;
     try {
       if (step.t !== before.t) await this.#host.seek(step.t);
+      attribute = `data-camera="${step.camera}"`;
       await this.#host.command({ name: 'lookAt', target: step.camera });
     } catch (error) {
       const { code, message } = Object(error);
-      if (/invalid|refused/.test(code)) this.#parts.report(`data-camera="${step.camera}" can’t be shown. ${message.replace(/^In the lookAt command, "target"/, 'It')}`);
+      if (/invalid|refused/.test(code)) this.#parts.report(`${attribute} can’t be shown. ${message.replace(/^In the lookAt command, "target"/, 'It')}`);
     }
     this.#isBusy = false;
     this.#follow();

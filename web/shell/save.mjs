@@ -25,7 +25,7 @@ function noPicture(name) {
 }
 
 /** @param {string} name @param {HTMLCanvasElement} canvas */
-export function downloadCanvas(name, canvas) {
+function downloadCanvas(name, canvas) {
   canvas.toBlob((blob) => (blob ? download(name, blob) : noPicture(name)));
 }
 

@@ -1,48 +1,28 @@
-// Makes the pictures of docs/ and of the Scenes page. Films are smooth on any machine: time passes only from picture to picture.
+// Makes the pictures of docs/ and of the Scenes page. Films are clips from the page's own Export.
 // node tests/browser/tools/capture.mjs [FILE ...]     WebP files need ffmpeg
 
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../harness/browser.mjs';
-import { allowSkippingTime, holdClock, tick } from '../harness/clock.mjs';
+import { allowSkippingTime } from '../harness/clock.mjs';
 import { deferDrawing } from '../harness/drawing.mjs';
 import { CHECKOUT, CLI } from '../harness/first-yard.mjs';
 import { opened, openLink } from '../harness/links.mjs';
 import { serveSite } from '../harness/server.mjs';
+import { openStudio, saveFrom } from '../harness/studio.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-/** @typedef {{ from: number, seconds: number, perSecond?: number, size?: typeof SIZE, acts: [number, import('../harness/types.js').Intent][] }} Film */
+/** @typedef {{ link: string, action: import('../harness/types.js').Intent, seconds: number }} Film */
 
-const SIZE = { width: 800, height: 450 };
-const PER_SECOND = 15;
 const IMAGES = new URL('../../../docs/images/', import.meta.url);
 
-/** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
+/** @type {Record<string, Film>} */
 const FILMS = {
-  'node-killed.webp': {
-    from: 690,
-    // The wait for the node's lease plays in eight seconds.
-    seconds: 13,
-    // The README opens with it, so it has to be small.
-    perSecond: 6,
-    size: { width: 1100, height: 620 },
-    acts: [[0, { set_speed: 30 }], [1, 'kill_node']],
-  },
-  'leader-lost.webp': {
-    from: 600,
-    seconds: 15,
-    acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
-  },
-  'backfill.webp': {
-    // The machine is full and jobs wait.
-    from: 600,
-    // A caption stays for four seconds, and the comparison with the baseline is the second one.
-    seconds: 12,
-    acts: [[0, { set_speed: 150 }], [1, 'toggle_backfill'], [9, 'toggle_backfill']],
-  },
+  'node-killed.webp': { link: 't=720&speed=30', action: 'kill_node', seconds: 13 },
+  'leader-lost.webp': { link: 't=660', action: 'kill_leader', seconds: 15 },
+  'backfill.webp': { link: 't=750&speed=150', action: 'toggle_backfill', seconds: 10 },
 };
 
 /**
@@ -51,42 +31,21 @@ const FILMS = {
  * @param {string} name
  * @param {Film} film
  */
-async function film(browser, address, name, { from, seconds, perSecond = PER_SECOND, size = SIZE, acts }) {
-  const context = await browser.newContext({ viewport: size, colorScheme: 'dark' });
-  const page = await context.newPage();
-  await holdClock(page);
+async function film(browser, address, name, { link, action, seconds }) {
+  const page = await browser.newPage({ colorScheme: 'dark' });
+  page.setDefaultTimeout(600_000);
   await page.addInitScript(deferDrawing);
-  await page.goto(address);
-  while (!(await page.evaluate(() => document.documentElement.dataset.ready === '1'))) {
-    await page.waitForTimeout(50);
-    await page.evaluate(() => window.heldClock.tick(16));
-  }
+  await page.goto(`${address}#v=1&scene=cluster&paused=1&${link}`);
   const visited = new Visit(page, []);
-  const browserSide = await context.newCDPSession(page);
-  await page.evaluate((micros) => window.wasmBindings.switchyard_seek(micros), from * 1e6);
-  await tick(page, 2, 50);
-  await visited.act('pause');
-  // Until what the page said at its beginning is gone.
-  await tick(page, 160, 50);
-  await visited.act('play');
-
-  const encoder = spawn('ffmpeg', [
-    '-y', '-loglevel', 'error', '-f', 'image2pipe', '-framerate', `${perSecond}`, '-i', '-',
-    '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(name, IMAGES)),
-  ], { stdio: ['pipe', 'inherit', 'inherit'] });
-  const due = [...acts];
-  for (let frame = 0; frame < seconds * perSecond; frame += 1) {
-    while (due.length > 0 && due[0][0] <= frame / perSecond) await visited.act(due.splice(0, 1)[0][1]);
-    // Thirty steps a second keep the animations smooth.
-    await tick(page, 30 / perSecond, 1000 / 30);
-    await page.evaluate(() => window.deferredDrawing?.draw());
-    const { data } = await browserSide.send('Page.captureScreenshot', { format: 'png', optimizeForSpeed: true });
-    encoder.stdin.write(Buffer.from(data, 'base64'));
-  }
-  encoder.stdin.end();
-  const [code] = await once(encoder, 'close');
-  if (code !== 0) throw new Error(`ffmpeg could not write ${name}.`);
-  await context.close();
+  await visited.ready();
+  await visited.act(action);
+  const dialog = await openStudio(visited, 'clip');
+  await dialog.getByLabel('Format').selectOption('GIF');
+  const input = await saveFrom(dialog, { Width: 960, Height: 540, Seconds: seconds });
+  // The README opens with one of these, and WebP is much smaller.
+  const webp = ['-c:v', 'libwebp_anim', '-loop', '0', '-quality', '72', fileURLToPath(new URL(name, IMAGES))];
+  execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-i', '-', ...webp], { input });
+  await page.close();
 }
 
 /** @type {Record<string, (visited: Visit) => Promise<void>>} What is done on the first screen before each picture is taken. */

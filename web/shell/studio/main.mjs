@@ -2,7 +2,7 @@
 
 import { button, buttons, field, hint, MAIN, say, showDialog } from '../classroom/widgets.mjs';
 import { make } from '../make.mjs';
-import { download, downloadCanvas } from '../save.mjs';
+import { download } from '../save.mjs';
 import { build } from '../site.mjs';
 import { drawFrames } from './frames.mjs';
 
@@ -65,7 +65,9 @@ function show(name, isClip) {
         say(await saveClip(name, canvas, clip, job.signal, progress));
       } else {
         await drawFrames(canvas, { ...size, is_transparent: option.checked, has_captions: false, frame_ms: 0 }, { count: 1, signal: job.signal });
-        downloadCanvas(`${name}.png`, canvas);
+        const blob = await new Promise((done) => canvas.toBlob(done));
+        if (!blob) throw new Error('The browser can’t save a picture this large. Choose a smaller size.');
+        download(`${name}.png`, blob);
         say(`Saved ${name}.png.`);
       }
     } finally {
