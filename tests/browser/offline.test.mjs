@@ -157,7 +157,7 @@ test('copies on one origin are separate, and each goes away with its offline.jso
   host.files.delete('offline.json');
   assert.equal(await open(), 'off');
   assert.deepEqual(await stored(page), { workers: 2, builds: 2 });
-  host.files.set('b/index.html', Buffer.from('Something else'));
+  host.files.set('b/index.html', Buffer.from('Something else')).delete('b/offline.json');
   await page.goto(`${address}b/`);
   while ((await stored(page)).builds > 1);
   stop();
