@@ -10,8 +10,8 @@ import { misplacedCode } from './on-demand.mjs';
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
 
-/** The fonts of the poster and the caption. The others are fetched when a dialog or the terminal needs them. */
-const FIRST_FONTS = /sans-condensed-[456]00/;
+/** The fonts of the poster and the caption. The others are fetched when a link, a dialog or the terminal needs them. */
+const FIRST_FONTS = /sans-condensed-[46]00/;
 
 /**
  * Answers the files, and the names of those that a first visit fetches.
