@@ -12,6 +12,9 @@ export { claim } from './claims.mjs';
 const root = document.documentElement;
 const light = matchMedia('(prefers-color-scheme: light)');
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+// In a frame, reading `matches` makes the host page compute its layout.
+let isMotionReduced = reducedMotion.matches;
+reducedMotion.addEventListener('change', ({ matches }) => { isMotionReduced = matches; });
 
 /** One bit for each member of `Surroundings` in crates/view/src/embed.rs, from the lowest. Asked once a frame. */
 export function surroundings() {
@@ -20,7 +23,7 @@ export function surroundings() {
     options.controls === 'none',
     options.framed,
     root.dataset.theme === 'light',
-    reducedMotion.matches,
+    isMotionReduced,
     stayedInSight(),
     document.fullscreenEnabled,
     document.fullscreenElement,

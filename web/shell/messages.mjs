@@ -10,7 +10,7 @@ import { runWhile } from './sight.mjs';
 
 /** @import { Id, Problem } from './messages-requests.mjs' */
 
-const STATE_EVERY_MS = 100;
+const STATE_EVERY_MS = options.hero ? 1000 : 100;
 const BUSY = { code: 'busy', message: 'Too many requests. Wait for responses, and send at most 30 requests per second.' };
 const SHELL_EVENTS = { leave: 'The user moved focus out of the simulation.', loading: 'Switchyard is loading.' };
 
