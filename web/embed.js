@@ -101,6 +101,7 @@
     /** @type {import('./embed/types.js').AddOn | undefined} */
     #addOn;
     #addOnUrl = '';
+    #addOnProblem = '';
     /** @type {Promise<void> | undefined} */
     #addOnLoaded;
     /** @type {State | undefined} */
@@ -261,7 +262,7 @@
       const changed = (...names) => names.some((name) => settings[name] !== old[name]);
       /** @type {(type: string, payload: object) => unknown} */
       const apply = (type, payload) => this.#frame && this.#request(type, payload).then(
-        () => { if (type !== 'setOptions') this.#alert.hidden = !this.#invalid; },
+        () => { if (type !== 'setOptions') this.#alert.hidden = !this.#invalid && !this.#addOnProblem; },
         (error) => /link|invalid|refused/.test(error.code) && this.#report(this.#addOn?.explain?.(error) ?? error),
       );
       if (changed('site', 'poster', 'state', ...LINK_KEYS) && !addOn) this.#alert.hidden = true;
@@ -286,9 +287,13 @@
     #useAddOn(url) {
       if (url === this.#addOnUrl) return;
       this.#addOn?.remove();
-      [this.#addOn, this.#addOnUrl] = [undefined, url];
+      [this.#addOn, this.#addOnUrl, this.#addOnProblem] = [undefined, url, ''];
       /** @param {string} message empty once the problem is gone */
-      const report = (message) => (message ? this.#report(problem('attribute', message)) : Object.assign(this.#alert, { hidden: true }));
+      const report = (message) => {
+        this.#addOnProblem = message;
+        if (message) this.#report(problem('attribute', message));
+        else this.#alert.hidden = true;
+      };
       const parts = { root: this.#root, stage: this.#stage, report, update: () => this.#update(), post: this.#post.bind(this) };
       this.#addOnLoaded = url ? import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ default: AddOn }) => {
         if (url === this.#addOnUrl) this.#addOn ??= new AddOn(this, parts);
@@ -333,7 +338,7 @@
         this.#report(error);
       };
       this.#frame = frame;
-      this.#alert.hidden = !this.#invalid;
+      this.#alert.hidden = !this.#invalid && !this.#addOnProblem;
       this.#show('loading');
     }
 

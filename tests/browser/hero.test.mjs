@@ -90,8 +90,8 @@ test('the still picture stays with reduced motion, with data saving, and without
   }
 });
 
-test('an invalid color or target is reported by name', async (t) => {
-  const { page } = await visitHost(t, HOME_PAGE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'), { settings: { reducedMotion: 'reduce' } });
-  await untilStill(page);
+test('an invalid color or target is reported by name, also after the app has loaded', async (t) => {
+  const { page } = await visitHost(t, HOME_PAGE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'));
+  await page.locator('.live').waitFor();
   await assertSentence(page, /--switchyard-running: blurple must be a CSS color\. data-target="shelf" must be a rack/);
 });

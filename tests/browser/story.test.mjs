@@ -28,7 +28,7 @@ test('a story follows the reader in both directions, and names a wrong attribute
     assert.deepEqual([digest, requeued > 0, await steps.nth(index).getAttribute('aria-current')], [digests[index], index === 3, 'step']);
   }
 
-  for (const [name, value] of [['data-camera', 'rack:99'], ['data-camera', 'shelf'], ['data-action', 'explode'], ['data-t', 'soon']]) {
+  for (const [name, value] of [['data-camera', 'rack:99'], ['data-camera', 'shelf'], ['data-action', 'explode'], ['data-action', 'crash_node:n99'], ['data-t', 'soon']]) {
     await steps.last().evaluate((step, [name, value]) => step.setAttribute(name, value), [name, value]);
     await host.page.getByRole('alert').getByText(new RegExp(`${name}.*${value}`)).waitFor();
   }

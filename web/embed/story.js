@@ -85,7 +85,11 @@ export default class Story {
 
   /** @param {Problem} problem */
   explain(problem) {
-    return /\baction\b/.test(problem.message) ? { code: 'attribute', message: `Check data-action. ${problem.message}` } : problem;
+    // The app names an action by its time in the link, which the author never sees.
+    const [, unreadAt, rejectedAt, why] = problem.message.match(/in i is "([\d.]+):|action at ([\d.]+) s was rejected \((.*)\)/) ?? [];
+    const step = this.#steps.find(({ t, action }) => action && t === Number(unreadAt ?? rejectedAt));
+    if (!step) return problem;
+    return { code: 'attribute', message: `data-action="${step.action}" ${why ? `was rejected: ${why}` : 'must be an action, such as crash_node:n9'}.` };
   }
 
   remove() {
