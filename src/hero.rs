@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::f32::consts::TAU;
 
 use bevy::prelude::*;
-use bevy::window::Window;
+use bevy_window::Window;
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::has_power;
