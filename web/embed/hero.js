@@ -37,11 +37,7 @@ let hasWebGl2;
 
 function canStart() {
   if (document.readyState !== 'complete') return false;
-  if (hasWebGl2 === undefined) {
-    const context = make('canvas').getContext('webgl2');
-    context?.getExtension('WEBGL_lose_context')?.loseContext();
-    hasWebGl2 = Boolean(context);
-  }
+  hasWebGl2 ??= Boolean(make('canvas').getContext('webgl2'));
   return hasWebGl2;
 }
 
