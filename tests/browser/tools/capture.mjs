@@ -3,6 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../harness/browser.mjs';
@@ -41,10 +42,12 @@ async function film(browser, address, name, { link, action, seconds }) {
   await visited.act(action);
   const dialog = await openStudio(visited, 'clip');
   await dialog.getByLabel('Format').selectOption('GIF');
-  const input = await saveFrom(dialog, { Width: 960, Height: 540, Seconds: seconds });
+  // ffmpeg can't read a GIF from a pipe.
+  const gif = join(tmpdir(), `switchyard-${name}.gif`);
+  await writeFile(gif, await saveFrom(dialog, { Width: 960, Height: 540, Seconds: seconds }));
   // The README opens with one of these, and WebP is much smaller.
   const webp = ['-c:v', 'libwebp_anim', '-loop', '0', '-quality', '72', fileURLToPath(new URL(name, IMAGES))];
-  execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-i', '-', ...webp], { input });
+  execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-i', gif, ...webp]);
   await page.close();
 }
 
