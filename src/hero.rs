@@ -155,10 +155,10 @@ fn keep_going(
     {
         match action.command {
             Action::CrashNode(node) => {
-                run.repairs.push((Thing::Node(node), run.played_secs + NODE_DOWN_SECS))
+                run.repairs.push((Thing::Node(node), run.played_secs + NODE_DOWN_SECS));
             }
             Action::CrashReplica(id) => {
-                run.repairs.push((Thing::Replica(id), run.played_secs + REPLICA_DOWN_SECS))
+                run.repairs.push((Thing::Replica(id), run.played_secs + REPLICA_DOWN_SECS));
             }
             _ => {}
         }

@@ -1,6 +1,7 @@
 // <switch-yard hero> on a home page, with Switchyard on another origin.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import PLACES from '../../web/embed/still-places.js';
@@ -11,6 +12,8 @@ import { visitHost } from './harness/host.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
+
+const [, EXAMPLE] = readFileSync(new URL('../../docs/reference/hero.md', import.meta.url), 'utf8').split(/```\w*/);
 
 /** @param {import('playwright-core').Page} page */
 const untilStill = (page) => page.locator('switch-yard canvas[width]').waitFor();
@@ -81,7 +84,7 @@ test('the still picture stays with reduced motion, with data saving, and without
     'const { prototype } = HTMLCanvasElement, { getContext } = prototype; prototype.getContext = function (kind) { return kind === "2d" ? getContext.call(this, kind) : null }',
   ];
   for (const script of scripts) {
-    const { page, errors } = await visitHost(t, HOME_PAGE.replace('<style>', `<script>${script}</script><style>`), { settings: script ? undefined : { reducedMotion: 'reduce' } });
+    const { page, errors } = await visitHost(t, `<!doctype html><script>${script}</script>${EXAMPLE}`, { settings: script ? undefined : { reducedMotion: 'reduce' } });
     await untilStill(page);
     await page.getByRole('link', { name: 'My work' }).waitFor();
     // The element waits 200 ms before it loads what has come into view.
@@ -91,7 +94,7 @@ test('the still picture stays with reduced motion, with data saving, and without
 });
 
 test('an invalid color or target is reported by name, also after the app has loaded', async (t) => {
-  const { page } = await visitHost(t, HOME_PAGE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'));
+  const { page } = await visitHost(t, EXAMPLE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'));
   await page.locator('.live').waitFor();
   await assertSentence(page, /--switchyard-running: blurple must be a CSS color\. data-target="shelf" must be a rack/);
 });

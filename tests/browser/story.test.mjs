@@ -9,13 +9,13 @@ import { assertNoErrors, preparedTab } from './harness/visit.mjs';
 
 useBrowser();
 
-const EXAMPLE = `<!doctype html>${readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8').split(/```(?:html)?/)[1]}`;
+const [, EXAMPLE, , SCRIPT] = readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8').split(/```\w*/);
 
 /** @param {import('playwright-core').Locator} step */
 const scrollTo = (step) => step.evaluate((step) => scrollBy({ top: step.getBoundingClientRect().top - 0.66 * innerHeight, behavior: 'instant' }));
 
 test('a story follows the reader in both directions, and names a wrong attribute', async (t) => {
-  const host = await visitHost(t, EXAMPLE);
+  const host = await visitHost(t, `<!doctype html>${EXAMPLE}`);
   const [app, steps] = [await host.embedded(), host.page.locator('#outage > p')];
   // The time, the open node, and whether node 9 is up.
   const expected = [[600, null, true], [600, 9, true], [660, null, false], [1020, null, false]];
@@ -27,6 +27,9 @@ test('a story follows the reader in both directions, and names a wrong attribute
     digests[index] ??= digest;
     assert.deepEqual([digest, requeued > 0, await steps.nth(index).getAttribute('aria-current')], [digests[index], index === 3, 'step']);
   }
+
+  await host.page.evaluate(`(async () => {${SCRIPT}})()`);
+  await app.frame.waitForFunction(() => window.wasmBindings.switchyard_link().includes('cam='));
 
   for (const [name, value] of [['data-camera', 'rack:99'], ['data-camera', 'shelf'], ['data-action', 'explode'], ['data-action', 'crash_node:n99'], ['data-t', 'soon']]) {
     await steps.last().evaluate((step, [name, value]) => step.setAttribute(name, value), [name, value]);

@@ -24,6 +24,7 @@ use switchyard_view::raft::RaftView;
 
 /// What the open tab shows.
 #[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "only one tab is open at a time")]
 pub enum TabView {
     /// Figures over time.
     Charts(ChartsView),
