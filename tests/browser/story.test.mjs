@@ -32,7 +32,11 @@ test('a story follows the reader in both directions, and names a wrong attribute
   await app.frame.waitForFunction(() => window.wasmBindings.switchyard_link().includes('cam='));
 
   for (const [name, value] of [['data-camera', 'rack:99'], ['data-camera', 'shelf'], ['data-action', 'explode'], ['data-action', 'crash_node:n99'], ['data-t', 'soon']]) {
-    await steps.last().evaluate((step, [name, value]) => step.setAttribute(name, value), [name, value]);
+    await steps.last().evaluate((step, [name, value]) => {
+      // The element shows one problem at a time.
+      step.setAttribute('data-camera', 'home');
+      step.setAttribute(name, value);
+    }, [name, value]);
     await host.page.getByRole('alert').getByText(new RegExp(`${name}.*${value}`)).waitFor();
   }
   assertNoErrors(app);
