@@ -47,6 +47,7 @@ async function inspect({ hasDiagram, isFigure }) {
     await new Promise((resolve) => new ResizeObserver(resolve).observe(document.body));
     for (let frame = 0; frame < 3; frame += 1) {
       app.switchyard_control('reveal', '', '');
+      app.switchyard_state();
       await window.nextFrame?.();
     }
   }
