@@ -41,7 +41,7 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.page.reload();
   await visited.ready();
   await visited.press('Learn');
-  await visited.untilText(/Up next\sBackfill.+MIG \(done\).+1 of \d+ labs done/s);
+  await visited.untilText(/Up next\sTime limits.+Backfill \(started\).+MIG \(done\).+1 of \d+ labs done/s);
   await visited.press('Reset progress');
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
   assertNoErrors(visited);
