@@ -11,7 +11,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session};
+use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name, latest_edition};
 use switchyard_link::Base;
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
@@ -155,7 +155,8 @@ impl Labs {
 
     /// A link has put its run on the page, perhaps that of a lab.
     pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
-        let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "from the link" }.to_owned();
+        let name =
+            if let Some((Base::Lab(name), _)) = &lab { base_name(name) } else { "from the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
         self.investigation = None;
         (self.last, self.wanted) = (lab.or(self.last.take()), None);
@@ -169,14 +170,13 @@ impl Labs {
         self.investigation = Some((Investigation::new(case), run));
     }
 
-    fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
+    fn begin(&mut self, name: &str, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
         let session = lab.and_then(Session::new);
         if let Ok(lab) = session.as_ref().map(Session::lab) {
-            let base =
-                if is_dropped { Base::LabFile(Arc::clone(&lab)) } else { Base::Lab(name.as_str().into()) };
+            let base = if is_dropped { Base::LabFile(Arc::clone(&lab)) } else { Base::Lab(name.into()) };
             self.last = Some((base, lab));
         }
-        self.play(name, session);
+        self.play(base_name(name).to_owned(), session);
     }
 
     fn play(&mut self, name: String, session: Result<Session, String>) {
@@ -247,7 +247,7 @@ impl Labs {
         } else if let Some(name) =
             self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
         {
-            self.begin(name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
+            self.begin(&name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
         }
     }
 
@@ -297,7 +297,7 @@ fn take_input(
     }
     for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
         if !Incident::is_incident(bytes) {
-            labs.begin(name.to_string(), Lab::read(bytes).map(Arc::new), true);
+            labs.begin(name, Lab::read(bytes).map(Arc::new), true);
             redraw.wake();
             continue;
         }
@@ -319,7 +319,7 @@ fn take_input(
             (LabMessage::Intent(LabIntent::CloseList), _) => {
                 (labs.wants_list, labs.wanted) = (Some(false), None);
             }
-            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
+            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(&latest_edition(name)),
             (LabMessage::Intent(LabIntent::ResetProgress), _) => {
                 browser.run(Command::ResetProgress);
                 labs.load_progress();

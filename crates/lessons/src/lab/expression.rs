@@ -113,15 +113,26 @@ impl TryFrom<String> for Text {
     fn try_from(text: String) -> Result<Self, String> {
         check_length(&text)?;
         let (mut parts, mut rest, mut plain) = (Vec::new(), text.as_str(), String::new());
+        let mut words = String::new();
         while let Some((before, after)) = rest.split_once('{') {
-            let (variable, after) = after.split_once('}').ok_or("unclosed {; end the metric name with }")?;
-            parts.push((before.to_owned(), Variable::parse(variable)?));
-            plain = plain + before + "0";
+            words += before;
+            plain += before;
+            if let Some(after) = after.strip_prefix('{') {
+                words.push('{');
+                plain.push('{');
+                rest = after;
+                continue;
+            }
+            let (variable, after) = after
+                .split_once('}')
+                .ok_or("unclosed {; end the metric name with }, or write {{ for a brace")?;
+            parts.push((std::mem::take(&mut words), Variable::parse(variable)?));
+            plain.push('0');
             rest = after;
         }
         match (plain + rest).split_whitespace().count() {
             0 => Err("the text must not be empty".to_owned()),
-            1..=MOST_WORDS => Ok(Text { parts, end: rest.to_owned() }),
+            1..=MOST_WORDS => Ok(Text { parts, end: words + rest }),
             words => Err(format!(
                 "the text has {words} words; shorten it to {MOST_WORDS}, or split it into two steps"
             )),

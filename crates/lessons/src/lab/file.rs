@@ -54,6 +54,8 @@ pub struct Lab {
     /// Only while the file is read. It then becomes the diagram of every step that has none.
     diagram: Option<Diagram>,
     pub(super) sweep: Option<Sweep>,
+    #[serde(default)]
+    pub(super) phrases: super::Phrases,
     /// The lines of a table of jobs, which take the place of the scenario's.
     #[serde(default)]
     jobs: Vec<String>,
@@ -151,6 +153,8 @@ pub(super) struct Button {
     #[serde(default, rename = "do")]
     pub intents: Vec<Intent>,
     pub reply: Option<Text>,
+    /// Without this, an answer is correct if its reply starts with "Yes".
+    pub correct: Option<bool>,
     /// The step goes on.
     #[serde(default)]
     pub stay: bool,

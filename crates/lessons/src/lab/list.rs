@@ -22,8 +22,13 @@ pub struct ListEntry {
     pub title: String,
     /// The question that it answers.
     pub about: String,
-    /// The title of one of the [`CHAPTERS`]. A lab without one opens from links, but isn't part of the course.
+    /// The title of one of the [`CHAPTERS`]. A lab without one only opens from links.
     pub chapter: Option<String>,
+    /// Whether its chapter lists it apart from the course.
+    #[serde(default)]
+    pub elective: bool,
+    /// Its latest edition, if it has several.
+    pub edition: Option<u8>,
     /// Whether the visitor has played it to its end.
     #[serde(skip)]
     pub is_done: bool,
@@ -66,10 +71,11 @@ impl LabList {
     /// # Errors
     /// When it is no plain name.
     pub fn path_of(name: &str) -> Result<String, String> {
-        if (1..=64).contains(&name.len())
-            && name.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c))
+        let base = super::base_name(name);
+        if (1..=64).contains(&base.len())
+            && base.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c))
         {
-            return Ok(format!("labs/{name}.json"));
+            return Ok(format!("labs/{}.json", name.strip_suffix(".1").unwrap_or(name)));
         }
         Err("A lab name can contain up to 64 letters, digits, hyphens and underscores. Choose a lab from the list.".to_owned())
     }

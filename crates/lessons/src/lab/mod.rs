@@ -4,11 +4,13 @@
 
 mod challenge;
 mod diagram;
+mod edition;
 mod expression;
 mod file;
 mod fragmentation;
 mod list;
 mod lookahead;
+mod phrases;
 mod player;
 mod question;
 mod retrace;
@@ -23,10 +25,12 @@ mod view;
 
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
+pub use edition::{base_name, latest_edition};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
+pub use phrases::{PHRASES, Phrases};
 pub use player::Player;
 pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};

@@ -24,7 +24,9 @@ impl Question {
             return Err("question: it needs two or more answers, each with only \"text\" and \"reply\"");
         }
         if self.answers.iter().filter(|answer| answer.is_correct()).count() != 1 {
-            return Err("question: exactly one reply must start with \"Yes\"");
+            return Err(
+                "question: exactly one reply must start with \"Yes\", or one answer must have \"correct\": true",
+            );
         }
         let step = |id: &str| Step {
             id: id.to_owned(),
@@ -51,7 +53,7 @@ impl Button {
     }
 
     pub(super) fn is_correct(&self) -> bool {
-        self.reply.as_ref().is_some_and(Text::says_yes)
+        self.correct.unwrap_or_else(|| self.reply.as_ref().is_some_and(Text::says_yes))
     }
 }
 

@@ -41,13 +41,14 @@ pub struct Question {
 pub struct Answer {
     pub text: String,
     pub reply: String,
+    is_correct: bool,
     /// Whether choosing it neither acts on the run nor branches.
     is_passive: bool,
 }
 
 impl Answer {
-    pub fn is_correct(&self) -> bool {
-        switchyard_incident::says_yes(&self.reply)
+    pub const fn is_correct(&self) -> bool {
+        self.is_correct
     }
 }
 
@@ -171,6 +172,7 @@ impl Player {
         let answers = self.step().answers.iter().map(|answer| Answer {
             text: answer.text.fill(facts),
             reply: answer.reply.as_ref().map(|reply| reply.fill(facts)).unwrap_or_default(),
+            is_correct: answer.is_correct(),
             is_passive: answer.is_passive(),
         });
         answers.collect()

@@ -100,6 +100,9 @@ pub struct LabView {
     pub note: Option<(&'static str, Control)>,
     pub can_go_back: bool,
     pub is_last: bool,
+    pub phrases: super::Phrases,
+    /// The number of the step, starting at 1, and how many there are.
+    pub step_number: Option<(usize, usize)>,
     /// Whether the terminal should get more room.
     pub needs_terminal: bool,
 }
@@ -123,7 +126,12 @@ impl LabView {
             return Some(self.reply.as_ref().map_or_else(
                 || self.text.clone(),
                 |(answer, reply)| {
-                    format!("{} Your answer: {}. {reply}", self.text, answer.trim_end_matches('.'))
+                    format!(
+                        "{} {}: {}. {reply}",
+                        self.text,
+                        self.phrases.get("Your answer"),
+                        answer.trim_end_matches('.')
+                    )
                 },
             ));
         };
@@ -190,13 +198,15 @@ impl Player {
             frame: step.frame,
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),
+            phrases: self.lab.phrases.clone(),
+            step_number: Some(self.step_number()),
             needs_terminal: self.lab.large_terminal,
             progress: step.run.as_ref().map(|_| 0.0),
             ..LabView::default()
         };
         for (control, answer) in view.answers.iter_mut().zip(&step.answers) {
             if self.was_tried(answer) {
-                control.text += " (tried)";
+                control.text = format!("{} ({})", control.text, self.lab.phrases.get("tried"));
             }
         }
         self.add_question(facts, &mut view);
@@ -215,6 +225,17 @@ impl Player {
             goals.push(tuning.goal(trial));
         }
         goals
+    }
+
+    /// Counts the steps that wait for the visitor, except for those that lead back to another try, and the closing reply.
+    fn step_number(&self) -> (usize, usize) {
+        let is_counted = |&index: &usize| {
+            let step = &self.lab.steps[index];
+            let leads_back =
+                step.buttons.iter().any(|button| self.target_of(button).is_some_and(|target| target < index));
+            index == 0 || step.run.is_none() && !leads_back && self.lab.question_index() != Some(index - 1)
+        };
+        ((0..=self.index).filter(is_counted).count(), (0..self.lab.steps.len()).filter(is_counted).count())
     }
 
     /// The index of the step that a button names with `then`.

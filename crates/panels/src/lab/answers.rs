@@ -14,7 +14,10 @@ pub(super) fn reply(view: &LabView) -> Option<Element> {
         Some(false) => "div.verdict.wrong",
         None => "div.well",
     };
-    Some(group(tag, [text("p.small", format!("Your answer: {answer}")), text("p.reply", reply)]))
+    Some(group(
+        tag,
+        [text("p.small", format!("{}: {answer}", view.phrases.get("Your answer"))), text("p.reply", reply)],
+    ))
 }
 
 /// The verdict in its own strip, above the action bar.
@@ -36,7 +39,7 @@ pub(super) fn quiz_cards(html: &mut Html<'_>, view: &LabView, quiz: &Quiz) -> Ve
             (false, true) => ("div.choice.verdict.right", "Correct answer"),
             (false, false) => return text("p.choice.muted", &choice.text),
         };
-        group(tag, [text("p.small", note), text("p", &choice.text)])
+        group(tag, [text("p.small", view.phrases.get(note)), text("p", &choice.text)])
     });
     cards.chain(quiz.question.iter().map(|question| text("p.muted", question))).collect()
 }

@@ -28,8 +28,9 @@ pub(crate) fn has_many_buttons(view: &LabView) -> bool {
 
 pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     let mut html = Html::new(ui, step_id(view), out);
-    let back =
-        view.can_go_back.then(|| html.sends(text("button.quiet", "Back"), &Intent::Lab(LabIntent::Back)));
+    let back = view
+        .can_go_back
+        .then(|| html.sends(text("button.quiet", view.phrases.get("Back")), &Intent::Lab(LabIntent::Back)));
     let answers = view.answers.iter().filter(|_| answers_fit_in_bar(view));
     let answers =
         group("div.answers", answers.map(|answer| html.sends(text("button", &answer.text), &answer.intent)));
@@ -39,7 +40,8 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
             false if view.answers.is_empty() => "button",
             false => "button.quiet",
         };
-        html.sends(text(tag, &button.text), &button.intent).set_some("aria-keyshortcuts", button.key.as_ref())
+        html.sends(text(tag, view.phrases.get(&button.text)), &button.intent)
+            .set_some("aria-keyshortcuts", button.key.as_ref())
     });
     let tag = if room.height() >= TWO_ROWS { "div.steps.two-rows" } else { "div.steps" };
     let content = group(tag, back).with([answers]).with(buttons);
@@ -76,7 +78,7 @@ fn step_id(view: &LabView) -> Id {
 
 /// The way out of a lab, and its title if there is room.
 pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
-    Control::new("Exit lab", Look::Quiet).sends(
+    Control::new(view.phrases.get("Exit lab"), Look::Quiet).sends(
         ui,
         take_right(&mut row, 72.0),
         Intent::Lab(LabIntent::Leave),
@@ -84,8 +86,11 @@ pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outb
         out,
     );
     if row.width() >= 100.0 {
-        let title = match view.position {
-            Some((number, all)) => format!("Lab {number} of {all}: {}", view.title),
+        let title = match view.step_number {
+            Some((number, all)) if view.phrases.is_empty() => {
+                format!("{}, step\u{a0}{number}\u{a0}of\u{a0}{all}", view.title)
+            }
+            Some((number, all)) => format!("{} {number}/{all}", view.title),
             None => view.title.clone(),
         };
         let title = wrapped(

@@ -1,6 +1,6 @@
 //! What a lab's step has besides its caption and its buttons: the reply to a guess, settings, tables and goals.
 
-use switchyard_lessons::lab::{Control, LabView, Measured};
+use switchyard_lessons::lab::{Control, LabView, Measured, Phrases};
 
 use super::answers::{quiz_cards, reply};
 use super::steps::{answers_fit_in_bar, pass_focus};
@@ -24,7 +24,10 @@ pub(crate) fn worksheet_ui(mut html: Html<'_>, view: &LabView, has_strip: bool) 
     if let Some((note, back)) = &view.note {
         parts.push(group(
             "div.well",
-            [text("p", *note), html.sends(text("button", &back.text), &back.intent)],
+            [
+                text("p", view.phrases.get(note)),
+                html.sends(text("button", view.phrases.get(&back.text)), &back.intent),
+            ],
         ));
     }
     let first_answer = html.proxies.len();
@@ -42,9 +45,9 @@ pub(crate) fn worksheet_ui(mut html: Html<'_>, view: &LabView, has_strip: bool) 
         parts.extend(reply(view).filter(|_| !has_strip || view.verdict.is_none()));
         parts.extend(table(&view.columns, &view.rows));
         parts.extend(view.goals.iter().map(|(words, is_met)| goal(words, *is_met)));
-        parts.extend(view.measured.as_ref().map(|figures| measured(&mut html, figures)));
+        parts.extend(view.measured.as_ref().map(|figures| measured(&mut html, figures, &view.phrases)));
     }
-    parts.extend(reading(&mut html, &view.reading));
+    parts.extend(reading(&mut html, &view.reading, &view.phrases));
     parts.extend((!view.hint.is_empty()).then(|| text("p.small", view.hint)));
     let rect = html.ui.max_rect();
     html.show(
@@ -54,12 +57,12 @@ pub(crate) fn worksheet_ui(mut html: Html<'_>, view: &LabView, has_strip: bool) 
     );
 }
 
-fn reading(html: &mut Html<'_>, sources: &[(String, String)]) -> Option<Element> {
+fn reading(html: &mut Html<'_>, sources: &[(String, String)], phrases: &Phrases) -> Option<Element> {
     // Anyone can share a lab, so the reader sees where each link leads.
     let links = sources.iter().flat_map(|(title, url)| {
         [html.external_link(text("a", title), url), text("p.small", url.split('/').nth(2).unwrap_or(url))]
     });
-    (!sources.is_empty()).then(|| group("div.well", [text("h3", "Further reading")]).with(links))
+    (!sources.is_empty()).then(|| group("div.well", [text("h3", phrases.get("Further reading"))]).with(links))
 }
 
 fn setting(html: &mut Html<'_>, label: &str, options: &[Control]) -> Element {
@@ -88,11 +91,11 @@ fn goal(words: &str, is_met: bool) -> Element {
     group("div.goal", [text(tag, "").set("role", "img").set("aria-label", state), text("p", words)])
 }
 
-fn measured(html: &mut Html<'_>, measured: &Measured) -> Element {
+fn measured(html: &mut Html<'_>, measured: &Measured, phrases: &Phrases) -> Element {
     let rows: Vec<_> =
         measured.rows.iter().map(|(label, value, _)| vec![label.clone(), value.clone()]).collect();
-    let (button, is_open) = html.disclosure(text("button.link", "Show the command"));
-    group("div.well", [text("h3", "Measured"), text("p", &measured.text)])
+    let (button, is_open) = html.disclosure(text("button.link", phrases.get("Show the command")));
+    group("div.well", [text("h3", phrases.get("Measured")), text("p", &measured.text)])
         .with(table(&[], &rows))
         .with([button])
         .with(is_open.then(|| text("code", measured.commands.join("\n"))))

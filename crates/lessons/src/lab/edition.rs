@@ -1,0 +1,15 @@
+//! Links and assignments replay a lab's steps, so a built-in lab whose steps change gets a new file, such as `backfill.2.json`.
+
+/// The built-in labs that have a second edition. A link opens before the list of labs has been downloaded, so this repeats the
+/// `edition` keys of that list.
+const REVISED: [&str; 0] = [];
+
+/// A lab's name without its edition.
+pub fn base_name(name: &str) -> &str {
+    name.split_once('.').filter(|(_, edition)| edition.parse::<u8>().is_ok()).map_or(name, |(base, _)| base)
+}
+
+/// Adds the latest edition to a name that has none.
+pub fn latest_edition(name: &str) -> String {
+    if REVISED.contains(&name) { format!("{name}.2") } else { name.to_owned() }
+}
