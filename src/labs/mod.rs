@@ -12,7 +12,7 @@ use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
 use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name, latest_edition};
-use switchyard_link::Base;
+use switchyard_link::{Base, Display};
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
 use switchyard_view::announce::Topic;
@@ -342,8 +342,14 @@ fn take_input(
             {
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
+                simulation.scene_builder.colour_by(Display::COLOURS);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
+            }
+            (LabMessage::Intent(LabIntent::ShareRound), Some(current))
+                if let Some((base, _)) = &labs.last =>
+            {
+                crate::link::share_round(&browser, base, &current.session);
             }
             (LabMessage::Restart, _) if opener.restart_figure() => {}
             (LabMessage::Restart, Some(current)) => {
@@ -378,7 +384,10 @@ fn direct(
     let (labs, world) = (&mut *labs, simulation.world());
     // What the previous lab opened and typed would be taken for part of this one.
     if labs.current.as_ref().is_some_and(|current| current.run.is_none()) {
-        intents.write_batch([Intent::CloseDetails, Intent::Enter("clear".into())].map(IntentMessage));
+        intents.write_batch(
+            [Intent::CloseDetails, Intent::ColourBy(Display::COLOURS), Intent::Enter("clear".into())]
+                .map(IntentMessage),
+        );
     }
     let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
         (Some(current), _) => match current.session.update(world) {
@@ -424,7 +433,16 @@ fn show(
     mut redraw: ResMut<RedrawState>,
 ) {
     let Labs {
-        current, investigation, incidents, view: shown, list, wanted, problem, is_problem_told, ..
+        current,
+        investigation,
+        incidents,
+        view: shown,
+        list,
+        last,
+        wanted,
+        problem,
+        is_problem_told,
+        ..
     } = &mut *labs;
     if let Some(problem) = problem
         && !std::mem::replace(is_problem_told, true)
@@ -433,6 +451,10 @@ fn show(
     }
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
+        // A teacher's own lab keeps its order, which answers such as "Both of these" depend on.
+        if let Some((Base::Lab(_), _)) = last {
+            view.shuffle_answers();
+        }
         list.place(&current.name, wanted.is_some(), &mut view);
         if view.task.as_ref().is_some_and(|task| task.is_own) && scripting.state.is_met() {
             view.meet_challenge();

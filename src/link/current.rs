@@ -7,6 +7,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
+use switchyard_lessons::lab::Session;
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_model::Price;
 
@@ -69,7 +70,24 @@ pub(crate) fn share_plan(browser: &Browser, source: &RunSource, what_if: Option<
     } else {
         "The link opens this form with your settings and your question."
     };
-    match Writer::default().write(&Link { origin, what_if, ..default() }) {
+    share(browser, &Link { origin, what_if, ..default() }, about, report);
+}
+
+/// Opens the Share dialog with a link to a lab's current round.
+pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
+    let origin = Origin { base: lab.clone(), seed: session.round_seed(), ..default() };
+    let report = report(Some(&origin), session.world());
+    let link = Link { origin, questions: true, step: Some(session.step_id().to_owned()), ..default() };
+    share(
+        browser,
+        &link,
+        "The link opens this round with the same jobs, but without your schedule.",
+        &report,
+    );
+}
+
+fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
+    match Writer::default().write(link) {
         Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
         Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report }),
     }

@@ -1,6 +1,7 @@
 // The page's own script: everything around the canvas. It runs before the app is fetched and offers the app,
 // the loader and the tests one object, `window.switchyardShell`.
 
+import { watchBoard } from './board.mjs';
 import * as classroom from './classroom/main.mjs';
 import { resumeRecording } from './classroom/recorder.mjs';
 import { watchAssignments } from './classroom/student.mjs';
@@ -49,6 +50,7 @@ watchForFailures(canvas);
 correctDevicePixelSize(canvas);
 includeDisplayScale();
 reportDensityChanges();
+watchBoard();
 keepBrowserKeys();
 keepPageStill(canvas);
 returnFocusToDeck();

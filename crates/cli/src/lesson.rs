@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::{Control, Lab, LabView, Player, SweepRuns, Variable};
+use switchyard_lessons::lab::{BoardContent, BoardView, Control, Lab, LabView, Player, SweepRuns, Variable};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -154,6 +154,12 @@ fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
             let Some(result) = &point.result else { continue };
             let best = if sweep.best == Some(index) { " (best)" } else { "" };
             add(format!("{}{best} | {} | {}", point.label, sweep.summary(result), result.text));
+        }
+        sweep.answer.iter().cloned().for_each(&mut add);
+    }
+    if let Some(BoardView { content: BoardContent::Schedule(schedule), .. }) = &view.board {
+        for chart in &schedule.charts {
+            add(format!("{} | mean wait {} min | delay {} min", chart.name, chart.mean_wait, chart.delay));
         }
     }
     if let Some(task) = &view.task {

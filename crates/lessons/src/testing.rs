@@ -167,3 +167,31 @@ pub fn reported(incident: &Incident) -> (Arc<Case>, RunSource, World) {
     world.run_until(case.reported_at(), u64::MAX);
     (Arc::new(case), source, world)
 }
+
+/// The name of every edition of every built-in lab.
+pub fn editions() -> Vec<String> {
+    let list = crate::lab::LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
+    let names = list.0.into_iter().flat_map(|entry| {
+        [entry.edition.map(|edition| format!("{}.{edition}", entry.name)), Some(entry.name)]
+    });
+    names.flatten().collect()
+}
+
+/// Moves on a step's board. Together with leaving it as it is, they lead to each of its outcomes.
+pub fn board_moves(view: &LabView) -> Vec<Vec<LabIntent>> {
+    let on = |pieces: &[usize]| pieces.iter().map(|piece| (*piece, 1)).collect();
+    let in_turn = |nodes: &[usize]| nodes.iter().copied().enumerate().collect();
+    let ways: Vec<Vec<(usize, usize)>> = match (view.title.as_str(), view.step.as_str()) {
+        _ if !view.has_open_board() || !view.tools.is_empty() => Vec::new(),
+        ("Backfill", "place") => vec![vec![(2, 3), (3, 12)], vec![(2, 3), (4, 11), (5, 12)]],
+        ("Packing", _) => vec![in_turn(&[1, 2, 1, 3, 1, 3, 4]), in_turn(&[1, 2, 2, 1, 3, 3, 3, 4])],
+        ("Raft leader election", _) => vec![on(&[0, 1, 2]), on(&[0, 1, 2, 3])],
+        ("A leader in the minority", "cut") => vec![on(&[0, 1, 2, 3, 4, 5, 8, 9])],
+        ("A leader in the minority", _) => vec![on(&[0, 1, 2, 3])],
+        ("Network partitions", _) => vec![on(&[2])],
+        _ => Vec::new(),
+    };
+    ways.into_iter()
+        .map(|way| way.into_iter().map(|(piece, place)| crate::lab::place_piece(piece, place)).collect())
+        .collect()
+}

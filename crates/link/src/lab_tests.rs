@@ -2,8 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::LabIntent;
-use switchyard_lessons::lab::LabList;
-use switchyard_lessons::testing::{Page, lab, text_of};
+use switchyard_lessons::testing::{Page, board_moves, editions, lab};
 
 use crate::tests::open;
 use crate::{Base, Link, Origin, Writer};
@@ -32,8 +31,12 @@ fn sent(page: &Page, base: Base) -> Page {
         playing: until.map(|until| (speed, until)),
     };
     other.settle();
-    // The two sweeps may have come differently far.
+    // The two sweeps may have come differently far, and a slider's verdict needs its result.
     let seen = |page: &Page| {
+        let mut page = page.clone();
+        if page.view().sweep.is_some() && page.view().step == "try" {
+            page.sweep();
+        }
         let mut view = page.view();
         (view.sweep.take().map(|sweep| sweep.chosen), view, page.playing)
     };
@@ -42,16 +45,11 @@ fn sent(page: &Page, base: Base) -> Page {
     other
 }
 
-fn names() -> Vec<String> {
-    let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    list.0.into_iter().map(|entry| entry.name).collect()
-}
-
 #[test]
 fn every_lab_can_be_handed_on_by_link_after_every_move() {
     // Opening a link replays its run, so on one thread this would take minutes.
     std::thread::scope(|scope| {
-        for name in names() {
+        for name in editions() {
             scope.spawn(move || share_after_every_move(&name));
         }
     });
@@ -78,6 +76,9 @@ fn share_after_every_move(name: &str) {
 }
 
 fn change_settings(page: &mut Page, turn: usize) {
+    for one in board_moves(&page.view()).pop().unwrap_or_default() {
+        page.send(&one);
+    }
     if page.view().sweep.is_some() {
         page.send(&LabIntent::Set(switchyard_lessons::lab::SLIDER, turn % 3));
     }
@@ -97,8 +98,39 @@ fn a_dropped_lab_travels_in_its_link_with_acts_by_hand() {
 
 #[test]
 fn every_lab_can_be_played_to_its_end_with_another_seed() {
-    for name in names() {
+    for name in editions() {
         let link = format!("lab={name}&seed=5&step={}", lab(&name).step_ids().last().unwrap());
         assert_eq!(open(&link).err(), None, "{link}");
     }
+}
+
+#[test]
+fn only_a_link_to_the_start_of_a_lab_opens_its_latest_edition() {
+    for (keys, name) in [
+        ("", "backfill.2"),
+        ("&seed=3", "backfill.2"),
+        (".1", "backfill.1"),
+        ("&step=look", "backfill"),
+        ("&path=n", "backfill"),
+        ("&t=600", "backfill"),
+        ("&questions=0", "backfill"),
+        ("&policy=easy", "backfill"),
+        ("&sel=job:7", "backfill"),
+    ] {
+        let mut link = Link::read(&format!("v=1&lab=backfill{keys}")).unwrap();
+        link.use_latest_edition();
+        assert_eq!(link.origin.base, Base::Lab(name.into()), "{keys}");
+    }
+}
+
+#[test]
+fn a_shared_round_has_the_same_jobs() {
+    let board = |link: &str| {
+        let opened = open(link).unwrap();
+        let session = opened.session.unwrap();
+        (session.round_seed(), session.view(opened.time.world(), false).board.unwrap())
+    };
+    let redrawn = board("lab=backfill.2&path=b0,b0,n,b1,n,n,b0,n,s112.0");
+    assert_eq!(redrawn, board("lab=backfill.2&seed=2&step=round-2"));
+    assert_ne!(redrawn.1, board("lab=backfill.2&step=round-2").1);
 }

@@ -10,7 +10,7 @@ use switchyard_view::embed::{Controls, Surroundings};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};
-use crate::lab::{exit_ui, steps_ui};
+use crate::lab::{exit_ui, steps_ui, tools_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
@@ -80,7 +80,10 @@ pub(crate) fn action_bar_ui(
         Some(lab) => steps_ui(ui, lab, center, out),
         None => actions_ui(ui, &view.bar, center, out),
     }
-    playback_ui(ui, &view.bar, playback, has_speed, out);
+    match &view.lab {
+        Some(lab) if lab.has_open_board() => tools_ui(ui, lab, playback, out),
+        _ => playback_ui(ui, &view.bar, playback, has_speed, out),
+    }
     let mut output = BarOutput {
         timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
         ..BarOutput::default()

@@ -9,7 +9,7 @@ use egui::{
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
 use switchyard_actions::thing::Thing;
-use switchyard_lessons::lab::LabView;
+use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
 use switchyard_view::captions::Caption;
@@ -37,7 +37,7 @@ use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::html::{Html, measured_height};
 use crate::import::import_ui;
-use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
+use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::{is_large_column, metrics_ui};
 use crate::outbox::Outbox;
@@ -143,6 +143,7 @@ impl PageUi {
             (view.lab.as_ref(), LayoutKind::of(ctx.content_rect(), controls) == LayoutKind::Desktop);
         let worksheet = lab.filter(|lab| has_worksheet(lab, has_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
+        let board = lab.and_then(|lab| lab.board.as_ref());
         let contents = Contents {
             controls,
             caption: controls != Controls::None || view.state.captions(),
@@ -155,9 +156,10 @@ impl PageUi {
                     f32::MAX
                 })
             }),
-            diagram: view.diagram.is_some(),
+            diagram: view.diagram.is_some() || board.is_some(),
+            scene_beside_diagram: board.is_some_and(BoardView::keeps_scene),
             racks_above_diagram: view.diagram.as_ref().is_some_and(DiagramView::keeps_racks),
-            wide_diagram: view.diagram.as_ref().is_some_and(DiagramView::is_wide),
+            wide_diagram: board.is_some() || view.diagram.as_ref().is_some_and(DiagramView::is_wide),
             // A diagram always leaves room for a verdict, so that it doesn't move when one appears.
             verdict: has_strip
                 && lab.is_some_and(|lab| {
@@ -191,6 +193,9 @@ impl PageUi {
             area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| {
                 is_animated = diagram_ui(ui, diagram, out);
             });
+        }
+        if let Some((board, place)) = board.zip(layout.diagram) {
+            area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| board_ui(ui, board, out));
         }
         if let Some((lab, place)) = lab.zip(layout.verdict) {
             let card = Rect::from_center_size(
@@ -314,7 +319,9 @@ fn bar_area(
     let mut bar = BarOutput::default();
     panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
-    timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
+    if !view.lab.as_ref().is_some_and(LabView::has_open_board) {
+        timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
+    }
     bar
 }
 

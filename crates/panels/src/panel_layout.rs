@@ -68,6 +68,8 @@ pub(crate) struct Contents {
     pub wide_diagram: bool,
     /// Whether the racks stay in view above that diagram, where there is room.
     pub racks_above_diagram: bool,
+    /// Whether the whole scene stays in view beside that diagram, or above it on a narrow page.
+    pub scene_beside_diagram: bool,
     /// Whether the verdict on a guess, which is above the action bar, needs room.
     pub verdict: bool,
     /// Whether the worksheet is a lab's closing question, which covers the scene.
@@ -173,7 +175,11 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         });
     }
     layout.verdict = contents.verdict.then(|| take_bottom(&mut layout.free, VERDICT_HEIGHT));
-    if contents.racks_above_diagram && layout.free.height() >= 330.0 {
+    if contents.scene_beside_diagram && is_beside {
+        let width = (0.5 * layout.free.width()).round();
+        layout.diagram = Some(take_right(&mut layout.free, width));
+    } else if (contents.racks_above_diagram || contents.scene_beside_diagram) && layout.free.height() >= 330.0
+    {
         let height = (0.6 * layout.free.height()).max(230.0).round();
         layout.diagram = Some(take_bottom(&mut layout.free, height));
     } else if contents.diagram {
@@ -243,6 +249,7 @@ mod tests {
                 worksheet: None,
                 diagram: false,
                 racks_above_diagram: false,
+                scene_beside_diagram: false,
                 wide_diagram: false,
                 verdict: false,
                 quiz: false,
@@ -285,7 +292,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, verdict, quiz: false, focused, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

@@ -38,7 +38,7 @@ pub enum LabIntent {
     Leave,
     Answer(usize),
     Press(usize),
-    /// A setting of a tuning gets an option, or the slider gets a value.
+    /// A setting of a tuning gets an option, the slider gets a value, or a piece on a board gets a place.
     Set(usize, usize),
     /// On without an answer, or to the end of a step that runs.
     Next,
@@ -54,6 +54,24 @@ pub enum LabIntent {
     ResetProgress,
     /// This script is the visitor's answer to the step's challenge.
     Script(Arc<str>),
+    /// Previews a job on the schedule board.
+    Board(BoardIntent),
+    /// Offers a link to the same round, without the visitor's moves.
+    ShareRound,
+}
+
+/// How a job is moved on a lab's schedule board. A cell is a column and a row, counted from the bottom left.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BoardIntent {
+    /// Picks up the job with this index, or puts it down if it is already held.
+    Pick(usize),
+    /// The pointer is dragging this job over a cell, or outside the grid.
+    Drag(usize, Option<(i32, i32)>),
+    MoveTo(i32, i32),
+    MoveBy(i32, i32),
+    Drop,
+    Cancel,
 }
 
 /// What a visitor may ask of the Scheduler view.

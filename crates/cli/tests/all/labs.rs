@@ -27,7 +27,7 @@ fn what_was_measured_is_measured_again() {
     let bytes = |name: &str| std::fs::read(format!("{FOLDER}{name}.json")).unwrap();
     let list = LabList::read(&bytes("index")).unwrap().0;
     assert_eq!(
-        list.len() + 2,
+        list.iter().map(|entry| usize::from(entry.edition.unwrap_or(1))).sum::<usize>() + 2,
         std::fs::read_dir(FOLDER).unwrap().count(),
         "only the index and the glossary are unlisted"
     );

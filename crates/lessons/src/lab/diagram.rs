@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 use switchyard_fabric::Hardware;
-use switchyard_model::{JobId, NodeId, SimDuration};
+use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{World, scenario_syntax};
 
 use super::expression::{Condition, Text};
@@ -42,8 +42,12 @@ pub enum Diagram {
     Lease { node: NodeId, job: JobId, clocks: Vec<LeaseSide> },
     /// Labeled boxes on a grid, such as services that depend on each other.
     Boxes(Boxes),
-    /// The lab's sweep as curves, with a slider.
+    /// The demand of the first service, and its ready model replicas.
+    Demand(Period),
+    /// The lab's sweep as a slider, with curves through the values that the student has tried.
     Slider,
+    /// The same with the whole curves.
+    Curve,
     /// This many values of the lab's sweep as groups of bars.
     Bars(usize),
 }
@@ -120,6 +124,15 @@ pub enum BoxState {
     Failed,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Period {
+    #[serde(with = "scenario_syntax::moment")]
+    pub from: SimTime,
+    #[serde(with = "scenario_syntax::moment")]
+    pub to: SimTime,
+}
+
 impl Diagram {
     /// Whether the cluster has what the drawing shows, and is small enough for it to be legible.
     pub(super) fn check(&self, world: &World) -> Result<(), &'static str> {
@@ -164,12 +177,19 @@ impl Diagram {
             {
                 "a \"boxes\" diagram needs 1 to 24 items, within 4 columns and 6 rows"
             }
+            Diagram::Demand(Period { from, to })
+                if world.services().is_none()
+                    || from >= to
+                    || to.since(*from) > SimDuration::from_secs(86_400) =>
+            {
+                "a \"demand\" diagram needs a service, and a period of up to a day"
+            }
             _ => return Ok(()),
         })
     }
 
     pub(super) const fn needs_sweep(&self) -> bool {
-        matches!(self, Diagram::Slider | Diagram::Bars(_))
+        matches!(self, Diagram::Slider | Diagram::Curve | Diagram::Bars(_))
     }
 }
 

@@ -2,7 +2,17 @@
 
 /// The built-in labs that have a second edition. A link opens before the list of labs has been downloaded, so this repeats the
 /// `edition` keys of that list.
-const REVISED: [&str; 0] = [];
+const REVISED: [&str; 9] = [
+    "backfill",
+    "time-limits",
+    "fair-share",
+    "checkpoints",
+    "leader-lost",
+    "minority",
+    "partition",
+    "packing",
+    "inference",
+];
 
 /// A lab's name without its edition.
 pub fn base_name(name: &str) -> &str {

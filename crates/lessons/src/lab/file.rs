@@ -11,6 +11,7 @@ use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
+use super::board::{BoardSpec, Shown};
 use super::challenge::Challenge;
 use super::diagram::Diagram;
 use super::expression::{Condition, Text};
@@ -91,6 +92,14 @@ pub(super) struct Step {
     pub resume: Option<String>,
     #[serde(default, rename = "do")]
     pub intents: Vec<Intent>,
+    /// How much time passes after those intents, before the step is shown.
+    #[serde(default, with = "scenario_syntax::duration")]
+    pub advance: SimDuration,
+    pub board: Option<BoardSpec>,
+    /// Carries out the choices on the latest board, before the intents.
+    #[serde(default)]
+    pub apply_board: bool,
+    pub show_board: Option<Shown>,
     /// What the text takes for granted.
     pub assert: Option<Condition>,
     #[serde(default)]
@@ -201,7 +210,9 @@ impl Lab {
         let default = lab.diagram.take();
         for step in &mut lab.steps {
             step.diagram =
-                step.diagram.take().or_else(|| default.clone()).filter(|one| *one != Diagram::Scene);
+                step.diagram.take().or_else(|| default.clone()).filter(|one| {
+                    *one != Diagram::Scene && step.board.is_none() && step.show_board.is_none()
+                });
         }
         if let Some(mut sweep) = lab.sweep.take() {
             sweep.prepare(&lab).map_err(|problem| format!("sweep: {problem}"))?;
@@ -293,11 +304,18 @@ impl Lab {
         } else if step.start_at.is_some() && step.resume.is_some() {
             "\"start_at\" and \"resume\" can't be used together; remove one"
         } else if self.sweep.is_none() && step.diagram.as_ref().is_some_and(Diagram::needs_sweep) {
-            "the \"slider\" and \"bars\" diagrams show the lab's \"sweep\"; add one"
+            "the \"slider\", \"curve\" and \"bars\" diagrams show the lab's \"sweep\"; add one"
         } else if step.run.as_ref().is_some_and(|run| run.free && !run.pauses.is_empty()) {
             "\"pauses\" and \"free\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
+        } else if step.board.is_some()
+            && (step.run.is_some()
+                || step.challenge.is_some()
+                || step.tuning.is_some()
+                || !step.answers.is_empty())
+        {
+            "a step with a \"board\" can't have \"run\", \"challenge\", \"tuning\" or answers"
         } else if step.challenge.is_some() && (step.run.is_some() || index + 1 == self.steps.len()) {
             "a step with \"challenge\" can't have \"run\" or be the last step"
         } else {

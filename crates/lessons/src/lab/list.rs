@@ -88,9 +88,17 @@ impl LabList {
         self.0.iter().filter(|entry| entry.chapter.as_deref() == Some(title)).collect()
     }
 
-    /// The labs of all chapters, in order.
+    /// The labs of the course, in order.
     pub fn course(&self) -> Vec<&ListEntry> {
-        CHAPTERS.iter().flat_map(|(title, _)| self.chapter(title)).collect()
+        self.in_order(false)
+    }
+
+    fn in_order(&self, elective: bool) -> Vec<&ListEntry> {
+        CHAPTERS
+            .iter()
+            .flat_map(|(title, _)| self.chapter(title))
+            .filter(|entry| entry.elective == elective)
+            .collect()
     }
 
     /// Marks the visitor's progress. Both arguments are lab names, separated by spaces.
@@ -101,9 +109,9 @@ impl LabList {
         }
     }
 
-    /// Adds the lab's position in the course to its view and, on the last step, the buttons that lead to other labs.
+    /// Adds the lab's position in the course or among the electives and, on the last step, the buttons that lead to other labs.
     pub fn place(&self, name: &str, is_loading: bool, view: &mut LabView) {
-        let course = self.course();
+        let course = self.in_order(self.find(name).is_some_and(|entry| entry.elective));
         let index = course.iter().position(|entry| entry.name == name);
         view.position = index.map(|index| (index + 1, course.len()));
         if view.is_last {

@@ -2,6 +2,7 @@
 //!
 //! A [`Player`] goes through the steps of a [`Lab`] on a world of its own. A [`Session`] has the page's run follow it.
 
+mod board;
 mod challenge;
 mod diagram;
 mod edition;
@@ -19,12 +20,17 @@ mod sweep;
 #[cfg(test)]
 mod tests;
 mod transcript;
+mod tries;
 mod tuning;
 mod variable;
 mod view;
 
+pub use board::{
+    Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, MINUTES_PER_COLUMN, PackingView, Pod,
+    QueuedJob, ScheduleView, Toggle, place_piece,
+};
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
-pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
+pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};
 pub use edition::{base_name, latest_edition};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
@@ -36,5 +42,6 @@ pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};
 pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};
+pub use tries::REVEAL;
 pub use variable::{Unit, Variable, votes};
 pub use view::{Choice, Control, LabView, Quiz};

@@ -8,6 +8,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
 
+use super::board::Board;
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
@@ -33,6 +34,8 @@ pub struct Player {
     pub(super) pauses: Vec<(SimTime, String)>,
     /// The index of the sweep's value at which the slider is.
     pub(super) slider: usize,
+    /// The latest board, with the student's choices.
+    pub(super) board: Option<Board>,
     /// The step and the number of the last answer.
     pub(super) guess: Option<(usize, usize)>,
     /// The current trial of a tuning, and the first.
@@ -76,6 +79,7 @@ impl Player {
             approach: None,
             ahead: None,
             guess: None,
+            board: None,
             trials: None,
             outbox: Vec::new(),
         };
@@ -250,7 +254,12 @@ impl Player {
             self.outbox.push(Intent::OpenTab(Tab::Charts));
         }
         self.outbox.extend(step.challenge.as_ref().map(|_| Intent::OpenTab(Tab::Script)));
+        self.set_up_board(step)?;
         self.carry_out(&step.intents)?;
+        let now = now + step.advance;
+        if !step.advance.is_zero() {
+            run_to(&mut self.world, now)?;
+        }
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
             if self.source.scenario != self.lab.source().scenario {
                 return Err(

@@ -1,7 +1,9 @@
 //! The question that closes a lab. It is played as two ordinary steps, so links and the player know nothing of it.
 
+use rand::Rng as _;
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
+use switchyard_model::stream;
 
 use super::expression::Text;
 use super::file::{Button, Lab, Step};
@@ -86,6 +88,19 @@ impl Player {
         }
         if !given.is_some_and(Button::is_correct) {
             view.rows.push(vec!["Correct answer".to_owned(), correct.text.fill(facts)]);
+        }
+    }
+}
+
+impl LabView {
+    /// Puts a question's answers in an order that has nothing to do with which is correct. Their numbers in links don't change.
+    pub fn shuffle_answers(&mut self) {
+        let rank = |text: &str| {
+            stream(0, &format!("{} {}", self.title, text.trim_end_matches(" (tried)"))).next_u32()
+        };
+        self.answers.sort_by_key(|answer| rank(&answer.text));
+        if let Some(quiz) = &mut self.quiz {
+            quiz.choices.sort_by_key(|choice| rank(&choice.text));
         }
     }
 }

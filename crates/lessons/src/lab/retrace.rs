@@ -30,6 +30,16 @@ impl Player {
     /// Makes a move, and notes it.
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
         match &next {
+            &Move::Press(LabIntent::Set(setting, place)) if self.step().board.is_some() => {
+                if !self.move_on_board(setting, place)? {
+                    return Ok(());
+                }
+            }
+            Move::Press(intent @ LabIntent::Set(super::SLIDER, _)) => {
+                self.press(intent)?;
+                // Each value that was tried stays on the curve.
+                self.path.retain(|old| *old != next);
+            }
             Move::Press(intent @ LabIntent::Set(setting, _)) => {
                 self.press(intent)?;
                 // A tuning decides nothing later on, so only the last choice of a setting counts.

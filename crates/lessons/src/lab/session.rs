@@ -105,6 +105,11 @@ impl Session {
         self.player.task()
     }
 
+    /// The seed of the jobs, if the step is a round on the schedule board.
+    pub fn round_seed(&self) -> Option<u64> {
+        self.player.round_seed()
+    }
+
     /// As the step began.
     pub const fn world(&self) -> &World {
         &self.player.world
@@ -158,6 +163,12 @@ impl Session {
             LabIntent::Set(..) | LabIntent::Script(_) => {
                 return self.player.make(Move::Press(intent.clone()));
             }
+            LabIntent::Board(intent) => {
+                return self
+                    .player
+                    .hold(*intent)
+                    .map_or(Ok(()), |placed| self.player.make(Move::Press(placed)));
+            }
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
             LabIntent::Continue => {
@@ -172,6 +183,7 @@ impl Session {
             | LabIntent::Incident
             | LabIntent::Read(_)
             | LabIntent::ResetProgress
+            | LabIntent::ShareRound
             | LabIntent::Leave => {
                 return Ok(());
             }
@@ -204,7 +216,7 @@ impl Session {
     /// # Errors
     /// When a step can't be carried out.
     pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
-        if self.is_ready() && self.player.step().challenge.is_none() {
+        if self.is_ready() && self.player.step().challenge.is_none() && self.player.step().board.is_none() {
             self.watch(page)?;
         }
         let mut effects = Vec::new();
@@ -239,6 +251,7 @@ impl Session {
         let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
         view.can_go_back = !self.earlier.is_empty();
         view.sweep = self.player.sweep_view(&self.sweep);
+        self.player.add_tries(&mut view);
         if is_live {
             if let Some((_, text)) = self.player.pauses.iter().rfind(|(at, _)| *at <= page.now()) {
                 view.text.clone_from(text);
@@ -266,8 +279,8 @@ impl Session {
     /// Whether the page has acts that are not the lab's, lacks some that are, or shows another moment.
     fn has_left(&self, page: &World) -> bool {
         let (step, world) = (self.player.step(), &self.player.world);
-        // A challenge is scored in a replay of its own, so the scene is the visitor's to play with.
-        if step.challenge.is_some() {
+        // A challenge or a board doesn't depend on the page's run, so the scene is the visitor's to play with.
+        if step.challenge.is_some() || step.board.is_some() {
             return false;
         }
         !self.stray.is_empty()
@@ -303,6 +316,7 @@ impl Session {
         let left = std::mem::replace(&mut self.player, next);
         let sweep = left.sweep_view(&self.sweep);
         self.interim = LabView { can_go_back: !self.earlier.is_empty(), sweep, ..left.view() };
+        left.add_tries(&mut self.interim);
         if left.step().run.is_none() && left.visits != self.player.visits {
             if self.earlier.len() == MOST_BACK {
                 self.earlier.remove(0);

@@ -46,6 +46,11 @@ pub(super) struct Sweep {
     missing: Option<String>,
     best: Option<Best>,
     text: Text,
+    /// The first of these that holds after a run judges that try. The first of all is the goal.
+    #[serde(default)]
+    verdicts: Vec<(Condition, Text)>,
+    /// Replaces the step's text when the student asks for the answer.
+    answer: Option<Text>,
     diagram: Option<Diagram>,
     /// The run for each value, once the file has been read.
     #[serde(skip)]
@@ -116,10 +121,11 @@ impl Sweep {
                 Diagram::Timelines(_)
                     | Diagram::Progress(_)
                     | Diagram::Placements(_)
+                    | Diagram::Demand(_)
                     | Diagram::Gap(super::Gap { resize: None, .. })
             )
         }) {
-            "\"diagram\" must be timelines, progress, placements, or gap without resize"
+            "\"diagram\" must be timelines, progress, placements, demand, or gap without resize"
         } else {
             return self.build_sources(lab);
         };
@@ -150,6 +156,10 @@ impl Sweep {
         self.values.iter().position(|setting| Some(&setting.label) == self.start.as_ref()).unwrap_or(0)
     }
 
+    pub(super) const fn has_goal(&self) -> bool {
+        !self.verdicts.is_empty()
+    }
+
     pub(super) const fn len(&self) -> usize {
         self.values.len()
     }
@@ -157,7 +167,7 @@ impl Sweep {
     /// The values that a diagram shows, with the most urgent one first.
     fn wanted(&self, diagram: &Diagram, chosen: usize) -> Vec<usize> {
         match diagram {
-            Diagram::Slider => [chosen].into_iter().chain(0..self.len()).collect(),
+            Diagram::Slider | Diagram::Curve => [chosen].into_iter().chain(0..self.len()).collect(),
             Diagram::Bars(count) => (0..self.len().min(*count)).collect(),
             _ => Vec::new(),
         }
@@ -170,6 +180,8 @@ pub struct SweepResult {
     /// One for each series.
     pub values: Vec<Option<u64>>,
     pub text: String,
+    pub verdict: Option<String>,
+    pub meets_goal: bool,
     /// The world at the end of the run, if the sweep has a diagram of it.
     pub world: Option<World>,
 }
@@ -187,6 +199,8 @@ pub struct SweepPoint {
     pub x: f64,
     /// `None` until its run has finished.
     pub result: Option<Arc<SweepResult>>,
+    /// Whether its result is withheld, because the student hasn't tried it.
+    pub is_hidden: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -204,6 +218,8 @@ pub struct SweepView {
     /// What to draw of the chosen value's run.
     pub diagram: Option<Diagram>,
     pub unit: Unit,
+    /// What the whole curve shows.
+    pub answer: Option<String>,
     /// How many slices have been simulated. It changes while there is work left, which keeps the page awake.
     slices: u64,
     suffix: String,
@@ -261,9 +277,12 @@ impl SweepRuns {
         self.slices += 1;
         if run.is_done {
             let facts = Facts { world: &run.world, visits: 1 };
+            let verdict = sweep.verdicts.iter().position(|(condition, _)| condition.holds(facts));
             self.results[index] = Some(Arc::new(SweepResult {
                 values: sweep.series.iter().map(|(_, variable)| variable.value(facts)).collect(),
                 text: sweep.text.fill(facts),
+                verdict: verdict.map(|index| sweep.verdicts[index].1.fill(facts)),
+                meets_goal: verdict == Some(0),
                 world: sweep.diagram.is_some().then_some(run.world),
             }));
         } else {
@@ -277,6 +296,7 @@ impl SweepRuns {
             (sweep.wanted(diagram, chosen), sweep.values.iter().all(|one| one.value.is_number()));
         let point = |(index, setting): (usize, &Setting)| SweepPoint {
             label: setting.label.clone(),
+            is_hidden: false,
             x: setting.value.as_f64().filter(|_| is_numeric).unwrap_or(index as f64),
             result: self.results.get(index).filter(|_| wanted.contains(&index)).cloned().flatten(),
         };
@@ -307,6 +327,7 @@ impl SweepRuns {
             diagram: sweep.diagram.clone(),
             unit: sweep.series[0].1.unit,
             slices: self.slices,
+            answer: None,
             suffix: sweep.unit.clone(),
             missing: sweep.missing.clone().unwrap_or_else(|| "none".to_owned()),
         }
@@ -329,6 +350,9 @@ impl super::Player {
 
     /// The results so far, if the step shows the sweep.
     pub fn sweep_view(&self, runs: &SweepRuns) -> Option<SweepView> {
-        self.shown_sweep().map(|(sweep, diagram)| runs.view(sweep, diagram, self.slider))
+        self.shown_sweep().map(|(sweep, diagram)| SweepView {
+            answer: sweep.answer.as_ref().map(|answer| answer.fill_in(&self.world)),
+            ..runs.view(sweep, diagram, self.slider)
+        })
     }
 }

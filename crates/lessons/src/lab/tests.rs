@@ -13,7 +13,7 @@ use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_model::SimTime;
 
 use super::*;
-use crate::testing::{Page, assert_fits, lab, text_of};
+use crate::testing::{Page, assert_fits, board_moves, editions, lab, text_of};
 
 /// Presses every control of every step that can be reached, once for each run and guess. Answers all cards that were shown.
 fn explore(name: &str) -> Vec<LabView> {
@@ -31,7 +31,10 @@ fn explore(name: &str) -> Vec<LabView> {
             "{view:?}"
         );
         // Under these faults, the nodes and the record of jobs are meant to differ.
-        if page.playing.is_none() && !["partition", "durable"].contains(&name) && view.step != "stuck" {
+        if page.playing.is_none()
+            && !["partition", "durable"].contains(&base_name(name))
+            && view.step != "stuck"
+        {
             let facts = variable::Facts { world: page.time.world(), visits: 1 };
             let starting = Variable::parse("starting").unwrap().value(facts);
             assert_eq!(
@@ -51,6 +54,13 @@ fn explore(name: &str) -> Vec<LabView> {
                 if view.answers.contains(control) { control.text.clone() } else { guess.clone() },
             ));
         }
+        for moves in board_moves(&view) {
+            let mut next = page.clone();
+            views.extend(moves.iter().map(|one| next.send(one).view()));
+            let button = next.view().buttons.remove(0);
+            next.press(&button.text);
+            open.push((next, guess.clone()));
+        }
         if let Some((speed, until)) = page.playing {
             let secs = until.since(page.time.world().now()).as_secs_f64() / speed;
             assert!(secs < 15.0, "{name}, {}: {secs} s of watching", view.step);
@@ -65,9 +75,9 @@ fn explore(name: &str) -> Vec<LabView> {
 #[test]
 fn every_step_is_reached_and_every_answer_gets_its_reply() {
     let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    for ListEntry { name, title, .. } in list.0.iter().filter(|entry| entry.name != "sandbox") {
+    for name in editions().iter().filter(|name| *name != "sandbox") {
         let (lab, views) = (lab(name), explore(name));
-        assert_eq!(lab.title, *title);
+        assert_eq!(lab.title, list.find(base_name(name)).unwrap().title);
         let reached: BTreeSet<_> = views.iter().map(|view| view.step.as_str()).collect();
         assert_eq!(reached, lab.step_ids().into_iter().collect(), "{name}");
         let replies: BTreeSet<_> = views.iter().filter_map(|view| view.reply.clone()).collect();

@@ -266,7 +266,7 @@ fn copies(facts: Facts<'_>, job: &str) -> Option<u64> {
 }
 
 /// Whether the replica's log holds the job's submission, as far as its disk has written it.
-fn is_on_disk(replica: &Replica, job: &str) -> bool {
+pub(super) fn is_on_disk(replica: &Replica, job: &str) -> bool {
     let submits = |entry: &switchyard_raft::Entry| {
         let Payload::Command(data) = &entry.payload else { return false };
         matches!(Entry::decode(data), Some(Entry::Request(Request { op: Op::Submit(spec), .. })) if Some(spec.id) == job_id(job))

@@ -32,6 +32,11 @@ impl Control {
         Control::sending(text, Intent::Lab(intent))
     }
 
+    /// A control that doesn't end the step.
+    pub(crate) fn staying(text: &str, intent: LabIntent) -> Self {
+        Control { leads_on: false, ..Control::new(text, intent) }
+    }
+
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
         Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true, is_used: false }
     }
@@ -70,6 +75,9 @@ pub struct LabView {
     /// Whether that answer was correct, if its question has a correct answer.
     pub verdict: Option<bool>,
     pub quiz: Option<Quiz>,
+    pub board: Option<super::BoardView>,
+    /// The buttons of an open board, which replace the playback controls.
+    pub tools: Vec<Control>,
     /// Heads of the table's columns after the first.
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,
@@ -113,6 +121,17 @@ impl LabView {
         let mut ends = self.text.char_indices().map(|(at, mark)| at + mark.len_utf8());
         let end = ends.find(|at| is_between_sentences(&self.text[..*at], &self.text[*at..]));
         end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
+    }
+
+    /// Puts a new headline before the text.
+    pub(super) fn lead_with(&mut self, headline: Option<&String>) {
+        if let Some(headline) = headline {
+            self.text = format!("{headline} {}", self.text);
+        }
+    }
+
+    pub fn has_open_board(&self) -> bool {
+        self.board.as_ref().is_some_and(|board| board.is_open)
     }
 
     /// What a screen reader announces after `before`: a new step or text, a goal that was met, or the note.
@@ -213,6 +232,7 @@ impl Player {
         self.add_second_column(&mut view);
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
+        self.add_board(world, &mut view);
         view
     }
 

@@ -39,9 +39,9 @@ pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, behind: &PageView
     Contents {
         title: "Learn how a GPU cluster works, one idea at a time.",
         subtitle: view
-            .subtitle("Each lab takes about three minutes: make a prediction, try it, and see why."),
+            .subtitle("Each lab in the course gives you a goal. Try it first, and then get the rule."),
         body: group("div.course", body),
-        footer: vec![progress(html, &labs), other_links(html, behind.state.projector)],
+        footer: vec![progress(html, view.list), other_links(html, behind.state.projector)],
     }
 }
 
@@ -51,7 +51,7 @@ fn suggestion(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
     let next = labs.iter().filter(|lab| !lab.is_done).min_by_key(|lab| lab.is_started);
     let Some(lab) = next else {
         let words = lines(
-            "You've finished every lab",
+            "You've finished the course",
             "What broke?",
             "Track down a hidden fault using real admin commands.",
         );
@@ -78,10 +78,25 @@ fn lines(label: &str, title: &str, about: &str) -> Element {
 
 fn chapter(html: &mut Html<'_>, list: &LabList, index: usize) -> Element {
     let (title, about) = CHAPTERS[index];
-    let labs = list.chapter(title);
+    let (electives, labs): (Vec<_>, Vec<_>) = list.chapter(title).into_iter().partition(|lab| lab.elective);
     let done = labs.iter().filter(|lab| lab.is_done).count();
-    let count = text("p.muted", format!("{done} of {}", labs.len()));
-    let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1)), count]);
+    let count = (!labs.is_empty()).then(|| text("p.muted", format!("{done} of {}", labs.len())));
+    let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1))]).with(count);
+    let mut course = group("ul.required", lab_links(html, &labs));
+    if title == "Operations" {
+        let incident = group("button", [text("span.mark", ""), text("span", "Diagnose an incident")]);
+        course.children.push(group("li", [html.sends(incident, &Intent::Lab(LabIntent::Incident))]));
+    }
+    let electives = (!electives.is_empty())
+        .then(|| [text("p.small", "Electives"), group("ul.electives", lab_links(html, &electives))]);
+    group(
+        "div.tile.chapter",
+        [picture(title), heading, text("p.muted", about), meter(done, labs.len()), course],
+    )
+    .with(electives.into_iter().flatten())
+}
+
+fn lab_links(html: &mut Html<'_>, labs: &[&ListEntry]) -> Vec<Element> {
     let links = labs.iter().map(|lab| {
         let (mark, state) = match (lab.is_done, lab.is_started) {
             (true, _) => ("span.mark.done", Some("done")),
@@ -93,28 +108,25 @@ fn chapter(html: &mut Html<'_>, list: &LabList, index: usize) -> Element {
             .set_some("aria-label", state.map(|state| format!("{} ({state})", lab.title)));
         group("li", [html.lab_link(link, &lab.name)])
     });
-    group(
-        "div.tile.chapter",
-        [picture(title), heading, text("p.muted", about), meter(done, labs.len()), group("ul", links)],
-    )
+    links.collect()
 }
 
 fn meter(done: usize, all: usize) -> Element {
     text("div.meter", "").set("--done", format!("{}%", 100 * done / all.max(1)))
 }
 
-fn progress(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
+fn progress(html: &mut Html<'_>, list: &LabList) -> Element {
+    let labs = list.course();
     let done = labs.iter().filter(|lab| lab.is_done).count();
     let started = labs.iter().filter(|lab| lab.is_started && !lab.is_done).count();
     let rest = if started > 0 { format!(", {started} started") } else { String::new() };
     let reset = || html.sends(text("button.quiet", "Reset progress"), &Intent::Lab(LabIntent::ResetProgress));
     group("div", [text("p", format!("{done} of {} labs done{rest}", labs.len()))])
-        .with((done + started > 0).then(reset))
+        .with(list.0.iter().any(|lab| lab.is_done || lab.is_started).then(reset))
 }
 
 fn other_links(html: &mut Html<'_>, is_presenting: bool) -> Element {
     let links = [
-        html.sends(text("button.quiet", "Diagnose an incident"), &Intent::Lab(LabIntent::Incident)),
         html.page_link(text("a.button.quiet", "Scenes"), FullPage::Scenes),
         html.lab_link(text("a.button.quiet", "Sandbox"), "sandbox"),
         leaves(html, text("button.quiet", "Guided tour"), Intent::ExplainNext),

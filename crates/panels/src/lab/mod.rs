@@ -1,12 +1,14 @@
 //! Labs and incidents: a step's buttons in the action bar, its worksheet and its diagram.
 
 mod answers;
+mod board;
 mod diagram;
 
 mod steps;
 mod worksheet;
 
 pub(crate) use answers::verdict_ui;
+pub(crate) use board::board_ui;
 pub(crate) use diagram::diagram_ui;
-pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui};
+pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui, tools_ui};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

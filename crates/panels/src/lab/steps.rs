@@ -58,6 +58,19 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     }
 }
 
+/// Undo and Start over, in the place of the playback controls.
+pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
+    let mut html = Html::new(ui, Id::new("lab tools"), out);
+    let buttons = view.tools.iter().enumerate().map(|(index, tool)| {
+        html.sends(
+            text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.get(&tool.text)),
+            &tool.intent,
+        )
+    });
+    let content = group("div.steps.tools", buttons);
+    html.show("tools", room, content);
+}
+
 /// The buttons of the last step are gone, so if one of them had the keyboard's focus, the control at `first` takes it.
 pub(super) fn pass_focus(ui: &Ui, view: &LabView, controls: &[Response], first: usize) {
     let (memory, step, pass) = (Id::new("lab focus"), step_id(view), ui.ctx().cumulative_pass_nr());

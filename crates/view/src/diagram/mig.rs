@@ -49,7 +49,8 @@ impl MigView {
                     .map_or(0..slots, |own| own.start..(own.start + own.profile.slots).min(slots)),
                 job: job_on(unit),
             });
-            (gpu, instances.collect())
+            // While the student looks for a place, an idle instance would give it away.
+            (gpu, instances.filter(|instance| mig.drag.is_none() || instance.job.is_some()).collect())
         };
         let pending = super::pending(world)
             .first()
@@ -67,7 +68,7 @@ impl MigView {
         self.drag.map_or(1, |profile| profile.slots.min(self.slots))
     }
 
-    /// Whether the dragged instance fits on a row's GPU at this slot, and why. An idle instance can be replaced.
+    /// Whether the dragged instance fits on a row's GPU at this slot, and why.
     pub fn verdict(&self, row: usize, start: u32) -> (bool, String) {
         let (Some(profile), Some((gpu, instances))) = (self.drag, self.gpus.get(row)) else {
             return (false, String::new());

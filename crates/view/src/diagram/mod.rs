@@ -2,6 +2,7 @@
 
 pub mod all_reduce;
 pub mod boxes;
+pub mod demand;
 pub mod gap;
 pub mod gpus;
 pub mod lease;
@@ -39,6 +40,7 @@ pub enum DiagramView {
     Mig(mig::MigView),
     Lease(lease::LeaseView),
     Boxes(boxes::BoxesView),
+    Demand(demand::DemandView),
     Slider(sweep::SweepChart),
     Bars(sweep::SweepChart),
 }
@@ -48,7 +50,7 @@ impl DiagramView {
     pub fn of(lab: &LabView, world: &World, accounts: &Accounts) -> Option<Self> {
         let chart = || lab.sweep.as_ref().map(|sweep| sweep::SweepChart::of(sweep, accounts));
         match lab.diagram.as_ref()? {
-            Diagram::Slider => chart().map(Self::Slider),
+            Diagram::Slider | Diagram::Curve => chart().map(Self::Slider),
             Diagram::Bars(_) => chart().map(Self::Bars),
             diagram => Self::of_world(diagram, world, accounts),
         }
@@ -75,7 +77,8 @@ impl DiagramView {
                 Self::Lease(lease::LeaseView::of(*node, *job, clocks, world, accounts))
             }
             Diagram::Boxes(boxes) => Self::Boxes(boxes::BoxesView::of(boxes, world)),
-            Diagram::Scene | Diagram::Slider | Diagram::Bars(_) => return None,
+            Diagram::Demand(period) => Self::Demand(demand::DemandView::of(*period, world)?),
+            Diagram::Scene | Diagram::Slider | Diagram::Curve | Diagram::Bars(_) => return None,
         })
     }
 
@@ -87,7 +90,7 @@ impl DiagramView {
     /// Whether it is about jobs that the visitor has just seen, so that their racks stay in view above it.
     pub const fn keeps_racks(&self) -> bool {
         match self {
-            Self::Lease(_) => true,
+            Self::Lease(_) | Self::Demand(_) => true,
             Self::Replicas(view) => view.log.is_none(),
             _ => false,
         }
@@ -108,6 +111,7 @@ impl DiagramView {
             Self::Mig(view) => view.description(),
             Self::Lease(view) => view.description(),
             Self::Boxes(view) => view.description(),
+            Self::Demand(view) => view.description(),
             Self::Slider(view) | Self::Bars(view) => view.description(),
         }
     }

@@ -205,7 +205,7 @@ pub(crate) fn day_of(world: &World) -> Window {
 }
 
 /// The value of a step function, and when it next changes.
-fn value_at(steps: &[(SimTime, u64)], at: SimTime) -> (u64, SimTime) {
+pub(crate) fn value_at(steps: &[(SimTime, u64)], at: SimTime) -> (u64, SimTime) {
     let (past, future) = steps.split_at(steps.partition_point(|(from, _)| *from <= at));
     (past.last().map_or(0, |(_, value)| *value), future.first().map_or(SimTime::MAX, |(from, _)| *from))
 }

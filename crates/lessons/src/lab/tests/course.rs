@@ -88,3 +88,77 @@ fn the_manual_has_the_glossary_of_the_page() {
     }
     assert!(manual == expected, "run UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary");
 }
+
+#[test]
+fn each_lab_in_the_course_sets_a_goal_within_two_steps() {
+    let list = list();
+    assert_eq!(list.course().len(), 10);
+    for entry in list.course() {
+        let lab = lab(&latest_edition(&entry.name));
+        let has_goal = |step: &file::Step| {
+            step.board.is_some()
+                || step.challenge.is_some()
+                || step.diagram == Some(Diagram::Slider) && lab.sweep.as_ref().unwrap().has_goal()
+        };
+        assert!(lab.steps[..2].iter().any(has_goal), "{}", entry.name);
+    }
+}
+
+#[test]
+fn the_list_and_links_agree_on_the_latest_editions() {
+    for ListEntry { name, edition, .. } in list().0 {
+        let latest = latest_edition(&name);
+        assert_eq!(latest, edition.map_or(name.clone(), |edition| format!("{name}.{edition}")));
+        // The command's tests measure the first edition's figures again.
+        assert!(lab(&latest).measured.is_none() || lab(&latest).measured == lab(&name).measured, "{name}");
+    }
+    assert_eq!(LabList::path_of("backfill.1").unwrap(), "labs/backfill.json");
+}
+
+#[test]
+fn no_position_is_correct_much_more_often_than_by_chance() {
+    let (mut first, mut last, mut expected) = (0.0, 0.0, 0.0);
+    for entry in list().0 {
+        let mut player = Player::new(lab(&latest_edition(&entry.name)), None).unwrap();
+        for (index, step) in Arc::clone(&player.lab).steps.iter().enumerate() {
+            let Some(correct) = step.answers.iter().position(file::Button::is_correct) else { continue };
+            player.index = index;
+            let mut view = player.view();
+            view.shuffle_answers();
+            let is_correct = |answer: Option<&Control>| {
+                f64::from(answer.unwrap().intent == Intent::Lab(LabIntent::Answer(correct)))
+            };
+            first += is_correct(view.answers.first());
+            last += is_correct(view.answers.last());
+            expected += 1.0 / view.answers.len() as f64;
+            assert!(view.quiz.is_none_or(|quiz| {
+                quiz.choices.iter().map(|one| &one.text).eq(view.answers.iter().map(|one| &one.text))
+            }));
+        }
+    }
+    println!("POS {first} {last} {expected}");
+    assert!(
+        [first, last].iter().all(|count: &f64| (count / expected - 1.0).abs() < 0.25),
+        "{first} and {last} against {expected}"
+    );
+}
+
+#[test]
+fn a_lab_can_be_written_in_another_language() {
+    let text = documented_lab()
+        .replace("\"reply\": \"Yes. Until", "\"correct\": true, \"reply\": \"对。{{A, B} Until")
+        .replace("\"steps\"", "\"phrases\": {\"back\": \"返回\"}, \"steps\"");
+    let mut page = Page::of(Arc::new(Lab::read(text.as_bytes()).unwrap()));
+    let view = page
+        .press("Immediately")
+        .press("Kill the node")
+        .watch(15.0)
+        .press("Test yourself")
+        .press("Later")
+        .view();
+    assert!(view.text.starts_with("对。{A, B} Until") && view.quiz.unwrap().choices[1].is_correct);
+    assert_eq!((view.phrases.get("Back"), view.phrases.get("Next")), ("返回", "Next"));
+    assert!(
+        Lab::read(text.replace("\"back\"", "\"Back\"").as_bytes()).unwrap_err().contains("unknown phrase")
+    );
+}

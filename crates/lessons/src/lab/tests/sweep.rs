@@ -34,7 +34,7 @@ fn labels_where(name: &str, holds: fn(&[Option<u64>]) -> bool) -> Vec<String> {
 fn a_sweep_is_computed_in_slices_and_its_slider_leaves_the_run_alone() {
     let mut page = Page::of(Arc::new(Lab::read(with_sweep().as_bytes()).unwrap()));
     assert!(page.view().sweep.unwrap().points.iter().any(|point| point.result.is_none()));
-    let (sweep, digest) = (page.sweep(), page.time.world().digest());
+    let (sweep, digest) = (page.press("Show the answer").sweep(), page.time.world().digest());
     // The node last renewed its lease up to 5 s before it died, 20 s into the job.
     for (point, lease) in sweep.points.iter().zip([20, 60, 120]) {
         let delay = point.result.as_ref().unwrap().values[0].unwrap() / 1_000_000;
@@ -42,7 +42,7 @@ fn a_sweep_is_computed_in_slices_and_its_slider_leaves_the_run_alone() {
     }
     assert_eq!((sweep.chosen, sweep.best), (1, Some(0)));
     page.send(&LabIntent::Set(SLIDER, 0)).send(&LabIntent::Set(SLIDER, 99)).is_at("guess");
-    assert_eq!((page.sweep().chosen, page.session.path().len(), page.time.world().digest()), (2, 1, digest));
+    assert_eq!((page.sweep().chosen, page.session.path().len(), page.time.world().digest()), (2, 3, digest));
 }
 
 #[test]
@@ -119,4 +119,33 @@ fn an_election_pauses_at_each_phase_without_adding_moves() {
         assert_eq!((&*view.buttons[0].text, page.session.path().len()), ("Continue", moves));
     }
     page.frame(15.0).is_at("elected");
+}
+
+#[test]
+fn a_curve_grows_from_tries_and_each_try_gets_a_verdict() {
+    for (name, winners) in [
+        ("time-limits.2", &["20 min", "25 min", "30 min"][..]),
+        ("fair-share.2", &["224 GPU-hours"]),
+        ("checkpoints.2", &["20 min", "30 min", "45 min"]),
+        ("inference.2", &["45 min"]),
+    ] {
+        let mut page = Page::open(name);
+        if page.view().step == "look" {
+            page.send(&LabIntent::Press(0));
+        }
+        let points = page.sweep().points;
+        assert_eq!(points.iter().filter(|point| point.result.is_some()).count(), 1, "{name}");
+        assert_eq!(page.view().buttons[0].text, "Skip the challenge");
+        for (index, point) in points.iter().enumerate() {
+            let view = page.send(&LabIntent::Set(SLIDER, index)).view();
+            assert_fits(&view);
+            let verdict = if winners.contains(&&*point.label) { "Goal met" } else { "Not yet" };
+            assert!(view.text.starts_with(verdict), "{name}, {}: {}", point.label, view.text);
+            let sweep = view.sweep.unwrap();
+            assert!(
+                sweep.best.is_none() && sweep.points[..=index].iter().all(|point| point.result.is_some())
+            );
+        }
+        assert_eq!(page.view().buttons[0].text, "Next");
+    }
 }

@@ -5,9 +5,8 @@ use super::*;
 /// Unlike a walk through the lab, this also covers steps that only a bug in the simulator leads to.
 #[test]
 fn every_step_fits_the_page_and_every_reply_starts_with_yes_or_no() {
-    let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    for entry in list.0 {
-        let mut player = Player::new(lab(&entry.name), None).unwrap();
+    for name in editions() {
+        let mut player = Player::new(lab(&name), None).unwrap();
         while !player.prepare().unwrap() {}
         let lab = Arc::clone(&player.lab);
         for (index, step) in lab.steps.iter().enumerate() {

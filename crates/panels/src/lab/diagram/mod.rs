@@ -3,6 +3,7 @@
 mod all_reduce;
 mod bars;
 mod boxes;
+mod demand;
 mod gap;
 mod gpus;
 mod lease;
@@ -58,6 +59,7 @@ fn draw(pen: &Pen<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool
         DiagramView::Mig(view) => mig::mig_ui(pen, rect, view),
         DiagramView::Lease(view) => lease::lease_ui(pen, rect, view),
         DiagramView::Boxes(view) => boxes::boxes_ui(pen, rect, view),
+        DiagramView::Demand(view) => demand::demand_ui(pen, rect, view),
         DiagramView::Slider(view) => slider::slider_ui(pen, rect, view, out),
         DiagramView::Bars(view) => bars::bars_ui(pen, rect, view),
     }

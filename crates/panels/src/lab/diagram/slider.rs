@@ -8,13 +8,14 @@ use switchyard_view::diagram::sweep::SweepChart;
 
 use super::pen::{Pen, series, series_line};
 use crate::access;
-use crate::control::{take_bottom, take_top};
+use crate::control::{take_bottom, take_left, take_top};
 use crate::drawing;
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
 
-/// With less height than this, the curves need all of it.
-const HEIGHT_FOR_PICTURE: f32 = 430.0;
+/// The picture goes above the curves if there is this much height, or else beside them if there is this much width.
+const HEIGHT_FOR_PICTURE: f32 = 400.0;
+const WIDTH_FOR_PICTURE: f32 = 740.0;
 
 pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
     view.colors[index].map_or(series(index), Color::Account)
@@ -23,18 +24,26 @@ pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
 pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &mut Outbox) {
     let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
     let is_low = rect.height() < 240.0;
-    if sweep.diagram.is_some() && rect.height() >= HEIGHT_FOR_PICTURE {
-        let height = 0.33 * rect.height();
-        let room = take_top(&mut rect, height);
-        pen.painter.hline(
-            rect.x_range(),
-            take_top(&mut rect, 12.0).center().y,
-            Stroke::new(1.0, pen.colors.line),
-        );
-        if let Some(picture) = &view.picture {
-            super::draw(&Pen::new(pen.ui, room), room, picture, out);
+    let (width, height) = (rect.width(), rect.height());
+    let room = match sweep.diagram {
+        Some(_) if height >= HEIGHT_FOR_PICTURE => {
+            let room = take_top(&mut rect, 0.36 * height);
+            pen.painter.hline(
+                rect.x_range(),
+                take_top(&mut rect, 12.0).center().y,
+                Stroke::new(1.0, pen.colors.line),
+            );
+            Some(room)
         }
+        Some(_) if width >= WIDTH_FOR_PICTURE => {
+            Some(take_left(&mut rect, 0.45 * width).shrink2(vec2(8.0, 0.0)))
+        }
+        _ => None,
+    };
+    if let Some((picture, room)) = view.picture.as_ref().zip(room) {
+        super::draw(&Pen::new(pen.ui, room), room, picture, out);
     }
+    let pen = &Pen::new(pen.ui, rect);
     let (mut canvas, chart) = (pen.canvas(rect), line_chart(view));
     let title = take_bottom(&mut rect, pen.line());
     let track = take_bottom(&mut rect, if is_low { 22.0 } else { 30.0 });
@@ -52,8 +61,10 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
         x,
         y,
     );
-    let (done, all) =
-        (sweep.points.iter().filter(|point| point.result.is_some()).count(), sweep.points.len());
+    let (done, all) = (
+        sweep.points.iter().filter(|point| point.result.is_some()).count(),
+        sweep.points.iter().filter(|point| !point.is_hidden).count(),
+    );
     let axis =
         if done < all { format!("Simulating: {done} of {all} runs done") } else { sweep.axis.to_string() };
     let size = canvas.font;
@@ -80,13 +91,12 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
             places.map(|label| label.size(size).plain(&format!("Best: {}", best.label), Color::Good)).into(),
         );
     }
-    let value =
-        Label::middle(plot.x(chosen.x), title.center().y.into()).size(size + 1.0).shrinking().nudged();
-    canvas.label("value", value.plain(&format!("{}: {}", sweep.label, chosen.label), Color::Leader));
-    drawing::paint(pen.ui, canvas);
     let area = Rect::from(plot.area);
     let track = Rect::from_x_y_ranges(area.x_range(), track.y_range());
-    control(pen, track, area.union(track).union(title), &plot, view, out);
+    let knob = &sweep.points[control(pen, track, area.union(track).union(title), &plot, view, out)];
+    let value = Label::middle(plot.x(knob.x), title.center().y.into()).size(size + 1.0).shrinking().nudged();
+    canvas.label("value", value.plain(&format!("{}: {}", sweep.label, knob.label), Color::Leader));
+    drawing::paint(pen.ui, canvas);
 }
 
 /// A line for each series. Its name includes its value at the slider.
@@ -94,7 +104,11 @@ fn line_chart(view: &SweepChart) -> LineChart {
     let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
     let line = |(index, (name, _)): (usize, &(String, String))| {
         let value = chosen.result.as_ref().map(|result| format!(": {}", sweep.words(result.values[index])));
-        let points = sweep.points.iter().map(|run| (run.x, view.height(run, index).unwrap_or(f64::NAN)));
+        let points = sweep
+            .points
+            .iter()
+            .filter(|run| !run.is_hidden)
+            .map(|run| (run.x, view.height(run, index).unwrap_or(f64::NAN)));
         let line = series_line(index, &(name.clone() + &value.unwrap_or_default()), points.collect());
         Line { color: series_color(view, index), dots: Dots::All, ..line }
     };
@@ -115,8 +129,15 @@ fn mark_missing(canvas: &mut Canvas, plot: &Plot, view: &SweepChart) {
     }
 }
 
-/// The slider. A drag anywhere in `reach`, which includes the chart, moves it too.
-fn control(pen: &Pen<'_>, track: Rect, reach: Rect, plot: &Plot, view: &SweepChart, out: &mut Outbox) {
+/// The slider. A drag anywhere in `reach`, which includes the chart, moves it too. Returns the index of the value under its knob.
+fn control(
+    pen: &Pen<'_>,
+    track: Rect,
+    reach: Rect,
+    plot: &Plot,
+    view: &SweepChart,
+    out: &mut Outbox,
+) -> usize {
     let (sweep, last) = (&view.sweep, view.sweep.points.len() - 1);
     let response = pen.ui.interact(reach, Id::new("lab slider"), Sense::click_and_drag());
     let response = response.on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
@@ -124,17 +145,22 @@ fn control(pen: &Pen<'_>, track: Rect, reach: Rect, plot: &Plot, view: &SweepCha
     let set = access::slider(&response, sweep.chosen as f64, 0.0..=last as f64, || view.spoken(sweep.chosen));
     let x = |index: usize| plot.x(sweep.points[index].x) as f32;
     let nearest = |at: Pos2| (0..last).take_while(|index| x(*index).midpoint(x(index + 1)) < at.x).count();
+    let pointed = response.interact_pointer_pos().map(nearest);
+    // An untried value counts only when the student lets go, or else one drag would draw the whole curve.
+    let is_tried =
+        |index: &usize| !sweep.points[*index].is_hidden || response.clicked() || response.drag_stopped();
     let wanted = match slider_key(pen.ui, &response) {
         Some(Key::ArrowLeft) => Some(sweep.chosen.saturating_sub(1)),
         Some(Key::ArrowRight) => Some(last.min(sweep.chosen + 1)),
         Some(Key::Home) => Some(0),
         Some(_) => Some(last),
-        None => response.interact_pointer_pos().map(nearest).or(set.map(|index| index.round() as usize)),
+        None => pointed.filter(is_tried).or(set.map(|index| index.round() as usize)),
     };
     if let Some(index) = wanted.filter(|index| *index != sweep.chosen) {
         out.push(Intent::Lab(LabIntent::Set(SLIDER, index)));
     }
-    let (knob, y) = (x(sweep.chosen), track.center().y);
+    let shown = pointed.unwrap_or(sweep.chosen);
+    let (knob, y) = (x(shown), track.center().y);
     pen.painter.hline(track.x_range(), y, Stroke::new(6.0, pen.colors.line_strong));
     pen.painter.hline(track.left()..=knob, y, Stroke::new(6.0, pen.colors.accent));
     pen.painter.circle(
@@ -143,4 +169,5 @@ fn control(pen: &Pen<'_>, track: Rect, reach: Rect, plot: &Plot, view: &SweepCha
         pen.colors.text,
         Stroke::new(3.0, pen.colors.accent),
     );
+    shown
 }

@@ -6,7 +6,9 @@ use std::sync::Arc;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::timeline::Timeline;
+use switchyard_lessons::lab::base_name;
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
+use switchyard_lessons::testing::{board_moves, editions};
 use switchyard_model::SimTime;
 use switchyard_view::captions::Caption;
 use switchyard_view::diagram::DiagramView;
@@ -71,6 +73,14 @@ impl Visit {
                 ways.push(next);
             }
         }
+        for moves in board_moves(view) {
+            let mut next = self.clone();
+            for one in &moves {
+                next.session.press(one, self.time.world()).unwrap();
+            }
+            let moved = next.view();
+            ways.extend(next.ways_on(&moved));
+        }
         if let Some(until) = self.until {
             let mut next = self.clone();
             next.time.run_until(until, u64::MAX, 3_600.0);
@@ -88,7 +98,7 @@ fn file(name: &str) -> Vec<u8> {
 pub(crate) fn screens() -> Vec<(String, Screen)> {
     let (list, mut screens) = (LabList::read(&file("index")).unwrap(), Vec::new());
     let before = Timeline::new(yard(0));
-    for name in list.0.clone().into_iter().map(|entry| entry.name) {
+    for name in editions() {
         let lab = Arc::new(Lab::read(&file(&name)).unwrap());
         let mut missing: BTreeSet<_> = lab.step_ids().into_iter().collect();
         let session = Session::new(Arc::clone(&lab)).unwrap();
@@ -101,7 +111,7 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
                 open.extend(visit.ways_on(&view));
             }
             if missing.remove(view.step.as_str()) {
-                list.place(&name, false, &mut view);
+                list.place(base_name(&name), false, &mut view);
                 let name = format!("{name}/{}", view.step);
                 let mut shown =
                     screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });

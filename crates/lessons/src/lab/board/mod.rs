@@ -1,0 +1,172 @@
+//! Boards, on which the student makes the decisions: when jobs run, where pods go, or what fails.
+//!
+//! A board stores only the student's choices. A later step turns them into commands, and the simulation shows what they lead to.
+
+mod faults;
+mod packing;
+mod play;
+mod rounds;
+mod schedule;
+mod schedule_view;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+pub use faults::{FaultsView, Host, Toggle};
+pub use packing::{PackingView, Pod};
+pub use schedule::MINUTES_PER_COLUMN;
+pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
+use serde::Deserialize;
+use switchyard_actions::intent::LabIntent;
+use switchyard_model::{Fleet, SimDuration};
+use switchyard_sim::{Command, DetailedJob, World};
+
+use self::faults::Faults;
+use self::packing::Packing;
+use self::schedule::Puzzle;
+
+// A board's moves are `LabIntent::Set` with these setting numbers, which links and submissions store.
+const UNDO: usize = 110;
+const START_OVER: usize = 111;
+const NEW_JOBS: usize = 112;
+const FIRST_PIECE: usize = 200;
+
+/// A piece, and its place starting at 1. Place 0 takes the piece off the board.
+type Choice = (usize, usize);
+
+/// The move that puts a piece (a job, a pod, a link or a replica) in a place.
+pub const fn place_piece(piece: usize, place: usize) -> LabIntent {
+    LabIntent::Set(FIRST_PIECE + piece, place)
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum BoardSpec {
+    /// The nodes and minutes of each job, in the order of the queue.
+    Schedule(Vec<(u32, u32)>),
+    /// A schedule with random jobs of this difficulty.
+    Round(usize),
+    /// The GPUs of each pod, in the order in which they arrive.
+    Packing(Vec<u32>),
+    Faults(Faults),
+}
+
+/// Whose decisions a later step shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Shown {
+    Yours,
+    Backfill,
+    All,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct BoardView {
+    /// Whether the student can make moves.
+    pub is_open: bool,
+    pub content: BoardContent,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum BoardContent {
+    Schedule(ScheduleView),
+    Packing(PackingView),
+    Faults(FaultsView),
+}
+
+impl BoardView {
+    /// Whether the 3D cluster is in view next to the board.
+    pub fn keeps_scene(&self) -> bool {
+        !self.is_open && !matches!(&self.content, BoardContent::Schedule(view) if view.charts.len() > 1)
+    }
+}
+
+#[derive(Clone, Debug)]
+enum Kind {
+    Schedule(Arc<Puzzle>),
+    Packing(Packing),
+    Faults(Faults),
+}
+
+/// A job that the student has picked up.
+#[derive(Clone, Copy, Debug)]
+struct Held {
+    piece: usize,
+    place: usize,
+    /// Whether letting go of the pointer places it, instead of a button.
+    is_dragged: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Board {
+    /// The index of its step.
+    step: usize,
+    seed: u64,
+    kind: Kind,
+    choices: Vec<Choice>,
+    held: Option<Held>,
+    /// Why the last move wasn't possible.
+    refusal: Option<String>,
+}
+
+impl Board {
+    fn new(spec: &BoardSpec, step: usize, seed: u64, world: &World) -> Result<Self, String> {
+        let kind = match spec {
+            BoardSpec::Schedule(jobs) => Kind::Schedule(Arc::new(Puzzle::new(jobs, &board_fleet(world)?)?)),
+            BoardSpec::Round(level) => {
+                Kind::Schedule(Arc::new(rounds::generate(*level, seed, &board_fleet(world)?)?))
+            }
+            BoardSpec::Packing(pods) => Kind::Packing(Packing::new(pods, board_fleet(world)?)?),
+            BoardSpec::Faults(faults) => Kind::Faults(faults.check(world).map(|()| faults.clone())?),
+        };
+        Ok(Board { step, seed, kind, choices: Vec::new(), held: None, refusal: None })
+    }
+
+    /// Makes a move or notes why it isn't possible, and returns whether it was made.
+    fn choose(&mut self, choice: Choice) -> bool {
+        self.refusal = match &self.kind {
+            Kind::Schedule(puzzle) => puzzle.refusal(&self.choices, choice),
+            Kind::Packing(packing) => packing.refusal(&self.choices, choice),
+            Kind::Faults(faults) => faults.refusal(&self.choices, choice),
+        };
+        let is_made = self.refusal.is_none() && place_of(&self.choices, choice.0) != choice.1;
+        self.choices.extend(is_made.then_some(choice));
+        is_made
+    }
+
+    fn commands(&self) -> Vec<Command> {
+        match &self.kind {
+            Kind::Schedule(puzzle) => puzzle.commands(&self.choices),
+            Kind::Packing(packing) => packing.commands(&self.choices),
+            Kind::Faults(faults) => faults.commands(&self.choices),
+        }
+    }
+}
+
+const NO_SUCH_MOVE: &str = "That move isn't possible.";
+
+fn place_of(choices: &[Choice], piece: usize) -> usize {
+    choices.iter().rfind(|choice| choice.0 == piece).map_or(0, |choice| choice.1)
+}
+
+/// Jobs can't ask for nodes by name, so a board needs each node to have its name as a feature.
+fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
+    let nodes = world.fleet().nodes();
+    let is_usable = nodes.iter().all(|node| {
+        node.features.contains(&node.name)
+            && node.capacity == nodes[0].capacity
+            && (1..=8).contains(&node.capacity.gpus)
+    });
+    if !is_usable || !(2..=8).contains(&nodes.len()) || !world.jobs().is_empty() {
+        return Err("this board needs a scenario without jobs, and 2 to 8 identical nodes with 1 to 8 GPUs that each have their own name as a feature".to_owned());
+    }
+    Ok(Arc::new(Fleet::clone(world.fleet())))
+}
+
+/// A job that runs for its whole time limit.
+fn job_for(nodes: u32, runs: SimDuration) -> Box<DetailedJob> {
+    let mut job = Box::<DetailedJob>::default();
+    (job.nodes, job.runs, job.limit) = (nodes, runs, runs);
+    job
+}

@@ -1,0 +1,168 @@
+//! How the player sets up a step's board, takes the student's moves, and shows the result.
+
+use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_sim::World;
+
+use super::schedule::duration;
+use super::{
+    Board, BoardContent, BoardSpec, BoardView, FIRST_PIECE, Held, Kind, NEW_JOBS, START_OVER, Shown, UNDO,
+    place_of, place_piece,
+};
+use crate::lab::challenge::SKIP;
+use crate::lab::file::Step;
+use crate::lab::{Control, LabView, Player};
+
+impl Player {
+    /// A student who returns to a board finds it as they left it.
+    pub(in crate::lab) fn set_up_board(&mut self, step: &Step) -> Result<(), String> {
+        if let Some(spec) = &step.board
+            && self.board.as_ref().is_none_or(|board| board.step != self.index)
+        {
+            self.board = Some(Board::new(spec, self.index, self.source.scenario.seed, &self.world)?);
+        }
+        if step.apply_board || step.show_board.is_some() {
+            let board = self
+                .board
+                .as_mut()
+                .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
+            (board.held, board.refusal) = (None, None);
+            for command in board.commands().into_iter().filter(|_| step.apply_board) {
+                self.world.apply(command).map_err(|error| error.to_string())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns whether the move changed the board.
+    pub(in crate::lab) fn move_on_board(&mut self, setting: usize, place: usize) -> Result<bool, String> {
+        let Some((spec, board)) = self.lab.steps[self.index].board.as_ref().zip(self.board.as_mut()) else {
+            return Ok(false);
+        };
+        (board.held, board.refusal) = (None, None);
+        Ok(match setting {
+            UNDO => board.choices.pop().is_some(),
+            START_OVER => !std::mem::take(&mut board.choices).is_empty(),
+            NEW_JOBS => {
+                *board = Board::new(spec, board.step, board.seed.wrapping_add(1), &self.world)?;
+                true
+            }
+            _ => setting.checked_sub(FIRST_PIECE).is_some_and(|piece| board.choose((piece, place))),
+        })
+    }
+
+    /// Picks up a job or previews it in another place. Returns the move to make when the student puts it down.
+    pub(in crate::lab) fn hold(&mut self, intent: BoardIntent) -> Option<LabIntent> {
+        self.step().board.as_ref()?;
+        let Board { kind: Kind::Schedule(puzzle), choices, held, refusal, .. } = self.board.as_mut()? else {
+            return None;
+        };
+        let drop = held.map(|held| place_piece(held.piece, held.place));
+        *refusal = None;
+        match intent {
+            BoardIntent::Pick(piece) | BoardIntent::Drag(piece, _) if !puzzle.is_movable(piece) => {}
+            BoardIntent::Drop => return drop,
+            BoardIntent::Pick(piece) if held.is_some_and(|held| held.piece == piece) => return drop,
+            BoardIntent::Pick(piece) => {
+                let mut places = 1..=(puzzle.columns() * puzzle.rows()) as usize;
+                let place = match place_of(choices, piece) {
+                    0 => places.find(|place| puzzle.refusal(choices, (piece, *place)).is_none()).unwrap_or(1),
+                    place => place,
+                };
+                *held = Some(Held { piece, place, is_dragged: false });
+            }
+            BoardIntent::Drag(piece, cell) => {
+                let place = cell.map_or(0, |(column, row)| puzzle.place_near(piece, column, row));
+                *held = Some(Held { piece, place, is_dragged: true });
+            }
+            BoardIntent::MoveTo(column, row) => {
+                let held = held.as_mut()?;
+                held.place = puzzle.place_near(held.piece, column, row);
+            }
+            BoardIntent::MoveBy(columns, rows) => {
+                let held = held.as_mut()?;
+                let slot = puzzle.slot_at((held.piece, held.place))?;
+                let (column, row) = (
+                    columns.saturating_add_unsigned(slot.start),
+                    rows.saturating_add_unsigned(slot.nodes.trailing_zeros()),
+                );
+                held.place = puzzle.place_near(held.piece, column, row);
+            }
+            BoardIntent::Cancel => *held = None,
+        }
+        None
+    }
+
+    /// The seed of the jobs, if the step is a round.
+    pub(in crate::lab) fn round_seed(&self) -> Option<u64> {
+        self.board
+            .as_ref()
+            .filter(|_| matches!(self.step().board, Some(BoardSpec::Round(_))))
+            .map(|board| board.seed)
+    }
+
+    pub(in crate::lab) fn add_board(&self, world: &World, view: &mut LabView) {
+        let (step, Some(board)) = (self.step(), &self.board) else { return };
+        let is_open = step.board.is_some();
+        let Some(shown) = step.show_board.or(is_open.then_some(Shown::Yours)) else { return };
+        let (content, headline, is_finished) = match &board.kind {
+            Kind::Schedule(puzzle) if is_open => {
+                let (schedule, headline) = puzzle.open_view(&board.choices, board.held);
+                (
+                    BoardContent::Schedule(schedule),
+                    headline,
+                    puzzle.meets_goal(&puzzle.outcome(&board.choices)),
+                )
+            }
+            Kind::Schedule(puzzle) => {
+                let mut schedule = puzzle.view(&board.choices, shown);
+                schedule.now =
+                    step.run.as_ref().map(|_| world.now().as_secs_f64() / duration(1).as_secs_f64());
+                (BoardContent::Schedule(schedule), None, false)
+            }
+            Kind::Packing(packing) => {
+                let packing = packing.view(&board.choices);
+                let (headline, is_finished) =
+                    (packing.headline(), packing.is_stuck || packing.next.is_none());
+                (BoardContent::Packing(packing), headline, is_finished)
+            }
+            Kind::Faults(faults) => {
+                (BoardContent::Faults(faults.view(&board.choices, is_open, world)), None, true)
+            }
+        };
+        view.board = Some(BoardView { is_open, content });
+        if is_open {
+            view.lead_with(board.refusal.as_ref().or(headline.as_ref()));
+            self.add_board_buttons(board, is_finished, view);
+        }
+    }
+
+    fn add_board_buttons(&self, board: &Board, is_finished: bool, view: &mut LabView) {
+        if !board.choices.is_empty() {
+            view.tools = vec![
+                Control::staying("Undo", LabIntent::Set(UNDO, 0)),
+                Control::staying("Start over", LabIntent::Set(START_OVER, 0)),
+            ];
+        }
+        if let Some(Held { piece, is_dragged: false, .. }) = board.held {
+            let place =
+                Control::staying(&format!("Place job {}", piece + 1), LabIntent::Board(BoardIntent::Drop));
+            view.buttons = vec![Control::staying("Cancel", LabIntent::Board(BoardIntent::Cancel))];
+            view.buttons.extend(
+                (place_of(&board.choices, piece) > 0)
+                    .then(|| Control::staying("Return to queue", place_piece(piece, 0))),
+            );
+            view.buttons.push(Control { is_main: true, ..place });
+            return;
+        }
+        if self.step().buttons.is_empty() && !is_finished && !view.is_last {
+            view.buttons = vec![Control::new(SKIP, LabIntent::Next)];
+        }
+        if self.round_seed().is_some() {
+            let own = [
+                Control::staying("New jobs", LabIntent::Set(NEW_JOBS, 0)),
+                Control::staying("Share this round", LabIntent::ShareRound),
+            ];
+            view.buttons.splice(..0, own);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! What the schedule board shows: the queue, the jobs on the grid, and the scores.
+
+use std::ops::Range;
+
+use switchyard_actions::words::{counted, listed, minute};
+use switchyard_model::SimTime;
+
+use super::schedule::{MINUTES_PER_COLUMN, Puzzle, Slot, duration, last_end};
+use super::{Choice, Held, Shown, place_of};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ScheduleView {
+    pub nodes: Vec<String>,
+    pub columns: u32,
+    pub queue: Vec<QueuedJob>,
+    /// The schedules to draw. An open board draws the first, and lists the scores of all.
+    pub charts: Vec<Chart>,
+    /// The index of the first pending job, and the column at which it starts under FCFS.
+    pub head: (usize, u32),
+    /// The mean wait to reach, in minutes.
+    pub goal: u32,
+    /// The clock of a run that is being watched, in columns.
+    pub now: Option<f64>,
+    pub held: Option<usize>,
+}
+
+/// A job that the student can move.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QueuedJob {
+    pub index: usize,
+    pub nodes: u32,
+    pub columns: u32,
+    /// Where the student has put it, in words.
+    pub place: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chart {
+    pub name: &'static str,
+    pub blocks: Vec<Block>,
+    /// The row with the longest idle time before the first pending job, and the columns of that gap.
+    pub gap: Option<(u32, Range<u32>)>,
+    /// In minutes.
+    pub mean_wait: u32,
+    pub delay: u32,
+    /// For screen readers.
+    pub description: String,
+}
+
+/// A job on adjacent nodes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Block {
+    pub job: usize,
+    pub kind: BlockKind,
+    pub columns: Range<u32>,
+    pub rows: Range<u32>,
+    pub note: String,
+    /// How many of its last columns delay the first pending job.
+    pub excess: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BlockKind {
+    Running,
+    Reserved,
+    Placed,
+    /// Where the job goes if the student leaves it in the queue.
+    Queued,
+    /// The student is holding it over another job.
+    Blocked,
+}
+
+impl ScheduleView {
+    /// The time at which a column begins.
+    pub fn clock(column: u32) -> String {
+        minute(SimTime::ZERO + duration(column), SimTime::ZERO)
+    }
+}
+
+impl Puzzle {
+    /// The board while the student works on it, with a headline about the latest move.
+    pub(super) fn open_view(&self, made: &[Choice], held: Option<Held>) -> (ScheduleView, Option<String>) {
+        let wanted = held.map(|held| (held.piece, held.place));
+        let refusal = wanted.and_then(|wanted| self.refusal(made, wanted));
+        let preview = wanted.map(|(job, place)| (job, if refusal.is_some() { 0 } else { place }));
+        let choices: Vec<Choice> = made.iter().copied().chain(preview).collect();
+        let slots = self.outcome(&choices);
+        let culprit = self.culprit(&choices, &slots);
+
+        // The time axis ignores the preview, because it must not stretch under the pointer.
+        let mut view = self.view(made, Shown::All);
+        let mut own = self.chart("You", &slots);
+        for block in &mut own.blocks {
+            self.annotate(block, &choices, culprit);
+        }
+        if let Some(wanted) = wanted.filter(|_| refusal.is_some()) {
+            let blocks = self.slot_at(wanted).into_iter().flat_map(|slot| self.blocks(wanted.0, slot));
+            own.blocks.extend(blocks.map(|block| Block { kind: BlockKind::Blocked, ..block }));
+        }
+        view.charts[0] = own;
+        view.held = held.map(|held| held.piece);
+        for job in &mut view.queue {
+            job.place =
+                self.slot_at((job.index, place_of(&choices, job.index))).map(|slot| self.describe(slot));
+        }
+
+        let (head, wait, goal) = (self.head + 1, self.mean_wait(&slots), view.goal);
+        let headline = match (culprit, wanted) {
+            (Some(job), _) if slots[job].start < view.head.1 => {
+                format!("Job {} is too long for the gap, so it would delay job {head}.", job + 1)
+            }
+            (Some(job), _) => format!("Job {} would take a node that job {head} is waiting for.", job + 1),
+            (None, Some((job, 0))) => {
+                format!("Drag job {} onto the nodes, or leave it in the queue.", job + 1)
+            }
+            (None, Some((job, _))) => format!("Job {} would start {}.", job + 1, self.describe(slots[job])),
+            (None, None) if self.meets_goal(&slots) => {
+                format!("Goal met: the mean wait is {wait} minutes, and job {head} is on time.")
+            }
+            (None, None) => format!("Not yet: the mean wait is {wait} minutes, and the goal is {goal}."),
+        };
+        (view, refusal.or((!choices.is_empty()).then_some(headline)))
+    }
+
+    pub(super) fn view(&self, choices: &[Choice], shown: Shown) -> ScheduleView {
+        let own = self.outcome(choices);
+        let all = [("You", &own), ("FCFS", &self.fcfs), ("Backfill", &self.backfill)];
+        let schedules = match shown {
+            Shown::Yours => &all[..1],
+            Shown::Backfill => &all[2..],
+            Shown::All => &all[..],
+        };
+        let queue = self.jobs.iter().enumerate().skip(self.head + 1);
+        ScheduleView {
+            nodes: self.fleet.nodes().iter().map(|node| node.name.to_string()).collect(),
+            columns: self.columns().max(last_end(&own)),
+            queue: queue
+                .map(|(index, size)| QueuedJob {
+                    index,
+                    nodes: size.nodes,
+                    columns: size.columns,
+                    place: None,
+                })
+                .collect(),
+            charts: schedules.iter().map(|(name, slots)| self.chart(name, slots)).collect(),
+            head: (self.head, self.fcfs[self.head].start),
+            goal: self.mean_wait(&self.goal),
+            now: None,
+            held: None,
+        }
+    }
+
+    /// The most recently placed job that is in the way of the first pending job.
+    fn culprit(&self, choices: &[Choice], slots: &[Slot]) -> Option<usize> {
+        let is_in_way =
+            |job: &usize| place_of(choices, *job) > 0 && slots[*job].is_during(self.fcfs[self.head]);
+        choices.iter().map(|choice| choice.0).rfind(is_in_way).filter(|_| self.delay(slots) > 0)
+    }
+
+    /// Marks which jobs the student can move, and which one causes a delay.
+    fn annotate(&self, block: &mut Block, choices: &[Choice], culprit: Option<usize>) {
+        let due = self.fcfs[self.head].start;
+        if block.job < self.head {
+            (block.kind, block.note) =
+                (BlockKind::Running, format!("Running until {}", ScheduleView::clock(block.columns.end)));
+        } else if block.job == self.head {
+            let nodes = counted(self.jobs[self.head].nodes.into(), "node");
+            (block.kind, block.note) = (BlockKind::Reserved, format!("First in the queue\nReserves {nodes}"));
+        } else if place_of(choices, block.job) == 0 {
+            (block.kind, block.note) = (BlockKind::Queued, "If left in the queue".to_owned());
+        } else if culprit == Some(block.job) && block.columns.start < due {
+            block.excess = block.columns.end - due;
+        }
+    }
+
+    fn chart(&self, name: &'static str, slots: &[Slot]) -> Chart {
+        let due = self.fcfs[self.head].start;
+        let idle_from = |row: u32| {
+            let earlier = slots.iter().filter(|slot| slot.start < due && slot.nodes & (1 << row) != 0);
+            earlier.map(|slot| slot.end).max().unwrap_or(0)
+        };
+        let starts = slots.iter().zip(1..).map(|(slot, job)| {
+            format!(
+                "Job {job} starts {}, and ends at {}.",
+                self.describe(*slot),
+                ScheduleView::clock(slot.end)
+            )
+        });
+        Chart {
+            name,
+            blocks: slots.iter().enumerate().flat_map(|(job, slot)| self.blocks(job, *slot)).collect(),
+            gap: (0..self.rows())
+                .map(|row| (row, idle_from(row)..due))
+                .filter(|(_, gap)| gap.len() > 1)
+                .max_by_key(|(_, gap)| gap.len()),
+            mean_wait: self.mean_wait(slots),
+            delay: self.delay(slots),
+            description: starts.collect::<Vec<_>>().join(" "),
+        }
+    }
+
+    fn rows_of(&self, slot: Slot) -> Vec<u32> {
+        (0..self.rows()).filter(|row| slot.nodes & (1 << row) != 0).collect()
+    }
+
+    fn blocks(&self, job: usize, slot: Slot) -> Vec<Block> {
+        let block = |rows: &[u32]| Block {
+            job,
+            kind: BlockKind::Placed,
+            columns: slot.start..slot.end,
+            rows: rows[0]..rows[0] + rows.len() as u32,
+            note: format!("{} min", (slot.end - slot.start) * MINUTES_PER_COLUMN),
+            excess: 0,
+        };
+        self.rows_of(slot).chunk_by(|row, next| row + 1 == *next).map(block).collect()
+    }
+
+    /// `at 00:20 on n3 and n4`.
+    fn describe(&self, slot: Slot) -> String {
+        let names: Vec<String> =
+            self.rows_of(slot).iter().map(|row| self.fleet.nodes()[*row as usize].name.to_string()).collect();
+        format!("at {} on {}", ScheduleView::clock(slot.start), listed(&names))
+    }
+}

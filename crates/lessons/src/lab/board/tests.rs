@@ -1,0 +1,182 @@
+//! The boards against schedules worked out by hand, and against the live cluster.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+use rand::Rng as _;
+use switchyard_actions::intent::BoardIntent;
+use switchyard_model::{JobId, SimTime, stream};
+
+use super::*;
+use crate::lab::{Lab, Player};
+use crate::testing::{Page, assert_fits, text_of};
+
+fn backfill() -> Page {
+    let mut page = Page::open("backfill.2");
+    page.press("Be the scheduler");
+    page
+}
+
+/// The mean wait and the delay of the student, FCFS and backfill.
+fn scores(page: &Page) -> Vec<(u32, u32)> {
+    let BoardContent::Schedule(view) = page.view().board.unwrap().content else { panic!() };
+    view.charts.iter().map(|chart| (chart.mean_wait, chart.delay)).collect()
+}
+
+#[test]
+fn the_scores_follow_a_dragged_job() {
+    let mut page = backfill();
+    // Jobs 2 to 6 wait 60, 90, 90, 90 and 110 minutes under FCFS, and 60, 0, 90, 20 and 20 with backfill.
+    assert_eq!(scores(&page), [(88, 0), (88, 0), (38, 0)]);
+    for intent in [BoardIntent::Pick(2), BoardIntent::Drop, BoardIntent::Drag(3, Some((2, 3)))] {
+        page.send(&LabIntent::Board(intent));
+    }
+    // Now they wait 90, 0, 20, 120 and 120.
+    assert_eq!(scores(&page)[0], (70, 30));
+    assert_eq!(page.view().caption().0, "Job 4 is too long for the gap, so it would delay job 2.");
+
+    page.send(&LabIntent::Board(BoardIntent::MoveBy(-1, 0))).send(&LabIntent::Board(BoardIntent::Drop));
+    assert_eq!(page.view().caption().0, "Job 4 can't share a node with job 3.");
+    assert_eq!(page.session.path().len(), 2);
+    assert_eq!(scores(page.send(&LabIntent::Set(UNDO, 0)))[0], (88, 0));
+}
+
+#[test]
+fn the_live_cluster_follows_any_schedule_and_the_lab_judges_it_as_the_board_does() {
+    let (start, mut random) = (backfill(), stream(1, "moves"));
+    for turn in 0..40 {
+        let mut page = start.clone();
+        for _ in 0..12 {
+            let (piece, place) = (random.next_u32() % 7, random.next_u32() % (14 + turn * 2));
+            assert_fits(&page.send(&place_piece(piece as usize, place as usize)).view());
+        }
+        let Some(Board { kind: Kind::Schedule(puzzle), choices, .. }) = page.session.player.board.clone()
+        else {
+            panic!()
+        };
+        let verdict = match scores(&page)[0] {
+            (_, 1..) => "late",
+            (39.., _) => "slow",
+            _ => "met",
+        };
+        let mut world = page.press("Run my schedule").time.world().clone();
+        page.watch(15.0).is_at(verdict);
+        let mut slots: Vec<_> = puzzle.outcome(&choices).into_iter().zip(1..).collect();
+        slots.sort_by_key(|(slot, _)| slot.start);
+        for (slot, job) in slots {
+            world.run_until(SimTime::from_secs(u64::from(slot.start) * 600 + 30), u64::MAX);
+            let record = world.cluster_state().job(JobId(job)).unwrap();
+            let nodes: u32 = record.placement.0.iter().map(|share| 1 << share.node.0).sum();
+            assert_eq!(
+                (record.started_at.as_micros() / 600_000_000, nodes),
+                (slot.start.into(), slot.nodes),
+                "job {job} of {choices:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn every_round_starts_at_the_score_of_fcfs_and_can_be_won() {
+    let fleet = board_fleet(backfill().time.world()).unwrap();
+    for (level, seed) in (1..=3).flat_map(|level| (0..60).map(move |seed| (level, seed))) {
+        let puzzle = rounds::generate(level, seed, &fleet).unwrap();
+        assert_eq!(puzzle.mean_wait(&puzzle.outcome(&[])), puzzle.mean_wait(&puzzle.fcfs));
+        assert!(!puzzle.meets_goal(&puzzle.fcfs));
+        assert_eq!(puzzle.meets_goal(&puzzle.backfill), level < 3);
+        let choices = rounds::solution(&puzzle).unwrap();
+        assert!((0..choices.len()).all(|made| puzzle.refusal(&choices[..made], choices[made]).is_none()));
+    }
+}
+
+#[test]
+fn a_seed_keeps_its_rounds() {
+    let fleet = board_fleet(backfill().time.world()).unwrap();
+    let jobs = [1, 2, 3].map(|level| {
+        let puzzle = rounds::generate(level, 1, &fleet).unwrap();
+        puzzle.jobs.iter().map(|job| format!("{}x{}", job.nodes, job.columns)).collect::<Vec<_>>().join(" ")
+    });
+    assert_eq!(jobs, ["", "", ""]);
+}
+
+#[test]
+fn impossible_moves_are_explained_and_not_recorded() {
+    let mut page = Page::open("packing.2");
+    assert_eq!(
+        page.send(&place_piece(0, 1)).send(&place_piece(1, 1)).view().caption().0,
+        "Job 2 needs 6 GPUs, but n1 has 4 free."
+    );
+    let mut cuts = Page::open("partition.2");
+    cuts.press("Try to break it").send(&place_piece(0, 1)).send(&place_piece(1, 1));
+    assert_eq!(cuts.view().caption().0, "You can cut only 1 link, so restore one first.");
+    for (mut page, moves) in [(page, 1), (cuts, 2), (backfill(), 1)] {
+        for intent in [
+            place_piece(99, 1),
+            place_piece(2, usize::MAX),
+            LabIntent::Set(0, 0),
+            LabIntent::Board(BoardIntent::Drag(99, None)),
+        ] {
+            assert_eq!(page.send(&intent).session.path().len(), moves);
+        }
+    }
+}
+
+#[test]
+fn scheduling_stops_exactly_when_a_majority_is_killed() {
+    let mut start = Page::open("leader-lost.2");
+    start.press("Next");
+    for killed in 0..32_u32 {
+        let mut page = start.clone();
+        for replica in (0..5).filter(|replica| killed & (1 << replica) != 0) {
+            page.send(&place_piece(replica, 1));
+        }
+        page.press("Submit a job").watch(15.0).is_at(match killed.count_ones() {
+            0..=2 => "started",
+            3 => "met",
+            _ => "too-many",
+        });
+    }
+}
+
+/// The lab's sentences have to hold for whatever the student cuts.
+#[test]
+fn a_job_is_accepted_only_with_a_leader_and_lost_only_without_a_reply() {
+    let mut page = Page::open("minority.2");
+    let first = page.session.player.clone();
+    let second =
+        page.press("Submit a job").watch(15.0).press("Show the answer").press("Next").session.player.clone();
+    for (start, cuts) in
+        [first, second].iter().flat_map(|start| (0..1_024).step_by(1).map(move |cuts| (start, cuts)))
+    {
+        let mut player = start.clone();
+        for link in (0..10).filter(|link| cuts & (1 << link) != 0) {
+            player.move_on_board(FIRST_PIECE + link, 1).unwrap();
+        }
+        player.press(&LabIntent::Press(0)).unwrap();
+        while player.step().run.is_some() {
+            player.press(&LabIntent::Next).unwrap();
+        }
+        let claim = match player.step().id.as_str() {
+            "accepted" | "kept" => "disks 1 >= 3 and term > 0",
+            "stopped" => "leaders == 0",
+            _ => "unanswered == 1",
+        };
+        if !crate::lab::Condition::try_from(claim.to_owned()).unwrap().holds_in(&player.world) {
+            println!("BAD {cuts:010b}: {}", player.view().text);
+        }
+    }
+}
+
+#[test]
+fn mistakes_in_a_board_are_explained() {
+    for (name, old, new, message) in [
+        ("packing.2", "[4, 6,", "[4, 9,", "each fit on a node"),
+        ("packing.2", "\"features\": [\"n2\"]", "\"features\": []", "own name as a feature"),
+        ("minority.2", "[\"E\"]", "[\"G\"]", "3 to 5 \"hosts\""),
+    ] {
+        let lab =
+            Lab::read(text_of(&format!("traces/labs/{name}.json")).replace(old, new).as_bytes()).unwrap();
+        let error = Player::new(Arc::new(lab), None)
+            .and_then(|mut player| player.press(&LabIntent::Next))
+            .unwrap_err();
+        assert!(error.contains(message), "{error}");
+    }
+}

@@ -1,0 +1,35 @@
+//! A lab's board, as HTML. `web/board.css` lays it out, and `web/shell/board.mjs` handles dragging and the arrow keys.
+
+mod faults;
+mod packing;
+mod schedule;
+
+use egui::{Id, Ui};
+use switchyard_lessons::lab::{BoardContent, BoardView};
+
+use crate::html::{Element, Html, group, text};
+use crate::outbox::Outbox;
+use crate::ui_colours::{UiColours, ink_on};
+
+pub(crate) fn board_ui(ui: &Ui, view: &BoardView, out: &mut Outbox) {
+    let mut html = Html::new(ui, Id::new("board"), out);
+    let content = match &view.content {
+        BoardContent::Schedule(schedule) if view.is_open => schedule::editor(&mut html, schedule),
+        BoardContent::Schedule(schedule) => schedule::results(ui, schedule),
+        BoardContent::Packing(packing) => packing::board(&mut html, packing, view.is_open),
+        BoardContent::Faults(faults) => faults::board(&mut html, faults, view.is_open),
+    };
+    html.show("board", ui.max_rect(), content);
+}
+
+/// Gives an element the color that the job with this index has in the scene, when that is colored by job.
+fn colored(ui: &Ui, element: Element, index: usize) -> Element {
+    let color = UiColours::of(ui).account(index as u8 + 1);
+    element.set("--job", color.to_hex()).set("--on-job", ink_on(color).to_hex())
+}
+
+/// A job's name and a note. The style sheet drops whichever parts don't fit.
+fn job_label(index: usize, note: &str) -> Element {
+    let name = group("b", [text("span.word", "Job "), text("span", (index + 1).to_string())]);
+    group("span.label", [name, text("span.note", note)])
+}

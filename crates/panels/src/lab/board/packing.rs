@@ -1,0 +1,43 @@
+//! The packing board: the next pod, and a row of GPUs for each node.
+
+use egui::Ui;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::counted;
+use switchyard_lessons::lab::{PackingView, Pod, place_piece};
+
+use super::{colored, job_label};
+use crate::html::{Element, Html, group, text};
+
+pub(super) fn board(html: &mut Html<'_>, view: &PackingView, is_open: bool) -> Element {
+    let ui = html.ui;
+    let next = view.next.map(|next| pod(ui, next).set_some("data-piece", is_open.then_some(next.index)));
+    let (label, left) = match view.next {
+        Some(next) => {
+            (if view.is_stuck { "Pending" } else { "Next" }, format!("{} of {}", next.index + 1, view.total))
+        }
+        None => ("", String::new()),
+    };
+    let queue = group("div.node.next", [text("span", label), group("span.gpus", next), text("span", left)]);
+    // The first node is at the bottom, as in the rack.
+    let nodes = view.nodes.iter().enumerate().rev().map(|(index, (name, pods, free))| {
+        let gpus = group("span.gpus", pods.iter().map(|placed| pod(ui, *placed)))
+            .with((0..*free).map(|_| text("i", "")));
+        let parts = [text("span", name), gpus, text("span", format!("{free} free"))];
+        let Some(next) = view.next.filter(|_| is_open) else { return group("div.node", parts) };
+        let button = group("button.node", parts).set("aria-label", format!("Place on {name}: {free} free"));
+        let (button, is_pressed) = html.control(button, name);
+        if is_pressed {
+            html.out.push(Intent::Lab(place_piece(next.index, index + 1)));
+        }
+        button
+    });
+    group("div.board.packing", [queue])
+        .with(nodes)
+        .set("--columns", view.gpus_per_node)
+        .set("data-stuck", view.is_stuck)
+}
+
+fn pod(ui: &Ui, pod: Pod) -> Element {
+    let element = group("span.job", [job_label(pod.index, &counted(pod.gpus.into(), "GPU"))]);
+    colored(ui, element.set("--w", pod.gpus), pod.index)
+}
