@@ -7,7 +7,7 @@ mod hall;
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_lessons::lab::LabView;
+use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
@@ -202,7 +202,7 @@ fn narrate(
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
         .or_else(|| presenter.caption(world.now()))
-        .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
+        .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
             let inside = || Some(inside_node(world, page.0.open_node?, window.width() < MIDDLE));
@@ -275,7 +275,10 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
 }
 
 /// While a step plays, the whole scene is worth watching, so nothing is outlined.
-fn lab_step(lab: &LabView, playing: bool) -> Caption {
+fn lab_step(lab: &LabView, world: &switchyard_sim::World, playing: bool) -> Caption {
+    if let Some(Diagram::Demand(_)) = lab.diagram {
+        return Caption { focus: Focus::of_service(world), ..Caption::of_lab(lab) };
+    }
     let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
     Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }

@@ -11,7 +11,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name, latest_edition};
+use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name};
 use switchyard_link::{Base, Display};
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
@@ -319,7 +319,7 @@ fn take_input(
             (LabMessage::Intent(LabIntent::CloseList), _) => {
                 (labs.wants_list, labs.wanted) = (Some(false), None);
             }
-            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(&latest_edition(name)),
+            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
             (LabMessage::Intent(LabIntent::ResetProgress), _) => {
                 browser.run(Command::ResetProgress);
                 labs.load_progress();
@@ -452,15 +452,16 @@ fn show(
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         // A teacher's own lab keeps its order, which answers such as "Both of these" depend on.
-        if let Some((Base::Lab(_), _)) = last {
+        if let Some((Base::Lab(name), _)) = last {
             view.shuffle_answers();
+            view.offer_latest_edition(name);
         }
         list.place(&current.name, wanted.is_some(), &mut view);
         if view.task.as_ref().is_some_and(|task| task.is_own) && scripting.state.is_met() {
             view.meet_challenge();
         }
-        // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
-        if view.is_last && browser.is_assigned(&current.session.lab().text) {
+        // An assignment's bar leads to its own next lab, and another edition wouldn't count.
+        if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
         // The position may only be known after the last step has begun, when a link leads there.

@@ -57,8 +57,7 @@ pub(super) enum Outcome {
 }
 
 impl PendingLink {
-    pub(super) fn new(mut link: Link, run: u64, labs: &mut Labs, browser: &Browser) -> PendingLink {
-        link.use_latest_edition();
+    pub(super) fn new(link: Link, run: u64, labs: &mut Labs, browser: &Browser) -> PendingLink {
         let base = link.origin.base.clone();
         let lab = match &base {
             Base::LabFile(lab) => Some((base.clone(), Arc::clone(lab))),

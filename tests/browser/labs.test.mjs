@@ -17,7 +17,7 @@ for (const [device, settings] of Object.entries({ desktop: {}, phone: { ...PHONE
     for (const { name } of LABS) problems.push(...(await playLab(visited, name, { opposite: device === 'phone' })));
     assert.deepEqual(problems, []);
     await visited.press('All labs');
-    await visited.untilText(/You've finished every lab/);
+    await visited.untilText(/You've finished the course/);
     assertNoErrors(visited);
   });
 }
@@ -36,12 +36,12 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await reach(visited, 'mig', 'answer');
   assert.match((await visited.page.getByRole('link', { name: "NVIDIA's MIG user guide" }).getAttribute('href')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
   await visited.press('Next lab');
-  await reach(visited, 'checkpoints', 'look');
+  await reach(visited, 'scale', 'look');
 
   await visited.page.reload();
   await visited.ready();
   await visited.press('Learn');
-  await visited.untilText(/Up next\sTime limits.+Backfill \(started\).+MIG \(done\).+1 of \d+ labs done/s);
+  await visited.untilText(/Up next\sTime limits.+Backfill \(started\).+MIG \(done\).+0 of 10 labs done/s);
   await visited.press('Reset progress');
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
   assertNoErrors(visited);
@@ -71,7 +71,6 @@ test("job 7's time limit can be dragged, and changed with the keyboard", async (
 test("a lab's slider follows the keyboard and a finger, and a link keeps its position", async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=checkpoints&step=why', settings: { ...PHONE, deviceScaleFactor: 1 } });
   const { digest } = await reach(visited, 'checkpoints', 'why');
-  await visited.untilText(/2 min: Useful work.+3 h: Useful work 31%/, 'Diagram');
   const slider = visited.page.getByRole('slider', { name: 'Checkpoint interval' });
   /** @param {string} start */
   const reads = (start) => slider.and(visited.page.locator(`[aria-valuetext^="${start}"]`)).waitFor({ state: 'attached' });
@@ -82,6 +81,9 @@ test("a lab's slider follows the keyboard and a finger, and a link keeps its pos
   await reads('3 h: Useful work 31%');
   const [x, y] = await visited.locate('Checkpoint interval');
   await visited.page.touchscreen.tap(x, y);
+  await reads('20 min: Useful work 64%');
+  assert.doesNotMatch(await visited.text('Diagram'), /45 min: Useful work/, 'only the tries are drawn');
+  await visited.press('Show the answer');
   await reads('20 min (best)');
   assert.match(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /s100\.4/);
   assert.equal((await visited.state()).digest, digest);
@@ -90,8 +92,7 @@ test("a lab's slider follows the keyboard and a finger, and a link keeps its pos
 
 test('a visitor strays, goes back, acts early, starts again and leaves', async (t) => {
   const visited = await visitReady(t);
-  await visited.key('g');
-  await visited.press(/^Raft leader election/);
+  await visited.act({ lab: { open: 'leader-lost' } });
   const first = await reach(visited, 'leader-lost', 'look');
   await visited.key('p');
   await visited.press('Return to the lab');

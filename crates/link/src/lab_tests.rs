@@ -105,25 +105,7 @@ fn every_lab_can_be_played_to_its_end_with_another_seed() {
 }
 
 #[test]
-fn only_a_link_to_the_start_of_a_lab_opens_its_latest_edition() {
-    for (keys, name) in [
-        ("", "backfill.2"),
-        ("&seed=3", "backfill.2"),
-        (".1", "backfill.1"),
-        ("&step=look", "backfill"),
-        ("&path=n", "backfill"),
-        ("&t=600", "backfill"),
-        ("&questions=0", "backfill"),
-        ("&policy=easy", "backfill"),
-        ("&sel=job:7", "backfill"),
-    ] {
-        let mut link = Link::read(&format!("v=1&lab=backfill{keys}")).unwrap();
-        link.use_latest_edition();
-        assert_eq!(link.origin.base, Base::Lab(name.into()), "{keys}");
-    }
-}
 
-#[test]
 fn a_shared_round_has_the_same_jobs() {
     let board = |link: &str| {
         let opened = open(link).unwrap();

@@ -126,24 +126,6 @@ impl Display {
 }
 
 impl Link {
-    /// Moves a link that only names a lab to its latest edition. Steps, moments and objects belong to the edition that they came from.
-    pub fn use_latest_edition(&mut self) {
-        let is_at_start =
-            self.step.is_none() && self.path.is_empty() && self.acts.is_none() && self.moment.at.is_none();
-        let is_plain = self.origin.policy.is_none()
-            && self.display.selection.is_none()
-            && self.display.open.is_none()
-            && self.display.camera.is_none()
-            && self.compared.is_none();
-        if let Base::Lab(name) = &mut self.origin.base
-            && self.questions
-            && is_at_start
-            && is_plain
-        {
-            *name = switchyard_lessons::lab::latest_edition(name).into();
-        }
-    }
-
     /// Takes the acts of the branch that is shown, those after the shown moment too. `swap` is there if that is a baseline.
     pub fn set_course(&mut self, time: &Timeline, scenario: &Scenario, swap: Option<&Swap>) {
         let acts =

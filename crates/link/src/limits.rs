@@ -38,7 +38,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
             planned.plan.spec.nodes.unwrap_or(DEFAULT_NODES).into()
         }
         // The only built-in lab with more than 256 nodes.
-        Base::Lab(name) if switchyard_lessons::lab::base_name(name) == "scale" => MOST_NODES,
+        Base::Lab(name) if &**name == "scale" => MOST_NODES,
         Base::Lab(_) | Base::Incident(_) => 256,
         Base::Plan(_) | Base::Trace(..) => MOST_NODES,
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,

@@ -157,7 +157,8 @@ impl PageUi {
                 })
             }),
             diagram: view.diagram.is_some() || board.is_some(),
-            scene_beside_diagram: board.is_some_and(BoardView::keeps_scene),
+            scene_beside_diagram: board.is_some_and(BoardView::keeps_scene)
+                || matches!(view.diagram, Some(DiagramView::Demand(_))),
             racks_above_diagram: view.diagram.as_ref().is_some_and(DiagramView::keeps_racks),
             wide_diagram: board.is_some() || view.diagram.as_ref().is_some_and(DiagramView::is_wide),
             // A diagram always leaves room for a verdict, so that it doesn't move when one appears.

@@ -15,7 +15,7 @@ const read = (name) => JSON.parse(readFileSync(new URL(`../../../traces/labs/${n
 /** @param {Answer} answer */
 const isRight = (answer) => answer.reply?.startsWith('Yes');
 
-/** @type {{ name: string, title: string, chapter?: string }[]} */
+/** @type {{ name: string, title: string, chapter?: string, edition?: number }[]} */
 export const LABS = read('index');
 
 /**
@@ -73,7 +73,7 @@ async function inspect({ hasDiagram, isFigure }) {
   if (hasDiagram && !(picture && picture.width >= 300 && picture.height >= 120 && picture.bottom <= innerHeight)) {
     problems.push(`the diagram is ${picture ? `${picture.width} by ${picture.height}` : 'missing'}`);
   }
-  for (const name of ['caption', 'steps', 'verdict', ...(isFigure ? ['worksheet'] : [])]) {
+  for (const name of ['caption', 'steps', 'tools', 'board', 'verdict', ...(isFigure ? ['worksheet'] : [])]) {
     if (document.querySelector(`[data-block="${name}"][tabindex]`)) problems.push(`the ${name} needs scrolling`);
   }
   const texts = Object.fromEntries(regions.map((one) => [one.ariaLabel, window.linesOf(one).join('\n')]));
@@ -100,7 +100,9 @@ async function activate(name) {
  * @param {{ opposite?: boolean, isFigure?: boolean }} options `opposite` swaps the right and wrong predictions of `WAYS`
  */
 export async function playLab(visited, name, { opposite = false, isFigure = false } = {}) {
-  const lab = read(name);
+  const edition = LABS.find((entry) => entry.name === name)?.edition;
+  const file = edition ? `${name}.${edition}` : name;
+  const lab = read(file);
   /** @type {string[]} */
   const problems = [];
   /** @param {string} id */
@@ -110,7 +112,8 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
     await reach(visited, name, id).catch(async () => assert.fail(`${name} did not reach ${id}:\n${await visited.text()}`));
     // A sweep's results arrive over several frames.
     if (stepOf(id).diagram?.bars) await visited.untilText(/Climate \d+ min/, 'Diagram');
-    const seen = await visited.page.evaluate(inspect, { hasDiagram: (stepOf(id).diagram ?? lab.diagram ?? 'scene') !== 'scene', isFigure });
+    const { board, show_board: shownBoard, diagram = lab.diagram ?? 'scene' } = stepOf(id);
+    const seen = await visited.page.evaluate(inspect, { hasDiagram: !board && !shownBoard && diagram !== 'scene', isFigure });
     problems.push(...seen.problems.map((problem) => `${name}, ${id}: ${problem}`));
     return seen.texts;
   };
@@ -118,7 +121,7 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
   const press = (control) => (control.length === 1 ? visited.key(control) : visited.page.evaluate(activate, control));
 
   await visited.page.evaluate(defineLinesOf);
-  await visited.act({ lab: { open: name } });
+  await visited.act({ lab: { open: file } });
   for (const [id, control, says, region = 'Lab'] of WAYS[name] ?? assert.fail(`add ${name} to WAYS`)) {
     const texts = await look(id);
     if (says && !opposite) assert.match(texts[region] ?? '', says, `${name}, ${id}`);

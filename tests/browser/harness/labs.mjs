@@ -13,25 +13,26 @@ export const CAPTION = 'What is happening';
  * @typedef {[string, string, RegExp?, string?]} Move
  */
 
+const SKIP = 'Skip the challenge';
+
 /** @type {Record<string, Move[]>} */
 export const WAYS = {
   backfill: [
-    ['look', 'Next', /10 nodes are idle, yet 8 jobs are pending/, CAPTION], ['guess', 'Later'], ['act', 'b'],
-    ['see', 'Next', /Your answer: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
-    ['too-short', 'Try another limit', /job 7 timed out/, CAPTION], ['goal', '30 min'], ['met', 'Next', /00:25/],
-    ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
+    ['look', 'Be the scheduler', /2 nodes are idle, yet 5 jobs are pending/, CAPTION], ['place', 'Run my schedule', /88 min.+Goal: 38 min/s, 'Diagram'],
+    ['slow', 'See what backfill does'], ['guess', 'It needs few nodes'], ['rule', 'Play three rounds', /No\. Job 4 needs only one node/],
+    ['round-1', SKIP], ['round-2', SKIP], ['round-3', SKIP], ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
   ],
   'time-limits': [
-    ['look', 'Next'], ['guess', 'Shorten it'], ['act', 'Make all limits exact'], ['gap', 'Next'],
-    ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'], ['story', 'Next'], ['real-log', 'Next'], ['why', 'Test yourself'],
+    ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Shorten it'], ['gap', 'Next'], ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'],
+    ['why', 'Test yourself'],
   ],
   priorities: [
     ['look', 'Next'], ['guess', 'It goes up'], ['act', 'Favor small jobs'], ['see', 'Next', /77 min.+173 min/],
     ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Test yourself'],
   ],
   'fair-share': [
-    ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /Your answer: Two from each team\sNo/],
-    ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
+    ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
+    ['why', 'Test yourself', /30 min.+150 min/],
   ],
   'own-scheduler': [
     ['look', 'Next'], ['mean-wait', 'Skip the challenge'], ['starvation', 'Skip the challenge'], ['backfill', 'Skip the challenge'], ['why', 'Test yourself'],
@@ -53,24 +54,23 @@ export const WAYS = {
     ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Test yourself'],
   ],
   checkpoints: [
-    ['look', 'Next'], ['guess', 'Every 5 minutes'], ['act', 'Run 12 hours'], ['see', 'Next', /30 min: 59% useful work/, 'Diagram'],
-    ['often', 'Next'], ['rarely', 'Next'], ['why', 'Test yourself'],
+    ['try', SKIP], ['look', 'Run 12 hours'], ['see', 'Next', /30 min: 65% useful work/, 'Diagram'], ['why', 'Test yourself'],
   ],
   scale: [
     ['look', 'Next'], ['guess', 'A few months'], ['act', 'Run 24 hours'], ['see', 'Next', /interrupted 11 times/, CAPTION],
     ['why', 'Test yourself'],
   ],
   'leader-lost': [
-    ['look', 'Next'], ['guess', 'They stop'], ['act', 'k'], ['see', 'Next', /No, they keep running/], ['guess-count', 'Skip the question'],
-    ['second', 'Kill the leader'], ['third', 'k'], ['stuck', 'Restart replica C'], ['recovered', 'Next'], ['why', 'Test yourself'],
+    ['look', 'Next'], ['kill', 'Kill C'], ['kill', 'Submit a job'], ['started', 'Try again'], ['kill', 'Kill A'], ['kill', 'Kill B'], ['kill', 'Submit a job'],
+    ['met', 'Next'], ['guess', 'They stop'], ['act', 'k'], ['see', 'Next', /No, they keep running/], ['why', 'Test yourself'],
   ],
   minority: [
-    ['look', 'Next'], ['guess', 'A accepts it'], ['act', 'Partition and submit'], ['stored', 'Next', /A: Leader.+2 of 5: no quorum/, 'Diagram'],
-    ['guess-heal', 'The logs merge'], ['heal', 'Heal the network'], ['erased', 'Next', /No, Raft never merges logs/], ['why', 'Test yourself'],
+    ['cut', 'Submit a job'], ['accepted', 'Show the answer'], ['told', 'Next'], ['lose', 'Submit a job to A'], ['kept', 'Show the answer'],
+    ['replay', 'Next', /A: Leader.+2 of 5: no quorum/, 'Diagram'], ['heal', 'Heal the network'], ['erased', 'Next'], ['why', 'Test yourself'],
   ],
   partition: [
-    ['look', 'Partition rack R1'], ['guess', 'Immediately'], ['twice', 'Show the solution', /Two copies of job 1 are running/, 'Diagram'],
-    ['stopped', 'Next'], ['why', 'Test yourself'],
+    ['look', 'Try to break it'], ['cut', 'Cut the link between A and Rack R1'], ['cut', 'Run the cluster'], ['twice', 'Next'], ['guess', 'After a timeout'],
+    ['twice-later', 'Show the solution', /Two copies of job 1 are running/, 'Diagram'], ['stopped', 'Next'], ['try', SKIP], ['why', 'Test yourself'],
   ],
   durable: [
     ['look', 'Submit a job'], ['accepted', 'Cut the power', /after 2.0 s/, CAPTION], ['dark', 'Restore power'], ['kept', 'Make it faster'],
@@ -106,16 +106,16 @@ export const WAYS = {
     ['packed', 'Test yourself'],
   ],
   packing: [
-    ['guess', '28 GPUs are plenty'], ['blocked', 'Tell binpack about GPUs'], ['packed', "Try KAI's consolidation"], ['decided', 'Next'],
-    ['cost', 'Test yourself'],
+    ['place', SKIP], ['guess', '28 GPUs are plenty'], ['blocked', 'Tell binpack about GPUs'], ['packed', "Try KAI's consolidation"], ['kai', 'Start KAI'],
+    ['why', 'Test yourself'],
   ],
   'five-schedulers': [
     ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Slurm: Climate 68 min/, 'Diagram'], ['kubernetes', 'Replay with Kueue'],
     ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
   ],
   inference: [
-    ['look', 'Next'], ['guess', 'At 08:25'], ['evicting', 'Next', /evicts 4 training jobs/, CAPTION], ['cost', 'Next', /short for 45 min/, CAPTION],
-    ['why', 'Test yourself'],
+    ['look', 'Prepare for the morning', /Demand peaks at 6/, 'Diagram'], ['try', SKIP], ['evicting', 'Next', /6 needed and 2 ready/, 'Diagram'],
+    ['cost', 'Next', /short for 45 min/, CAPTION], ['why', 'Test yourself'],
   ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],

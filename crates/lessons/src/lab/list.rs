@@ -75,7 +75,7 @@ impl LabList {
         if (1..=64).contains(&base.len())
             && base.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c))
         {
-            return Ok(format!("labs/{}.json", name.strip_suffix(".1").unwrap_or(name)));
+            return Ok(format!("labs/{name}.json"));
         }
         Err("A lab name can contain up to 64 letters, digits, hyphens and underscores. Choose a lab from the list.".to_owned())
     }
@@ -119,7 +119,7 @@ impl LabList {
             let next = index.and_then(|index| course.get(index + 1));
             view.buttons.extend(next.map(|next| Control {
                 is_main: true,
-                ..Control::new(words, LabIntent::Open(next.name.clone()))
+                ..Control::new(words, LabIntent::Open(super::latest_edition(&next.name)))
             }));
             view.buttons
                 .extend(view.needs_terminal.then(|| Control::new("Try an incident", LabIntent::Incident)));

@@ -76,7 +76,8 @@ impl<'a> Html<'a> {
     }
 
     pub(crate) fn lab_link(&mut self, element: Element, name: &str) -> Element {
-        self.link(element, &format!("v=1&lab={name}"), &Intent::Lab(LabIntent::Open(name.to_owned())))
+        let name = switchyard_lessons::lab::latest_edition(name);
+        self.link(element, &format!("v=1&lab={name}"), &Intent::Lab(LabIntent::Open(name)))
     }
 
     /// A link that the browser opens in a new tab.

@@ -105,6 +105,14 @@ fn advice(world: &World) -> Option<(String, Option<Offer>)> {
     }
 }
 
+impl Focus {
+    /// Labels the nodes on which the first service is serving, loading and evicting.
+    pub fn of_service(world: &World) -> Self {
+        let notes = Status::of_all(world).first().map(|status| notes(world, status));
+        Focus { notes: notes.unwrap_or_default(), ..Focus::default() }
+    }
+}
+
 fn notes(world: &World, status: &Status<'_>) -> Vec<Note> {
     let groups = [
         (&status.serving_nodes, "serving"),

@@ -90,7 +90,7 @@ impl DiagramView {
     /// Whether it is about jobs that the visitor has just seen, so that their racks stay in view above it.
     pub const fn keeps_racks(&self) -> bool {
         match self {
-            Self::Lease(_) | Self::Demand(_) => true,
+            Self::Lease(_) => true,
             Self::Replicas(view) => view.log.is_none(),
             _ => false,
         }

@@ -102,8 +102,8 @@ fn problem(
 
 #[test]
 fn every_label_and_outline_is_on_the_object_that_it_names() {
-    let (list, mut checked) = (LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap(), 0);
-    for name in list.0.iter().map(|entry| &entry.name) {
+    let mut checked = 0;
+    for name in &switchyard_lessons::testing::editions() {
         let file: serde_json::Value =
             serde_json::from_str(&text_of(&format!("traces/labs/{name}.json"))).unwrap();
         let steps = file["steps"].as_array().unwrap();

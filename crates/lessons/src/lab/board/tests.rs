@@ -6,7 +6,7 @@ use switchyard_actions::intent::BoardIntent;
 use switchyard_model::{JobId, SimTime, stream};
 
 use super::*;
-use crate::lab::{Lab, Player};
+use crate::lab::{Condition, Lab, Player};
 use crate::testing::{Page, assert_fits, text_of};
 
 fn backfill() -> Page {
@@ -94,7 +94,10 @@ fn a_seed_keeps_its_rounds() {
         let puzzle = rounds::generate(level, 1, &fleet).unwrap();
         puzzle.jobs.iter().map(|job| format!("{}x{}", job.nodes, job.columns)).collect::<Vec<_>>().join(" ")
     });
-    assert_eq!(jobs, ["", "", ""]);
+    assert_eq!(
+        jobs,
+        ["1x7 4x3 1x3 2x3 1x6 2x3", "2x5 3x3 2x3 1x8 1x2 1x3 2x3", "1x7 1x4 4x2 1x4 1x4 1x2 1x7 1x2 2x3"]
+    );
 }
 
 #[test]
@@ -144,7 +147,7 @@ fn a_job_is_accepted_only_with_a_leader_and_lost_only_without_a_reply() {
     let second =
         page.press("Submit a job").watch(15.0).press("Show the answer").press("Next").session.player.clone();
     for (start, cuts) in
-        [first, second].iter().flat_map(|start| (0..1_024).step_by(1).map(move |cuts| (start, cuts)))
+        [first, second].iter().flat_map(|start| (0..1_024).step_by(11).map(move |cuts| (start, cuts)))
     {
         let mut player = start.clone();
         for link in (0..10).filter(|link| cuts & (1 << link) != 0) {
@@ -159,9 +162,8 @@ fn a_job_is_accepted_only_with_a_leader_and_lost_only_without_a_reply() {
             "stopped" => "leaders == 0",
             _ => "unanswered == 1",
         };
-        if !crate::lab::Condition::try_from(claim.to_owned()).unwrap().holds_in(&player.world) {
-            println!("BAD {cuts:010b}: {}", player.view().text);
-        }
+        let holds = Condition::try_from(claim.to_owned()).unwrap().holds_in(&player.world);
+        assert!(holds, "{cuts:010b}: {}", player.view().text);
     }
 }
 

@@ -77,6 +77,7 @@ fn the_manual_has_the_glossary_of_the_page() {
     let mut expected = manual.split_once(header).unwrap().0.to_owned() + header;
     for (term, meaning, name) in &glossary.0 {
         let title = &list.find(name).unwrap_or_else(|| panic!("{term}: no lab {name}")).title;
+        let name = latest_edition(name);
         writeln!(expected, "| {term} | {meaning} | [{title}](../../index.html#v=1&lab={name}) |").unwrap();
     }
     if std::env::var_os("UPDATE_DOCS").is_some() {
@@ -112,7 +113,6 @@ fn the_list_and_links_agree_on_the_latest_editions() {
         // The command's tests measure the first edition's figures again.
         assert!(lab(&latest).measured.is_none() || lab(&latest).measured == lab(&name).measured, "{name}");
     }
-    assert_eq!(LabList::path_of("backfill.1").unwrap(), "labs/backfill.json");
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn no_position_is_correct_much_more_often_than_by_chance() {
             }));
         }
     }
-    println!("POS {first} {last} {expected}");
+
     assert!(
         [first, last].iter().all(|count: &f64| (count / expected - 1.0).abs() < 0.25),
         "{first} and {last} against {expected}"

@@ -17,7 +17,8 @@ pub(super) fn board(html: &mut Html<'_>, view: &PackingView, is_open: bool) -> E
         }
         None => ("", String::new()),
     };
-    let queue = group("div.node.next", [text("span", label), group("span.gpus", next), text("span", left)]);
+    let queue =
+        group("div.node.arriving", [text("span", label), group("span.gpus", next), text("span", left)]);
     // The first node is at the bottom, as in the rack.
     let nodes = view.nodes.iter().enumerate().rev().map(|(index, (name, pods, free))| {
         let gpus = group("span.gpus", pods.iter().map(|placed| pod(ui, *placed)))
