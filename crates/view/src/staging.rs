@@ -69,7 +69,10 @@ impl Staging {
             is_narrow,
             hides_replicas: (hides(ScenePart::Replicas) || focus.shows_gap && room.y < LOW)
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
-            hides_queue: has_columns || focus.shot == Shot::ControlPlane || hides(ScenePart::Queue),
+            hides_queue: has_columns
+                || focus.shot == Shot::ControlPlane
+                || hides(ScenePart::Queue)
+                || lab.is_some_and(|lab| lab.board.is_some()),
             shows_services: shows_all
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),

@@ -20,7 +20,8 @@ export const WAYS = {
   backfill: [
     ['look', 'Be the scheduler', /2 nodes are idle, yet 5 jobs are pending/, CAPTION], ['place', 'Run my schedule', /88 min.+Goal: 38 min/s, 'Diagram'],
     ['slow', 'See what backfill does'], ['guess', 'It needs few nodes'], ['rule', 'Play three rounds', /No\. Job 4 needs only one node/],
-    ['round-1', SKIP], ['round-2', SKIP], ['round-3', SKIP], ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
+    ['round-1', 'Skip this round'], ['round-2', 'Skip this round'], ['round-3', 'Skip this round'],
+    ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
   ],
   'time-limits': [
     ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Shorten it'], ['gap', 'Next'], ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'],

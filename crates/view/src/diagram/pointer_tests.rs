@@ -8,7 +8,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, rack_name};
 use switchyard_fabric::Part;
 use switchyard_lessons::lab::LabList;
-use switchyard_lessons::testing::{Page, text_of};
+use switchyard_lessons::testing::{Page, board_moves, editions, text_of};
 use switchyard_model::NodeId;
 use switchyard_sim::World;
 
@@ -103,7 +103,7 @@ fn problem(
 #[test]
 fn every_label_and_outline_is_on_the_object_that_it_names() {
     let mut checked = 0;
-    for name in &switchyard_lessons::testing::editions() {
+    for name in &editions() {
         let file: serde_json::Value =
             serde_json::from_str(&text_of(&format!("traces/labs/{name}.json"))).unwrap();
         let steps = file["steps"].as_array().unwrap();
@@ -126,7 +126,10 @@ fn every_label_and_outline_is_on_the_object_that_it_names() {
                 assert_eq!(found, None, "{name}, {}: \"{label}\"", view.step);
                 checked += 1;
             }
-            match view.buttons.iter().rfind(|button| button.leads_on && page.playing.is_none()) {
+            for one in board_moves(&view).pop().unwrap_or_default() {
+                page.send(&one);
+            }
+            match page.view().buttons.iter().rfind(|button| button.leads_on && page.playing.is_none()) {
                 Some(button) => page.press(&button.text),
                 None => page.send(&LabIntent::Next),
             };

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::words::counted;
 use switchyard_model::{Fleet, SimDuration};
-use switchyard_sim::Command;
+use switchyard_sim::{Command, JobRecord, JobState, World};
 
 use super::{Choice, NO_SUCH_MOVE, job_for};
 
@@ -75,16 +75,33 @@ impl Packing {
 
     pub(super) fn view(&self, choices: &[Choice]) -> PackingView {
         let pod = |index: usize| Some(Pod { index, gpus: *self.pods.get(index)? });
-        let nodes = self.fleet.nodes().iter().zip(1..).map(|(node, place)| {
-            let pods: Vec<Pod> = choices
-                .iter()
-                .filter(|choice| choice.1 == place)
-                .filter_map(|choice| pod(choice.0))
-                .collect();
-            let free = self.gpus_per_node() - pods.iter().map(|pod| pod.gpus).sum::<u32>();
+        let placed: Vec<_> =
+            choices.iter().filter_map(|&(index, place)| Some((pod(index)?, place - 1))).collect();
+        self.view_of(&placed, pod(choices.len()))
+    }
+
+    /// The pods that are running in the cluster, whoever placed them, and the first one that is pending.
+    pub(super) fn live_view(&self, world: &World) -> PackingView {
+        let pod = |job: &JobRecord| Pod {
+            index: job.spec.id.0.saturating_sub(1) as usize,
+            gpus: job.spec.shape.parts().1.gpus,
+        };
+        let jobs = |state| world.cluster_state().jobs().values().filter(move |job| job.state == state);
+        let placed: Vec<_> = jobs(JobState::Running)
+            .flat_map(|job| job.placement.nodes().map(|node| (pod(job), node.index())))
+            .collect();
+        self.view_of(&placed, jobs(JobState::Pending).next().map(pod))
+    }
+
+    /// `placed` has each pod with the index of its node.
+    fn view_of(&self, placed: &[(Pod, usize)], next: Option<Pod>) -> PackingView {
+        let nodes = self.fleet.nodes().iter().map(|node| {
+            let pods: Vec<Pod> =
+                placed.iter().filter(|(_, on)| *on == node.id.index()).map(|(pod, _)| *pod).collect();
+            let free = self.gpus_per_node().saturating_sub(pods.iter().map(|pod| pod.gpus).sum());
             (node.name.to_string(), pods, free)
         });
-        let (nodes, next): (Vec<_>, _) = (nodes.collect(), pod(choices.len()));
+        let nodes: Vec<_> = nodes.collect();
         let is_stuck = next.is_some_and(|pod| nodes.iter().all(|(.., free)| *free < pod.gpus));
         PackingView { gpus_per_node: self.gpus_per_node(), nodes, next, is_stuck, total: self.pods.len() }
     }

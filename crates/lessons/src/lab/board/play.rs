@@ -120,7 +120,7 @@ impl Player {
                 (BoardContent::Schedule(schedule), None, false)
             }
             Kind::Packing(packing) => {
-                let packing = packing.view(&board.choices);
+                let packing = if is_open { packing.view(&board.choices) } else { packing.live_view(world) };
                 let (headline, is_finished) =
                     (packing.headline(), packing.is_stuck || packing.next.is_none());
                 (BoardContent::Packing(packing), headline, is_finished)
@@ -155,7 +155,10 @@ impl Player {
             return;
         }
         if self.step().buttons.is_empty() && !is_finished && !view.is_last {
-            view.buttons = vec![Control::new(SKIP, LabIntent::Next)];
+            view.buttons = vec![Control::new(
+                if self.round_seed().is_some() { "Skip this round" } else { SKIP },
+                LabIntent::Next,
+            )];
         }
         if self.round_seed().is_some() {
             let own = [

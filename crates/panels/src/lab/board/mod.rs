@@ -7,6 +7,7 @@ mod schedule;
 use egui::{Id, Ui};
 use switchyard_lessons::lab::{BoardContent, BoardView};
 
+use crate::colours::ACCOUNTS;
 use crate::html::{Element, Html, group, text};
 use crate::outbox::Outbox;
 use crate::ui_colours::{UiColours, ink_on};
@@ -24,7 +25,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView, out: &mut Outbox) {
 
 /// Gives an element the color that the job with this index has in the scene, when that is colored by job.
 fn colored(ui: &Ui, element: Element, index: usize) -> Element {
-    let color = UiColours::of(ui).account(index as u8 + 1);
+    let color = UiColours::of(ui).account(((index + 1) % ACCOUNTS) as u8);
     element.set("--job", color.to_hex()).set("--on-job", ink_on(color).to_hex())
 }
 

@@ -12,6 +12,7 @@ pub(super) fn board(html: &mut Html<'_>, view: &PackingView, is_open: bool) -> E
     let ui = html.ui;
     let next = view.next.map(|next| pod(ui, next).set_some("data-piece", is_open.then_some(next.index)));
     let (label, left) = match view.next {
+        Some(_) if !is_open => ("Pending", String::new()),
         Some(next) => {
             (if view.is_stuck { "Pending" } else { "Next" }, format!("{} of {}", next.index + 1, view.total))
         }

@@ -13,8 +13,8 @@ use crate::drawing;
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
 
-/// The picture goes above the curves if there is this much height, or else beside them if there is this much width.
-const HEIGHT_FOR_PICTURE: f32 = 400.0;
+/// The room that the picture needs above the curves, or beside them on a low page.
+const HEIGHT_FOR_PICTURE: f32 = 300.0;
 const WIDTH_FOR_PICTURE: f32 = 740.0;
 
 pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
@@ -23,11 +23,14 @@ pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
 
 pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &mut Outbox) {
     let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
-    let is_low = rect.height() < 240.0;
+
     let (width, height) = (rect.width(), rect.height());
     let room = match sweep.diagram {
+        Some(_) if width >= WIDTH_FOR_PICTURE && height < 400.0 => {
+            Some(take_left(&mut rect, 0.45 * width).shrink2(vec2(8.0, 0.0)))
+        }
         Some(_) if height >= HEIGHT_FOR_PICTURE => {
-            let room = take_top(&mut rect, 0.36 * height);
+            let room = take_top(&mut rect, 0.38 * height);
             pen.painter.hline(
                 rect.x_range(),
                 take_top(&mut rect, 12.0).center().y,
@@ -35,15 +38,12 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
             );
             Some(room)
         }
-        Some(_) if width >= WIDTH_FOR_PICTURE => {
-            Some(take_left(&mut rect, 0.45 * width).shrink2(vec2(8.0, 0.0)))
-        }
         _ => None,
     };
     if let Some((picture, room)) = view.picture.as_ref().zip(room) {
         super::draw(&Pen::new(pen.ui, room), room, picture, out);
     }
-    let pen = &Pen::new(pen.ui, rect);
+    let (pen, is_low) = (&Pen::new(pen.ui, rect), rect.height() < 250.0);
     let (mut canvas, chart) = (pen.canvas(rect), line_chart(view));
     let title = take_bottom(&mut rect, pen.line());
     let track = take_bottom(&mut rect, if is_low { 22.0 } else { 30.0 });
