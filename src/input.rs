@@ -6,7 +6,7 @@ use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
-use switchyard_actions::intent::{Intent, MenuPlace};
+use switchyard_actions::intent::{Intent, MenuPlace, PresentIntent};
 use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
@@ -98,6 +98,10 @@ fn read_keys(
             },
             _ => None,
         };
+        if page.0.is_blank {
+            intents.write(IntentMessage(Intent::Present(PresentIntent::ToggleBlank)));
+            continue;
+        }
         // Without controls the host alone decides what happens and what is selected.
         let is_driven = around.0.controls == Controls::None;
         if key == Some(Key::Escape) {
@@ -114,7 +118,10 @@ fn read_keys(
         if captured.keyboard && (takes_letters || !matches!(key, Some(Key::Char(_)))) {
             continue;
         }
-        if let Some(intent) = key.and_then(intent_of) {
+        // A clicker's blank-screen button sends one of these.
+        if page.0.projector && matches!(key, Some(Key::Char('b' | '.'))) {
+            intents.write(IntentMessage(Intent::Present(PresentIntent::ToggleBlank)));
+        } else if let Some(intent) = key.and_then(intent_of) {
             intents.write(IntentMessage(intent));
         }
     }

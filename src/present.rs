@@ -9,7 +9,7 @@ use switchyard_link::Presentation;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::Caption;
-use switchyard_view::present::{DEMONSTRATIONS, PresentView, Slides};
+use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slides};
 
 use crate::access::Announce;
 use crate::app::{AppSystems, BeforeSimulate, InputSource};
@@ -22,7 +22,6 @@ use crate::panels::Page;
 
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
-const NO_BACKFILL: &str = "No job is about to be backfilled. Turn backfill on, or restart the run.";
 const NO_PHASES: &str = "This demo can't run from the current state. Restart the run and try again.";
 
 #[derive(Resource, Default)]
@@ -45,7 +44,7 @@ struct Talk {
     run: u64,
     /// The speed to return to.
     speed: f64,
-    /// A demonstration's action is undone at its end, so that the next one starts with a healthy cluster.
+    /// A demonstration's actions are undone at its end, so that the next one starts with a healthy cluster.
     undoes: bool,
     demonstration: Option<usize>,
 }
@@ -100,16 +99,22 @@ impl Presenter {
     /// Leaves the slides, undoes a demonstration, and lets the run go on.
     fn finish(&mut self, simulation: &mut Simulation) {
         let Some(talk) = self.end(simulation).filter(|talk| talk.run == simulation.run) else { return };
-        if talk.undoes {
-            simulation.undo();
-        }
+        let began = talk.slides.began();
+        let has_action = |simulation: &Simulation| {
+            simulation.baseline_request().0.acts.last().is_some_and(|action| action.at >= began)
+        };
+        while talk.undoes && has_action(simulation) && simulation.undo() {}
         (simulation.playback.playing, simulation.playback.goal) = (true, None);
     }
 
-    fn turn(&mut self, by: isize, simulation: &mut Simulation) {
-        let Some(talk) = &mut self.talk else { return };
+    fn turn(&mut self, by: isize, simulation: &mut Simulation) -> Result<(), Notice> {
+        let Some(talk) = &mut self.talk else { return Ok(()) };
         if !talk.slides.turn(by) {
-            return self.finish(simulation);
+            self.finish(simulation);
+            return Ok(());
+        }
+        if let Some(command) = &talk.slides.current().command {
+            simulation.apply_once(talk.slides.current().at, command)?;
         }
         let (at, now) = (talk.slides.current().at, simulation.world().now());
         let playback = &mut simulation.playback;
@@ -121,6 +126,7 @@ impl Presenter {
             (playback.playing, playback.stop_at) = (false, None);
             simulation.go_to(at);
         }
+        Ok(())
     }
 }
 
@@ -171,7 +177,7 @@ fn read_clicker(
             _ => continue,
         };
         let ctx = context.get_mut();
-        if ctx.text_edit_focused() || crate::input::has_dialog(ctx, &page.0) {
+        if page.0.is_blank || ctx.text_edit_focused() || crate::input::has_dialog(ctx, &page.0) {
             continue;
         }
         let intent = match (labs.view(), is_forward) {
@@ -212,21 +218,23 @@ fn steer(
             PresentIntent::Start(index) => *index,
             PresentIntent::Next if presenter.talk.is_none() => presenter.next,
             direction => {
-                presenter.turn(if *direction == PresentIntent::Next { 1 } else { -1 }, &mut simulation);
+                let by = if *direction == PresentIntent::Next { 1 } else { -1 };
+                notices.write_batch(presenter.turn(by, &mut simulation).err());
                 continue;
             }
         };
-        let Some((_, action)) = DEMONSTRATIONS.get(index) else { continue };
+        let Some((_, demonstration)) = DEMONSTRATIONS.get(index) else { continue };
         presenter.end(&mut simulation);
         (presenter.next, presenter.starting) = ((index + 1) % DEMONSTRATIONS.len(), Some(index));
-        if let Some(action) = action {
-            // These actions would apply to the selection, if there were one.
-            intents.write(IntentMessage(Intent::Select(None)));
-            intents.write(IntentMessage(action.clone()));
-        } else if let Some(slides) = Slides::of_next_backfill(simulation.world()) {
-            presenter.begin(slides, &mut simulation, false);
-        } else {
-            notices.write(Notice(NO_BACKFILL.to_owned()));
+        match demonstration {
+            Demonstration::Action(action) => {
+                // These actions would apply to the selection, if there were one.
+                intents.write_batch([Intent::Select(None), action.clone()].map(IntentMessage));
+            }
+            Demonstration::Figures(slides) => match slides(simulation.world()) {
+                Some(slides) => presenter.begin(slides, &mut simulation, false),
+                None => drop(notices.write(Notice(NO_PHASES.to_owned()))),
+            },
         }
     }
     presenter.actions_before = simulation.world().interventions().len();
@@ -253,7 +261,7 @@ fn follow(
     }
     if has_acted {
         let undoes = presenter.starting.is_some();
-        match Slides::of_last_action(simulation.world(), &simulation.source.scenario) {
+        match Slides::of_last_action(simulation.world(), &simulation.source.scenario, undoes) {
             Some(slides) => presenter.begin(slides, &mut simulation, undoes),
             None if undoes => {
                 simulation.undo();

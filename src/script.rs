@@ -5,12 +5,14 @@ use bevy_window::Window;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{ScriptIntent, Tab};
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
+use switchyard_lessons::lab::Session;
 use switchyard_panels::EditorPlace;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::Simulation;
+use crate::driver::{Notice, Simulation};
+use crate::follow::Following;
 use crate::gui::{EguiContext, EguiPostUpdateSet};
 use crate::intents::{IntentMessage, Routed};
 use crate::labs::Labs;
@@ -33,7 +35,7 @@ pub(crate) struct Scripting {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Scripting>();
+    app.init_resource::<Scripting>().add_plugins(crate::follow::plugin);
     // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
     let update = update.after(crate::labs::Directing).run_if(in_state(LinkState::Idle));
     app.add_systems(Update, update.in_set(AppSystems::Direct));
@@ -42,20 +44,23 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn update(
     mut scripting: ResMut<Scripting>,
-    (simulation, labs, page, browser): (Res<Simulation>, Res<Labs>, Res<Page>, Res<Browser>),
+    (simulation, labs, mut page, browser): (Res<Simulation>, Res<Labs>, ResMut<Page>, Res<Browser>),
+    (mut following, mut notices): (NonSendMut<Following>, MessageWriter<Notice>),
     mut requests: MessageReader<Routed<ScriptIntent>>,
     mut intents: MessageWriter<IntentMessage>,
     (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
     let Scripting { state, worker, shown, .. } = &mut *scripting;
     extras.set("script", || if shown.is_some() { state.view() } else { Value::Null });
-    if simulation.is_placeholder || !labs.is_settled(simulation.run) {
+    if simulation.is_placeholder || page.0.is_following || !labs.is_settled(simulation.run) {
         return;
     }
-    let task = labs.session(simulation.run).and_then(switchyard_lessons::lab::Session::task);
+    let session = labs.session(simulation.run);
+    let (task, position) =
+        (session.and_then(Session::task), session.and_then(challenge_position).unwrap_or_default());
     let is_open = page.0.open_tab() == Some(Tab::Script);
     let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
-    let setting = Setting { run, source, world, task: task.as_ref(), is_open };
+    let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };
     let mut effects = state.follow(setting);
     for Routed(intent) in requests.read() {
         effects.extend(state.apply(intent, setting));
@@ -77,6 +82,9 @@ fn update(
                 port.send(&entry);
                 *worker = Some((port, true));
             }
+            Effect::Follow(follow) => {
+                drop(notices.write_batch(following.begin(*follow, &simulation, &mut page).err()))
+            }
             Effect::Cancel => *worker = None,
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
@@ -85,6 +93,12 @@ fn update(
         browser.run(Command::ShowScript(&state.view().to_string()));
         redraw.wake();
     }
+}
+
+fn challenge_position(session: &Session) -> Option<(usize, usize)> {
+    let lab = session.lab();
+    let index = lab.challenge_steps().position(|step| step == session.step_id())?;
+    Some((index + 1, lab.challenge_steps().count()))
 }
 
 /// After the panels and dialogs have been drawn, because they may cover the editor.

@@ -27,6 +27,7 @@ use crate::baseline::Baseline;
 use crate::browser::Browser;
 use crate::camera::Orbit;
 use crate::driver::{Notice, Simulation};
+use crate::follow::Following;
 use crate::hero::Hero;
 use crate::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
 use crate::labs::Labs;
@@ -157,6 +158,7 @@ fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
     (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
+    following: NonSend<Following>,
     (time, mut last): (Res<Time<Real>>, Local<f64>),
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
@@ -202,6 +204,11 @@ fn narrate(
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
         .or_else(|| presenter.caption(world.now()))
+        .or_else(|| following.caption(&simulation))
+        .or_else(|| {
+            let lab = labs.view().filter(|lab| lab.task.is_some())?;
+            scripting.state.challenge_caption(&lab.text, world, page.0.open_tab() == Some(Tab::Script))
+        })
         .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));

@@ -261,7 +261,7 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
 }
 
 /// What a course of events is called that begins with this intervention.
-fn branch_name(world: &SimWorld, command: &Command) -> String {
+pub(super) fn branch_name(world: &SimWorld, command: &Command) -> String {
     let [name, _] = act_name(world.fleet(), &[Intervention { at: world.now(), command: command.clone() }]);
     name
 }

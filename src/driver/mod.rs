@@ -2,6 +2,7 @@
 
 mod check_cost;
 mod decide;
+mod detour;
 mod frame;
 mod intake;
 mod memory;
@@ -59,6 +60,8 @@ pub(crate) struct Notice(pub(crate) String);
 pub(crate) struct Simulation {
     /// The world with its past, and which moment is shown. Only this module may change it.
     time: Timeline,
+    /// The visitor's own run, while `time` shows a detour.
+    parked: Option<(Timeline, Playback)>,
     /// Counts the runs of this visit.
     pub(crate) run: u64,
     /// What the run was made from.
@@ -109,6 +112,7 @@ impl Simulation {
             late_start: None,
             wants_check: false,
             swap: None,
+            parked: None,
             source,
             previous: None,
             playback: Playback::default(),
@@ -124,6 +128,20 @@ impl Simulation {
     /// Takes back the visitor's last action. Returns whether there was one.
     pub(crate) fn undo(&mut self) -> bool {
         undo(&mut self.time, &self.source.scenario)
+    }
+
+    /// Goes forward to `at` and applies a command there, unless the run already has it.
+    pub(crate) fn apply_once(
+        &mut self,
+        at: SimTime,
+        command: &switchyard_sim::Command,
+    ) -> Result<(), Notice> {
+        self.time.run_until(at.max(self.world().now()), u64::MAX, 0.0);
+        if self.world().interventions().iter().any(|done| done.at == at && done.command == *command) {
+            return Ok(());
+        }
+        let name = decide::branch_name(self.world(), command);
+        self.time.apply(command.clone(), &name).map_err(|refusal| Notice(refusal.to_string()))
     }
 
     /// Returns to the start of the run, and forgets what has been simulated.

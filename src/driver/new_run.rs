@@ -196,6 +196,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
 
 /// The visitor's settings and files outlast a run.
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
+    current.end_detour();
     next.run = current.run + 1;
     next.playback.set_speed(current.playback.speed);
     next.intake = std::mem::take(&mut current.intake);

@@ -199,7 +199,7 @@ pub(crate) fn advance(
         return cost.simulated(began.elapsed().as_secs_f64());
     }
     // Out of sight only a moment that somebody waits for is still reached.
-    if (!seen.0 || page.0.full_page.is_some())
+    if (!seen.0 || page.0.full_page.is_some() || page.0.is_blank)
         && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
     {
         return;

@@ -14,6 +14,9 @@ impl Simulation {
 
     /// What to ask about the moment that is shown, and whether the scene shows the baseline.
     pub(crate) fn baseline_request(&self) -> (Request, bool) {
+        if self.is_on_detour() {
+            return (Request { acts: Vec::new(), at: self.world().now() }, false);
+        }
         let scenario = &self.source.scenario;
         let swap = self.shown_swap();
         let acts = swap.map_or_else(|| visitor_acts(self.world(), scenario), |swap| swap.acts.clone());

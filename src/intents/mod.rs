@@ -55,6 +55,7 @@ pub(crate) fn plugin(app: &mut App) {
 fn route_all(world: &mut World) {
     let intents: Vec<_> = world.resource_mut::<Messages<IntentMessage>>().drain().collect();
     for IntentMessage(intent) in intents {
+        let intent = crate::follow::intercept(world, intent);
         reactions::notify(world, &intent);
         route(world, intent);
     }
@@ -72,6 +73,7 @@ fn route(world: &mut World, intent: Intent) {
         Intent::SameStartAgain if world.resource::<State<Lesson>>().is_active() => {
             send(world, LabMessage::Restart);
         }
+        Intent::Present(PresentIntent::ToggleBlank) => send(world, PageMessage::Apply(intent)),
         Intent::Present(intent) => {
             if *world.resource::<State<Presenting>>() == Presenting::On {
                 send(world, Routed(intent));

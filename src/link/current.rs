@@ -107,7 +107,7 @@ pub(super) fn follow(
     }
     let mut touched = interactions.read().count() > 0;
     let shares = share_requests.read().count() > 0;
-    if simulation.is_placeholder {
+    if simulation.is_placeholder || page.0.is_following {
         return;
     }
     let (time, source, playback) = (simulation.time(), &simulation.source, &simulation.playback);

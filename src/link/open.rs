@@ -199,6 +199,7 @@ impl Shown<'_> {
     /// A link from the history also leaves the presenter view, but opening a lab doesn't.
     fn move_to(&mut self, link: &Link, is_from_history: bool) {
         self.page.0.full_page = link.page.filter(|_| self.page.0.controls == Controls::Full);
+        self.page.0.is_blank = false;
         let is_lesson = link.questions || matches!(link.origin.base, Base::Incident(_));
         if let Some(presentation) = link.present {
             self.page.0.projector = true;

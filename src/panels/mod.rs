@@ -21,7 +21,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
 use switchyard_engine::run_source::JobSource;
 use switchyard_model::NodeId;
-use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
+use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, blank_ui, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
 use switchyard_view::embed::Controls;
@@ -252,12 +252,17 @@ fn draw(
         free_rect.set_if_neq(FreeRect(Some(Rect::new(0.0, 0.0, page.x, page.y))));
         return Ok(());
     }
+    if page.0.is_blank {
+        scripting.room = None;
+        blank_ui(ctx, &mut intents.0);
+        return Ok(());
+    }
     let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
     if studio.is_some() {
         stage.around.controls = Controls::None;
     }
     // Labs and Details need the usual panels, which Present only enlarges.
-    let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() {
+    let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() && !page.0.is_following {
         page_ui.present_ui(ctx, view, captions.shown(), &presenter.view(), &mut intents.0)
     } else {
         page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0)

@@ -43,6 +43,7 @@ fn the_names_of_demonstrations_open_them() {
         ("partition", "Network partition demo"),
         ("node-failure", "Node failure demo"),
         ("backfill", "Backfill demo"),
+        ("quorums", "Quorums demo"),
     ] {
         assert_eq!(switchyard_open_link(&format!("v=1&scene=cluster&present={name}")), None);
         assert_eq!(settle(&mut app).1, title);

@@ -30,6 +30,7 @@ fn a_link_carries_the_script_of_a_challenge() {
     assert_eq!(app.page().open_tab(), Some(Tab::Script));
     run(&mut app, SHORTEST);
     assert_eq!(app.state()["script"]["footer"]["is_met"], true);
+    app.act([Intent::Play]);
     app.run_until(|state| state["policy"].as_str().is_some_and(|name| name.contains("script")));
     let (link, digest) = (share(&mut app), app.state()["digest"].clone());
 

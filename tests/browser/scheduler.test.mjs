@@ -70,6 +70,11 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
   await visited.untilCaption(/^Your scheduler .* the mean wait/);
   assert.match(await visited.page.getByRole('table', { name: 'Scoreboard' }).innerText(), /Same 2,000 jobs.*Yours.*\d+ min.*FCFS.*EASY.*Slurm/s);
   await visited.locate('Cluster: 32 nodes, your scheduler');
+  // The digest below shows that following a job leaves the run as it was.
+  await visited.page.getByRole('button', { name: /^Follow job/ }).click();
+  await visited.untilCaption(/is pending under your scheduler/);
+  await visited.press('Back to your script');
+  await editorOf(visited).waitFor();
   await visited.runTo(300);
   await visited.act('toggle_backfill');
   const { digest } = await visited.runTo(900);
@@ -116,6 +121,46 @@ test('on a phone, the editor fills the screen while it is being typed in', async
   assertNoErrors(visited);
 });
 
+test('attempts are plotted, restored without losing the draft, followed, and kept across a reload', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&lab=own-scheduler&step=starvation', settings: {} });
+  const { page } = visited;
+  const [points, row] = [page.locator('.plot .dot:not(.hollow)'), (/** @type {RegExp} */ name) => page.getByRole('button', { name })];
+  await visited.untilCaption(/^Goal: keep the longest wait within 3 hours/);
+  for (const [body, title] of /** @type {const} */ ([
+    ['job.pending_minutes / job.limit_minutes', /^Not yet: job 90 waits 4.7 hours/],
+    ['let', /error on line 1/],
+    ['job.gpus', /^Not yet: job \d+ waits 14.8 hours/],
+    ['if job.pending_minutes > 120 { job.pending_minutes } else { -job.limit_minutes }', /^Goal met/],
+  ])) {
+    await run(visited, `fn priority(job) { ${body} }`);
+    await visited.untilCaption(title);
+    const isCovered = await points.evaluateAll((all) => all.some((point) => {
+      const { x, y, width, height } = point.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) !== point;
+    }));
+    assert.equal(isCovered, false);
+  }
+  await page.locator('button.gold', { hasText: 'Next' }).waitFor();
+  await page.getByText('Off the chart: mean 3.2 h').waitFor();
+
+  const draft = '<b>an idea</b>';
+  await editorOf(visited).fill(draft);
+  await row(/^Attempt 1/).click();
+  const before = await visited.untilCaption(/^Not yet: job 90/);
+  await row(/^Follow job 90/).click();
+  await visited.untilCaption(/^Job 90 is pending/);
+  await visited.act({ set_speed: 36_000 });
+  await visited.untilCaption(/^Job 90 started after 4.7 hours/);
+  await visited.key('Escape');
+  assert.equal((await visited.untilCaption(/^Not yet: job 90/)).digest, before.digest);
+
+  await page.reload();
+  await visited.ready();
+  await row(/an idea<\/b>.*Draft/).click();
+  assert.deepEqual([await editorOf(visited).inputValue(), await points.allInnerTexts()], [draft, ['1', '2', '3']]);
+  assertNoErrors(visited);
+});
+
 test('a student hands in a script, and the gradebook scores it', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
   const { page } = visited;
@@ -131,9 +176,9 @@ test('a student hands in a script, and the gradebook scores it', async (t) => {
   await click('Show a hint');
   await page.getByText('A long job delays everything').waitFor();
   await run(visited, 'fn priority(job) { job.gpus }');
-  await page.locator('.yours .worst').first().waitFor();
+  await visited.untilCaption(/^Not yet/);
   await run(visited, SHORTEST);
-  await page.getByText('Challenge met').waitFor();
+  await visited.untilCaption(/^Goal met/);
   await visited.locate('Next');
 
   await click('Show assignment');

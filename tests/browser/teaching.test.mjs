@@ -1,4 +1,4 @@
-// Present, and the way from recording a lab to checking its submissions.
+// The way from recording a lab to checking its submissions.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -7,33 +7,6 @@ import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
-
-test('Present enlarges the page, and a clicker goes through an election in both directions', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
-  await visited.page.setViewportSize({ width: 1920, height: 1080 });
-  const before = await visited.state();
-  await visited.key('z');
-  await visited.press('Leader election');
-  await visited.untilCaption(/is down/);
-  const box = await visited.page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
-  assert.equal(Math.round(box?.height ?? 0), 73);
-
-  await visited.key('PageDown');
-  const timeout = await visited.untilCaption(/times out/);
-  await visited.key('ArrowRight');
-  await visited.untilCaption(/now has 2 votes/);
-  await visited.key('PageUp');
-  const again = await visited.untilCaption(/times out/);
-  assert.deepEqual([again.digest, again.playing], [timeout.digest, false]);
-
-  await visited.key('PageUp');
-  await visited.untilCaption(/is down/);
-  await visited.key('PageUp');
-  await visited.until('the leader is back', (state) => state.playing && state.leader === before.leader);
-  await visited.press('Exit');
-  await visited.locate('Learn');
-  assertNoErrors(visited);
-});
 
 test('a teacher records three steps, assigns them, and checks two submissions and an altered one', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=8&t=60&paused=1' });

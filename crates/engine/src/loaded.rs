@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
-use switchyard_sim::{LateStart, Scenario, World};
+use switchyard_sim::{Environment, LateStart, Scenario, World};
 use switchyard_workload::{Workload, WriteFormat, fleet_for, read, write};
 
 use crate::prepared::{Prepared, with_legacy_environment};
@@ -90,9 +90,28 @@ impl Loaded<'_> {
     /// # Errors
     /// When the scenario is invalid.
     pub fn late_start(&self, at: SimTime) -> Result<LateStart, Error> {
-        let scenario = &self.source.scenario;
+        self.start_of(&self.scenario(), at)
+    }
+
+    /// The same without latencies, so that jobs go on starting exactly as they do in a replay.
+    ///
+    /// # Errors
+    /// When the scenario is invalid.
+    pub fn instant_start(&self, at: SimTime) -> Result<LateStart, Error> {
+        let scenario = self.scenario();
+        let environment = Environment { instant: true, ..scenario.environment() };
+        self.start_of(&scenario.with_environment(environment), at)
+    }
+
+    fn start_of(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, Error> {
         if let Some(contents) = &self.contents {
-            return contents.late_start(scenario, at).map_err(invalid);
+            return LateStart::new(
+                scenario,
+                contents.fleet.build().map_err(invalid)?,
+                contents.jobs.clone(),
+                at,
+            )
+            .map_err(invalid);
         }
         let world = self.source.generated_world()?;
         LateStart::new(scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at).map_err(invalid)

@@ -9,7 +9,7 @@ use switchyard_inputs::site_files::SiteFiles;
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
-use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
 use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, fleet_for, kind_of, text_of};
 
@@ -132,10 +132,6 @@ impl Prepared {
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
         World::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone())
-    }
-
-    pub fn late_start(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, ScenarioError> {
-        LateStart::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone(), at)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The presenter view as part of a link.
 
 /// The demonstrations, in the order in which the presenter view offers them.
-const NAMES: [&str; 4] = ["election", "partition", "node-failure", "backfill"];
+const NAMES: [&str; 5] = ["election", "partition", "node-failure", "backfill", "quorums"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presentation {

@@ -77,10 +77,13 @@ pub(crate) fn action_bar_ui(
         None => row.shrink2(vec2(GAP, 0.0)),
     };
     match &view.lab {
+        _ if view.state.is_following => crate::script::way_back_ui(ui, center, out),
         Some(lab) => steps_ui(ui, lab, center, out),
         None => actions_ui(ui, &view.bar, center, out),
     }
-    playback_ui(ui, &view.bar, playback, has_speed, out);
+    if !view.shows_attempts() {
+        playback_ui(ui, &view.bar, playback, has_speed, out);
+    }
     let mut output = BarOutput {
         timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
         ..BarOutput::default()

@@ -3,7 +3,7 @@
 use egui::{Id, Rangef, Rect, Ui};
 use switchyard_view::captions::{Caption, LabLink};
 
-use crate::html::{Html, group, text};
+use crate::html::{Element, Html, group, text};
 use crate::outbox::Outbox;
 
 /// Where the parts of a caption may go.
@@ -18,6 +18,16 @@ pub(crate) struct CaptionRoom {
     pub(crate) button_height: f32,
     /// Whether the text is aligned left with the buttons below it, rather than centered with the buttons beside it.
     pub(crate) is_stacked: bool,
+}
+
+/// A verdict at the start of the title is colored.
+fn heading(title: &str) -> Element {
+    let colored =
+        |(verdict, tag)| Some(group("h2", [text(tag, verdict), text("span", title.strip_prefix(verdict)?)]));
+    [("Goal met:", "span.met"), ("Not yet:", "span.unmet")]
+        .into_iter()
+        .find_map(colored)
+        .unwrap_or_else(|| text("h2", title))
 }
 
 pub(crate) fn caption_ui(
@@ -37,7 +47,7 @@ pub(crate) fn caption_ui(
             lab.name,
         )
     }));
-    let title = group("div.title", (!caption.title.is_empty()).then(|| text("h2", &caption.title)));
+    let title = group("div.title", (!caption.title.is_empty()).then(|| heading(&caption.title)));
     let body = group("div.body", [text("p", &caption.body), offers]);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);

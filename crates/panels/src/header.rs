@@ -1,7 +1,9 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
 use egui::{Align2, Rect, Response, Ui, WidgetInfo, WidgetType, vec2};
-use switchyard_actions::intent::{CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent};
+use switchyard_actions::intent::{
+    CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab,
+};
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
@@ -62,11 +64,17 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, kind: LayoutKind, out:
             about,
             out,
         );
-        let is_open = view.tab.is_some();
+        let is_open = view.tab.is_some() && !view.shows_attempts();
+        // The view that was open last is the script's, which would hide the scene.
+        let intent = if view.shows_attempts() || view.state.is_following && !is_open {
+            Intent::OpenTab(Tab::Queue)
+        } else {
+            Intent::ToggleDock
+        };
         let details = Control::new("Details", if is_open { Look::Raised } else { Look::Plain });
         let about = "Jobs, metrics, the Raft log, events and a terminal";
         let details = details.icon((width > 80.0).then_some(Icon::Panel));
-        let response = details.sends(ui, take_left(&mut row, width), Intent::ToggleDock, about, out);
+        let response = details.sends(ui, take_left(&mut row, width), intent, about, out);
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_open, "Details"));
     }
     let button = Control::icon_only("Menu", Icon::More, Look::Plain).show(ui, ui.id().with("menu"), row);

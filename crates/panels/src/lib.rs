@@ -68,6 +68,7 @@ mod script;
 mod setup;
 #[cfg(test)]
 mod side_panel_tests;
+mod slide_figure;
 mod speed;
 mod style;
 pub mod system_text;
@@ -92,7 +93,7 @@ pub use overflow::take_overflows;
 pub use page::{Drawn, PageUi, PageView, Stage};
 pub use panel_layout::MIDDLE;
 pub use pen::{PenView, pen_ui};
-pub use present::paint_roles;
+pub use present::{blank_ui, paint_roles};
 pub use replay_check::replay_check_ui;
 pub use script::EditorPlace;
 pub use setup::{SetUp, draw_digits};

@@ -171,6 +171,7 @@ impl PageUi {
             focused: lab.is_some_and(|lab| lab.is_focused),
             details: view.tab.is_some(),
             details_width: self.details_width,
+            attempts: view.shows_attempts(),
         };
         let layout = places(ctx.content_rect(), contents);
         let (mut free, band) = (layout.free, layout.caption);
@@ -230,7 +231,10 @@ impl PageUi {
             });
         }
         let mut editor = None;
-        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
+        if contents.attempts {
+            let frame = Frame::new().fill(colors.backdrop).inner_margin(vec2(8.0, 2.0));
+            area(ctx, "details", free, frame, |ui| editor = Some(crate::script::room_ui(ui, out)));
+        } else if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             panel(ctx, "details", place, |ui| {
                 editor = details_ui(ui, view, tab, controls, out);
                 if layout.kind == LayoutKind::Desktop {
@@ -314,7 +318,9 @@ fn bar_area(
     let mut bar = BarOutput::default();
     panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
-    timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
+    if !view.shows_attempts() {
+        timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
+    }
     bar
 }
 

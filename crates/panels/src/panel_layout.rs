@@ -76,6 +76,8 @@ pub(crate) struct Contents {
     pub focused: bool,
     pub details: bool,
     pub details_width: f32,
+    /// Whether a scheduler challenge covers the scene.
+    pub attempts: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -100,7 +102,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let kind = LayoutKind::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
-    let is_crowded = contents.details && contents.worksheet.is_some();
+    let is_crowded = contents.details && contents.worksheet.is_some() || contents.attempts;
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match kind {
         LayoutKind::Desktop => page.with_max_y(page.top() + 60.0),
@@ -151,6 +153,9 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     };
     let is_beside = kind == LayoutKind::Desktop
         || kind == LayoutKind::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
+    if contents.attempts {
+        return layout;
+    }
     if contents.quiz && !contents.details {
         layout.worksheet = Some(layout.free);
         return layout;
@@ -249,6 +254,7 @@ mod tests {
                 focused: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
+                attempts: false,
             }
         }
     }
@@ -285,7 +291,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, verdict, quiz: false, focused, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, verdict, quiz: false, focused, details, details_width, attempts: false };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

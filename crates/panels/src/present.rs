@@ -1,6 +1,9 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use egui::{Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
+use egui::{
+    Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, pos2,
+    vec2,
+};
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
@@ -15,6 +18,7 @@ use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
 use crate::panel_layout::MIDDLE;
+use crate::slide_figure::figure_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
@@ -38,12 +42,15 @@ impl PageUi {
         let bottom = take_bottom(&mut free, if is_narrow { 124.0 } else { 84.0 });
         let frame = Frame::new().fill(UiColours::of_context(ctx).panel);
         area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow, out));
+        if let PresentView::Slides { figure: Some(figure), .. } = bar {
+            area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure, out));
+        }
         area(ctx, "actions", bottom, frame, |ui| {
             let room = bottom
                 .shrink2(vec2(if is_narrow { 12.0 } else { 32.0 }, if is_narrow { 12.0 } else { 20.0 }));
             match bar {
                 PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow, out),
-                PresentView::Slides { phases, current, is_last } => {
+                PresentView::Slides { phases, current, is_last, .. } => {
                     let (mut steps, mut buttons) = (room, room);
                     if is_narrow {
                         buttons = take_bottom(&mut steps, 48.0);
@@ -86,6 +93,17 @@ impl PageUi {
     }
 }
 
+/// Covers the page in black until it is clicked.
+pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
+    area(ctx, "blank", ctx.content_rect(), Frame::new().fill(Color32::BLACK), |ui| {
+        let screen = ui.interact(ui.max_rect(), ui.id().with("show"), Sense::CLICK);
+        screen.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, "Show the screen again"));
+        if screen.clicked() {
+            out.push(Intent::Present(PresentIntent::ToggleBlank));
+        }
+    });
+}
+
 fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
     let (band, colors) = (ui.max_rect(), UiColours::of(ui));
     let (middle, side) = if is_narrow { (band.top() + 24.0, 12.0) } else { (band.center().y, 80.0) };
@@ -107,11 +125,11 @@ fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
 }
 
 fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {
-    let room = Rect::from_center_size(room.center(), vec2(room.width().min(840.0), room.height()));
-    let cells = grid(room, DEMONSTRATIONS.len(), if is_narrow { 2 } else { DEMONSTRATIONS.len() });
+    let room = Rect::from_center_size(room.center(), vec2(room.width().min(960.0), room.height()));
+    let cells = grid(room, DEMONSTRATIONS.len(), if is_narrow { 3 } else { DEMONSTRATIONS.len() });
     for (index, ((name, _), cell)) in DEMONSTRATIONS.iter().zip(cells).enumerate() {
         let look = if index == next { Look::Gold } else { Look::Raised };
-        Control::new(name, look).size(19.0).sends(
+        Control::new(name, look).size((cell.width() / 8.5).min(19.0)).sends(
             ui,
             cell,
             Intent::Present(PresentIntent::Start(index)),

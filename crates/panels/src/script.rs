@@ -3,9 +3,11 @@
 use egui::{Context, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 
-use crate::html::holes;
+use crate::html::{Html, group, holes, text};
+use crate::lab::has_worksheet;
 use crate::outbox::Outbox;
-use crate::page::layer;
+use crate::page::{PageView, layer};
+use crate::tab::TabView;
 
 /// What the canvas paints over the editor's room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +26,22 @@ impl EditorPlace {
             is_blocked: ctx.memory(|memory| memory.top_modal_layer().is_some()),
         }
     }
+}
+
+impl PageView {
+    /// Whether a lab's challenge has the whole page for its editor and its attempts.
+    pub(crate) fn shows_attempts(&self) -> bool {
+        matches!(self.tab, Some(TabView::Script))
+            && self.lab.as_ref().is_some_and(|lab| lab.task.is_some() && !has_worksheet(lab, false))
+            && self.diagram.is_none()
+    }
+}
+
+/// Replaces the actions while the scene follows a job.
+pub(crate) fn way_back_ui(ui: &Ui, room: Rect, out: &mut Outbox) {
+    let mut html = Html::new(ui, ui.id().with("way back"), out);
+    let back = html.sends(text("button.gold", "Back to your script"), &Intent::Script(ScriptIntent::Edit));
+    html.show("steps", room, group("div.steps", [back]));
 }
 
 /// Returns the room. The button under it lets the keyboard pass from the canvas's controls into the editor.

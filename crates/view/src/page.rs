@@ -1,7 +1,7 @@
 //! What of the page is open, apart from the run: tab, help, filter.
 
 use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, Tab};
+use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, PresentIntent, Tab};
 use switchyard_actions::queue::QueueFilter;
 use switchyard_model::NodeId;
 
@@ -30,6 +30,10 @@ pub struct PageState {
     captions_off: bool,
     /// Whether all is drawn large, for a lecture room.
     pub projector: bool,
+    /// Whether the presenter has blanked the screen.
+    pub is_blank: bool,
+    /// Whether the scene follows a job through the replay of a script.
+    pub is_following: bool,
     pub full_page: Option<FullPage>,
     /// For what the menu of interventions is open, and where.
     pub menu: Option<MenuPlace>,
@@ -92,10 +96,11 @@ impl PageState {
             Intent::ShowNewReservation(show) => {
                 self.form = show.then_some(FormKind::Reservation);
             }
+            Intent::Present(PresentIntent::ToggleBlank) => self.is_blank = self.projector && !self.is_blank,
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ToggleCaptions => self.captions_off = !self.captions_off,
             Intent::ToggleProjector => {
-                self.projector = !self.projector;
+                (self.projector, self.is_blank) = (!self.projector, false);
                 self.captions_off &= !self.projector;
             }
             Intent::ShowPolicies(true) => self.set_dock(Some(Some(Tab::Policy))),
@@ -123,6 +128,7 @@ impl PageState {
 
     /// Another run has begun: its accounts and messages are numbered anew.
     pub const fn forget_run(&mut self) {
+        self.is_following = false;
         (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);
         if matches!(self.full_page, Some(FullPage::Scenes | FullPage::Files)) {
             self.full_page = None;

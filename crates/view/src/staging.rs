@@ -3,6 +3,7 @@
 use glam::Vec2;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
+use switchyard_model::JobId;
 
 use crate::captions::{Anchor, Focus, Shot};
 
@@ -34,6 +35,7 @@ pub struct Staging {
     pub shows_pre_votes: bool,
     /// The nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
+    pub pinned_job: Option<JobId>,
 }
 
 /// What the visitor is paying attention to.
@@ -67,7 +69,9 @@ impl Staging {
         Staging {
             formation: if has_columns { Formation::Columns } else { Formation::Row },
             is_narrow,
-            hides_replicas: (hides(ScenePart::Replicas) || focus.shows_gap && room.y < LOW)
+            hides_replicas: (hides(ScenePart::Replicas)
+                || focus.pinned_job.is_some()
+                || focus.shows_gap && room.y < LOW)
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
             hides_queue: has_columns || focus.shot == Shot::ControlPlane || hides(ScenePart::Queue),
             shows_services: shows_all
@@ -75,6 +79,7 @@ impl Staging {
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
+            pinned_job: focus.pinned_job,
         }
     }
 }

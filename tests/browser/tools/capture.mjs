@@ -109,8 +109,10 @@ const PICTURES = {
     await visited.key('z');
     await visited.press('Leader election');
     await visited.untilCaption(/is down/);
-    await visited.key('PageDown');
-    await visited.untilCaption(/times out/);
+    for (const caption of [/timer is random/, /times out/, /votes for itself/]) {
+      await visited.key('PageDown');
+      await visited.untilCaption(caption);
+    }
   },
   'scheduler.webp': async (visited) => {
     await visited.act({ open_tab: 'script' });

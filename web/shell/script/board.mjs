@@ -31,13 +31,20 @@ function cell({ text, share, tone }) {
 }
 
 const status = make('p', { role: 'status' });
-const more = make('button', { type: 'button', onclick: () => showHints(shown + 1) });
+const more = make('button', { type: 'button', className: 'hint', onclick: () => showHints(shown + 1) });
 const list = make('ol', { ariaLive: 'polite', ariaLabel: 'Hints' });
 export const footer = make('div', { className: 'footer' }, make('div', {}, status, more), list);
 
 /** @type {string[]} */
 let hints = [];
 let shown = 0;
+
+/** In a lab, the hints are next to the editor instead of in the footer. @param {{ button: Element, list: Element }} [after] */
+export function moveHints(after) {
+  (after?.button ?? status).after(more);
+  if (after) after.list.after(list);
+  else footer.append(list);
+}
 
 /** @param {Footer} next */
 export function showFooter(next) {
@@ -56,6 +63,8 @@ function showHints(count) {
   else list.append(make('li', {}, ...withCode(hints[shown - 1])));
   more.hidden = hints.length === 0;
   more.textContent = shown === 0 ? 'Show a hint' : shown < hints.length ? 'Another hint' : 'Hide hints';
-  const view = footer.parentElement;
-  if (view && shown > 0) view.scrollTop = view.scrollHeight;
+  const [view, newest] = [footer.parentElement, list.lastElementChild];
+  if (!view || !(newest instanceof HTMLElement)) return;
+  if (footer.contains(list)) view.scrollTop = view.scrollHeight;
+  else list.scrollTop = newest.offsetTop;
 }

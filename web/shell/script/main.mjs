@@ -5,9 +5,12 @@ import { element } from '../elements.mjs';
 import { manualPage } from '../link.mjs';
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
-import { footer, scoreboard, showFooter } from './board.mjs';
+import { attemptList, showAttempts } from './attempts.mjs';
+import { footer, moveHints, scoreboard, showFooter } from './board.mjs';
+import { chart } from './chart.mjs';
 import { edit, editor, field, load, replaceAll, showError, showSample } from './editor.mjs';
 
+/** @import { Challenge } from './attempts.mjs' */
 /** @import { Board, Footer } from './board.mjs' */
 /** @import { ScriptError } from './editor.mjs' */
 
@@ -23,6 +26,8 @@ import { edit, editor, field, load, replaceAll, showError, showSample } from './
  * @property {[string, string, [string, string][]][]} fields a script function, a label, and names with their meanings
  * @property {boolean} is_busy
  * @property {ScriptError | null} error
+ * @property {boolean} is_challenge whether a lab has set the goal
+ * @property {Challenge | null} challenge
  * @property {Board} board
  * @property {Footer} footer
  */
@@ -41,11 +46,15 @@ const names = make('p', {});
 const manual = manualPage('reference/scripts.html');
 const help = make('a', { href: manual ?? RHAI_BOOK, target: '_blank', rel: 'noopener' }, manual ? 'Help' : 'Rhai help');
 const board = make('div', { className: 'board' });
+const heading = make('h2', {});
+/** Repeats the page's title while the editor covers it. */
+const headline = make('p', { className: 'headline' });
+const code = make('div', { className: 'code pane' }, make('header', {}, heading, examplesLabel, done, runButton), editor);
 const section = make(
   'section',
   { id: 'script', ariaLabel: 'Write your own scheduler', hidden: true },
-  make('header', {}, make('h2', {}, 'Write your own scheduler'), examplesLabel, done, runButton),
-  editor,
+  headline,
+  make('div', { className: 'workbench' }, code, chart, attemptList),
   board,
   footer,
 );
@@ -76,8 +85,23 @@ export function show(json) {
   board.ariaBusy = String(next.is_busy);
   board.replaceChildren(scoreboard(next.board));
   showFooter(next.footer);
+  showChallenge(next, before);
   followText();
   takeFocus();
+}
+
+/** @param {View} next @param {View | undefined} before */
+function showChallenge({ is_challenge, challenge }, before) {
+  if (is_challenge !== before?.is_challenge) {
+    section.classList.toggle('challenge', is_challenge);
+    heading.textContent = is_challenge ? 'Your scheduler' : 'Write your own scheduler';
+    moveHints(is_challenge ? { button: heading, list: editor } : undefined);
+  }
+  if (JSON.stringify(challenge) === JSON.stringify(before?.challenge)) return;
+  if (challenge?.step !== before?.challenge?.step) section.scrollTop = 0;
+  section.classList.toggle('solved', Boolean(challenge?.result?.is_attempt && challenge.result.is_met));
+  headline.textContent = challenge?.headline ?? '';
+  showAttempts(challenge, run);
 }
 
 /** @param {string} json a {@link Place} in CSS pixels, or `null` while the view is closed */
@@ -93,7 +117,8 @@ export function place(json) {
   const [x, y, w, h] = next.hole ?? [];
   section.style.clipPath = next.hole ? `path(evenodd, "M0 0h${width}v${height}H0Z M${x - left} ${y - top}h${w}v${h}h${-w}Z")` : '';
   section.inert = next.is_blocked;
-  showSample(view?.working ?? '', next.sample);
+  // A challenge hides the queue that the sample is from.
+  showSample(view?.working ?? '', view?.is_challenge ? '' : next.sample);
   takeFocus();
 }
 

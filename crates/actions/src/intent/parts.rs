@@ -14,6 +14,8 @@ pub enum PresentIntent {
     Back,
     /// Starts the demonstration with this index.
     Start(usize),
+    /// Blanks the screen, or shows it again.
+    ToggleBlank,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +70,8 @@ pub enum ScriptIntent {
     Cancel,
     /// Puts the last script that worked back into the editor.
     Revert,
+    /// Shows the job that waits longest under the last script, in a replay. `Edit` returns from there.
+    Follow,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_format::count;
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::{JobId, SimDuration};
+use switchyard_model::{JobId, SimDuration, SimTime};
 pub use switchyard_scheduler::CustomError;
 use switchyard_scheduler::{Policy, ReplayError, Span};
 
@@ -32,13 +32,24 @@ pub struct Entry {
     pub limits: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Scores {
     pub jobs: usize,
     pub own: Option<Score>,
     pub rivals: Vec<Score>,
-    /// The job that waits longest under the script, and its wait under the baseline, in seconds.
-    pub longest: Option<(JobId, f64)>,
+    pub longest: Option<LongestWait>,
+    /// Each job's wait under the script, in seconds.
+    pub waits: Vec<f64>,
+}
+
+/// The job that waits longest under a script.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct LongestWait {
+    pub job: JobId,
+    pub submit: SimTime,
+    pub start: SimTime,
+    /// Its wait under the baseline, in seconds.
+    pub baseline_wait: f64,
 }
 
 /// The result of one replay.
@@ -46,7 +57,8 @@ pub struct Scores {
 struct Played {
     jobs: usize,
     score: Score,
-    waits: Vec<(JobId, SimDuration)>,
+    /// Each job with its submit time and its wait.
+    waits: Vec<(JobId, SimTime, SimDuration)>,
     never_started: usize,
 }
 
@@ -86,7 +98,8 @@ impl Scorer {
             rivals.push(play(compare, self.subject.policy(name)?)?);
         }
         let baseline = &rivals[BASELINE];
-        let wait_there = |job| baseline.waits.iter().find(|(other, _)| *other == job).map(|(_, wait)| *wait);
+        let wait_there =
+            |job| baseline.waits.iter().find(|(other, ..)| *other == job).map(|(.., wait)| *wait);
         let mut longest = None;
         if let Some(own) = &own {
             // Waits only cover the jobs that started, so a script that starts nothing would otherwise win.
@@ -97,11 +110,18 @@ impl Scorer {
                     "{jobs} never started; a script has to start every job that fits, at the latest when the cluster is idle"
                 );
             }
-            let job = own.waits.iter().max_by_key(|(_, wait)| *wait).map(|(job, _)| *job);
-            longest = job.and_then(|job| Some((job, wait_there(job)?.as_secs_f64())));
+            longest = own.waits.iter().max_by_key(|(.., wait)| *wait).and_then(|&(job, submit, wait)| {
+                Some(LongestWait {
+                    job,
+                    submit,
+                    start: submit + wait,
+                    baseline_wait: wait_there(job)?.as_secs_f64(),
+                })
+            });
         }
         Ok(Scores {
             jobs: baseline.jobs,
+            waits: own.iter().flat_map(|own| &own.waits).map(|(.., wait)| wait.as_secs_f64()).collect(),
             own: own.map(|own| own.score),
             rivals: rivals.iter().map(|rival| rival.score).collect(),
             longest,
@@ -114,7 +134,7 @@ fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Resul
     let (workload, replayed) =
         experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
     let trial = replayed.trial(experiment.slowdown);
-    let wait = |span: &Span| (span.job, span.start.since(span.submit));
+    let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
     Ok(Played {
         jobs: workload.jobs.len(),
         score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),

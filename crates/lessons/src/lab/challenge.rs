@@ -80,7 +80,7 @@ impl Challenge {
     }
 
     /// For each goal, the index of its metric and the most that it may be.
-    fn bounds(&self, rivals: &[Score]) -> Vec<(usize, f64)> {
+    pub fn bounds(&self, rivals: &[Score]) -> Vec<(usize, f64)> {
         let rival = RIVALS.iter().zip(rivals).find(|((name, _), _)| *name == self.against);
         let ratios = [self.mean_wait, self.max_wait].into_iter().enumerate();
         ratios.filter_map(|(index, ratio)| Some((index, ratio? * rival?.1[index]))).collect()
@@ -165,7 +165,7 @@ impl Task {
                 }
             }
         }
-        Ok(self.challenge.grade(&script, &Scores { jobs: 0, own: Some(own), rivals, longest: None }))
+        Ok(self.challenge.grade(&script, &Scores { own: Some(own), rivals, ..Scores::default() }))
     }
 }
 

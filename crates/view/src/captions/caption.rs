@@ -146,6 +146,8 @@ pub struct Focus {
     pub shot: Shot,
     /// Whether the time strip of backfill is open.
     pub shows_gap: bool,
+    /// A pending job that stays in view, however far back in the queue it is.
+    pub pinned_job: Option<JobId>,
     /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
     pub secs: Option<f64>,
 }

@@ -28,7 +28,7 @@ pub(super) fn stranded_note(world: &World) -> Option<Note> {
 }
 
 /// What has become of the stranded entry since the network healed at `at`.
-pub(super) fn healed(world: &World, leader: ReplicaId, at: SimTime) -> Option<Caption> {
+pub(crate) fn healed(world: &World, leader: ReplicaId, at: SimTime) -> Option<Caption> {
     let (leader, logs) = (leader.letter(), |notes| Focus { shot: Shot::Logs, ..control_plane(world, notes) });
     if let Some(LogConflict { index, .. }) = LogConflict::stranded(world) {
         let title = format!("The network has healed, but the logs differ at entry {index}.");

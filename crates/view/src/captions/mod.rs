@@ -28,6 +28,7 @@ pub use anchor::{anchor_bounds, scenery_bounds, subject_bounds};
 pub use caption::{Anchor, Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic};
 pub(crate) use election::{control_plane, has_new_term, majority, status_of, tally};
 pub use headline::{headline, inside_node};
+pub(crate) use logs::healed;
 pub(crate) use losses::{has_checkpoints, hours, hours_unit, whole_minutes};
 pub use narrator::{LEAST_SECS, Narrator, Reader};
 pub use scenario::scenario_caption;

@@ -334,6 +334,10 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
             .map(|job| job.nodes);
         let score =
             scene.scores.iter().find(|(job, _)| *job == block.job).map(|(_, score)| score_text(*score));
+        // A pinned job may be further back than it is drawn.
+        if score.is_none() && scene.staging.pinned_job == Some(block.job) {
+            continue;
+        }
         let text = score.unwrap_or_else(|| ordinal(i as u64 + 1))
             + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
         out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));

@@ -7,13 +7,15 @@ use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::Role;
 use switchyard_sim::{Command, Replica, World, replica_of};
 
-use super::{Ahead, Slide};
+use super::{Ahead, Slide, heal};
 use crate::captions::{Note, Tone, control_plane, majority, status_of, tally};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
 const AFTERMATH: SimDuration = SimDuration::from_secs(10);
+/// Long enough for a heartbeat that is still on its way to arrive and reset a timer.
+const LAST_HEARTBEAT: SimDuration = SimDuration::from_micros(20_000);
 
-pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
+pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
     if Quorum::of(world) != Quorum::Electing {
         return None;
     }
@@ -42,6 +44,17 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     let mut slides = vec![slide(world, phase, sentence, control_plane(world, Vec::new()))];
 
     let (mut ahead, mut last) = (Ahead::of(world), None);
+    // A partition is about the logs, so its election is told briefly.
+    if apart.is_empty() {
+        let world = ahead.run_until(world.now() + LAST_HEARTBEAT)?;
+        let timer = |id: &ReplicaId| {
+            Some(Note::at(Thing::Replica(*id), Tone::Plain, format!("{:.2} s left", secs_left(world, *id)?)))
+        };
+        let sentence = "Each timer is random, so replicas rarely tie and split the vote.".to_owned();
+        if let Some(notes) = side.iter().map(timer).collect() {
+            slides.push(slide(world, "Timers", sentence, control_plane(world, notes)));
+        }
+    }
     while Quorum::of(ahead.next_instant()?) == Quorum::Electing {
         let world = &ahead.world;
         let status = status_of(world, winner)?;
@@ -51,9 +64,24 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         }
         let missing = needed.saturating_sub(votes) as u64;
         let (phase, sentence) = match (status.role, votes) {
-            (Role::Candidate, 1) => {
-                ("Vote", format!("Replica {letter} times out, votes for itself, and needs {missing} more."))
+            (Role::PreCandidate, 1) if apart.is_empty() => {
+                let sentence =
+                    format!("Replica {letter} times out, and asks the others whether it could win.");
+                slides.push(slide(
+                    world,
+                    "Pre-vote",
+                    sentence,
+                    control_plane(world, vec![note(winner, "Timer ran out")]),
+                ));
+                continue;
             }
+            (Role::Candidate, 1) => (
+                "Vote",
+                format!(
+                    "Replica {letter} starts term {}, votes for itself, and needs {missing} more.",
+                    status.term
+                ),
+            ),
             (Role::Candidate, _) => (
                 "Vote",
                 format!(
@@ -76,8 +104,21 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         let sentence = format!("Without a quorum, {} can't commit anything.", listed(&apart));
         let world = ahead.run_until(ahead.world.now() + AFTERMATH)?;
         slides.push(slide(world, "Minority", sentence, control_plane(world, Vec::new())));
+        if heals {
+            slides.extend(heal::slides(ahead, &apart).into_iter().flatten());
+        }
     }
     Some(slides)
+}
+
+/// How long a follower's timer still runs. Whole ticks would show false ties, because each replica ticks at its own moments.
+fn secs_left(world: &World, id: ReplicaId) -> Option<f64> {
+    let before = status_of(world, id).filter(|status| status.role == Role::Follower)?;
+    let mut ahead = Ahead::of(world);
+    while status_of(ahead.next_instant()?, id)?.election_elapsed == before.election_elapsed {}
+    let ticks = before.election_timeout.saturating_sub(before.election_elapsed + 1);
+    let end = ahead.world.now() + SimDuration::from_micros(u64::from(ticks) * world.timing().tick_micros);
+    Some(end.since(world.now()).as_secs_f64())
 }
 
 fn winner(world: &World) -> Option<ReplicaId> {

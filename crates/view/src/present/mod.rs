@@ -4,27 +4,45 @@
 
 mod backfill;
 mod election;
+mod heal;
 mod leases;
+mod quorums;
 #[cfg(test)]
 mod tests;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;
-use switchyard_sim::{Progress, Scenario, World};
+use switchyard_sim::{Command, Progress, Scenario, World};
 
+pub use self::backfill::{Placed, Schedule, ScheduledJob};
+pub use self::quorums::ReplicaRow;
 use crate::captions::{Caption, Context, Focus, Topic, story};
 
 /// Looking ahead happens within one frame, so it gives up after this many events: about an hour on 32 nodes.
 const MOST_EVENTS: u64 = 200_000;
 
-/// What Present offers to show, with the action that starts it. Backfill needs none, because the scheduler does it anyway.
-pub const DEMONSTRATIONS: [(&str, Option<Intent>); 4] = [
-    ("Leader election", Some(Intent::KillLeader)),
-    ("Network partition", Some(Intent::PartitionDuringWrite)),
-    ("Node failure", Some(Intent::KillNode)),
-    ("Backfill", None),
+pub const DEMONSTRATIONS: [(&str, Demonstration); 5] = [
+    ("Leader election", Demonstration::Action(Intent::KillLeader)),
+    ("Network partition", Demonstration::Action(Intent::PartitionDuringWrite)),
+    ("Node failure", Demonstration::Action(Intent::KillNode)),
+    ("Backfill", Demonstration::Figures(|world| Slides::of(backfill::slides(world)?))),
+    ("Quorums", Demonstration::Figures(|world| Slides::of(quorums::slides(world)))),
 ];
+
+#[derive(Debug)]
+pub enum Demonstration {
+    /// The consequences of this action in the run on screen.
+    Action(Intent),
+    /// An example from a worksheet, which leaves the run as it is.
+    Figures(fn(&World) -> Option<Slides>),
+}
+
+/// What a slide shows in place of the scene.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Figure {
+    Schedule(Schedule),
+    Replicas(Vec<ReplicaRow>),
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Slide {
@@ -33,15 +51,27 @@ pub struct Slide {
     pub phase: &'static str,
     /// The title is the sentence, and the body is the subject above it.
     pub caption: Caption,
+    pub figure: Option<Figure>,
+    /// What is done to the run when this slide is first reached.
+    pub command: Option<Command>,
 }
 
 impl Slide {
+    fn of_figure(world: &World, phase: &'static str, subject: &str, sentence: &str, figure: Figure) -> Self {
+        Slide {
+            figure: Some(figure),
+            ..Slide::new(world, phase, subject, sentence.to_owned(), Focus::default())
+        }
+    }
+
     fn new(world: &World, phase: &'static str, subject: &str, sentence: String, focus: Focus) -> Self {
         // Like a lab's step, a slide replaces the last caption at once and keeps its focus.
         let focus = Focus { secs: None, ..focus };
         Slide {
             at: world.now(),
             phase,
+            figure: None,
+            command: None,
             caption: Caption { focus, ..Caption::new(Topic::LabStep, sentence, subject) },
         }
     }
@@ -55,18 +85,17 @@ pub struct Slides {
 }
 
 impl Slides {
-    /// The consequences of the action that has just been taken, if it has more than one phase.
-    pub fn of_last_action(world: &World, scenario: &Scenario) -> Option<Self> {
-        Self::of(election::slides(world).or_else(|| leases::slides(world, scenario))?)
-    }
-
-    /// The scheduler's next backfill decision, if it makes one soon.
-    pub fn of_next_backfill(world: &World) -> Option<Self> {
-        Self::of(backfill::slides(world)?)
+    /// The consequences of the action that has just been taken, if it has more than one phase. With `heals`, they go on to heal a partition.
+    pub fn of_last_action(world: &World, scenario: &Scenario, heals: bool) -> Option<Self> {
+        Self::of(election::slides(world, heals).or_else(|| leases::slides(world, scenario))?)
     }
 
     fn of(all: Vec<Slide>) -> Option<Self> {
         (all.len() > 1).then_some(Slides { all, index: 0 })
+    }
+
+    pub fn began(&self) -> SimTime {
+        self.all[0].at
     }
 
     pub fn current(&self) -> &Slide {
@@ -95,11 +124,12 @@ impl Slides {
             phases: phases(&self.all),
             current: phases(&self.all[..=self.index]).len() - 1,
             is_last: self.index + 1 == self.all.len(),
+            figure: self.current().figure.clone(),
         }
     }
 }
 
-/// The bar along the bottom of Present.
+/// What Present shows besides the caption and the scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PresentView {
     /// The choice of [`DEMONSTRATIONS`], with the one that Next starts.
@@ -110,6 +140,7 @@ pub enum PresentView {
         phases: Vec<&'static str>,
         current: usize,
         is_last: bool,
+        figure: Option<Figure>,
     },
 }
 
@@ -137,8 +168,4 @@ impl Ahead {
 
 fn story_of(world: &World, scenario: &Scenario) -> Option<Caption> {
     story(world, Context { scenario, baseline: None, previous: None })
-}
-
-fn pointing(labels: &[(Thing, String)]) -> Focus {
-    Focus::of_pointers(labels, true)
 }

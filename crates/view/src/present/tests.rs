@@ -4,7 +4,6 @@
 use switchyard_actions::resolve::{Action, Situation, resolve};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_sim::JobState;
 
 use super::*;
 
@@ -20,7 +19,7 @@ fn after(intents: &[Intent]) -> (World, Option<Slides>) {
             commands.into_iter().for_each(|command| world.apply(command).unwrap());
         }
     }
-    let slides = Slides::of_last_action(&world, &source.scenario);
+    let slides = Slides::of_last_action(&world, &source.scenario, true);
     (world, slides)
 }
 
@@ -36,7 +35,7 @@ fn phases(slides: &Slides) -> Vec<&str> {
 fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
     let (mut world, slides) = after(&[Intent::KillLeader]);
     let mut slides = slides.unwrap();
-    assert_eq!(phases(&slides), ["Leader fails", "Vote", "New leader"]);
+    assert_eq!(phases(&slides), ["Leader fails", "Timers", "Pre-vote", "Vote", "New leader"]);
     assert!(!slides.turn(-1));
     while slides.turn(1) {
         assert!(world.leader().is_none());
@@ -46,13 +45,13 @@ fn an_election_stops_at_each_phase_and_ends_when_the_winner_leads() {
     }
     let letter = world.leader().unwrap().0.id().letter();
     assert_eq!(slides.current().caption.title, format!("With 3 of 5 votes, {letter} is the new leader."));
-    assert!(matches!(slides.view(), PresentView::Slides { current: 2, is_last: true, .. }));
+    assert!(matches!(slides.view(), PresentView::Slides { current: 4, is_last: true, .. }));
 }
 
 #[test]
 fn a_partition_shows_the_minority_or_the_lease() {
     let slides = after(&[Intent::PartitionNetwork]).1.unwrap();
-    assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority"]);
+    assert_eq!(phases(&slides), ["Partition", "Vote", "New leader", "Minority", "Heal"]);
     let slides = after(&[Intent::PartitionNetwork, Intent::PartitionNetwork]).1.unwrap();
     assert_eq!(phases(&slides)[..4], ["Partition", "Lease", "Lease expires", "Requeue"]);
 }
@@ -64,25 +63,25 @@ fn a_dead_nodes_job_is_requeued_after_the_lease() {
 }
 
 #[test]
-fn a_backfilled_job_is_pending_until_the_last_slide() {
-    let (mut world, none) = after(&[]);
-    assert_eq!(none, None);
-    let slides = Slides::of_next_backfill(&world).unwrap();
-    assert_eq!(phases(&slides), ["Blocked", "Reservation", "Gap", "Backfill"]);
-    let jobs = slides.all[3].caption.focus.subjects.clone();
-    let mut states = |slide: &Slide| {
-        world.run_until(slide.at, u64::MAX);
-        let state = |thing: &Thing| {
-            if let Thing::Job(job) = thing { Some(world.cluster_state().job(*job)?.state) } else { None }
-        };
-        jobs.iter().filter_map(state).collect::<Vec<_>>()
+fn the_backfill_slides_show_the_answers_of_the_lesson_plan() {
+    let slides = backfill::slides(&after(&[]).0).unwrap();
+    let jobs = |index: usize| match &slides[index].figure {
+        Some(Figure::Schedule(schedule)) => &schedule.jobs[..],
+        _ => &[],
     };
-    assert_eq!(states(&slides.all[2]), [JobState::Pending, JobState::Pending]);
-    assert_eq!(states(&slides.all[3]), [JobState::Running, JobState::Pending]);
-}
-
-#[test]
-fn without_backfill_there_is_nothing_to_show() {
-    let (world, slides) = after(&[Intent::ToggleBackfill, Intent::Pause]);
-    assert_eq!((slides, Slides::of_next_backfill(&world)), (None, None));
+    let plan = include_str!("../../../../docs/tasks/lesson-scheduling.md");
+    for (index, mean) in [(2, "76.7"), (8, "35")] {
+        let starts: Vec<_> = jobs(index).iter().map(|job| job.minutes.start.to_string()).collect();
+        assert!(plan.contains(&format!("| {} | {mean} |", starts.join(" | "))), "{starts:?}");
+        assert!(slides[index].caption.title.contains(&format!("{mean} minutes")));
+    }
+    assert_eq!([jobs(9)[2].status(), jobs(10)[2].status()], ["Starts at 0", "Killed at 30"]);
+    // A job is drawn as one block, which is only right while its nodes are adjacent.
+    for index in [2, 8, 9, 10] {
+        let mut used = std::collections::BTreeSet::new();
+        for job in jobs(index) {
+            assert!(job.nodes.clone().all(|node| node < Schedule::NODES
+                && job.minutes.clone().all(|minute| used.insert((node, minute)))));
+        }
+    }
 }

@@ -24,6 +24,7 @@ use crate::captions::has_new_term;
 use crate::glow::Glow;
 use crate::job_colors::JobColours;
 use crate::layout::control::line_up;
+use crate::layout::lane::lane_blocks;
 use crate::scene_state::{
     Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Run,
     SceneState, ServiceState, Signal, Slot, Tint, Waiting,
@@ -131,6 +132,7 @@ impl SceneBuilder {
             animations,
         };
         line_up(&mut scene);
+        self.pin_job(world, &mut scene);
         for run in scene.hardware.instances.iter_mut().filter_map(|instance| instance.run.as_mut()) {
             if self.stalls.iter().any(|stall| stall.job == run.job) {
                 run.phase = Phase::Stuck;
@@ -276,6 +278,21 @@ impl SceneBuilder {
                 jobs.take(QUEUE_SHOWN).map(waiting).collect()
             }
         }
+    }
+
+    /// Gives the last place in the lane to the pinned job, if it would be out of view.
+    fn pin_job(&self, world: &World, scene: &mut SceneState) {
+        let record = self.staging.pinned_job.and_then(|job| world.cluster_state().job(job));
+        let Some(record) = record.filter(|record| record.state == JobState::Pending) else { return };
+        let job = record.spec.id;
+        for ahead in (0..=lane_blocks(scene).len()).rev() {
+            if lane_blocks(scene).iter().any(|block| block.job == job) {
+                break;
+            }
+            scene.queue.truncate(ahead);
+            scene.queue.push(footprint::waiting(world, &record.spec, self.colour_of(world, record)));
+        }
+        scene.scores = scores(world, &scene.queue);
     }
 
     /// A healthy cluster accepts a job within milliseconds, so only those that have waited a second are shown.

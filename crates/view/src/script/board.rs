@@ -55,6 +55,8 @@ impl ScriptState {
             "fields": fields::BY_FUNCTION,
             "is_busy": self.is_busy(),
             "error": error,
+            "is_challenge": self.challenge.is_some(),
+            "challenge": self.challenge_view(),
             "board": self.board(),
             "footer": self.footer(),
         })

@@ -4,7 +4,7 @@ use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
-use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Scores};
+use switchyard_engine::compare::scoreboard::{BASELINE, LongestWait, RIVALS, Scores};
 use switchyard_format::{amount, rounded};
 use switchyard_sim::{Command, World};
 
@@ -34,9 +34,7 @@ impl ScriptState {
             return None;
         }
         if matches!(self.scoring, Some((_, Purpose::Run))) {
-            let body = "It takes over the cluster once it has scheduled every job without an error.";
-            let offers = vec![Offer::new("Cancel", Intent::Script(ScriptIntent::Cancel))];
-            return Some(Caption { offers, ..Caption::new(Topic::Script, "Scoring your script…", body) });
+            return Some(scoring());
         }
         if self.live.is_none() {
             let body = "Edit the script or choose an example. Then press Run to let it schedule these jobs.";
@@ -44,6 +42,10 @@ impl ScriptState {
         }
         let scores = self.scores.as_ref().filter(|_| is_latest && self.live == self.working)?;
         let mut caption = verdict(scores, world)?;
+        if let Some(longest) = scores.longest.filter(|longest| longest.start > longest.submit) {
+            let label = format!("Follow job {}", world.job_name(longest.job));
+            caption.offers.push(Offer::new(label, Intent::Script(ScriptIntent::Follow)));
+        }
         // A paused cluster commits nothing.
         if !is_playing && world.policy().script() != self.live.as_ref() {
             caption.offers.push(Offer::new("Play to apply it", Intent::Play));
@@ -51,7 +53,7 @@ impl ScriptState {
         Some(caption)
     }
 
-    fn failure_caption(&self, failure: &Failure, world: &World, is_open: bool) -> Caption {
+    pub(super) fn failure_caption(&self, failure: &Failure, world: &World, is_open: bool) -> Caption {
         let place = failure.error.line.map(|line| format!(" on line {line}")).unwrap_or_default();
         let (title, body) = match failure.stage {
             _ if failure.script.is_empty() => (
@@ -90,6 +92,12 @@ impl ScriptState {
     }
 }
 
+pub(super) fn scoring() -> Caption {
+    let body = "It takes over the cluster once it has scheduled every job without an error.";
+    let offers = vec![Offer::new("Cancel", Intent::Script(ScriptIntent::Cancel))];
+    Caption { offers, ..Caption::new(Topic::Script, "Scoring your script…", body) }
+}
+
 /// Compares a script's waits with the baseline's.
 pub(super) fn verdict(scores: &Scores, world: &World) -> Option<Caption> {
     let ([mean, longest, _], [other_mean, other_longest, _]) = (scores.own?, *scores.rivals.get(BASELINE)?);
@@ -104,7 +112,7 @@ pub(super) fn verdict(scores: &Scores, world: &World) -> Option<Caption> {
         _ => format!("raises the mean wait to {}", rounded(mean)),
     };
     let starved = scores.longest.filter(|_| longest >= (STARVATION * other_longest).max(HOUR));
-    Some(if let Some((job, wait_there)) = starved {
+    Some(if let Some(LongestWait { job, baseline_wait: wait_there, .. }) = starved {
         let (job, conjunction) = (world.names().job(job), if ratio < 1.02 { "but" } else { "and" });
         let there = if wait_there < 1.0 {
             "starts at once".to_owned()

@@ -3,22 +3,25 @@
 //! The text being edited belongs to the browser (`web/shell/script/`), which draws the JSON of [`ScriptState::view`]. A script
 //! is scored on the whole workload first, and only one that passes reaches the live cluster.
 
+mod attempt;
 mod board;
 mod caption;
 mod fields;
+mod follow;
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
 pub use caption::sample;
+pub use follow::Follow;
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 use switchyard_actions::policy::policy_asked;
 use switchyard_actions::switch::backfill_wanted;
 use switchyard_engine::compare::scoreboard::{Entry, Scores};
 use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::{Challenge, Task, challenge_entry};
-use switchyard_scheduler::{CustomError, Script};
+use switchyard_scheduler::{CustomError, Policy, Script};
 use switchyard_sim::{Command, World};
 use switchyard_workload::LimitModel;
 
@@ -31,6 +34,8 @@ pub struct Setting<'a> {
     pub world: &'a World,
     /// The challenge of the lab's current step.
     pub task: Option<&'a Task>,
+    /// That challenge's number, starting at 1, and how many the lab has.
+    pub position: (usize, usize),
     pub is_open: bool,
 }
 
@@ -41,6 +46,7 @@ pub enum Effect {
     Score(Entry),
     /// Stop the worker.
     Cancel,
+    Follow(Box<Follow>),
     Send(Intent),
 }
 
@@ -115,6 +121,9 @@ pub struct ScriptState {
     /// The run and the lab's challenge.
     context: Option<(u64, Option<String>)>,
     challenge: Option<Arc<Challenge>>,
+    position: (usize, usize),
+    /// Whether the visitor has run the working script in this challenge, rather than been given it.
+    is_attempt: bool,
     /// The script that the cluster has been asked to use.
     live: Option<Script>,
     live_failure: Option<Failure>,
@@ -122,6 +131,10 @@ pub struct ScriptState {
     /// The last candidate whose result is known or on its way, apart from scripts that were rejected.
     followed: Option<Candidate>,
     scores: Option<Scores>,
+    /// The policy that was last sent to the worker.
+    sent: Option<Policy>,
+    /// The replay behind `scores`.
+    replay: Option<Follow>,
     failure: Option<Failure>,
     /// How often the visitor has pressed Run, asked for the working script, and asked to edit.
     runs: u32,
@@ -155,6 +168,8 @@ impl ScriptState {
             (self.context, self.challenge) = (context, setting.task.map(|task| Arc::clone(&task.challenge)));
             (self.scoring, self.followed, self.scores, self.failure) = (None, None, None, None);
             (self.seen, self.live, self.live_failure) = (Vec::new(), None, None);
+            (self.position, self.replay) = (setting.position, None);
+            self.is_attempt = setting.task.is_some_and(|task| task.is_own);
             self.revision += 1;
             effects.push(Effect::Cancel);
             if let Some(task) = setting.task {
@@ -218,6 +233,7 @@ impl ScriptState {
     fn score(&mut self, candidate: Candidate, entry: Entry, purpose: Purpose) -> Effect {
         self.cancel();
         self.scoring = Some((candidate, purpose));
+        self.sent.clone_from(&entry.policy);
         self.revision += 1;
         Effect::Score(entry)
     }
@@ -259,6 +275,9 @@ impl ScriptState {
                 (self.reverts, self.failure) = (self.reverts + 1, None);
                 self.cancel().into_iter().collect()
             }
+            ScriptIntent::Follow => {
+                self.replay.iter().map(|follow| Effect::Follow(Box::new(follow.clone()))).collect()
+            }
             ScriptIntent::Cancel => self.scoring.take().map(|_| Effect::Cancel).into_iter().collect(),
         }
     }
@@ -283,6 +302,11 @@ impl ScriptState {
                 return rivals.into_iter().collect();
             }
         };
+        self.replay = scores.longest.zip(self.sent.take()).map(|(longest, policy)| Follow {
+            longest,
+            policy,
+            limits: candidate.limits,
+        });
         self.scores = Some(scores);
         let Some(script) = script else { return Vec::new() };
         (self.working, self.followed) = (Some(script.clone()), Some(candidate));
@@ -296,7 +320,8 @@ impl ScriptState {
             intents.push(Intent::Do(Command::SetScript(Arc::clone(&text))));
         }
         if self.challenge.is_some() && purpose == Purpose::Run {
-            intents.extend([Intent::Lab(LabIntent::Script(text)), Intent::Play]);
+            self.is_attempt = true;
+            intents.push(Intent::Lab(LabIntent::Script(text)));
         }
         // Running the script that failed in the live cluster again doesn't repair it.
         self.failure = self.live_failure.clone().filter(|failure| *failure.script == *script.text());

@@ -3,9 +3,9 @@
 
 use switchyard_actions::testing::pass;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::compare::scoreboard::Scorer;
+use switchyard_engine::compare::scoreboard::{LongestWait, Scorer};
 use switchyard_engine::run_source::JobSource;
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SimTime};
 
 use super::*;
 use crate::layout::labels::labels;
@@ -24,18 +24,27 @@ struct Page {
     state: ScriptState,
     source: RunSource,
     world: World,
+    task: Option<Task>,
 }
 
 impl Page {
     fn open() -> Page {
         let source = RunSource::new(serde_json::from_str(SCENARIO).unwrap(), JobSource::Scenario);
-        let mut page = Page { state: ScriptState::default(), world: source.world().unwrap(), source };
+        let mut page =
+            Page { state: ScriptState::default(), world: source.world().unwrap(), source, task: None };
         page.wait(300);
         page
     }
 
     fn send(&mut self, intent: Option<&ScriptIntent>) {
-        let setting = Setting { run: 0, source: &self.source, world: &self.world, task: None, is_open: true };
+        let setting = Setting {
+            run: 0,
+            source: &self.source,
+            world: &self.world,
+            task: self.task.as_ref(),
+            position: (1, 1),
+            is_open: true,
+        };
         let mut effects = match intent {
             Some(intent) => self.state.apply(intent, setting),
             None => self.state.follow(setting),
@@ -46,7 +55,7 @@ impl Page {
                     effects.extend(self.state.receive(Scorer::new(Subject::of(&self.source)).score(&entry)));
                 }
                 Effect::Send(Intent::Do(command)) => self.world.apply(command).unwrap(),
-                Effect::Send(_) | Effect::Cancel => {}
+                Effect::Send(_) | Effect::Cancel | Effect::Follow(_) => {}
             }
         }
     }
@@ -152,7 +161,14 @@ fn the_backfill_switch_scores_the_script_again() {
     let mut page = Page::open();
     page.run(SHORTEST);
     page.world.apply(Command::SetBackfill(true)).unwrap();
-    let setting = Setting { run: 0, source: &page.source, world: &page.world, task: None, is_open: true };
+    let setting = Setting {
+        run: 0,
+        source: &page.source,
+        world: &page.world,
+        task: None,
+        position: (0, 0),
+        is_open: true,
+    };
     let effects = page.state.follow(setting);
     let has_both = |policy: &switchyard_scheduler::Policy| policy.has_backfill() && policy.script().is_some();
     assert!(matches!(&effects[..], [Effect::Score(entry)] if entry.policy.as_ref().is_some_and(has_both)));
@@ -163,7 +179,9 @@ fn the_headline_follows_the_results() {
     let world = Page::open().world;
     let title = |mean: f64, longest: f64| {
         let (own, rivals) = (Some([mean, longest, 0.9]), vec![[1_000.0, 7_200.0, 0.9]; 3]);
-        let scores = Scores { jobs: 600, own, rivals, longest: Some((JobId(121), 60.0)) };
+        let job =
+            LongestWait { job: JobId(121), submit: SimTime::ZERO, start: SimTime::ZERO, baseline_wait: 60.0 };
+        let scores = Scores { jobs: 600, own, rivals, longest: Some(job), waits: Vec::new() };
         caption::verdict(&scores, &world).unwrap().title
     };
     assert_eq!(title(500.0, 20_000.0), "Your scheduler halves the mean wait but starves job 121.");
@@ -187,4 +205,70 @@ fn the_engine_has_every_name_that_the_editor_offers() {
         all(2, "cluster")
     ));
     assert_eq!(page.state.view()["error"], serde_json::Value::Null);
+}
+
+#[test]
+fn the_title_of_a_challenge_gives_the_goal_and_then_the_verdict() {
+    // With the short job first, the waits are 0, 65 and 58 minutes. Under FCFS, the mean is 59 and the longest is 118.
+    for (mean_wait, max_wait, needs_schedule, verdict, late) in [
+        (
+            0.8,
+            0.6,
+            false,
+            "Goal met: the mean wait is 41 minutes, and the longest is 1.1 hours.",
+            "no job waits",
+        ),
+        (
+            0.8,
+            0.5,
+            false,
+            "Not yet: job 2 waits 1.1 hours, and the goal is 59 minutes or less.",
+            "1 job waits",
+        ),
+        (0.8, 0.548, false, "Not yet: job 2 waits 21 seconds too long.", "1 job waits"),
+        (
+            0.6,
+            0.6,
+            false,
+            "Not yet: the mean wait is 41 minutes, and the goal is 35 minutes or less.",
+            "no job waits",
+        ),
+        (0.8, 0.6, true, "Not yet: this challenge needs a schedule function.", "no job waits"),
+    ] {
+        let (mut page, mean_wait, max_wait) = (Page::open(), Some(mean_wait), Some(max_wait));
+        let challenge = Arc::new(Challenge {
+            against: "fcfs".into(),
+            mean_wait,
+            max_wait,
+            needs_schedule,
+            ..Challenge::default()
+        });
+        page.task = Some(Task { step: "one".into(), challenge, script: SHORTEST.into(), is_own: false });
+        page.wait(10);
+        let title = |page: &Page| page.state.challenge_caption("", &page.world, true).unwrap().title;
+        assert!(title(&page).starts_with("Goal: keep the longest wait within "));
+        page.run(SHORTEST);
+        assert_eq!(title(&page), verdict);
+        let histogram = &page.state.view()["challenge"]["result"]["histogram"];
+        assert_eq!(histogram["summary"], format!("{late} too long"));
+        assert_eq!(
+            histogram["counts"].as_array().unwrap().iter().filter_map(serde_json::Value::as_u64).sum::<u64>(),
+            3
+        );
+    }
+}
+
+#[test]
+fn a_followed_job_starts_when_it_did_in_the_replay() {
+    let mut page = Page::open();
+    page.run(SHORTEST);
+    let follow = page.state.replay.unwrap();
+    let mut world = follow.start(&page.source).unwrap().finish().unwrap();
+    assert_eq!(follow.caption(&world).unwrap().title, "Job 2 is pending under your scheduler.");
+    world.run_until(follow.end(), u64::MAX);
+    assert_eq!(world.cluster_state().job(JobId(2)).unwrap().started_at, follow.longest.start);
+    assert_eq!(
+        follow.caption(&world).unwrap().title,
+        "Job 2 started after 1.1 hours. It was passed by 1 later job."
+    );
 }

@@ -11,18 +11,23 @@ const WHATEVER_FITS: &str =
 #[test]
 fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
     let (lab, mut page) = (lab("own-scheduler"), Page::open("own-scheduler"));
-    for (step, shortcut, solution) in [
-        ("mean-wait", None, SHORTEST),
+    for (step, shortcut) in [
+        ("mean-wait", None),
         // It starts with the solution of the first challenge.
-        ("starvation", None, DEADLINE),
-        ("backfill", Some(WHATEVER_FITS), include_str!("backfill.rhai")),
+        ("starvation", None),
+        ("backfill", Some(WHATEVER_FITS)),
     ] {
         let start = page.send(&LabIntent::Next).is_at(step).session.task().unwrap();
         assert!(!start.is_own && !start.grade(&lab).is_met, "{step}");
         let mut task_with =
             |script: &str| page.send(&LabIntent::Script(script.into())).session.task().unwrap();
         assert!(shortcut.is_none_or(|script| !task_with(script).grade(&lab).is_met), "{step}");
-        let task = task_with(solution);
+        let code = start.challenge.hints.last().unwrap().split('`').nth(1).unwrap();
+        let task = task_with(&if code.contains("fn ") {
+            code.to_owned()
+        } else {
+            format!("fn priority(job) {{ {code} }}")
+        });
         for grade in [task.grade(&lab), task.grade_on_hidden_seeds(&lab)] {
             assert!(grade.is_met, "{step}: {}", grade.text);
         }

@@ -1,0 +1,47 @@
+//! The last slides of the partition demonstration: the network heals, and the leader's log replaces the minority's.
+
+use switchyard_actions::quorum::Quorum;
+use switchyard_actions::words::listed;
+use switchyard_model::SimDuration;
+use switchyard_sim::{Command, World};
+
+use super::{Ahead, Slide};
+use crate::captions::{Focus, Shot, control_plane, healed, status_of};
+use crate::log_conflict::LogConflict;
+
+const SUBJECT: &str = "Network partition";
+/// Separates the healing from the slide before it, so that going back shows the partition again.
+const PAUSE: SimDuration = SimDuration::from_micros(1_000);
+
+/// `minority` has the letters of the replicas that are cut off.
+pub(super) fn slides(mut ahead: Ahead, minority: &[String]) -> Option<[Slide; 2]> {
+    let at = ahead.world.now() + PAUSE;
+    let Quorum::Led(leader) = Quorum::of(ahead.run_until(at)?) else { return None };
+    ahead.world.apply(Command::Heal).ok()?;
+    let logs = |world: &World| Focus { shot: Shot::Logs, ..control_plane(world, Vec::new()) };
+    let (problem, repair) = match LogConflict::stranded(&ahead.world) {
+        Some(LogConflict { index, .. }) => {
+            (format!("the logs differ at entry {index}"), format!("replaces their uncommitted entry {index}"))
+        }
+        None => ("the minority's logs are behind".to_owned(), "fills in the missing entries".to_owned()),
+    };
+    let sentence = format!("The network heals, but {problem}.");
+    let heal = Slide {
+        command: Some(Command::Heal),
+        ..Slide::new(&ahead.world, "Heal", SUBJECT, sentence, logs(&ahead.world))
+    };
+
+    let commit = status_of(&ahead.world, leader)?.commit;
+    let is_behind = |world: &World| {
+        world
+            .voters()
+            .filter_map(|replica| status_of(world, replica.id()))
+            .any(|status| status.commit < commit)
+    };
+    while is_behind(ahead.next_instant()?) {}
+    let world = &ahead.world;
+    let notes = healed(world, leader, at).map(|caption| caption.focus.notes).unwrap_or_default();
+    let verb = if minority.len() == 1 { "follows" } else { "follow" };
+    let sentence = format!("{} {verb} {}, whose log {repair}.", listed(minority), leader.letter());
+    Some([heal, Slide::new(world, "Heal", SUBJECT, sentence, Focus { notes, ..logs(world) })])
+}

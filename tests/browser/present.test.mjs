@@ -1,0 +1,67 @@
+// The presenter view, driven by a clicker, and the lesson plans' links to it.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+/** @param {Visit} visited @param {string} key @param {RegExp} caption */
+async function turn(visited, key, caption) {
+  await visited.key(key);
+  return visited.untilCaption(caption);
+}
+
+test('Present enlarges the page, and a clicker goes through an election in both directions', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
+  await visited.page.setViewportSize({ width: 1920, height: 1080 });
+  const before = await visited.state();
+  await visited.key('z');
+  await visited.press('Leader election');
+  await visited.untilCaption(/is down/);
+  const box = await visited.page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
+  assert.equal(Math.round(box?.height ?? 0), 73);
+
+  const timers = await turn(visited, 'PageDown', /timer is random/);
+  await turn(visited, 'ArrowRight', /times out/);
+  await turn(visited, 'PageUp', /timer is random/);
+  // The key that ends a blank screen does nothing else.
+  await visited.key('b');
+  await visited.page.locator('.slide').waitFor({ state: 'hidden' });
+  await visited.key('PageDown');
+  await visited.page.locator('.slide').waitFor();
+  const again = await visited.state();
+  assert.deepEqual([again.digest, again.playing], [timers.digest, false]);
+
+  await turn(visited, 'PageUp', /is down/);
+  await visited.key('PageUp');
+  await visited.until('the leader is back', (state) => state.playing && state.leader === before.leader);
+  await visited.press('Exit');
+  await visited.locate('Learn');
+  assertNoErrors(visited);
+});
+
+test("the lesson plans' links open what they name, and the partition heals", async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
+  await visited.untilCaption(/Leader D is cut off/);
+  for (const caption of [/votes for itself/, /2 votes/, /new leader/, /D and E can't commit/, /logs differ/]) await turn(visited, 'PageDown', caption);
+  await turn(visited, 'PageUp', /can't commit/);
+  await turn(visited, 'PageDown', /logs differ/);
+  await turn(visited, 'PageDown', /D and E follow ., whose log replaces their uncommitted entry/);
+  await visited.key('PageDown');
+  await visited.locate('Quorums');
+  assert.doesNotMatch(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /&[iz]=/);
+
+  const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/tasks/lesson-${name}.md`, import.meta.url), 'utf8')));
+  for (const link of new Set(plans.join().match(/v=1&[^)]*/g))) {
+    const keys = new URLSearchParams(link);
+    await visited.page.evaluate((hash) => { location.hash = hash; }, link);
+    if (keys.has('step')) await visited.until(link, ({ lab }) => lab?.step === keys.get('step') && lab.ready);
+    else await visited.page.locator('.slide p', { hasText: keys.get('present') ?? '' }).waitFor();
+  }
+  assertNoErrors(visited);
+});
