@@ -170,7 +170,7 @@ fn the_backfill_switch_scores_the_script_again() {
         is_open: true,
     };
     let effects = page.state.follow(setting);
-    let has_both = |policy: &switchyard_scheduler::Policy| policy.has_backfill() && policy.script().is_some();
+    let has_both = |policy: &Policy| policy.has_backfill() && policy.script().is_some();
     assert!(matches!(&effects[..], [Effect::Score(entry)] if entry.policy.as_ref().is_some_and(has_both)));
 }
 
