@@ -22,8 +22,13 @@ pub struct ListEntry {
     pub title: String,
     /// The question that it answers.
     pub about: String,
-    /// The title of one of the [`CHAPTERS`]. A lab without one opens from links, but isn't part of the course.
+    /// The title of one of the [`CHAPTERS`]. A lab without one only opens from links.
     pub chapter: Option<String>,
+    /// Whether its chapter lists it apart from the course.
+    #[serde(default)]
+    pub elective: bool,
+    /// Its latest edition, if it has several.
+    pub edition: Option<u8>,
     /// Whether the visitor has played it to its end.
     #[serde(skip)]
     pub is_done: bool,
@@ -66,8 +71,9 @@ impl LabList {
     /// # Errors
     /// When it is no plain name.
     pub fn path_of(name: &str) -> Result<String, String> {
-        if (1..=64).contains(&name.len())
-            && name.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c))
+        let base = super::base_name(name);
+        if (1..=64).contains(&base.len())
+            && base.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c))
         {
             return Ok(format!("labs/{name}.json"));
         }
@@ -82,9 +88,17 @@ impl LabList {
         self.0.iter().filter(|entry| entry.chapter.as_deref() == Some(title)).collect()
     }
 
-    /// The labs of all chapters, in order.
+    /// The labs of the course, in order.
     pub fn course(&self) -> Vec<&ListEntry> {
-        CHAPTERS.iter().flat_map(|(title, _)| self.chapter(title)).collect()
+        self.in_order(false)
+    }
+
+    fn in_order(&self, elective: bool) -> Vec<&ListEntry> {
+        CHAPTERS
+            .iter()
+            .flat_map(|(title, _)| self.chapter(title))
+            .filter(|entry| entry.elective == elective)
+            .collect()
     }
 
     /// Marks the visitor's progress. Both arguments are lab names, separated by spaces.
@@ -95,9 +109,9 @@ impl LabList {
         }
     }
 
-    /// Adds the lab's position in the course to its view and, on the last step, the buttons that lead to other labs.
+    /// Adds the lab's position in the course or among the electives and, on the last step, the buttons that lead to other labs.
     pub fn place(&self, name: &str, is_loading: bool, view: &mut LabView) {
-        let course = self.course();
+        let course = self.in_order(self.find(name).is_some_and(|entry| entry.elective));
         let index = course.iter().position(|entry| entry.name == name);
         view.position = index.map(|index| (index + 1, course.len()));
         if view.is_last {
@@ -105,7 +119,7 @@ impl LabList {
             let next = index.and_then(|index| course.get(index + 1));
             view.buttons.extend(next.map(|next| Control {
                 is_main: true,
-                ..Control::new(words, LabIntent::Open(next.name.clone()))
+                ..Control::new(words, LabIntent::Open(super::latest_edition(&next.name)))
             }));
             view.buttons
                 .extend(view.needs_terminal.then(|| Control::new("Try an incident", LabIntent::Incident)));
