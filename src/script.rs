@@ -83,7 +83,7 @@ fn update(
                 *worker = Some((port, true));
             }
             Effect::Follow(follow) => {
-                drop(notices.write_batch(following.begin(*follow, &simulation, &mut page).err()))
+                notices.write_batch(following.begin(*follow, &simulation, &mut page).err());
             }
             Effect::Cancel => *worker = None,
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),

@@ -8,7 +8,7 @@ use switchyard_raft::Role;
 use switchyard_sim::{Command, Replica, World, replica_of};
 
 use super::{Ahead, Slide, heal};
-use crate::captions::{Note, Tone, control_plane, majority, status_of, tally};
+use crate::captions::{Focus, Note, Tone, control_plane, majority, status_of, tally};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
 const AFTERMATH: SimDuration = SimDuration::from_secs(10);
@@ -67,12 +67,7 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
             (Role::PreCandidate, 1) if apart.is_empty() => {
                 let sentence =
                     format!("Replica {letter} times out, and asks the others whether it could win.");
-                slides.push(slide(
-                    world,
-                    "Pre-vote",
-                    sentence,
-                    control_plane(world, vec![note(winner, "Timer ran out")]),
-                ));
+                slides.push(slide(world, "Pre-vote", sentence, pre_vote_focus(world, winner)));
                 continue;
             }
             (Role::Candidate, 1) => (
@@ -109,6 +104,21 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
         }
     }
     Some(slides)
+}
+
+/// The first replica to time out doesn't always win, so those that tried before `winner` are labeled too.
+fn pre_vote_focus(world: &World, winner: ReplicaId) -> Focus {
+    let is_asking =
+        |id: &ReplicaId| status_of(world, *id).is_some_and(|status| status.role == Role::PreCandidate);
+    let notes = world.voters().map(Replica::id).filter(is_asking).map(|id| {
+        let (tone, text) = if id == winner {
+            (Tone::Good, "Timer ran out")
+        } else {
+            (Tone::Plain, "Asked, but got no majority")
+        };
+        Note::at(Thing::Replica(id), tone, text)
+    });
+    control_plane(world, notes.collect())
 }
 
 /// How long a follower's timer still runs. Whole ticks would show false ties, because each replica ticks at its own moments.
