@@ -45,7 +45,7 @@ const done = make('button', { type: 'button', className: 'done', onclick: () => 
 const names = make('p', {});
 const manual = manualPage('reference/scripts.html');
 const help = make('a', { href: manual ?? RHAI_BOOK, target: '_blank', rel: 'noopener' }, manual ? 'Help' : 'Rhai help');
-const board = make('div', { className: 'board' });
+const board = make('div', { className: 'scoreboard' });
 const heading = make('h2', {});
 /** Repeats the page's title while the editor covers it. */
 const headline = make('p', { className: 'headline' });
