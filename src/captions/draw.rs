@@ -122,6 +122,10 @@ fn draw(
     let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.subjects.is_empty());
     let is_plain = focus.subjects.is_empty() && !is_election;
     let labels = close_up.unwrap_or_else(|| {
+        // An incident's picture has its own label and pins.
+        if labs.view().is_some_and(|lab| lab.investigation.is_some()) {
+            return Vec::new();
+        }
         let mut labels = if has_diagram {
             labels(&scene.0).into_iter().filter(|label| label.kind == LabelKind::Rack).collect()
         } else if is_detailed && !is_election {

@@ -276,6 +276,10 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
 
 /// While a step plays, the whole scene is worth watching, so nothing is outlined.
 fn lab_step(lab: &LabView, playing: bool) -> Caption {
+    if let Some((thing, _)) = lab.investigation.as_ref().and_then(|view| view.subject.as_ref()) {
+        let focus = Focus { shot: Shot::Close(*thing), subjects: vec![*thing], ..Focus::default() };
+        return Caption { focus, ..Caption::of_lab(lab) };
+    }
     let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
     Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }

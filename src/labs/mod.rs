@@ -268,7 +268,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 /// Incidents begin as links do.
 fn open_incident(opener: &mut Opener, ticket: Ticket) {
-    drop(opener.open(&format!("v=1&incident={ticket}")));
+    drop(opener.open(&format!("v=1&incident={ticket}&paused=1")));
 }
 
 /// Short enough to be read out to a class.
@@ -332,7 +332,7 @@ fn take_input(
             (LabMessage::LineEntered(line), None)
                 if let Some((investigation, _)) = &mut labs.investigation =>
             {
-                investigation.note_entered(line);
+                investigation.enter(line, simulation.world());
             }
             (LabMessage::Intent(LabIntent::Incident), _) => {
                 open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
@@ -356,7 +356,7 @@ fn take_input(
                 }
             }
             (LabMessage::Intent(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
-                investigation.press(intent, &mut labs.incidents.score);
+                investigation.press(intent, simulation.world(), &mut labs.incidents.score);
             }
             (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
                 open_incident(&mut opener, investigation.case.ticket);
@@ -418,7 +418,7 @@ fn show(
     mut commands: Commands,
     browser: Res<Browser>,
     mut labs: ResMut<Labs>,
-    (simulation, scripting): (Res<Simulation>, Res<Scripting>),
+    (simulation, scripting, page): (Res<Simulation>, Res<Scripting>, Res<Page>),
     mut extras: ResMut<StateExtras>,
     mut announce: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
@@ -453,7 +453,10 @@ fn show(
         }
         view
     });
-    let view = view.or_else(|| Some(investigation.as_ref()?.0.view(simulation.world(), incidents)));
+    let view = view.or(investigation.as_ref().map(|(own, _)| match (page.0.open_tab(), page.0.controls) {
+        (Some(_), _) | (_, Controls::None) => own.details_view(simulation.world(), incidents),
+        _ => own.view(simulation.world()),
+    }));
     commands.switch_to(match (&current, &investigation) {
         (Some(_), _) => Lesson::Lab,
         (None, Some(_)) => Lesson::Incident,

@@ -15,16 +15,16 @@ use std::sync::Arc;
 use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::{Intent, MenuPlace, Tab};
+use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent, MenuPlace, Tab};
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
-use switchyard_engine::run_source::JobSource;
 use switchyard_model::NodeId;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
 use switchyard_view::embed::Controls;
+use switchyard_view::layout::clues::CluePlaces;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
@@ -146,9 +146,13 @@ fn carry_out(
                 browser.run(Command::SetTheme { is_light: look.0 == Theme::Light });
             }
             PageMessage::Enter(line) => {
-                // In an incident, buttons all over the page enter lines.
-                if matches!(simulation.source.jobs, JobSource::Incident(..)) {
-                    page.0.apply(&Intent::OpenTab(Tab::Terminal));
+                // In an incident, the output goes on a card, which Details would hide. An embed without controls has no cards.
+                if *lesson.get() == Lesson::Incident && &**line != "clear" {
+                    if page.0.controls == Controls::None {
+                        page.0.apply(&Intent::OpenTab(Tab::Terminal));
+                    } else if page.0.open_tab() != Some(Tab::Terminal) {
+                        page.0.apply(&Intent::CloseDetails);
+                    }
                 }
                 for next in terminal.0.enter(simulation.world(), line) {
                     intents.write(IntentMessage(next));
@@ -156,6 +160,14 @@ fn carry_out(
             }
             PageMessage::NodeOpened(Some(node)) if simulation.world().fleet().node(*node).is_none() => {}
             PageMessage::NodeOpened(node) => page.0.open_node = *node,
+            PageMessage::Selected(thing)
+                if *lesson.get() == Lesson::Incident
+                    && page.0.open_tab().is_none()
+                    && page.0.controls != Controls::None =>
+            {
+                let look = LabIntent::Investigate(InvestigateIntent::LookAt(Some(*thing)));
+                intents.write(IntentMessage(Intent::Lab(look)));
+            }
             // The cards beside the scene explain such a job, and need the room.
             PageMessage::Selected(Thing::Job(_)) if has_cards(simulation.world()) => {}
             // A lab has the caption, so its selection is explained in Details.
@@ -229,7 +241,7 @@ fn draw(
     mut contexts: EguiContexts,
     mut set: Local<SetUp>,
     mut warm: Local<bool>,
-    mut page_ui: Local<PageUi>,
+    (mut page_ui, terminal): (Local<PageUi>, Res<Terminal>),
     (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
@@ -255,6 +267,9 @@ fn draw(
     let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
     if studio.is_some() {
         stage.around.controls = Controls::None;
+    }
+    if let Some(investigation) = view.lab.as_ref().and_then(|lab| lab.investigation.as_ref()) {
+        page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &sight), &terminal.0);
     }
     // Labs and Details need the usual panels, which Present only enlarges.
     let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() {

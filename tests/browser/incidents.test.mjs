@@ -58,35 +58,36 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   const visited = await visitReady(t);
   const { number, reported_s } = await incident('show', 'S12');
   await open(visited, number);
-  await visited.press('Database: Processes');
-  await visited.untilText(/Dsl +mariadbd/);
-  await visited.untilText(/D is waiting for a disk/);
-  await visited.locate('Database: Processes (used)');
+  for (const control of ['More checks', 'Database processes', /^Pin: mysql.+Dsl +mariadbd/]) await visited.press(control);
+  await visited.untilText(/D is waiting for a disk/, 'Evidence');
+  await visited.locate(/^Clue 1: mysql/);
   await visited.act({ seek: { secs: 300 } });
-  await visited.untilText(/hasn't been reported yet/, 'Lab');
+  await visited.untilText(/hasn't been reported yet/, 'Evidence');
   await visited.act({ enter: 'sbatch --wrap hostname' });
   await visited.untilText(/Submitted batch job/);
   await visited.press('Jump to the report');
   await visited.until('the report', ({ now_micros }) => now_micros === reported_s * 1e6);
-  await visited.press('Database: Disks');
+  await visited.act({ enter: 'ssh dbd df -h' });
+  await visited.untilText(/The command hangs/, 'Evidence');
   await visited.act('kill_leader');
   await visited.until('the refusal', ({ notice }) => notice.includes("You can't change the cluster"));
-  for (const control of ['Name the cause', 'Accounting: Database', 'Confidence: 50%', 'Submit answer']) await visited.press(control);
+  for (const control of ['Name the cause', 'Database', '50%', 'Submit answer']) await visited.press(control);
   await visited.untilText(/you were close: it was the shared storage/, CAPTION);
-  await visited.untilText(/Your answer: Database.+0\.45.+0\.21.+0\.25/s, 'Lab');
-  await visited.press('Show what happened');
-  for (const step of ['hop-0', 'hop-1', 'hop-2']) {
-    await reach(visited, step);
-    await visited.press('Next', 'Actions');
-  }
-  await visited.untilText(/\| Commit /);
+  await visited.untilText(/Your answer: Database.+You found 1 of 3 key clues.+Found in “Database processes”.+Missed: .+\| Commit /s, 'Evidence');
+  assert.doesNotMatch(await visited.text(), /Brier/);
+  await visited.until('the replay', ({ playing, now_micros }) => playing && now_micros < reported_s * 1e6);
+  await visited.press('Score details');
+  await visited.untilText(/0\.45.+0\.21.+Brier.+0\.25/s, 'Lab');
+  await visited.press('Terminal');
   assert.doesNotMatch(await visited.text(), /storage:\/mysql/, 'the df that hung is not answered by the replay');
+  await visited.press('Back to the evidence');
+  await visited.press('Next', 'Actions');
   await reach(visited, 'distractors');
   await visited.press('Next', 'Actions');
   await reach(visited, 'repair');
   await visited.press('Restart slurmdbd');
   await visited.untilText(/No, sacct still hangs/, CAPTION);
-  await visited.untilText(/waiting; press Enter/);
+  await visited.untilText(/Repairs.+The command hangs.+Evidence from/s);
   await visited.press('Try another repair');
   await reach(visited, 'repair');
   await visited.press('Restore the storage server');
@@ -97,8 +98,48 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.press('Another incident');
   const next = await reach(visited, 'look');
   assert.notEqual((await incident('show', next.incident?.number ?? '', '--reveal')).answer.id, 'S12');
-  await visited.press('Exit lab');
+  await visited.press('Exit');
   await visited.until('the default cluster', (state) => state.incident === null && state.speed === 60 && state.scenario === 'Default cluster');
+  assertNoErrors(visited);
+});
+
+test('a pin attaches to its GPU and leads back to its line, by mouse, keyboard and touch', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&incident=3130&paused=1', settings: { hasTouch: true, reducedMotion: 'reduce' } });
+  const { page } = visited;
+  const xid = page.locator('.output li', { hasText: 'Xid (PCI' });
+  /** @param {import('playwright-core').Locator} part */
+  const isInView = (part) => part.evaluate((element) => {
+    const { x, y } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + 20, y + 10));
+  });
+  await visited.untilText(/Why did node n12 stop accepting jobs/, CAPTION);
+  assert.deepEqual(await page.locator('.check').allTextContents(), ['Drain reasons', 'System log on n12', 'GPU status on n12', 'slurmd on n12']);
+  await visited.press('System log on n12');
+  const failures = page.locator('.output samp', { hasText: 'Health check failed' });
+  assert.deepEqual([await failures.count(), await page.locator('[data-clue]').count()], [1, 0]);
+  await visited.press('5 times');
+  assert.equal(await failures.count(), 5);
+  await visited.press('Copy: System log on n12');
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^\$ ssh n12 journalctl\n.+00:16:00 n12 kernel: NVRM/s);
+  await visited.press(/^Pin: kernel: NVRM/);
+  await visited.untilText(/GPU 0 on n12, at 00:16:00.+n12 is draining/s, 'Your clues');
+
+  await visited.fill('Command line', 'sdiag\n');
+  await visited.locate('Copy: sdiag');
+  assert.deepEqual([await isInView(page.locator('.output').last()), await isInView(xid)], [true, false]);
+  await page.getByLabel('Clue 1: GPU 0 reported Xid 119').focus();
+  await visited.frames(3);
+  await visited.key('Enter');
+  await xid.locator('.pin:focus').waitFor();
+  assert.ok(await isInView(xid));
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const control of ['Drain reasons', /^Pin: n12 +NHC/]) await visited.tap(...(await visited.locate(control)));
+  await visited.locate(/^Clue 2: n12 NHC/);
+  assert.ok(!(await isInView(xid)));
+  await visited.tap(...(await visited.locate(/^Clue 1/)));
+  await xid.and(page.locator('[data-reveal]')).waitFor();
+  assert.ok(await isInView(xid));
   assertNoErrors(visited);
 });
 
@@ -112,6 +153,8 @@ test("the list begins one; the manual's file plays when it is dropped, and its m
   await visited.untilText(/mine.json can't be opened: scoring: exactly one component/);
   await visited.dropBytes('mine.json', example);
   await visited.untilText(/can't talk to the database/, CAPTION);
+  for (const control of ['slurmdbd status', /^Pin: Active: failed/, 'Name the cause', 'slurmdbd', 'Submit answer']) await visited.press(control);
+  await visited.untilText(/Yes, it was slurmdbd.+You found 1 of 1 key clue/s);
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&incident=7-000000'));
   await visited.page.getByText(/incident 7-000000 not found/).first().waitFor({ state: 'attached' });
   assertNoErrors(visited);

@@ -141,6 +141,9 @@ pub struct Hop {
     #[serde(with = "scenario_syntax::duration")]
     pub at: SimDuration,
     pub evidence: Vec<Check>,
+    /// Other lines that count as finding this hop when a student pins them on the page.
+    #[serde(default)]
+    pub clues: Vec<Check>,
 }
 
 /// A line for the terminal, and what it must come to.

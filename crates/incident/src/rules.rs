@@ -23,7 +23,7 @@ fn is_uuid(text: &str) -> bool {
 pub(crate) fn check(incident: &Incident) -> Result<(), String> {
     let Incident { chain, scoring, distractors, verification, observe, reported, repairs, .. } = incident;
     let (cause, credit) = (incident.cause(), |component| incident.credit(component));
-    let evidence = chain.iter().flat_map(|hop| &hop.evidence);
+    let evidence = chain.iter().flat_map(|hop| hop.evidence.iter().chain(&hop.clues));
     let mut checks = evidence.chain(&incident.confirmed_by).chain(distractors.iter().map(|one| &one.check)).chain(repairs.iter().map(|all| &all.check));
     let is_sound = |check: &Check| !is_blank(&check.run) && check.hangs == (check.shows.is_none() && check.lacks.is_none());
     let is_seen = |at: SimDuration| at.is_zero() || verification.observations.iter().any(|seen| seen.at == at);

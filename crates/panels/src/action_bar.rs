@@ -10,6 +10,7 @@ use switchyard_view::embed::{Controls, Surroundings};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};
+use crate::html::{Html, text};
 use crate::lab::{exit_ui, steps_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
@@ -61,8 +62,11 @@ pub(crate) fn action_bar_ui(
     let is_embed = around.controls == Controls::Minimal;
     let has_speed =
         is_desktop || layout.kind == LayoutKind::Phone && view.lab.is_none() && bar.width() >= 360.0;
+    let status =
+        view.lab.as_ref().filter(|_| is_desktop).and_then(|lab| crate::incident::status(lab, &view.bar));
+    let clock_width = if status.is_some() { 220.0 } else { 70.0 };
     // The places come first, so that Tab can reach the actions before the playback controls.
-    let playback = take_left(&mut row, 2.0 * height + 70.0 + if has_speed { 66.0 } else { 0.0 });
+    let playback = take_left(&mut row, 2.0 * height + clock_width + if has_speed { 66.0 } else { 0.0 });
     let end = take_right(
         &mut row,
         match (is_desktop, is_embed) {
@@ -80,7 +84,7 @@ pub(crate) fn action_bar_ui(
         Some(lab) => steps_ui(ui, lab, center, out),
         None => actions_ui(ui, &view.bar, center, out),
     }
-    playback_ui(ui, &view.bar, playback, has_speed, out);
+    playback_ui(ui, &view.bar, playback, has_speed, status, out);
     let mut output = BarOutput {
         timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
         ..BarOutput::default()
@@ -102,7 +106,14 @@ pub(crate) fn action_bar_ui(
     output
 }
 
-fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool, out: &mut Outbox) {
+fn playback_ui(
+    ui: &mut Ui,
+    view: &ActionBarView,
+    mut row: Rect,
+    has_speed: bool,
+    status: Option<String>,
+    out: &mut Outbox,
+) {
     let side = row.height();
     let (name, icon) = if view.pace.playing { ("Pause", Icon::Pause) } else { ("Play", Icon::Play) };
     Control::icon_only(name, icon, Look::Raised).sends(
@@ -120,6 +131,9 @@ fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool
         about,
         out,
     );
+    if let Some(status) = status {
+        return Html::new(ui, ui.id(), out).show("status", row, text("p.status.muted", status));
+    }
     if has_speed {
         let speed = pace::words(view.pace.speed);
         let about = match &view.actual_speed {

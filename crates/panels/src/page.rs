@@ -37,6 +37,7 @@ use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::html::{Html, measured_height};
 use crate::import::import_ui;
+use crate::incident::IncidentUi;
 use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::{is_large_column, metrics_ui};
@@ -117,6 +118,7 @@ pub struct Drawn {
 /// What the page keeps from one frame to the next.
 #[derive(Debug)]
 pub struct PageUi {
+    pub incident: IncidentUi,
     details_width: f32,
     forms: Forms,
     /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
@@ -125,7 +127,12 @@ pub struct PageUi {
 
 impl Default for PageUi {
     fn default() -> Self {
-        PageUi { details_width: DETAILS_WIDTH, forms: Forms::default(), worksheet: (Id::NULL, 120.0) }
+        PageUi {
+            incident: IncidentUi::default(),
+            details_width: DETAILS_WIDTH,
+            forms: Forms::default(),
+            worksheet: (Id::NULL, 120.0),
+        }
     }
 }
 
@@ -141,7 +148,9 @@ impl PageUi {
         let (colors, controls) = (UiColours::of_context(ctx), stage.around.controls);
         let (lab, has_strip) =
             (view.lab.as_ref(), LayoutKind::of(ctx.content_rect(), controls) == LayoutKind::Desktop);
-        let worksheet = lab.filter(|lab| has_worksheet(lab, has_strip));
+        let investigation =
+            lab.and_then(|lab| lab.investigation.as_ref()).filter(|_| controls != Controls::None);
+        let worksheet = lab.filter(|lab| investigation.is_none() && has_worksheet(lab, has_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let contents = Contents {
             controls,
@@ -168,6 +177,7 @@ impl PageUi {
                             .is_some_and(|diagram| !matches!(diagram, DiagramView::Slider(_)))
                 }),
             quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
+            investigation: investigation.is_some(),
             focused: lab.is_some_and(|lab| lab.is_focused),
             details: view.tab.is_some(),
             details_width: self.details_width,
@@ -180,7 +190,9 @@ impl PageUi {
 
         // The parts are drawn in the order in which Tab goes through them.
         if let Some(band) = band {
-            paint_fade(ctx, free, colors.backdrop);
+            if investigation.is_none() {
+                paint_fade(ctx, free, colors.backdrop);
+            }
             area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
                 brand_ui(ui, view, &layout);
                 caption_ui(ui, caption, lab_link, caption_room(band, &layout), out);
@@ -204,6 +216,9 @@ impl PageUi {
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
             self.worksheet_area(ctx, lab, place, has_strip, out);
         }
+        if let Some((lab, investigation)) = lab.zip(investigation) {
+            free = self.incident.ui(ctx, lab, investigation, free, out);
+        }
         let bar = layout
             .bar
             .map(|place| bar_area(ctx, view, place, (&layout, stage.around), out))
@@ -217,7 +232,8 @@ impl PageUi {
         let has_tools = view.tab.is_some() && layout.kind == LayoutKind::Desktop && view.lab.is_none();
         // The cards explain the scene, so they go when it does.
         let no_cards = Cards::default();
-        let shown_cards = if contents.diagram || contents.quiz { &no_cards } else { &view.cards };
+        let shown_cards =
+            if contents.diagram || contents.quiz || contents.investigation { &no_cards } else { &view.cards };
         let cards = CardPlaces::of(shown_cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
             let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();

@@ -72,6 +72,8 @@ pub(crate) struct Contents {
     pub verdict: bool,
     /// Whether the worksheet is a lab's closing question, which covers the scene.
     pub quiz: bool,
+    /// Whether an incident's evidence is shown.
+    pub investigation: bool,
     /// Whether the lab hides the metrics.
     pub focused: bool,
     pub details: bool,
@@ -100,7 +102,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let kind = LayoutKind::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
-    let is_crowded = contents.details && contents.worksheet.is_some();
+    let is_crowded = contents.investigation || contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match kind {
         LayoutKind::Desktop => page.with_max_y(page.top() + 60.0),
@@ -123,6 +125,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let stacked_actions = match kind {
         LayoutKind::Phone if is_crowded && !contents.many_buttons => Some(44.0),
         LayoutKind::Phone if is_tall || contents.lab => Some(96.0),
+        LayoutKind::Compact if is_narrow && contents.investigation => Some(40.0),
         LayoutKind::Compact
             if is_narrow && contents.lab || contents.many_buttons && page.width() < MIDDLE =>
         {
@@ -246,6 +249,7 @@ mod tests {
                 wide_diagram: false,
                 verdict: false,
                 quiz: false,
+                investigation: false,
                 focused: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
@@ -285,7 +289,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, verdict, quiz: false, focused, details, details_width };
+            let contents = Contents { controls, caption: true, investigation: false, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, verdict, quiz: false, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

@@ -47,7 +47,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
         // Whoever clicks anywhere in a terminal wants to type.
         let clicked = output.clicked()
             || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
-        line_ui(ui, view, (font, clicked), out);
+        line_ui(ui, view, LineStyle { font, height: 20.0, placeholder: "", takes_focus: true }, clicked, out);
     });
 }
 
@@ -84,7 +84,16 @@ fn transcript(transcript: &str, highlights: &[String]) -> Element {
     group("div.terminal", chunks)
 }
 
-fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), out: &mut Outbox) {
+pub(crate) struct LineStyle {
+    pub font: FontId,
+    pub height: f32,
+    pub placeholder: &'static str,
+    /// Whether the line gets the focus when it appears.
+    pub takes_focus: bool,
+}
+
+/// The command line, with its history and completion.
+pub(crate) fn line_ui(ui: &mut Ui, view: &TerminalView, style: LineStyle, clicked: bool, out: &mut Outbox) {
     let id = Id::new("terminal line");
     let mut typed: Typed = ui.data_mut(|data| data.get_temp(id)).unwrap_or_default();
     if typed.completed != view.completed.0 {
@@ -98,14 +107,20 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
     let filter =
         EventFilter { tab, vertical_arrows: true, horizontal_arrows: true, ..EventFilter::default() };
     let width = ui.available_width();
-    let line = TextEdit::singleline(&mut typed.line).id(id.with("edit")).font(font).frame(egui::Frame::NONE);
-    let response = ui.add_sized(vec2(width, 20.0), line.margin(vec2(0.0, 2.0)).event_filter(filter));
+    let line =
+        TextEdit::singleline(&mut typed.line).id(id.with("edit")).font(style.font).frame(egui::Frame::NONE);
+    let placeholder =
+        RichText::new(style.placeholder).font(FontId::proportional(14.0)).color(UiColours::of(ui).muted);
+    let line = line.hint_text(placeholder).vertical_align(egui::Align::Center);
+    let response = ui.add_sized(vec2(width, style.height), line.margin(vec2(0.0, 2.0)).event_filter(filter));
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::TextEdit, true, "Command line"));
     // So does who opens it, but a phone would put its keyboard over the page. After the line was drawn, or the key that opened the
     // tab would stand in it.
     let pass = ui.ctx().cumulative_pass_nr();
-    let opened = typed.drawn + 2 < pass && !ui.input(egui::InputState::has_touch_screen);
-    typed.drawn = pass;
+    let opened = style.takes_focus && typed.drawn + 2 < pass && !ui.input(egui::InputState::has_touch_screen);
+    if style.takes_focus {
+        typed.drawn = pass;
+    }
     // Its key also asks for a terminal that is open already, and shows that there is a keyboard.
     let by_key = is_key_pressed_for(ui, &Intent::OpenTab(Tab::Terminal));
     if clicked || opened || (by_key && !response.has_focus()) {

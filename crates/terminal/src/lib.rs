@@ -48,7 +48,7 @@ use switchyard_sim::World;
 use context::Context;
 
 pub use help::{TOOLS, Tool, options_of_commands};
-pub use session::{PROMPT, Session, TerminalView};
+pub use session::{PROMPT, Session, TerminalView, explain_terms};
 
 /// Each order is an entry of the log and a part of the run's link.
 const ORDERS_MAX: usize = 5_000;

@@ -216,6 +216,12 @@ impl Session {
     }
 }
 
+/// Explains the jargon in some output, as one paragraph. It is empty if there is none.
+pub fn explain_terms(output: &str) -> String {
+    let terms = TERMS.iter().filter(|(word, _)| output.contains(word));
+    terms.map(|(_, meaning)| meaning.trim_matches(['(', ')']).replace('\n', "")).collect::<Vec<_>>().join(" ")
+}
+
 /// What both begin with.
 fn shared<'a>(one: &'a str, other: &str) -> &'a str {
     let alike = one.char_indices().zip(other.chars()).find(|((_, a), b)| a != b);

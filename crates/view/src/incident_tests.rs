@@ -29,7 +29,8 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
         let export = Export::of(&source, &world);
         let automation = AutomationView::of(&world, None);
         let mut shown = vec![
-            format!("{:?}", Investigation::new(Arc::clone(&case)).view(&world, &library)),
+            format!("{:?}", Investigation::new(Arc::clone(&case)).view(&world)),
+            format!("{:?}", Investigation::new(Arc::clone(&case)).details_view(&world, &library)),
             format!(
                 "{:?}",
                 (

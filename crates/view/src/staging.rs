@@ -71,6 +71,7 @@ impl Staging {
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
             hides_queue: has_columns || focus.shot == Shot::ControlPlane || hides(ScenePart::Queue),
             shows_services: shows_all
+                || lab.is_some_and(|lab| lab.investigation.is_some())
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),

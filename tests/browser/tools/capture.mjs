@@ -101,9 +101,9 @@ const PICTURES = {
     await visited.untilCaption(/^Inference needs/);
   },
   'incident.webp': async (visited) => {
-    await openLink(visited, 'v=1&incident=4711&paused=1');
+    await openLink(visited, 'v=1&incident=3130&paused=1');
     await visited.until('the report', ({ incident }) => incident?.ready === true);
-    await visited.act({ enter: 'sinfo' });
+    for (const control of ['Drain reasons', /^Pin: n12/, 'System log on n12', /^Pin: kernel: NVRM/]) await visited.press(control);
   },
   'present.webp': async (visited) => {
     await visited.key('z');

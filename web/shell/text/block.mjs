@@ -3,6 +3,7 @@
 import { make } from '../make.mjs';
 import { directionOf } from './direction.mjs';
 import { render, setChildren } from './render.mjs';
+import { attachLeads, reveal } from './scrolling.mjs';
 
 /** @import { Description, Rendered } from './render.mjs' */
 /** @typedef {{ name: string, key: string, box: number[], holes: number[][], content: Description }} Update in logical pixels */
@@ -24,6 +25,8 @@ export class Block {
   #offsets = new Map();
   /** @type {Rendered | undefined} */
   #content;
+  /** @type {string | undefined} The last request to scroll to an element. */
+  #revealed;
   #sizes = new ResizeObserver(() => this.#measure());
 
   /** @param {string} name */
@@ -35,12 +38,14 @@ export class Block {
     new ResizeObserver(() => {
       // A block can't scroll until it is back in the document.
       if (name === 'page') this.#restoreScroll();
+      this.#follow();
       this.#fit();
     }).observe(this.element, { box: 'border-box' });
     this.element.addEventListener('scroll', () => {
       if (name === 'page') this.#offsets.set(this.#key, this.element.scrollTop);
       this.#followsEnd &&= this.element.scrollTop + this.element.clientHeight >= this.element.scrollHeight - 2;
     });
+    this.element.addEventListener('scroll', () => attachLeads(this.element), true);
     document.fonts.addEventListener('loadingdone', () => this.#fit());
   }
 
@@ -62,6 +67,7 @@ export class Block {
     this.#content = render(content, before);
     this.#followsEnd ||= this.#name === 'terminal' && this.#content !== before;
     setChildren(this.element, [this.#content.node]);
+    this.#follow();
     if (key === this.#key) return;
     this.#key = key;
     this.#restoreScroll();
@@ -73,7 +79,12 @@ export class Block {
   clear() {
     this.element.remove();
     this.element.replaceChildren();
-    [this.#content, this.#key] = [undefined, ''];
+    [this.#content, this.#key, this.#revealed] = [undefined, '', undefined];
+  }
+
+  #follow() {
+    this.#revealed = reveal(this.element, this.#revealed);
+    attachLeads(this.element);
   }
 
   #restoreScroll() {

@@ -2,6 +2,7 @@
 // mirror.mjs puts them into the reading order.
 
 import { Block } from './block.mjs';
+import { scrollerOf } from './scrolling.mjs';
 
 /** @import { Update } from './block.mjs' */
 
@@ -38,9 +39,9 @@ export function isCaptionHovered() {
  * @param {string} key
  */
 export function scrollText(key) {
-  return ['page', 'terminal', 'worksheet', 'caption', 'verdict'].some((name) => {
+  return ['page', 'terminal', 'evidence', 'worksheet', 'caption', 'verdict'].some((name) => {
     const pages = (name === 'page' ? DOCUMENT_KEYS : PAGE_KEYS).get(key);
-    const { element } = blockNamed(name);
+    const element = scrollerOf(blockNamed(name).element);
     if (!pages || element.closest('[inert]')) return false;
     const before = element.scrollTop;
     element.scrollTop += pages * element.clientHeight;

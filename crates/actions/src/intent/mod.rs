@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
-    CheckIntent, CompareIntent, Download, ExportIntent, File, LabIntent, NowIntent, PlannerIntent,
-    PresentIntent, ScriptIntent, TeachIntent,
+    CheckIntent, CompareIntent, Download, ExportIntent, File, InvestigateIntent, LabIntent, NowIntent,
+    PlannerIntent, PresentIntent, ScriptIntent, TeachIntent,
 };
 use serde::{Deserialize, Serialize};
 pub use switchyard_engine::import::{FleetChoice, ImportIntent};

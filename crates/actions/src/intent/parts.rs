@@ -25,6 +25,24 @@ pub enum TeachIntent {
     Record,
 }
 
+/// What a student may do with an incident's evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum InvestigateIntent {
+    /// Pins or unpins a line, given by its card's ID and its index.
+    Pin(usize, usize),
+    /// Returns to the line of the clue with this index.
+    ShowClue(usize),
+    /// Turns the picture to this, or to the whole cluster.
+    LookAt(Option<crate::thing::Thing>),
+    /// Opens or closes the list of all checks.
+    MoreChecks,
+    Hint,
+    CloseHint,
+    /// Plays the failure again.
+    Replay,
+}
+
 /// What a visitor may ask of labs. Answers, buttons, settings and options are counted from 0.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -35,6 +53,7 @@ pub enum LabIntent {
     Open(String),
     /// An incident begins that this visit has not had.
     Incident,
+    Investigate(InvestigateIntent),
     Leave,
     Answer(usize),
     Press(usize),

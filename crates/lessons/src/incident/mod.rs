@@ -1,47 +1,58 @@
-//! "What broke?": an incident on the page, from the colleague's report to the score. It uses the card of labs.
+//! An incident on the page: the student runs checks, pins clues, names the cause, watches the replay and makes the repair.
 
-mod card;
+mod clue;
+#[cfg(test)]
+mod clue_tests;
+mod key_clues;
 mod library;
+mod notebook;
+mod output;
 mod repair;
+mod replay;
+mod steps;
+mod symptom;
 #[cfg(test)]
 mod tests;
 pub mod tools;
+mod view;
 
 use std::sync::Arc;
 
+pub use clue::{Clue, ClueKind};
+pub use key_clues::Finding;
 pub use library::Library;
-use switchyard_actions::intent::{Intent, LabIntent, Tab};
-use switchyard_engine::run_source::RunSource;
+use notebook::MOST_PINS;
+pub use notebook::{Notebook, Place};
+pub use output::{Card, Line};
+use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::counted;
 use switchyard_incident::{Answer, Component, Score};
 pub use switchyard_incident::{Case, Incident, Ticket};
-use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
+use symptom::Start;
+pub use view::{Hint, HopView, InvestigationView, Panel};
 
 use crate::lab::Effect;
-
-/// The replay begins so long before the fault.
-const LEAD_IN: SimDuration = SimDuration::from_secs(3);
-/// So many seconds pass on the page from one hop to the next.
-const SECS_PER_HOP: f64 = 2.5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     Look,
     Choose,
     Verdict,
-    Hop(usize),
-    /// With the red herring that the visitor is looking at.
+    /// With the red herring that the student is looking at.
     Distractors(Option<usize>),
-    /// With the repair that the visitor has chosen.
+    /// With the repair that the student has chosen.
     Repair(Option<usize>),
     Lesson,
 }
 
-/// How far the replay has come towards the moment of a step.
+/// How far the page has come in playing a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Replay {
     Wanted,
-    Playing,
+    /// With the index of the hop or the repair.
+    Playing(usize),
     There,
 }
 
@@ -49,14 +60,27 @@ enum Replay {
 #[derive(Clone, Debug)]
 pub struct Investigation {
     pub case: Arc<Case>,
+    start: Start,
     step: Step,
     replay: Replay,
+    notebook: Notebook,
+    shows_all_checks: bool,
+    /// What the picture shows, unless that is the whole cluster.
+    subject: Option<Thing>,
+    reveal: (u32, Place),
+    news: String,
+    hint: Option<Hint>,
+    has_had_advice: bool,
+    /// The card and line that the last hint was about.
+    hinted_line: Option<(usize, usize)>,
     cause: Option<Component>,
     /// In percent.
     confidence: u8,
-    /// The terminal commands that the visitor has run.
-    entered: Vec<Arc<str>>,
-    /// The repairs that the visitor has tried.
+    /// One for each hop, once the student has answered.
+    findings: Vec<Finding>,
+    /// The check for the chosen red herring or repair.
+    result: Option<Arc<Card>>,
+    /// The repairs that the student has tried.
     tried: Vec<usize>,
     effects: Vec<Effect>,
 }
@@ -64,82 +88,154 @@ pub struct Investigation {
 impl Investigation {
     /// The page must show the case's run, with its faults hidden.
     pub fn new(case: Arc<Case>) -> Self {
-        let effects =
-            [Intent::Enter("clear".into()), Intent::OpenTab(Tab::Terminal)].map(Effect::Send).into();
+        let start = Start::of(&case.incident.symptom, &case.target);
         Investigation {
             case,
+            subject: start.subjects.first().copied(),
+            start,
             step: Step::Look,
             replay: Replay::There,
+            notebook: Notebook::default(),
+            shows_all_checks: false,
+            reveal: (0, Place::Top),
+            news: String::new(),
+            hint: None,
+            has_had_advice: false,
+            hinted_line: None,
             cause: None,
             confidence: 75,
-            entered: Vec::new(),
+            findings: Vec::new(),
+            result: None,
             tried: Vec::new(),
-            effects,
+            effects: vec![Effect::Send(Intent::Enter("clear".into()))],
         }
     }
 
-    /// Remembers a terminal command, so that the tool that runs it is marked as used.
-    pub fn note_entered(&mut self, line: &str) {
-        if self.step == Step::Look && !self.entered.iter().any(|known| **known == *line.trim()) {
-            self.entered.push(line.trim().into());
+    /// Adds a card for a command that was entered. The terminal runs it too, and carries out whatever it asks for.
+    pub fn enter(&mut self, command: &str, page: &World) {
+        match (command.trim(), self.is_answered()) {
+            ("", _) | ("clear", true) => {}
+            ("clear", false) => self.notebook.clear(),
+            (_, true) => self.effects.push(Effect::Send(Intent::OpenTab(Tab::Terminal))),
+            (command, false) => {
+                let card = Card::run(page, command);
+                self.news = match &card.lines[..] {
+                    [only] => format!("{}: {}", card.title(), only.text),
+                    lines => format!("{}: {}.", card.title(), counted(lines.len() as u64, "line")),
+                };
+                let id = self.notebook.add(card);
+                self.reveal(Place::Card(id));
+                self.hint.take_if(|hint| hint.check.is_some());
+            }
         }
+    }
+
+    const fn is_answered(&self) -> bool {
+        !matches!(self.step, Step::Look | Step::Choose)
     }
 
     fn answer(&self) -> Option<Answer> {
         Some(Answer::new(self.cause?, f64::from(self.confidence) / 100.0))
     }
 
-    /// Does what a control of the card asks for. An answer is added to `score`.
-    pub fn press(&mut self, intent: &LabIntent, score: &mut Score) {
-        let incident = &self.case.incident;
-        let repairs = incident.repairs.as_ref().map_or(0, |repairs| repairs.options.len());
+    const fn reveal(&mut self, place: Place) {
+        (self.reveal, self.shows_all_checks) = ((self.reveal.0 + 1, place), false);
+    }
+
+    /// Turns the picture to a thing, or to the node that it is in, even if the student has moved the camera.
+    fn look_at(&mut self, thing: Option<Thing>) {
+        self.subject = thing.map(|thing| thing.node().map_or(thing, Thing::Node));
+        self.effects.extend([Intent::Select(None), Intent::Home].map(Effect::Send));
+    }
+
+    fn investigate(&mut self, intent: InvestigateIntent, page: &World) {
+        match intent {
+            InvestigateIntent::Pin(card, line) if !self.is_answered() => self.toggle_pin(card, line, page),
+            InvestigateIntent::ShowClue(index) => {
+                if let Some(&Clue { card, line, thing, .. }) = self.notebook.clues.get(index) {
+                    self.reveal(Place::Line(card, line));
+                    self.look_at(thing);
+                }
+            }
+            InvestigateIntent::LookAt(thing) => self.look_at(thing),
+            InvestigateIntent::MoreChecks if self.shows_all_checks => self.shows_all_checks = false,
+            InvestigateIntent::MoreChecks => {
+                self.reveal(Place::Top);
+                self.shows_all_checks = true;
+            }
+            InvestigateIntent::Hint if self.step == Step::Look => {
+                let hint = self.next_hint(page);
+                (self.news, self.hint) = (hint.text.clone(), Some(hint));
+            }
+            InvestigateIntent::CloseHint => self.hint = None,
+            InvestigateIntent::Replay if self.step == Step::Verdict => self.replay = Replay::Wanted,
+            InvestigateIntent::Pin(..) | InvestigateIntent::Hint | InvestigateIntent::Replay => {}
+        }
+    }
+
+    fn toggle_pin(&mut self, card: usize, line: usize, page: &World) {
+        if let Some(index) = self.notebook.clue_at(card, line) {
+            self.notebook.clues.remove(index);
+            self.news = format!("Removed clue {}.", index + 1);
+        } else if self.notebook.clues.len() >= MOST_PINS {
+            self.effects.push(Effect::Notice(format!(
+                "You can pin up to {MOST_PINS} lines. Unpin one to make room."
+            )));
+        } else if let Some(index) = self.notebook.pin(page, card, line, ClueKind::Pinned) {
+            let Clue { thing, note, .. } = &self.notebook.clues[index];
+            self.news = format!("Pinned clue {}: {}. {note}", index + 1, clue::name_of(page, *thing));
+            self.hint = None;
+            self.look_at(*thing);
+        }
+    }
+
+    /// Does what a control asks for. An answer is added to `score`.
+    pub fn press(&mut self, intent: &LabIntent, page: &World, score: &mut Score) {
+        let case = Arc::clone(&self.case);
+        let distractors = case.incident.distractors.len();
+        let repairs = case.incident.repairs.as_ref().map_or(0, |repairs| repairs.options.len());
         self.step = match (self.step, intent) {
+            (_, LabIntent::Investigate(intent)) => return self.investigate(*intent, page),
             (Step::Choose, &LabIntent::Set(row, option)) => {
-                match card::CAUSES.get(row) {
+                match steps::CAUSES.get(row) {
                     Some((_, causes)) => self.cause = causes.get(option).map(|cause| cause.1).or(self.cause),
-                    None => self.confidence = *card::CONFIDENCES.get(option).unwrap_or(&self.confidence),
+                    None => self.confidence = *steps::CONFIDENCES.get(option).unwrap_or(&self.confidence),
                 }
                 return;
             }
             // Not a seek: a test job in the past begins a timeline that has yet to get there.
-            (Step::Look, LabIntent::Back) => {
-                return self.effects.push(Effect::Hurry(self.case.reported_at()));
-            }
+            (Step::Look, LabIntent::Back) => return self.effects.push(Effect::Hurry(case.reported_at())),
             (Step::Choose, LabIntent::Back) => Step::Look,
             (Step::Look, LabIntent::Next) => Step::Choose,
             (Step::Choose, LabIntent::Next) if self.cause.is_some() => {
-                score.add(incident, self.answer().as_ref());
+                score.add(&case.incident, self.answer().as_ref());
+                self.grade_clues(page);
                 Step::Verdict
             }
-            (Step::Verdict, LabIntent::Next) => Step::Hop(0),
-            (Step::Hop(hop), LabIntent::Next) if hop + 1 < incident.chain.len() => Step::Hop(hop + 1),
-            (Step::Hop(_), LabIntent::Next) if !incident.distractors.is_empty() => Step::Distractors(None),
-            (Step::Distractors(_), &LabIntent::Answer(number)) => {
-                let Some(distractor) = incident.distractors.get(number) else { return };
-                let check = Intent::Enter(distractor.check.run.as_str().into());
-                self.effects.extend([Intent::OpenTab(Tab::Terminal), check].map(Effect::Send));
-                self.step = Step::Distractors(Some(number));
-                return;
+            (Step::Verdict, LabIntent::Next) | (Step::Repair(None), LabIntent::Back) if distractors > 0 => {
+                Step::Distractors(None)
             }
-            (Step::Hop(_) | Step::Distractors(_), LabIntent::Next) if repairs > 0 => Step::Repair(None),
-            (Step::Repair(None), &LabIntent::Answer(number)) if number < repairs => {
+            (Step::Distractors(_) | Step::Repair(None), LabIntent::Back) => Step::Verdict,
+            (Step::Distractors(_), &LabIntent::Answer(number)) if number < distractors => {
+                self.look_at(self.thing_of(case.incident.distractors[number].component, page));
+                Step::Distractors(Some(number))
+            }
+            (Step::Verdict | Step::Distractors(_), LabIntent::Next) if repairs > 0 => {
+                self.look_at(self.thing_of(case.incident.cause(), page));
+                Step::Repair(None)
+            }
+            (Step::Repair(_), &LabIntent::Answer(number)) if number < repairs => {
                 self.tried.push(number);
                 Step::Repair(Some(number))
             }
             (Step::Repair(Some(_)), LabIntent::Back) => Step::Repair(None),
-            (Step::Hop(_) | Step::Distractors(_) | Step::Repair(_), LabIntent::Next) => Step::Lesson,
+            (Step::Verdict | Step::Distractors(_) | Step::Repair(_), LabIntent::Next) => Step::Lesson,
             _ => return,
         };
-        self.replay = if self.moment().is_some() { Replay::Wanted } else { Replay::There };
-    }
-
-    /// Where the replay stands during this step.
-    fn moment(&self) -> Option<SimTime> {
-        match self.step {
-            Step::Hop(hop) => Some(self.case.seen_at(&self.case.incident.chain[hop])),
-            Step::Distractors(_) | Step::Repair(_) => Some(self.case.reported_at()),
-            _ => None,
-        }
+        self.replay = if self.is_answered() { Replay::Wanted } else { Replay::There };
+        (self.hint, self.result) = (None, None);
+        self.reveal(Place::Top);
+        self.effects.push(Effect::Send(Intent::CloseDetails));
     }
 
     /// Whether the page shows the step.
@@ -149,39 +245,13 @@ impl Investigation {
 
     /// Looks at the page's run, once a frame.
     pub fn update(&mut self, page: &World) -> Vec<Effect> {
-        let Some(until) = self.moment().filter(|_| self.replay != Replay::There) else {
-            return std::mem::take(&mut self.effects);
+        let mut effects = match self.step {
+            _ if self.replay == Replay::There => Vec::new(),
+            Step::Verdict => self.update_replay(page),
+            Step::Lesson => self.stop(),
+            _ => self.update_from_report(page),
         };
-        if let Step::Repair(chosen) = self.step {
-            return self.update_repair(chosen, page);
-        }
-        let from = SimTime::ZERO + self.case.fault_at().since(SimTime::ZERO + LEAD_IN);
-        if page.has_hidden_faults() {
-            return vec![
-                Effect::Start(Box::new(RunSource::incident(&self.case, false))),
-                Effect::Send(Intent::Home),
-                // A line that still hangs would be answered by the healthy cluster at the replay's start.
-                Effect::Send(Intent::Enter("clear".into())),
-            ];
-        }
-        if page.now() < from {
-            return vec![Effect::Hurry(from)];
-        }
-        if page.now() < until && matches!(self.step, Step::Distractors(_)) {
-            return vec![Effect::Hurry(until)];
-        }
-        if page.now() < until {
-            let speed = (until.since(page.now()).as_secs_f64() / SECS_PER_HOP).ceil();
-            let begins = std::mem::replace(&mut self.replay, Replay::Playing) == Replay::Wanted;
-            return begins.then_some(Effect::Play { speed, until }).into_iter().collect();
-        }
-        self.replay = Replay::There;
-        let mut effects = vec![Effect::Play { speed: 1.0, until: SimTime::MAX }, Effect::Pause];
-        if let Step::Hop(hop) = self.step {
-            let evidence = self.case.incident.chain[hop].evidence.iter().take(1);
-            effects.push(Effect::Send(Intent::OpenTab(Tab::Terminal)));
-            effects.extend(evidence.map(|check| Effect::Send(Intent::Enter(check.run.as_str().into()))));
-        }
+        effects.append(&mut self.effects);
         effects
     }
 }

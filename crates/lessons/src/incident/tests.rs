@@ -1,8 +1,8 @@
 //! Incidents can be played to their end, and every step fits the page.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::thing::Thing;
 use switchyard_incident::BUILT_IN;
+use switchyard_model::SimTime;
 
 use super::*;
 use crate::lab::LabView;
@@ -22,19 +22,13 @@ fn every_button_s_line_is_understood() {
         .into_iter()
         .chain([Thing::Replica(switchyard_model::ReplicaId(0))])
         .flat_map(|thing| tools::of_thing(&world, thing));
-    let rows = tools::rows(&case, &[]);
-    assert_eq!(rows.len(), 7);
-    for intent in rows
-        .into_iter()
-        .flat_map(|row| row.1)
-        .map(|control| control.intent)
-        .chain(of_things.map(|tool| tool.1))
-    {
-        let Intent::Enter(line) = intent else { unreachable!() };
+    let groups = tools::groups(&world, &things);
+    assert_eq!(groups.len(), 7);
+    for tools::Tool { command: line, .. } in groups.into_iter().flat_map(|group| group.1).chain(of_things) {
         let text = switchyard_terminal::answer(&world, &line).text;
         assert!(
             !text.is_empty()
-                && !["not found", "usage", "nvalid", "simulated", "supported"]
+                && !["not found", "usage", "nvalid", "ot simulated", "n't simulated", "supported"]
                     .iter()
                     .any(|words| text.contains(words)),
             "{line}: {text}"
@@ -42,23 +36,31 @@ fn every_button_s_line_is_understood() {
     }
 }
 
-/// Does what the page does with the effects, and tells the card and the lines that were entered.
-fn settle(game: &mut Investigation, world: &mut World, library: &Library) -> (LabView, Vec<String>) {
-    let mut entered = Vec::new();
+/// Does what the page does with the effects. Returns the view, and what the picture showed while each part played.
+fn settle(game: &mut Investigation, world: &mut World) -> (LabView, Vec<Option<Thing>>) {
+    let mut shown = Vec::new();
     while !game.is_ready() {
         for effect in game.update(world) {
             match effect {
                 Effect::Start(source) => *world = source.world().unwrap(),
                 Effect::Hurry(at) | Effect::Play { until: at, .. } if at < SimTime::MAX => {
                     _ = world.run_until(at, u64::MAX);
+                    shown.extend(matches!(game.replay, Replay::Playing(_)).then_some(game.subject));
                 }
                 Effect::Send(Intent::Do(command)) => world.apply(command).unwrap(),
-                Effect::Send(Intent::Enter(line)) => entered.push(line.to_string()),
                 _ => {}
             }
         }
     }
-    (game.view(world, library), entered)
+    (game.view(world), shown)
+}
+
+/// The buttons of a step with red herrings or repairs, and the check for the chosen one.
+fn choices(view: &LabView) -> (Vec<&str>, Option<&Card>) {
+    let Panel::Choices(_, controls, card) = &view.investigation.as_ref().unwrap().panel else {
+        unreachable!()
+    };
+    (controls.iter().map(|control| &*control.text).collect(), card.as_deref())
 }
 
 #[test]
@@ -67,38 +69,45 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let (case, _, mut world) = reported(&library.catalogue.all()[0]);
     let mut game = Investigation::new(Arc::clone(&case));
     let mut press = |intent: LabIntent| {
-        game.press(&intent, &mut library.score);
-        let (view, entered) = settle(&mut game, &mut world, &library);
-        (view, entered, world.now().since(case.fault_at()).as_micros() / 1_000_000)
+        game.press(&intent, &world, &mut library.score);
+        let (view, shown) = settle(&mut game, &mut world);
+        (view, shown, world.now().since(case.fault_at()).as_micros() / 1_000_000)
     };
     press(LabIntent::Next);
     assert_eq!(press(LabIntent::Next).0.step, "choose");
     for intent in [LabIntent::Set(1, 1), LabIntent::Set(6, 1), LabIntent::Set(1, 9), LabIntent::Set(9, 9)] {
         press(intent);
     }
-    let (verdict, ..) = press(LabIntent::Next);
-    assert!(verdict.text.starts_with("No, it was the database.") && verdict.reply.unwrap().0 == "slurmdbd");
-    assert_eq!(verdict.rows.iter().map(|row| &*row[1]).collect::<Vec<_>>(), ["0.20", "0.21", "0.25"]);
+    let (verdict, shown, at) = press(LabIntent::Next);
+    assert!(verdict.text.starts_with("No, it was the database.") && verdict.rows.is_empty());
+    let panel = verdict.investigation.unwrap().panel;
+    assert!(
+        matches!(panel, Panel::Verdict(Some((answer, _)), hops) if answer == "slurmdbd" && hops.len() == 3)
+    );
+    assert!(matches!(shown[..], [Some(Thing::Accounting), Some(Thing::Accounting), Some(Thing::Replica(_))]));
+    assert_eq!((at, press(LabIntent::Investigate(InvestigateIntent::Replay)).1), (900, shown));
     assert_eq!(press(LabIntent::Back).0.step, "verdict");
-    for (secs, line, pointers) in [(1, "ssh dbd ps", 1), (6, "sacct", 1), (841, "sdiag | head -n 9", 2)] {
-        let (view, entered, at) = press(LabIntent::Next);
-        assert_eq!((at, &**entered.last().unwrap(), view.pointers.len()), (secs, line, pointers));
-    }
     let (red_herrings, ..) = press(LabIntent::Next);
-    assert_eq!(red_herrings.answers.len(), 4);
+    assert_eq!(choices(&red_herrings).0.len(), 4);
     assert_eq!(press(LabIntent::Answer(4)).0, red_herrings);
-    let (checked, entered, _) = press(LabIntent::Answer(3));
-    assert_eq!((checked.caption().0, &*entered[0]), ("Why not the control network?", "ping dbd"));
+    let (checked, ..) = press(LabIntent::Answer(3));
+    assert_eq!(
+        (checked.caption().0, &*choices(&checked).1.unwrap().command),
+        ("Why not the control network?", "ping dbd")
+    );
     assert_eq!(checked.news(Some(&red_herrings)).as_ref(), Some(&checked.text));
     assert_eq!(press(LabIntent::Next).0.step, "repair");
     assert_eq!(press(LabIntent::Answer(3)).0.step, "repair");
     let (failed, _, at) = press(LabIntent::Answer(0));
     assert_eq!((failed.caption().0, at), ("No, sacct still hangs.", 900 + 120));
+    assert!(choices(&failed).1.unwrap().hangs);
     let (again, _, at) = press(LabIntent::Back);
-    assert_eq!((&*again.answers[0].text, at), ("Restart slurmdbd (tried)", 900));
-    let (fixed, entered, _) = press(LabIntent::Answer(1));
-    assert!(fixed.text.starts_with("Yes, ") && entered.last().unwrap().starts_with("sacct"));
-    assert_eq!(press(LabIntent::Next).0.rows, [["Your average score over 1 incident", "0.20"]]);
+    assert_eq!((choices(&again).0[0], at), ("Restart slurmdbd (tried)", 900));
+    let (fixed, ..) = press(LabIntent::Answer(1));
+    assert!(fixed.text.starts_with("Yes, ") && choices(&fixed).1.unwrap().output.contains("RUNNING"));
+    assert_eq!(press(LabIntent::Next).0.step, "lesson");
+    let scores = game.details_view(&world, &library).rows;
+    assert_eq!(scores.iter().map(|row| &*row[1]).collect::<Vec<_>>(), ["0.20", "0.20", "0.21", "0.25"]);
 }
 
 #[test]
@@ -126,35 +135,22 @@ fn a_repair_works_in_the_simulation_exactly_if_its_reply_says_so() {
 }
 
 #[test]
-fn a_tool_is_marked_once_its_command_has_run() {
-    let library = library();
-    let case = Arc::new(Case::new(&library.catalogue.all()[0], 7).unwrap());
-    let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
-    game.note_entered(" ssh dbd ps");
-    game.note_entered("hostname");
-    let tools = game.view(&world, &library).settings.into_iter().flat_map(|row| row.1);
-    assert_eq!(tools.filter(|tool| tool.is_used).map(|tool| tool.text).collect::<Vec<_>>(), ["Processes"]);
-}
-
-#[test]
 fn every_step_of_every_incident_fits_the_page() {
     let library = library();
     for incident in library.catalogue.all() {
         let case = Arc::new(Case::new(incident, 7).unwrap());
         let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
-        let hops = (0..incident.chain.len()).map(Step::Hop);
         let distractors = (0..incident.distractors.len()).map(Some).chain([None]).map(Step::Distractors);
         let repairs =
             (0..incident.repairs.as_ref().unwrap().options.len()).map(Some).chain([None]).map(Step::Repair);
         for step in [Step::Look, Step::Choose, Step::Verdict, Step::Lesson]
             .into_iter()
-            .chain(hops)
             .chain(distractors)
             .chain(repairs)
         {
             for cause in Component::all() {
                 (game.step, game.cause) = (step, Some(cause));
-                let view = game.view(&world, &library);
+                let view = game.view(&world);
                 assert_fits(&view);
                 if step == Step::Verdict {
                     let verdict = if cause == incident.cause() { "Yes, " } else { "No, " };
@@ -167,7 +163,7 @@ fn every_step_of_every_incident_fits_the_page() {
 
 #[test]
 fn the_card_offers_every_component_and_a_visit_repeats_no_incident() {
-    let offered: Vec<_> = card::CAUSES.iter().flat_map(|row| row.1).map(|cause| cause.1).collect();
+    let offered: Vec<_> = steps::CAUSES.iter().flat_map(|row| row.1).map(|cause| cause.1).collect();
     assert!(Component::all().iter().all(|component| offered.contains(component)));
     let mut library = library();
     let played: std::collections::BTreeSet<_> =

@@ -1,101 +1,130 @@
-//! Lines for the terminal that a button enters, for those who don't know the commands yet. They are the same in every incident.
-
-use std::sync::Arc;
+//! The checks that buttons run, for those who don't know the commands yet. Every incident offers the same ones.
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::node_name;
-use switchyard_incident::Case;
+use switchyard_actions::words::{node_name, thing_name};
 use switchyard_sim::World;
 
-use crate::lab::Control;
+/// A check's name and its command. In both, `{}` stands for a node or a job.
+pub(super) type Template = (&'static str, &'static str);
 
-/// A button's words and its line, in which `{}` is a node or a job.
-type Tools = &'static [(&'static str, &'static str)];
+pub(super) const NODE_STATES: Template = ("Node states", "sinfo");
+pub(super) const DRAIN_REASONS: Template = ("Drain reasons", "sinfo -R -o '%H %8N %E'");
+pub(super) const PENDING_JOBS: Template = ("Pending jobs", "squeue -t pending");
+pub(super) const TEST_JOB: Template = ("Submit a test job", "sbatch --wrap hostname");
+pub(super) const TEST_LAUNCH: Template = ("Test launch", "srun hostname");
+pub(super) const RECENT_JOBS: Template = ("Recent jobs", "sacct -S now-1minutes | tail -n 5");
+pub(super) const FAILED_JOBS: Template =
+    ("Failed jobs", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,state");
+const LIMITS: Template = ("Account limits", "sacctmgr show assoc");
+pub(super) const SLURMDBD: Template = ("slurmdbd status", "ssh dbd systemctl status slurmdbd");
+pub(super) const CONTROLLER_LOAD: Template = ("Controller load", "sdiag | grep -E 'Server thread|DBD'");
+pub(super) const CONTROLLER_ERRORS: Template = ("Controller errors", "ssh ctl journalctl -p err -n 20");
+const STATE_DIRECTORY: Template = ("State directory", "ssh ctl ls -ld /var/spool/slurmctld");
+pub(super) const DATABASE_LOG: Template = ("Database host log", "ssh dbd journalctl");
+const DATABASE_DISKS: Template = ("Database disks", "ssh dbd df -h");
+pub(super) const KERNEL_LOGS: Template = ("Kernel logs", "pdsh -a dmesg");
+pub(super) const SYSTEM_LOG: Template = ("System log on {}", "ssh {} journalctl");
+pub(super) const GPU_STATUS: Template = (
+    "GPU status on {}",
+    "ssh {} nvidia-smi --query-gpu=index,utilization.gpu,clocks.sm,ecc.errors.uncorrected.volatile.total --format=csv",
+);
+pub(super) const SLURMD: Template = ("slurmd on {}", "ssh {} systemctl status slurmd");
+pub(super) const UPTIME: Template = ("Uptime of {}", "ssh {} uptime");
+pub(super) const PING: Template = ("Ping {}", "ping {}");
+pub(super) const JOB_OUTPUT: Template = ("Output of job {}", "tail -n 8 slurm-{}.out");
+pub(super) const JOB_STATUS: Template = ("Status of job {}", "squeue -j {}");
 
-const SLURM: Tools = &[
-    ("Node states", "sinfo"),
-    ("Drain reasons", "sinfo -R -o '%H %N %E'"),
-    ("Pending jobs", "squeue -t pending"),
+const SLURM: &[Template] = &[NODE_STATES, DRAIN_REASONS, PENDING_JOBS, TEST_JOB, TEST_LAUNCH];
+const ACCOUNTING: &[Template] = &[RECENT_JOBS, FAILED_JOBS, LIMITS, SLURMDBD];
+const CONTROLLER: &[Template] = &[
+    CONTROLLER_LOAD,
+    CONTROLLER_ERRORS,
+    ("Node state changes", "ssh ctl journalctl | grep update_node"),
+    STATE_DIRECTORY,
+    ("Controller key", "ssh ctl sha256sum /etc/slurm/slurm.key"),
 ];
-const RECORDS: Tools = &[
-    ("Recent jobs", "sacct -S now-1minutes | tail -n 5"),
-    ("Failed jobs", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,exitcode"),
-    ("Account limits", "sacctmgr show assoc"),
+const DATABASE: &[Template] = &[
+    ("Database sessions", "ssh dbd mysqladmin processlist"),
+    ("Database processes", "ssh dbd ps"),
+    DATABASE_DISKS,
+    DATABASE_LOG,
 ];
-const CONTROLLER: Tools = &[
-    ("Threads and queues", "sdiag | grep -E 'Server thread|DBD'"),
-    ("Error log", "ssh ctl journalctl -p err -n 10"),
-    ("State directory", "ssh ctl ls -ld /var/spool/slurmctld"),
-    ("Key hash", "ssh ctl sha256sum /etc/slurm/slurm.key"),
-];
-const DATABASE: Tools = &[
-    ("Sessions", "ssh dbd mysqladmin processlist"),
-    ("Processes", "ssh dbd ps"),
-    ("Disks", "ssh dbd df -h"),
-    ("System log", "ssh dbd journalctl -n 10"),
-];
-const ALL_NODES: Tools = &[
-    ("Kernel logs", "pdsh -a dmesg"),
+const ALL_NODES: &[Template] = &[
+    KERNEL_LOGS,
     ("Port errors", "pdsh -a perfquery | grep Symbol | sort -k 2 | tail -n 4"),
-    ("Test launch", "srun hostname"),
-    ("Key hashes", "pdsh -a sha256sum /etc/slurm/slurm.key | awk '{print $2}' | uniq -c"),
+    ("Node keys", "pdsh -a sha256sum /etc/slurm/slurm.key | awk '{print $2}' | uniq -c"),
 ];
-const NODE: Tools = &[
-    (
-        "GPU status",
-        "ssh {} nvidia-smi --query-gpu=index,utilization.gpu,clocks.sm,ecc.errors.uncorrected.volatile.total --format=csv",
-    ),
-    ("System log", "ssh {} journalctl -n 10"),
-    ("Uptime", "ssh {} uptime"),
-    ("Port counters", "ssh {} perfquery"),
-    ("Ping", "ping {}"),
-    ("Key hash", "ssh {} sha256sum /etc/slurm/slurm.key"),
+const NODE: &[Template] = &[
+    SYSTEM_LOG,
+    GPU_STATUS,
+    SLURMD,
+    UPTIME,
+    ("Port counters on {}", "ssh {} perfquery"),
+    PING,
+    ("Key on {}", "ssh {} sha256sum /etc/slurm/slurm.key"),
 ];
-const JOB: Tools = &[("Job output", "tail -n 8 slurm-{}.out"), ("Job status", "squeue -j {}")];
-/// A row of the card has room for so many.
-const IN_A_ROW: usize = 4;
+const JOB: &[Template] = &[JOB_OUTPUT, JOB_STATUS];
+const GROUPS: [(&str, &[Template]); 5] = [
+    ("Slurm", SLURM),
+    ("Controller", CONTROLLER),
+    ("Accounting", ACCOUNTING),
+    ("Database", DATABASE),
+    ("All nodes", ALL_NODES),
+];
 
-fn filled(tools: Tools, name: &str) -> Vec<(&'static str, Intent)> {
-    tools.iter().map(|(words, line)| (*words, Intent::Enter(line.replace("{}", name).into()))).collect()
+/// A command with a name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tool {
+    pub name: String,
+    pub command: String,
 }
 
-/// For the card: those of the whole cluster, and those of the node and the job that the symptom names.
-pub(super) fn rows(case: &Case, entered: &[Arc<str>]) -> Vec<(String, Vec<Control>)> {
-    let (node, job, symptom) =
-        (&*case.target.node_name, case.target.job.to_string(), case.incident.symptom.to_lowercase());
-    let row = |label: &str, tools, name: &str| {
-        let control = |(words, intent)| Control {
-            leads_on: false,
-            is_used: matches!(&intent, Intent::Enter(line) if entered.iter().any(|known| **known == **line)),
-            ..Control::sending(words, intent)
+impl Tool {
+    pub fn intent(&self) -> Intent {
+        Intent::Enter(self.command.as_str().into())
+    }
+}
+
+pub(super) fn filled(templates: &[Template], subject: &str) -> Vec<Tool> {
+    let fill = |text: &str| text.replace("{}", subject);
+    templates.iter().map(|(name, command)| Tool { name: fill(name), command: fill(command) }).collect()
+}
+
+/// The name of the check that runs this command, even if it was typed.
+pub(super) fn name_of(command: &str) -> Option<String> {
+    GROUPS.iter().flat_map(|group| group.1).chain(NODE).chain(JOB).find_map(|(name, template)| {
+        let Some((before, after)) = template.split_once("{}") else {
+            return (*template == command).then(|| (*name).to_owned());
         };
-        (label.to_owned(), filled(tools, name).into_iter().take(IN_A_ROW).map(control).collect())
-    };
-    let all = [
-        ("Slurm", SLURM),
-        ("Controller", CONTROLLER),
-        ("Accounting", RECORDS),
-        ("Database", DATABASE),
-        ("All nodes", ALL_NODES),
-    ];
-    let mut rows: Vec<_> = all.map(|(label, tools)| row(label, tools, "")).into();
-    rows.extend(symptom.contains(node).then(|| row(node, NODE, node)));
-    rows.extend(symptom.contains(&format!("job {job}")).then(|| row(&format!("Job {job}"), JOB, &job)));
-    rows
+        let subject = command.strip_prefix(before)?.strip_suffix(after)?;
+        (subject.len() <= 8 && !subject.contains(' ')).then(|| name.replace("{}", subject))
+    })
 }
 
-/// For the inspector of a thing.
-pub fn of_thing(world: &World, thing: Thing) -> Vec<(&'static str, Intent)> {
+/// Every check under its heading, starting with those for the nodes and jobs among `subjects`.
+pub(super) fn groups(world: &World, subjects: &[Thing]) -> Vec<(String, Vec<Tool>)> {
+    let mut groups = Vec::new();
+    for (index, thing) in subjects.iter().enumerate() {
+        if matches!(thing, Thing::Node(_) | Thing::Job(_)) && !subjects[..index].contains(thing) {
+            groups.push((thing_name(world, *thing), of_thing(world, *thing)));
+        }
+    }
+    groups.extend(GROUPS.iter().map(|(heading, templates)| ((*heading).to_owned(), filled(templates, ""))));
+    groups
+}
+
+/// The checks for something in the scene.
+pub fn of_thing(world: &World, thing: Thing) -> Vec<Tool> {
     match thing {
         Thing::Node(node) | Thing::Slot(node, _) | Thing::Mig(node, _) => {
             filled(NODE, &node_name(world.fleet(), node))
         }
         Thing::Job(job) => filled(JOB, &job.to_string()),
         Thing::Replica(_) => filled(CONTROLLER, ""),
-        Thing::Accounting => [filled(&RECORDS[..1], ""), filled(DATABASE, "")].concat(),
-        Thing::Storage => [filled(&CONTROLLER[2..3], ""), filled(&DATABASE[2..3], "")].concat(),
-        Thing::Signal => [filled(&SLURM[2..], ""), filled(&RECORDS[2..], "")].concat(),
+        Thing::Accounting => filled(&[&[RECENT_JOBS], DATABASE].concat(), ""),
+        Thing::Storage => filled(&[STATE_DIRECTORY, DATABASE_DISKS], ""),
+        Thing::Signal => filled(&[PENDING_JOBS, LIMITS], ""),
         Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) | Thing::Part(_) => filled(ALL_NODES, ""),
     }
 }

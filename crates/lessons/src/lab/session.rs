@@ -170,6 +170,7 @@ impl Session {
             | LabIntent::CloseList
             | LabIntent::Open(_)
             | LabIntent::Incident
+            | LabIntent::Investigate(_)
             | LabIntent::Read(_)
             | LabIntent::ResetProgress
             | LabIntent::Leave => {

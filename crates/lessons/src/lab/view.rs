@@ -23,8 +23,6 @@ pub struct Control {
     pub is_main: bool,
     /// Whether it ends the step.
     pub leads_on: bool,
-    /// Whether it is a tool that the visitor has already run.
-    pub is_used: bool,
 }
 
 impl Control {
@@ -33,7 +31,7 @@ impl Control {
     }
 
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
-        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true, is_used: false }
+        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
     }
 }
 
@@ -70,6 +68,8 @@ pub struct LabView {
     /// Whether that answer was correct, if its question has a correct answer.
     pub verdict: Option<bool>,
     pub quiz: Option<Quiz>,
+    /// An incident's evidence, which takes most of the page.
+    pub investigation: Option<crate::incident::InvestigationView>,
     /// Heads of the table's columns after the first.
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,

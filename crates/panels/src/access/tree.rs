@@ -9,11 +9,13 @@ use switchyard_actions::intent::FullPage;
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 13] = [
+const REGIONS: [(&str, &str); 15] = [
     ("caption", "What is happening"),
     ("diagram", "Diagram"),
     ("verdict", "Your answer"),
     ("worksheet", "Lab"),
+    ("evidence", "Evidence"),
+    ("clues", "Your clues"),
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),
     ("metrics", "Metrics"),

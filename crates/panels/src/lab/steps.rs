@@ -76,7 +76,7 @@ fn step_id(view: &LabView) -> Id {
 
 /// The way out of a lab, and its title if there is room.
 pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
-    Control::new("Exit lab", Look::Quiet).sends(
+    Control::new(if view.investigation.is_some() { "Exit" } else { "Exit lab" }, Look::Quiet).sends(
         ui,
         take_right(&mut row, 72.0),
         Intent::Lab(LabIntent::Leave),

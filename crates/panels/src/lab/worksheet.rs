@@ -64,11 +64,9 @@ fn reading(html: &mut Html<'_>, sources: &[(String, String)]) -> Option<Element>
 
 fn setting(html: &mut Html<'_>, label: &str, options: &[Control]) -> Element {
     let buttons = options.iter().map(|option| {
-        let used = if option.is_used { " (used)" } else { "" };
         html.sends(text("button", &option.text), &option.intent)
-            .set("aria-label", format!("{label}: {}{used}", option.text))
+            .set("aria-label", format!("{label}: {}", option.text))
             .set("aria-pressed", option.is_main)
-            .set_some("data-used", option.is_used.then_some(""))
     });
     group("div.setting", [text("p.muted", label), group("div", buttons)])
 }

@@ -130,6 +130,8 @@ pub enum Shot {
     Logs,
     /// The racks from the first to the last of these, and nothing else.
     Racks(RackId, RackId),
+    /// One thing, from the front.
+    Close(Thing),
     /// The inside of the open node.
     Node(NodeId),
     /// The racks with the leaves and spines above them, for this job's traffic.

@@ -167,10 +167,10 @@ impl InspectorView {
             view.acts.push(command_act(world, Command::Repair(fault.clone())));
         }
         if world.has_hidden_faults() {
-            // Above a large terminal there is little room, and the tools matter more.
+            // The checks matter more than the facts.
             view.facts.truncate(2);
             let tools = incident::tools::of_thing(world, thing).into_iter();
-            (view.acts, view.limit) = (tools.map(|(words, intent)| act(intent, words)).collect(), None);
+            (view.acts, view.limit) = (tools.map(|tool| act(tool.intent(), &tool.name)).collect(), None);
         }
         view.fit_caption();
         Some(view)

@@ -2,8 +2,10 @@
 
 use glam::{Vec2, Vec3, vec3};
 use switchyard_actions::camera::{DISTANCE, View};
+use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 
+use super::clues::boxes_of;
 use super::control::{formation, row_pose};
 use super::drawer::{Drawer, WIDTH};
 use super::fabric::SwitchRows;
@@ -65,6 +67,7 @@ pub fn of_shot(scene: &SceneState, shot: Shot, free: Vec2, canvas_height: f32) -
         }
         Shot::Racks(first, last) => racks(scene, first, last, free, canvas_height),
         Shot::Node(_) if let Some(drawer) = Drawer::open(scene) => open_node(&drawer, free, canvas_height),
+        Shot::Close(thing) => close_up(scene, thing, free, canvas_height),
         Shot::Network(_) => network(scene, free, canvas_height),
         _ => home(scene, free, canvas_height),
     }
@@ -121,6 +124,24 @@ pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas
     }
     let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32;
     fit(&points, rack_scale(scene.racks.len()), (yaw, HOME_PITCH_DEG), free * 0.96, canvas_height)
+}
+
+/// The view of one thing from the front, with room for a label above it.
+fn close_up(scene: &SceneState, thing: Thing, free: Vec2, canvas_height: f32) -> View {
+    let boxes = boxes_of(scene, thing);
+    let Some(first) = boxes.first() else { return home(scene, free, canvas_height) };
+    let mut points: Vec<Vec3> = boxes.iter().flat_map(Bounds::corners).collect();
+    // What stands on the floor is easier to recognize with its neighbors.
+    let (yaw, share) = match thing {
+        Thing::Node(_) | Thing::Job(_) | Thing::Rack(_) => {
+            (first.pose.yaw.to_degrees(), Vec2::new(0.8, 0.62))
+        }
+        _ => {
+            points.extend([-0.55, 0.55].map(|x| first.pose.at + Vec3::X * x));
+            (0.0, Vec2::new(0.8, 0.5))
+        }
+    };
+    fit(&points, 1.0, (yaw, HOME_PITCH_DEG), free * share, canvas_height)
 }
 
 /// The view into an open node: from the side on a wide canvas, and along the drawer on an upright one.

@@ -1,0 +1,68 @@
+//! Replays the failure after the answer, with nothing hidden, while the picture follows it from hop to hop.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_engine::run_source::RunSource;
+use switchyard_incident::Component::{self, *};
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::World;
+
+use super::{Investigation, Replay, clue};
+use crate::lab::Effect;
+
+/// The replay starts this long before the fault.
+const LEAD_IN: SimDuration = SimDuration::from_secs(3);
+/// Each hop is on screen for about this many seconds.
+const SECS_PER_HOP: f64 = 2.5;
+
+impl Investigation {
+    /// Starts the run again, with its faults in the open.
+    pub(super) fn restart(&self) -> Vec<Effect> {
+        // Otherwise the healthy cluster would answer a command that still hangs in the terminal.
+        let clear = Effect::Send(Intent::Enter("clear".into()));
+        vec![clear, Effect::Start(Box::new(RunSource::incident(&self.case, false)))]
+    }
+
+    /// Ends a step's playback.
+    pub(super) fn stop(&mut self) -> Vec<Effect> {
+        self.replay = Replay::There;
+        vec![Effect::Play { speed: 1.0, until: SimTime::MAX }, Effect::Pause]
+    }
+
+    /// Plays each hop until the next one begins, and the last one until the report.
+    pub(super) fn update_replay(&mut self, page: &World) -> Vec<Effect> {
+        let from = SimTime::ZERO + self.case.fault_at().since(SimTime::ZERO + LEAD_IN);
+        if page.has_hidden_faults() || self.replay == Replay::Wanted && page.now() > from {
+            return self.restart();
+        }
+        if page.now() < from {
+            self.replay = Replay::Wanted;
+            return vec![Effect::Hurry(from)];
+        }
+        if page.now() >= self.case.reported_at() {
+            return self.stop();
+        }
+        let chain = &self.case.incident.chain;
+        let hop = chain.iter().rposition(|hop| self.case.fault_at() + hop.at <= page.now()).unwrap_or(0);
+        if std::mem::replace(&mut self.replay, Replay::Playing(hop)) == Replay::Playing(hop) {
+            return Vec::new();
+        }
+        let next = chain.iter().find(|next| next.at > chain[hop].at);
+        let until = next.map_or(self.case.reported_at(), |next| self.case.fault_at() + next.at);
+        self.look_at(self.thing_of(chain[hop].component, page));
+        vec![Effect::Play { speed: (until.since(page.now()).as_secs_f64() / SECS_PER_HOP).ceil(), until }]
+    }
+
+    /// What stands for a component in the scene. If the cause is unknown, pointing at anything new would blame it.
+    pub(super) fn thing_of(&self, component: Component, world: &World) -> Option<Thing> {
+        match component {
+            _ if self.case.incident.cause() == Unknown => self.start.subjects.first().copied(),
+            SharedStorage | StateDirectory => Some(Thing::Storage),
+            Database | Slurmdbd => Some(Thing::Accounting),
+            Slurmctld => clue::controller(world),
+            Scheduler | Configuration => Some(Thing::Signal),
+            Slurmd | GpuDevice | GpuDriver | Fabric => Some(Thing::Node(self.case.target.node)),
+            Network | Unknown => None,
+        }
+    }
+}

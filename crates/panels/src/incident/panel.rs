@@ -1,0 +1,105 @@
+//! What each step of an incident has above its cards: checks, causes, the chain of events, red herrings or repairs.
+
+use switchyard_actions::intent::{Intent, InvestigateIntent, Tab};
+use switchyard_actions::words::counted;
+use switchyard_lessons::incident::tools::Tool;
+use switchyard_lessons::incident::{Card, Finding, HopView, InvestigationView, Notebook, Panel};
+use switchyard_lessons::lab::Control;
+
+use super::cards::Cards;
+use super::clues::clue_button;
+use super::investigate;
+use crate::html::{Element, Html, group, text};
+
+pub(super) fn starting_checks(html: &mut Html<'_>, view: &InvestigationView) -> Element {
+    if view.checks.is_empty() {
+        return text("div.checks", "");
+    }
+    let checks = check_buttons(html, &view.checks, &view.notebook);
+    let more = html
+        .sends(text("button.quiet", "More checks"), &investigate(InvestigateIntent::MoreChecks))
+        .set("aria-expanded", matches!(view.panel, Panel::MoreChecks(_)));
+    group("div.checks", [text("p.muted", "Run a check"), checks, more])
+}
+
+fn check_buttons(html: &mut Html<'_>, checks: &[Tool], notebook: &Notebook) -> Element {
+    let buttons = checks.iter().map(|check| {
+        let has_run = notebook.has_run(&check.command);
+        html.sends(text("button.check", &check.name), &check.intent())
+            .set("title", &check.command)
+            .set_some("aria-label", has_run.then(|| format!("{} (done)", check.name)))
+            .set_some("data-done", has_run.then_some(""))
+    });
+    group("div.options", buttons)
+}
+
+fn options(html: &mut Html<'_>, label: &str, controls: &[Control]) -> Element {
+    let buttons = controls.iter().map(|control| {
+        html.sends(text("button", &control.text), &control.intent).set("aria-pressed", control.is_main)
+    });
+    group("div.options", buttons).set("role", "group").set("aria-label", label)
+}
+
+fn row(label: &str, buttons: Element) -> Element {
+    group("div.row", [text("p.muted", label), buttons])
+}
+
+pub(super) fn panel(html: &mut Html<'_>, cards: &mut Cards<'_>) -> Element {
+    let (view, mut parts) = (cards.view, Vec::new());
+    let notebook = &view.notebook;
+    match &view.panel {
+        Panel::None => return text("div.step", ""),
+        Panel::MoreChecks(groups) => {
+            let rows = groups.iter().map(|(label, checks)| row(label, check_buttons(html, checks, notebook)));
+            let tip = text("p.muted", "To get checks for another node, select it in the picture.");
+            parts.push(group("div.sheet", rows).with([tip]));
+        }
+        Panel::Causes(rows, meaning) => {
+            let rows = rows.iter().map(|(label, controls)| row(label, options(html, label, controls)));
+            parts.push(group("div.sheet", rows).with([text("p.meaning", *meaning).set("role", "status")]));
+        }
+        Panel::Verdict(reply, hops) => {
+            parts.extend(reply.as_ref().map(|(answer, why)| {
+                group(
+                    "div.verdict.wrong",
+                    [text("p.small", format!("Your answer: {answer}")), text("p", why)],
+                )
+            }));
+            parts.push(chain(html, hops, notebook));
+        }
+        Panel::Choices(label, controls, result) => {
+            parts.push(group("div.sheet", [text("h3", *label), options(html, label, controls)]));
+            parts.extend(result.as_ref().map(|card| cards.card(html, card)));
+        }
+    }
+    if view.checks.is_empty() && !notebook.cards.is_empty() {
+        parts.push(text("h3.muted", "Evidence from the investigation"));
+    }
+    group("div.step", parts)
+}
+
+fn chain(html: &mut Html<'_>, hops: &[HopView], notebook: &Notebook) -> Element {
+    let found = hops.iter().filter(|hop| matches!(hop.finding, Finding::Found(_))).count();
+    let title = match hops.iter().filter(|hop| hop.finding != Finding::NotVisible).count() {
+        0 => "What happened".to_owned(),
+        all => format!("You found {found} of {}", counted(all as u64, "key clue")),
+    };
+    let score = html.sends(text("button.quiet", "Score details"), &Intent::OpenTab(Tab::Events));
+    let items = hops.iter().map(|hop| {
+        let story = group("div", [text("b", &hop.title), text("p", &hop.text)]);
+        group("li", [text("samp.muted", &hop.time), story, finding(html, hop.finding, notebook)])
+            .set_some("aria-current", hop.is_current.then_some("step"))
+    });
+    group("div.sheet", [group("div.summary", [text("h3", title), score]), group("ol.chain", items)])
+}
+
+fn finding(html: &mut Html<'_>, finding: Finding, notebook: &Notebook) -> Element {
+    let (index, words) = match finding {
+        Finding::Found(index) => (index, "Found in"),
+        Finding::Overlooked(index) => (index, "Missed: you didn't pin it in"),
+        Finding::NotChecked(index) => (index, "Missed: it shows up in"),
+        Finding::NotVisible => return text("p.muted", "No check showed this at the time of your answer."),
+    };
+    let clue = &notebook.clues[index];
+    clue_button(html, index, clue, format!("{words} “{}”", notebook.card(clue.card).map_or("", Card::title)))
+}
