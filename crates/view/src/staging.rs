@@ -34,6 +34,8 @@ pub struct Staging {
     pub shows_pre_votes: bool,
     /// The nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
+    /// Whether one thing fills the picture.
+    pub is_close_up: bool,
 }
 
 /// What the visitor is paying attention to.
@@ -76,6 +78,7 @@ impl Staging {
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
+            is_close_up: matches!(focus.shot, Shot::Close(_)),
         }
     }
 }

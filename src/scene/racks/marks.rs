@@ -24,7 +24,8 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
         Health::Up => {}
         Health::Suspect => question(draw_list, &middle, 0.13 * scale, node.rack.bright),
         Health::Draining | Health::Drained => {
-            let foot = frame.moved(face.part(Vec2::new(-0.33, -0.5), Vec2::ZERO).point(0.14 * scale));
+            let (x, scale) = if node.rack.has_small_cones { (0.45, 0.42 * scale) } else { (-0.33, scale) };
+            let foot = frame.moved(face.part(Vec2::new(x, -0.5), Vec2::ZERO).point(0.14 * scale));
             cone(draw_list, &foot, scale, node.node.health == Health::Draining);
         }
         Health::Fenced => fence(draw_list, frame, face),

@@ -1,5 +1,7 @@
 //! Compares the student's pins with the evidence in the incident's file, for hints and for the verdict.
 
+use std::sync::Arc;
+
 use switchyard_incident::{Check, Component, Hop, Incident};
 use switchyard_sim::World;
 
@@ -52,8 +54,13 @@ fn checks_of<'a>(incident: &'a Incident, hop: &'a Hop) -> Vec<&'a Check> {
     hop.evidence.iter().chain(&hop.clues).chain(symptom).collect()
 }
 
-fn key_line(checks: &[&Check], card: &Card) -> Option<usize> {
-    checks.iter().find_map(|check| card.lines.iter().position(|line| shows(check, card, &line.printed)))
+/// The card and the line that match the earliest of `checks`.
+fn key_line(checks: &[&Check], cards: &[Arc<Card>]) -> Option<(Card, usize)> {
+    let mut pairs = checks.iter().flat_map(|check| cards.iter().map(move |card| (check, card)));
+    pairs.find_map(|(check, card)| {
+        let line = card.lines.iter().position(|line| shows(check, card, &line.printed))?;
+        Some((Card::clone(card), line))
+    })
 }
 
 impl Investigation {
@@ -64,25 +71,16 @@ impl Investigation {
 
     /// A card with a key line, and that line's index. It prefers the student's own cards, and then those that a button gives.
     fn search(&self, checks: &[&Check], world: &World) -> Option<(Card, usize)> {
-        let seen = self
-            .notebook
-            .cards
-            .iter()
-            .find_map(|card| key_line(checks, card).map(|line| (Card::clone(card), line)));
-        seen.or_else(|| {
-            let offered = tools::groups(world, &self.start.subjects).into_iter().flat_map(|group| group.1);
-            let commands =
-                offered.map(|tool| tool.command).chain(checks.iter().map(|check| check.run.clone()));
-            let cards: Vec<_> = commands.map(|command| Card::run(world, &command)).collect();
-            checks.iter().find_map(|check| {
-                cards.iter().find_map(|card| key_line(&[check], card).map(|line| (card.clone(), line)))
-            })
-        })
+        let run = |command: &str| Arc::new(Card::run(world, command));
+        let offered = tools::groups(world, &self.start.subjects).into_iter().flat_map(|group| group.1);
+        key_line(checks, &self.notebook.cards)
+            .or_else(|| key_line(checks, &offered.map(|tool| run(&tool.command)).collect::<Vec<_>>()))
+            .or_else(|| key_line(checks, &checks.iter().map(|check| run(&check.run)).collect::<Vec<_>>()))
     }
 
     /// Marks the pins that are key clues, and adds one for each hop that has none.
     pub(super) fn grade_clues(&mut self, world: &World) {
-        let (case, own_cards) = (self.case.clone(), self.notebook.added);
+        let (case, own_cards) = (Arc::clone(&self.case), self.notebook.added);
         for hop in &case.incident.chain {
             let checks = checks_of(&case.incident, hop);
             let mut finding = None;
@@ -121,7 +119,10 @@ impl Investigation {
         };
         if self.notebook.card(card.id).is_none() {
             let check = Tool { name: card.title().to_owned(), command: card.command };
-            return Hint { check: Some(check), ..hint("This check has a clue that you haven't seen yet.") };
+            return Hint {
+                check: Some(check),
+                ..hint("There is a clue that you haven't seen yet. Try this check:")
+            };
         }
         if self.hinted_line.replace((card.id, line)) == Some((card.id, line)) {
             self.reveal(Place::Line(card.id, line));

@@ -85,15 +85,17 @@ fn shortened(text: &str) -> String {
 /// Returns the lines, and how many didn't fit.
 fn collapse(output: &str, host: Option<&str>) -> (Vec<Line>, usize) {
     let (mut lines, mut omitted) = (Vec::<Line>::new(), 0);
-    for printed in output.lines().filter(|line| !line.trim().is_empty()).map(shortened) {
-        let (time, text) = split_time(printed.trim_end(), host);
+    let all = output.lines().filter(|line| !line.trim().is_empty());
+    let indent = all.clone().map(|line| line.len() - line.trim_start_matches(' ').len()).min().unwrap_or(0);
+    for printed in all {
+        let (time, text) = split_time(&shortened(printed[indent..].trim_end()), host);
         // A log message may recur between others. In a table or a series of measurements, the order matters.
         let reach =
             if !time.is_empty() && text.contains(": ") { MOST_LINES } else { usize::from(omitted == 0) };
         if let Some(same) = lines.iter_mut().rev().take(reach).find(|line| line.text == text) {
             same.times.push(time);
         } else if lines.len() < MOST_LINES {
-            lines.push(Line { printed, text, times: vec![time] });
+            lines.push(Line { printed: shortened(printed), text, times: vec![time] });
         } else {
             omitted += 1;
         }

@@ -7,7 +7,7 @@ use switchyard_incident::Component::{self, *};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
-use super::{Investigation, Replay, clue};
+use super::{Finding, Investigation, Replay, clue};
 use crate::lab::Effect;
 
 /// The replay starts this long before the fault.
@@ -40,6 +40,7 @@ impl Investigation {
             return vec![Effect::Hurry(from)];
         }
         if page.now() >= self.case.reported_at() {
+            self.look_at_hop(0, page);
             return self.stop();
         }
         let chain = &self.case.incident.chain;
@@ -49,8 +50,18 @@ impl Investigation {
         }
         let next = chain.iter().find(|next| next.at > chain[hop].at);
         let until = next.map_or(self.case.reported_at(), |next| self.case.fault_at() + next.at);
-        self.look_at(self.thing_of(chain[hop].component, page));
+        self.look_at_hop(hop, page);
         vec![Effect::Play { speed: (until.since(page.now()).as_secs_f64() / SECS_PER_HOP).ceil(), until }]
+    }
+
+    /// Turns the picture to the hop's clue, or to its component if it has none.
+    fn look_at_hop(&mut self, hop: usize, page: &World) {
+        self.look_at(match self.findings[hop] {
+            Finding::Found(clue) | Finding::Overlooked(clue) | Finding::NotChecked(clue) => {
+                self.notebook.clues[clue].thing
+            }
+            Finding::NotVisible => self.thing_of(self.case.incident.chain[hop].component, page),
+        });
     }
 
     /// What stands for a component in the scene. If the cause is unknown, pointing at anything new would blame it.

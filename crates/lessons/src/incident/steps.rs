@@ -103,7 +103,8 @@ impl Investigation {
                     let back = Control::new("Jump to the report", LabIntent::Back);
                     ("The problem hasn't been reported yet, so checks may not show anything.", back)
                 });
-                ("look", format!("{} A colleague:  “{}”", self.start.question, incident.symptom))
+                let verb = if incident.symptom.ends_with('?') { " asks" } else { "" };
+                ("look", format!("{} A colleague{verb}:  “{}”", self.start.question, incident.symptom))
             }
             Step::Choose => {
                 view.buttons.extend(self.cause.map(|_| next("Submit answer")));

@@ -16,10 +16,14 @@ pub(super) const TEST_LAUNCH: Template = ("Test launch", "srun hostname");
 pub(super) const RECENT_JOBS: Template = ("Recent jobs", "sacct -S now-1minutes | tail -n 5");
 pub(super) const FAILED_JOBS: Template =
     ("Failed jobs", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,state");
+const COMPLETED_JOBS: Template = (
+    "Completed jobs by node",
+    "sacct -n -s completed -S 00:00 -E now -o nodelist | sort | uniq -c | sort -rn | head -n 5",
+);
 const LIMITS: Template = ("Account limits", "sacctmgr show assoc");
 pub(super) const SLURMDBD: Template = ("slurmdbd status", "ssh dbd systemctl status slurmdbd");
 pub(super) const CONTROLLER_LOAD: Template = ("Controller load", "sdiag | grep -E 'Server thread|DBD'");
-pub(super) const CONTROLLER_ERRORS: Template = ("Controller errors", "ssh ctl journalctl -p err -n 20");
+pub(super) const CONTROLLER_ERRORS: Template = ("Controller errors", "ssh ctl journalctl -p err -n 10");
 const STATE_DIRECTORY: Template = ("State directory", "ssh ctl ls -ld /var/spool/slurmctld");
 pub(super) const DATABASE_LOG: Template = ("Database host log", "ssh dbd journalctl");
 const DATABASE_DISKS: Template = ("Database disks", "ssh dbd df -h");
@@ -36,11 +40,11 @@ pub(super) const JOB_OUTPUT: Template = ("Output of job {}", "tail -n 8 slurm-{}
 pub(super) const JOB_STATUS: Template = ("Status of job {}", "squeue -j {}");
 
 const SLURM: &[Template] = &[NODE_STATES, DRAIN_REASONS, PENDING_JOBS, TEST_JOB, TEST_LAUNCH];
-const ACCOUNTING: &[Template] = &[RECENT_JOBS, FAILED_JOBS, LIMITS, SLURMDBD];
+const ACCOUNTING: &[Template] = &[RECENT_JOBS, FAILED_JOBS, COMPLETED_JOBS, LIMITS, SLURMDBD];
 const CONTROLLER: &[Template] = &[
     CONTROLLER_LOAD,
     CONTROLLER_ERRORS,
-    ("Node state changes", "ssh ctl journalctl | grep update_node"),
+    ("Node state changes", "ssh ctl journalctl | grep -E 'update_node|Nodes'"),
     STATE_DIRECTORY,
     ("Controller key", "ssh ctl sha256sum /etc/slurm/slurm.key"),
 ];

@@ -32,7 +32,7 @@ impl CluePlaces {
         let point = |bounds: &Bounds, share: Vec3| sight.point(bounds.pose.world(bounds.size * share));
         let pin = |thing: Option<Thing>| match (thing, thing.and_then(|thing| boxes_of(scene, thing).pop())) {
             // A node's own pins stay clear of its GPUs.
-            (Some(Thing::Node(_)), Some(bounds)) => point(&bounds, vec3(-0.42, 0.04, 0.5)),
+            (Some(Thing::Node(_)), Some(bounds)) => point(&bounds, vec3(-0.47, 0.1, 0.5)),
             (_, Some(bounds)) => point(&bounds, vec3(0.0, 0.5, 0.5)),
             // A pin on the whole cluster is above the racks, and is left out of close-ups.
             _ if view.subject.as_ref().is_some_and(|subject| Some(subject.0) != thing) => None,
