@@ -90,6 +90,7 @@ fn subject(world: &World, command: &str, line: &str) -> Option<Thing> {
     match host_and_program(command) {
         _ if let Some(job) = job => Some(Thing::Job(JobId(job.into()))),
         _ if ["storage", "/var/spool"].iter().any(|word| line.contains(word)) => Some(Thing::Storage),
+        (_, "df") => Some(Thing::Storage),
         (Some("dbd"), _) | (_, "sacct" | "sacctmgr" | "sreport") => Some(Thing::Accounting),
         (Some("ctl"), _) | (_, "sdiag" | "scontrol" | "sbatch" | "srun") => controller(world),
         (_, "squeue" | "sprio") => Some(Thing::Signal),

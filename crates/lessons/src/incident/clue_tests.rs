@@ -103,12 +103,6 @@ fn hints_lead_to_every_key_clue_without_typing() {
         }
         assert!(game.next_hint(&world).text.starts_with("There are no more"), "{}", incident.id);
         game.grade_clues(&world);
-        println!(
-            "{} {} {:?}",
-            incident.id,
-            game.start.question,
-            game.notebook.clues.iter().map(|c| (&c.title, &c.source, c.thing)).collect::<Vec<_>>()
-        );
         let is_found = |finding: &Finding| matches!(finding, Finding::Found(_));
         assert!(game.findings.iter().all(is_found), "{}: {:?}", incident.id, game.findings);
     }
