@@ -11,8 +11,8 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session};
-use switchyard_link::Base;
+use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name};
+use switchyard_link::{Base, Display};
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
 use switchyard_view::announce::Topic;
@@ -155,7 +155,8 @@ impl Labs {
 
     /// A link has put its run on the page, perhaps that of a lab.
     pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
-        let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "from the link" }.to_owned();
+        let name =
+            if let Some((Base::Lab(name), _)) = &lab { base_name(name) } else { "from the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
         self.investigation = None;
         (self.last, self.wanted) = (lab.or(self.last.take()), None);
@@ -169,14 +170,13 @@ impl Labs {
         self.investigation = Some((Investigation::new(case), run));
     }
 
-    fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
+    fn begin(&mut self, name: &str, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
         let session = lab.and_then(Session::new);
         if let Ok(lab) = session.as_ref().map(Session::lab) {
-            let base =
-                if is_dropped { Base::LabFile(Arc::clone(&lab)) } else { Base::Lab(name.as_str().into()) };
+            let base = if is_dropped { Base::LabFile(Arc::clone(&lab)) } else { Base::Lab(name.into()) };
             self.last = Some((base, lab));
         }
-        self.play(name, session);
+        self.play(base_name(name).to_owned(), session);
     }
 
     fn play(&mut self, name: String, session: Result<Session, String>) {
@@ -247,7 +247,7 @@ impl Labs {
         } else if let Some(name) =
             self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
         {
-            self.begin(name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
+            self.begin(&name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
         }
     }
 
@@ -297,7 +297,7 @@ fn take_input(
     }
     for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
         if !Incident::is_incident(bytes) {
-            labs.begin(name.to_string(), Lab::read(bytes).map(Arc::new), true);
+            labs.begin(name, Lab::read(bytes).map(Arc::new), true);
             redraw.wake();
             continue;
         }
@@ -342,8 +342,14 @@ fn take_input(
             {
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
+                simulation.scene_builder.colour_by(Display::COLOURS);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
+            }
+            (LabMessage::Intent(LabIntent::ShareRound), Some(current))
+                if let Some((base, _)) = &labs.last =>
+            {
+                crate::link::share_round(&browser, base, &current.session);
             }
             (LabMessage::Restart, _) if opener.restart_figure() => {}
             (LabMessage::Restart, Some(current)) => {
@@ -378,7 +384,10 @@ fn direct(
     let (labs, world) = (&mut *labs, simulation.world());
     // What the previous lab opened and typed would be taken for part of this one.
     if labs.current.as_ref().is_some_and(|current| current.run.is_none()) {
-        intents.write_batch([Intent::CloseDetails, Intent::Enter("clear".into())].map(IntentMessage));
+        intents.write_batch(
+            [Intent::CloseDetails, Intent::ColourBy(Display::COLOURS), Intent::Enter("clear".into())]
+                .map(IntentMessage),
+        );
     }
     let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
         (Some(current), _) => match current.session.update(world) {
@@ -424,7 +433,16 @@ fn show(
     mut redraw: ResMut<RedrawState>,
 ) {
     let Labs {
-        current, investigation, incidents, view: shown, list, wanted, problem, is_problem_told, ..
+        current,
+        investigation,
+        incidents,
+        view: shown,
+        list,
+        last,
+        wanted,
+        problem,
+        is_problem_told,
+        ..
     } = &mut *labs;
     if let Some(problem) = problem
         && !std::mem::replace(is_problem_told, true)
@@ -433,12 +451,17 @@ fn show(
     }
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
+        // A teacher's own lab keeps its order, which answers such as "Both of these" depend on.
+        if let Some((Base::Lab(name), _)) = last {
+            view.shuffle_answers();
+            view.offer_latest_edition(name);
+        }
         list.place(&current.name, wanted.is_some(), &mut view);
         if view.task.as_ref().is_some_and(|task| task.is_own) && scripting.state.is_met() {
             view.meet_challenge();
         }
-        // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
-        if view.is_last && browser.is_assigned(&current.session.lab().text) {
+        // An assignment's bar leads to its own next lab, and another edition wouldn't count.
+        if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
         // The position may only be known after the last step has begun, when a link leads there.

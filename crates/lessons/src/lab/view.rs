@@ -30,6 +30,11 @@ impl Control {
         Control::sending(text, Intent::Lab(intent))
     }
 
+    /// A control that doesn't end the step.
+    pub(crate) fn staying(text: &str, intent: LabIntent) -> Self {
+        Control { leads_on: false, ..Control::new(text, intent) }
+    }
+
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
         Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
     }
@@ -70,6 +75,9 @@ pub struct LabView {
     pub quiz: Option<Quiz>,
     /// An incident's evidence, which takes most of the page.
     pub investigation: Option<crate::incident::InvestigationView>,
+    pub board: Option<super::BoardView>,
+    /// The buttons of an open board, which replace the playback controls.
+    pub tools: Vec<Control>,
     /// Heads of the table's columns after the first.
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,
@@ -100,6 +108,9 @@ pub struct LabView {
     pub note: Option<(&'static str, Control)>,
     pub can_go_back: bool,
     pub is_last: bool,
+    pub phrases: super::Phrases,
+    /// The number of the step, starting at 1, and how many there are.
+    pub step_number: Option<(usize, usize)>,
     /// Whether the terminal should get more room.
     pub needs_terminal: bool,
 }
@@ -110,6 +121,17 @@ impl LabView {
         let mut ends = self.text.char_indices().map(|(at, mark)| at + mark.len_utf8());
         let end = ends.find(|at| is_between_sentences(&self.text[..*at], &self.text[*at..]));
         end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
+    }
+
+    /// Puts a new headline before the text.
+    pub(super) fn lead_with(&mut self, headline: Option<&String>) {
+        if let Some(headline) = headline {
+            self.text = format!("{headline} {}", self.text);
+        }
+    }
+
+    pub fn has_open_board(&self) -> bool {
+        self.board.as_ref().is_some_and(|board| board.is_open)
     }
 
     /// What a screen reader announces after `before`: a new step or text, a goal that was met, or the note.
@@ -123,7 +145,12 @@ impl LabView {
             return Some(self.reply.as_ref().map_or_else(
                 || self.text.clone(),
                 |(answer, reply)| {
-                    format!("{} Your answer: {}. {reply}", self.text, answer.trim_end_matches('.'))
+                    format!(
+                        "{} {}: {}. {reply}",
+                        self.text,
+                        self.phrases.get("Your answer"),
+                        answer.trim_end_matches('.')
+                    )
                 },
             ));
         };
@@ -190,19 +217,22 @@ impl Player {
             frame: step.frame,
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),
+            phrases: self.lab.phrases.clone(),
+            step_number: Some(self.step_number()),
             needs_terminal: self.lab.large_terminal,
             progress: step.run.as_ref().map(|_| 0.0),
             ..LabView::default()
         };
         for (control, answer) in view.answers.iter_mut().zip(&step.answers) {
             if self.was_tried(answer) {
-                control.text += " (tried)";
+                control.text = format!("{} ({})", control.text, self.lab.phrases.get("tried"));
             }
         }
         self.add_question(facts, &mut view);
         self.add_second_column(&mut view);
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
+        self.add_board(world, &mut view);
         view
     }
 
@@ -215,6 +245,17 @@ impl Player {
             goals.push(tuning.goal(trial));
         }
         goals
+    }
+
+    /// Counts the steps that wait for the visitor, except for those that lead back to another try, and the closing reply.
+    fn step_number(&self) -> (usize, usize) {
+        let is_counted = |&index: &usize| {
+            let step = &self.lab.steps[index];
+            let leads_back =
+                step.buttons.iter().any(|button| self.target_of(button).is_some_and(|target| target < index));
+            index == 0 || step.run.is_none() && !leads_back && self.lab.question_index() != Some(index - 1)
+        };
+        ((0..=self.index).filter(is_counted).count(), (0..self.lab.steps.len()).filter(is_counted).count())
     }
 
     /// The index of the step that a button names with `then`.
