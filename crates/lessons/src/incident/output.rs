@@ -24,8 +24,8 @@ pub struct Card {
     pub lines: Vec<Line>,
     /// How many more lines there were.
     pub omitted: usize,
-    /// Whether it has columns, which wrapping would scramble.
-    pub is_table: bool,
+    /// Whether it has columns, and so probably starts with their headings.
+    pub(super) is_table: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -42,10 +42,7 @@ impl Cards<'_> {
             text("span.small", clock(card.ran_at)),
             self.copy_button(html, card),
         ]);
-        let lines = group("ul", (0..card.lines.len()).map(|index| self.line(html, card, index)));
-        // A table may scroll sideways, so the keyboard has to reach it even when it has no buttons.
-        let lines = group(if card.is_table { "div.lines.table" } else { "div.lines" }, [lines])
-            .set_some("tabindex", (card.is_table && self.view.is_answered).then_some(0));
+        let lines = group("ul.lines", (0..card.lines.len()).map(|index| self.line(html, card, index)));
         let omitted = (card.omitted > 0).then(|| {
             let count = counted(card.omitted as u64, "more line");
             text(
