@@ -42,6 +42,14 @@ fn the_same_symptom_starts_the_same_way_whatever_its_cause() {
 }
 
 #[test]
+fn a_table_loses_its_borders_unless_they_are_all_there_is() {
+    let world = start(2).1;
+    let lines = |pipe| Card::run(&world, &format!("ssh dbd mysqladmin processlist{pipe}")).lines;
+    assert!(lines("")[0].text.ends_with("| Info"));
+    assert_eq!((lines("").len(), lines(" | head -n 1").len()), (4, 1));
+}
+
+#[test]
 fn repeated_log_messages_collapse() {
     let card = Card::run(&start(9).1, "ssh n16 journalctl");
     assert_eq!(card.title(), "System log on n16");

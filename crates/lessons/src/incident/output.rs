@@ -85,10 +85,15 @@ fn shortened(text: &str) -> String {
 /// Returns the lines, and how many didn't fit.
 fn collapse(output: &str, host: Option<&str>) -> (Vec<Line>, usize) {
     let (mut lines, mut omitted) = (Vec::<Line>::new(), 0);
-    let all = output.lines().filter(|line| !line.trim().is_empty());
+    // A table's borders say nothing, and take several rows when they wrap.
+    let is_border = |line: &str| line.bytes().all(|c| b"+-=| ".contains(&c));
+    let has_content = output.lines().any(|line| !is_border(line.trim()));
+    let all = output
+        .lines()
+        .filter(|line| if has_content { !is_border(line.trim()) } else { !line.trim().is_empty() });
     let indent = all.clone().map(|line| line.len() - line.trim_start_matches(' ').len()).min().unwrap_or(0);
     for printed in all {
-        let (time, text) = split_time(&shortened(printed[indent..].trim_end()), host);
+        let (time, text) = split_time(&shortened(printed[indent..].trim_end_matches(" |").trim_end()), host);
         // A log message may recur between others. In a table or a series of measurements, the order matters.
         let reach =
             if !time.is_empty() && text.contains(": ") { MOST_LINES } else { usize::from(omitted == 0) };
