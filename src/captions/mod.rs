@@ -286,6 +286,10 @@ fn lab_step(lab: &LabView, world: &switchyard_sim::World, playing: bool) -> Capt
     if let Some(Diagram::Demand(_)) = lab.diagram {
         return Caption { focus: Focus::of_service(world), ..Caption::of_lab(lab) };
     }
+    if let Some((thing, _)) = lab.investigation.as_ref().and_then(|view| view.subject.as_ref()) {
+        let focus = Focus { shot: Shot::Close(*thing), subjects: vec![*thing], ..Focus::default() };
+        return Caption { focus, ..Caption::of_lab(lab) };
+    }
     let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
     Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }

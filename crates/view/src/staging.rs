@@ -36,6 +36,8 @@ pub struct Staging {
     /// The nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
     pub pinned_job: Option<JobId>,
+    /// Whether one thing fills the picture.
+    pub is_close_up: bool,
 }
 
 /// What the visitor is paying attention to.
@@ -78,11 +80,13 @@ impl Staging {
                 || hides(ScenePart::Queue)
                 || lab.is_some_and(|lab| lab.board.is_some()),
             shows_services: shows_all
+                || lab.is_some_and(|lab| lab.investigation.is_some())
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
             pinned_job: focus.pinned_job,
+            is_close_up: matches!(focus.shot, Shot::Close(_)),
         }
     }
 }

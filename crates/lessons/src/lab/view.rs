@@ -23,8 +23,6 @@ pub struct Control {
     pub is_main: bool,
     /// Whether it ends the step.
     pub leads_on: bool,
-    /// Whether it is a tool that the visitor has already run.
-    pub is_used: bool,
 }
 
 impl Control {
@@ -38,7 +36,7 @@ impl Control {
     }
 
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
-        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true, is_used: false }
+        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
     }
 }
 
@@ -75,6 +73,8 @@ pub struct LabView {
     /// Whether that answer was correct, if its question has a correct answer.
     pub verdict: Option<bool>,
     pub quiz: Option<Quiz>,
+    /// An incident's evidence, which takes most of the page.
+    pub investigation: Option<crate::incident::InvestigationView>,
     pub board: Option<super::BoardView>,
     /// The buttons of an open board, which replace the playback controls.
     pub tools: Vec<Control>,

@@ -91,7 +91,8 @@ fn step_id(view: &LabView) -> Id {
 
 /// The way out of a lab, and its title if there is room.
 pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
-    Control::new(view.phrases.get("Exit lab"), Look::Quiet).sends(
+    let label = if view.investigation.is_some() { "Exit" } else { view.phrases.get("Exit lab") };
+    Control::new(label, Look::Quiet).sends(
         ui,
         take_right(&mut row, 72.0),
         Intent::Lab(LabIntent::Leave),
