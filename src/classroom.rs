@@ -1,7 +1,7 @@
 //! Connects the app to the teacher's and the student's dialogs, which are HTML: see `web/shell/classroom/`.
 
 use bevy::prelude::*;
-use switchyard_lessons::lab::Move;
+use switchyard_lessons::lab::{Move, Session, Task};
 use switchyard_link::write_moves;
 
 use crate::app::AppSystems;
@@ -13,21 +13,38 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, tell_shell.in_set(AppSystems::Publish));
 }
 
+/// The challenge of the current step. In an assignment, it starts with the student's best script from earlier attempts.
+pub(crate) fn task(session: &Session, browser: &Browser) -> Option<Task> {
+    let mut task = session.task()?;
+    if !task.is_own
+        && let Some(script) = browser.assigned_script(&session.lab().text, &task.step)
+    {
+        task.script = script.into();
+    }
+    Some(task)
+}
+
 fn tell_shell(
     (labs, simulation): (Res<Labs>, Res<Simulation>),
     browser: Res<Browser>,
-    mut told: Local<Vec<Move>>,
+    mut told: Local<(u64, Vec<Move>)>,
 ) {
-    let Some(session) =
-        labs.session(simulation.run).filter(|session| session.is_ready() && *told != session.path())
+    let Some(session) = labs
+        .session(simulation.run)
+        .filter(|session| session.is_ready() && (told.0, &*told.1) != (simulation.run, session.path()))
     else {
         return;
     };
-    *told = session.path().to_vec();
+    *told = (simulation.run, session.path().to_vec());
     let lab = session.lab();
     // A link can open a lab with another seed or policy, and a submission couldn't replay that.
     if simulation.source.scenario == lab.source().scenario {
-        let is_finished = labs.view().is_some_and(|view| view.is_last);
-        browser.run(Command::RecordMoves { lab_file: &lab.text, moves: write_moves(&told), is_finished });
+        let (step, is_finished) = (session.step_id(), labs.view().is_some_and(|view| view.is_last));
+        browser.run(Command::RecordMoves {
+            lab_file: &lab.text,
+            moves: write_moves(&told.1),
+            step,
+            is_finished,
+        });
     }
 }

@@ -52,7 +52,7 @@ fn update(
     if simulation.is_placeholder || !labs.is_settled(simulation.run) {
         return;
     }
-    let task = labs.session(simulation.run).and_then(switchyard_lessons::lab::Session::task);
+    let task = labs.session(simulation.run).and_then(|session| crate::classroom::task(session, &browser));
     let is_open = page.0.open_tab() == Some(Tab::Script);
     let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
     let setting = Setting { run, source, world, task: task.as_ref(), is_open };

@@ -33,6 +33,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "frames": web.frames,
     "drawing": web.drawing,
     "what-if": web.what_if,
+    "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),
     "hero": partial(web.results_of, "hero"),
     "builds": builds.cold_builds,

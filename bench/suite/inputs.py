@@ -57,6 +57,7 @@ GENERATORS: dict[str, Callable[[Path], object]] = {
     "kai.json": printed_by("large-dump.py", "kai"),
     "sacct.txt": lambda path: run([examples() / "parse_speed", "make", path, "200"]),
     "submissions": lambda path: run([examples() / "hand_ins", path]),
+    "script-submissions": lambda path: run([examples() / "hand_ins", path, "--scripts"]),
 }
 
 

@@ -7,7 +7,7 @@ import shutil
 import zipfile
 from pathlib import Path
 
-from .inputs import examples
+from .inputs import examples, resolve
 from .process import ROOT, TARGET, Missing, build, program, run
 from .table import Table, parse
 
@@ -78,6 +78,17 @@ def what_if() -> Table:
     table = Table("Measure", "Seconds")
     for name, key in [("First answer", "first_answer_s"), ("Final answer", "final_answer_s")]:
         table.add(name, [f"{result[key]:.1f}"])
+    return table
+
+
+def submissions() -> Table:
+    manifest()
+    table = Table("200 submissions", "Seconds")
+    for name, folder in [
+        ("Four labs", "submissions"),
+        ("Three labs and Write a scheduler", "script-submissions"),
+    ]:
+        table.add(name, [in_browser("submissions", resolve(folder)).strip()])
     return table
 
 

@@ -57,6 +57,8 @@ pub(crate) trait Platform: Send + Sync {
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8>;
     /// Whether the lab with this file is part of the open assignment.
     fn is_assigned(&self, lab_file: &str) -> bool;
+    /// The student's best script so far for this step of an assigned lab.
+    fn assigned_script(&self, lab_file: &str, step: &str) -> Option<String>;
 
     /// The host page's next request.
     fn take_host_request(&self) -> Option<String>;
@@ -163,6 +165,7 @@ pub(crate) enum Command<'a> {
     RecordMoves {
         lab_file: &'a str,
         moves: Vec<String>,
+        step: &'a str,
         is_finished: bool,
     },
 

@@ -127,6 +127,10 @@ impl Platform for FakeBrowser {
         String::new()
     }
 
+    fn assigned_script(&self, _: &str, _: &str) -> Option<String> {
+        None
+    }
+
     fn is_assigned(&self, _: &str) -> bool {
         false
     }

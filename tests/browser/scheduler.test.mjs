@@ -136,12 +136,21 @@ test('a student hands in a script, and the gradebook scores it', async (t) => {
   await page.getByText('Challenge met').waitFor();
   await visited.locate('Next');
 
+  await visited.act({ lab: { script: 'fn priority(job) { 0 }' } });
+  await page.waitForFunction(() => Object.values(localStorage).join().includes('{ 0 }'));
   await click('Show assignment');
+  await page.getByText('Your score: 1 of 4').waitFor();
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=own-scheduler.1&path=n'));
+  await visited.until('another try starts with the best script', (state) => Object(state).script.given.text === SHORTEST);
+  await click('Show assignment');
+  await page.getByLabel('Student ID').fill('s1');
   await page.getByLabel('Your name').fill('Ada');
   const [file] = await Promise.all([page.waitForEvent('download'), click('Download submission')]);
   const buffer = await readFile(await file.path());
   assert.ok(buffer.includes(SHORTEST));
   await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer });
+  await click('All files');
   const row = page.locator('#classroom tr:has(td)');
   assert.match(await row.innerText(), /Ada\s+Write a scheduler\s+verified\s+started\s+1\s.*1 of 3\s+mean-wait: met/s);
   assertNoErrors(visited);

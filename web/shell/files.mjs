@@ -1,6 +1,7 @@
 // Files from the visitor: dropped on the page or picked. The app gets a name and the bytes; what they mean is its business.
 
-import { collect as collectHandIns, hasHandIn, MOST_HAND_INS } from './classroom/collect.mjs';
+import { collect as collectHandIns, isClassOpen } from './classroom/collect.mjs';
+import { hasHandIn, MOST_HAND_INS } from './classroom/uploads.mjs';
 import { element, find } from './elements.mjs';
 import { whenReady } from './loading.mjs';
 import { notify } from './notice.mjs';
@@ -58,7 +59,8 @@ function onDrag(event) {
 /** @param {DragEvent} event */
 function onDrop(event) {
   veil.hidden = true;
-  if (!carriesFiles(event)) return;
+  // A dialog may have taken the files.
+  if (!carriesFiles(event) || event.defaultPrevented) return;
   event.preventDefault();
   // The items are gone after this event.
   const items = [...event.dataTransfer.items].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
@@ -127,7 +129,7 @@ function open(list) {
 async function deliver(files) {
   const bytes = files.reduce((sum, { file }) => sum + (file.size > MOST_BYTES ? 0 : file.size), 0);
   if (files.length === 0) return notify('That folder is empty.');
-  if (await hasHandIn(files)) return collectHandIns(files);
+  if (isClassOpen() || await hasHandIn(files)) return collectHandIns(files);
   if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`You can open up to ${MOST_FILES} files and 512 MB at a time. Select fewer files.`);
   const huge = files.find(({ file }) => file.size > MOST_BYTES);
   if (huge) {

@@ -1,5 +1,6 @@
 // The browser's address bar, title and history. src/link/history.rs decides what gets an entry.
 
+import { withAssignment } from './classroom/address.mjs';
 import { fragmentOf, hasStarted } from './link.mjs';
 import { notify } from './notice.mjs';
 import { options } from './options.mjs';
@@ -37,7 +38,7 @@ export function pushAddress(fragment) {
 function write(method, fragment) {
   // A frame shares its history with its host, which may also rely on the address that it gave.
   if (options.framed) return;
-  const address = Object.assign(new URL(location.href), { hash: fragment }).href;
+  const address = Object.assign(new URL(location.href), { hash: withAssignment(fragment) }).href;
   if (method === 'replaceState' && address === location.href && history.state?.run === run) return;
   try {
     history[method]({ run }, '', address);

@@ -1,46 +1,85 @@
-//! Writes 200 submissions into a folder, for timing `switchyard lab FOLDER`. Each student plays four labs with random choices.
+//! Writes 200 submissions into a folder, for the benchmarks. Each student plays four labs with random choices, and a third of
+//! them play a lab twice. With `--scripts`, the last lab is Write a scheduler, and no two students have the same script.
 #![allow(clippy::print_stderr, reason = "a benchmark talks to the person who started it")]
 
 use std::error::Error;
 
 use rand::RngExt;
-use switchyard_classroom::{HandIn, Work};
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_classroom::{HandIn, Replays, Solution, VERSION, Work};
+use switchyard_lessons::lab::latest_edition;
 use switchyard_lessons::testing::{Page, text_of};
 use switchyard_link::write_moves;
 use switchyard_model::{Stream, stream};
 
 const STUDENTS: u64 = 200;
-const LABS: [&str; 4] = ["backfill", "priorities", "leader-lost", "partition"];
 /// A student who goes in circles gives up after this many moves.
 const MAX_MOVES: usize = 60;
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = std::env::args().nth(1).ok_or("usage: hand_ins FOLDER")?;
+    let folder = std::env::args().nth(1).ok_or("usage: hand_ins FOLDER [--scripts]")?;
+    let last = if std::env::args().any(|word| word == "--scripts") { "own-scheduler" } else { "priorities" };
     std::fs::create_dir_all(&folder)?;
+    let mut replays = Replays::default();
     for student in 0..STUDENTS {
         let mut draws = stream(student, "student");
-        let labs = LABS.map(|lab| Work {
-            file: text_of(&format!("traces/labs/{lab}.json")),
-            attempts: vec![play(lab, &mut draws)],
-            outcomes: Vec::new(),
+        let labs = ["backfill", "leader-lost", "partition", last].map(|name| {
+            let mut work = Work::default();
+            for _ in 0..=draws.random_range(0..3) / 2 {
+                play(&latest_edition(name), &mut work, &mut draws);
+            }
+            work
         });
-        let hand_in =
-            HandIn { name: format!("Student {student}"), title: "Week 1".to_owned(), labs: labs.into() };
-        std::fs::write(format!("{folder}/{student}.html"), hand_in.write()?)?;
+        let mut hand_in = HandIn {
+            version: VERSION,
+            id: format!("s{}", 1000 + student),
+            date: "2026-03-01T12:00:00Z".to_owned(),
+            name: format!("Student {student}"),
+            title: "Week 1".to_owned(),
+            labs: labs.into(),
+        };
+        std::fs::write(format!("{folder}/{student}.html"), hand_in.write(&mut replays)?)?;
     }
     eprintln!("Wrote {STUDENTS} submissions to {folder}.");
     Ok(())
 }
 
-fn play(lab: &str, draws: &mut Stream) -> Vec<String> {
+fn play(lab: &str, work: &mut Work, draws: &mut Stream) {
     let mut page = Page::open(lab);
     for _ in 0..MAX_MOVES {
         let view = page.watch(15.0).view();
+        if let Some(task) = &view.task {
+            let script = solution(&task.step, draws).unwrap_or_else(|| task.script.to_string());
+            let script = format!("// Draft {}\n{script}", draws.random::<u32>());
+            page.send(&LabIntent::Script(script.as_str().into()));
+            work.scripts.push(Solution { step: task.step.clone(), script, ..Solution::default() });
+        }
         let controls: Vec<_> = view.answers.iter().chain(&view.buttons).filter(|one| one.leads_on).collect();
         if view.is_last || controls.is_empty() {
             break;
         }
-        page.press(&controls[draws.random_range(0..controls.len())].text);
+        if let Intent::Lab(intent) = &controls[draws.random_range(0..controls.len())].intent {
+            page.send(intent);
+        }
     }
-    write_moves(page.session.path())
+    work.file.clone_from(&page.session.lab().text);
+    work.attempts.push(write_moves(page.session.path()));
+}
+
+/// Nine in ten tries solve the first challenge, seven the second, and four the third.
+fn solution(step: &str, draws: &mut Stream) -> Option<String> {
+    let (chance, script) = match step {
+        "mean-wait" => (0.9, "fn priority(job) { -job.limit_minutes }".to_owned()),
+        "starvation" => {
+            let deadline = draws.random_range(110..130);
+            (
+                0.7,
+                format!(
+                    "fn priority(job) {{ if job.pending_minutes > {deadline} {{ job.pending_minutes }} else {{ -job.limit_minutes }} }}"
+                ),
+            )
+        }
+        _ => (0.4, text_of("crates/lessons/src/lab/tests/backfill.rhai")),
+    };
+    draws.random_bool(chance).then_some(script)
 }

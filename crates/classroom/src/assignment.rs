@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_lessons::lab::{Lab, LabList};
 use switchyard_link::{Link, LinkError, Writer, pack, unpack};
 
+/// The latest version of assignments and submissions.
+pub const VERSION: u64 = 2;
 const KEY: &str = "assignment";
 pub(crate) const MOST_LABS: usize = 40;
 /// For titles and for students' names.
@@ -13,6 +15,9 @@ const MOST_CHARACTERS: usize = 100;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {
+    /// It decides how submissions are scored. Version 1 is left out, because the page finds stored work by this JSON.
+    #[serde(default = "first_version", skip_serializing_if = "is_first_version")]
+    pub version: u64,
     pub title: String,
     pub labs: Vec<Assigned>,
 }
@@ -47,6 +52,9 @@ impl Assignment {
     }
 
     fn check(&self) -> Result<(), String> {
+        if !(1..=VERSION).contains(&self.version) {
+            return Err("This assignment needs a newer version of Switchyard.".to_owned());
+        }
         check_name("title", &self.title)?;
         if !(1..=MOST_LABS).contains(&self.labs.len()) {
             return Err(format!("Choose between 1 and {MOST_LABS} labs."));
@@ -56,6 +64,14 @@ impl Assignment {
             Assigned::File(text) => lab_link(text).map(drop),
         })
     }
+}
+
+pub(crate) const fn first_version() -> u64 {
+    1
+}
+
+pub(crate) const fn is_first_version(version: &u64) -> bool {
+    *version == 1
 }
 
 pub(crate) fn check_name(what: &str, name: &str) -> Result<(), String> {

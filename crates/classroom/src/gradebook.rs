@@ -1,11 +1,12 @@
-//! Checks submissions by replaying them, and collects the results in a table.
+//! Collects checked submissions in a table, with a row for each lab of each file.
 
+use serde::{Deserialize, Serialize};
 use switchyard_actions::words::counted;
 use switchyard_format::csv::{line, quoted_line};
 use switchyard_workload::text_cell;
 
-use crate::hand_in::{HandIn, outcomes};
-use crate::replays::{Grades, Replayed, Replays, verdict};
+use crate::check::Checked;
+use crate::class::Class;
 
 /// The columns of the CSV, in the order of [`Row::cells`].
 pub const COLUMNS: [&str; 16] = [
@@ -27,7 +28,7 @@ pub const COLUMNS: [&str; 16] = [
     "scripts",
 ];
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
     Verified,
     /// The runs replay, but most submissions for this assignment have different lab files.
@@ -49,7 +50,7 @@ impl Status {
 }
 
 /// One lab of one submission, or a whole submission that can't be counted.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     pub file: String,
     pub name: String,
@@ -58,15 +59,15 @@ pub struct Row {
     pub status: Status,
     pub problem: String,
     pub lab: String,
-    pub progress: &'static str,
+    pub progress: String,
     /// The attempts, the correct first answers, and the graded questions.
     pub counts: Option<[usize; 3]>,
     pub answers: String,
     /// The goals and measurements of the latest attempt.
     pub results: String,
-    /// In a lab with challenges: how many the student's scripts meet on hidden seeds, and how many there are.
+    /// In a lab with challenges: how many the student's scripts meet, and how many there are.
     pub challenges: Option<[usize; 2]>,
-    /// The result of each script on those seeds.
+    /// The result of each script.
     pub scripts: String,
 }
 
@@ -82,7 +83,7 @@ impl Row {
             assignment,
             lab,
             self.status.name(),
-            self.progress,
+            &self.progress,
             &attempts,
             &correct,
             &questions,
@@ -97,88 +98,37 @@ impl Row {
         ]
         .map(|cell| cell.replace(char::is_control, " "))
     }
-
-    fn with_lab(&self, lab: &Replayed, grades: &mut Grades) -> Row {
-        let (mut met, mut scripts) = (0, Vec::new());
-        for (step, task) in lab.scripts() {
-            let grade = task.map(|task| grades.of(&lab.lab, task));
-            met += usize::from(grade.as_ref().is_some_and(|grade| grade.is_met));
-            scripts.push(match grade {
-                Some(grade) => format!("{step}: {}, {}", grade.verdict(), grade.text),
-                None => format!("{step}: no script"),
-            });
-        }
-        let (correct, questions) = lab.score();
-        let answers = lab.first_answers().into_iter().map(|question| match question.answer() {
-            Some(answer) => format!("{} ({})", answer.text, verdict(question)),
-            None => "(skipped)".to_owned(),
-        });
-        Row {
-            status: Status::Verified,
-            lab: lab.title.clone(),
-            progress: lab.progress(),
-            counts: Some([lab.attempts.len(), correct, questions]),
-            answers: answers.collect::<Vec<_>>().join("; "),
-            results: lab.attempts.last().map(|attempt| attempt.results.join("; ")).unwrap_or_default(),
-            challenges: (!scripts.is_empty()).then_some([met, scripts.len()]),
-            scripts: scripts.join("; "),
-            ..self.clone()
-        }
-    }
 }
 
 #[derive(Debug, Default)]
 pub struct Gradebook {
-    replays: Replays,
-    grades: Grades,
-    /// The rows of each file; never empty.
-    files: Vec<Vec<Row>>,
+    files: Vec<Checked>,
 }
 
 impl Gradebook {
-    /// Checks one file. A problem with it becomes a row, and doesn't affect the others.
-    pub fn add(&mut self, file: &str, bytes: Result<&[u8], String>) {
-        let mut row = Row { file: file.to_owned(), ..Row::default() };
-        let rows = bytes.and_then(HandIn::read).and_then(|(hand_in, is_intact)| {
-            (row.labs_id, row.status) = (hand_in.labs_id(), Status::Altered);
-            (row.name, row.assignment) = (hand_in.name, hand_in.title);
-            if !is_intact {
-                return Err("The file was changed after it was saved.".to_owned());
-            }
-            let mut rows = Vec::new();
-            for work in &hand_in.labs {
-                let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed because {problem}."))?;
-                if outcomes(&lab) != work.outcomes {
-                    return Err(format!(
-                        "Replaying \"{}\" doesn't give the results in the file. It was edited, or saved by a version with different simulation behavior.",
-                        lab.title
-                    ));
-                }
-                rows.push(row.with_lab(&lab, &mut self.grades));
-            }
-            Ok(rows)
-        });
-        let mut rows = rows.unwrap_or_else(|problem| vec![Row { problem, ..row }]);
-        if let Some(earlier) = self.verified_file_like(&rows[0]) {
+    pub fn add(&mut self, mut file: Checked) {
+        // Since version 2, a student's files are combined, so a second one is no problem.
+        if let Some(earlier) = self.verified_file_like(&file.rows[0]).filter(|_| file.version == 1) {
             let problem = format!("{earlier} has the same name and assignment.");
-            rows.iter_mut()
+            file.rows
+                .iter_mut()
                 .filter(|row| row.problem.is_empty())
                 .for_each(|row| row.problem.clone_from(&problem));
         }
-        self.files.push(rows);
+        self.files.push(file);
     }
 
     /// Finds a submission that was uploaded twice, or copied.
     fn verified_file_like(&self, row: &Row) -> Option<&str> {
         let mut verified =
-            self.files.iter().map(|rows| &rows[0]).filter(|other| other.status == Status::Verified);
+            self.files.iter().map(|file| &file.rows[0]).filter(|other| other.status == Status::Verified);
         Some(&verified.find(|other| (&other.name, &other.assignment) == (&row.name, &row.assignment))?.file)
     }
 
     /// The rows of each file, in the order in which they were added.
     fn compared(&self) -> Vec<Vec<Row>> {
         let mut versions: Vec<(&Row, usize)> = Vec::new();
-        for row in self.files.iter().map(|rows| &rows[0]).filter(|row| row.status == Status::Verified) {
+        for row in self.files.iter().map(|file| &file.rows[0]).filter(|row| row.status == Status::Verified) {
             match versions
                 .iter_mut()
                 .find(|(other, _)| (&other.assignment, &other.labs_id) == (&row.assignment, &row.labs_id))
@@ -187,7 +137,7 @@ impl Gradebook {
                 None => versions.push((row, 1)),
             }
         }
-        let mut files = self.files.clone();
+        let mut files: Vec<Vec<Row>> = self.files.iter().map(|file| file.rows.clone()).collect();
         for row in files.iter_mut().flatten().filter(|row| row.status == Status::Verified) {
             let most = |is_own: bool| {
                 let versions = versions.iter().filter(|(other, _)| {
@@ -216,9 +166,15 @@ impl Gradebook {
         format!("Verified {verified} of {}.", counted(self.files.len() as u64, "submission"))
     }
 
-    /// How many attempts were simulated. The others repeated one of those runs.
-    pub fn replays(&self) -> usize {
-        self.replays.count()
+    /// A summary for each assignment, starting with the one that has the most students.
+    pub fn classes(&self) -> Vec<Class> {
+        Class::all(&self.files)
+    }
+
+    /// The first row of each file that isn't verified.
+    pub fn problems(&self) -> Vec<Row> {
+        let first = self.compared().into_iter().filter_map(|rows| rows.into_iter().next());
+        first.filter(|row| row.status != Status::Verified).collect()
     }
 
     /// With a byte order mark, without which Excel garbles names that aren't ASCII.

@@ -1,21 +1,23 @@
 //! Turns the stops of a recording into a lab file. Each stop is a link to what the page showed, with the teacher's words.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_actions::events::sentence;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_name};
 use switchyard_engine::run_source::RunSource;
-use switchyard_lessons::lab::{Lab, Player};
-use switchyard_link::{Base, Files, Link};
+use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_lessons::lab::{Lab, Player, Text};
+use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Event, Intervention, World};
 use switchyard_workload::{WriteFormat, write};
 
-use crate::assignment::check_name;
+use crate::assignment::{check_name, lab_link};
 
 /// How long the student watches the time between two stops or actions, in seconds.
 const WATCH_SECS: f64 = 5.0;
@@ -29,73 +31,208 @@ pub struct Stop {
     pub answers: Vec<String>,
     /// The index of the correct answer.
     pub correct: usize,
-    /// Follows "Yes." or "No." in the reply.
+    /// Shown after the student has answered.
     pub explanation: String,
+    /// Shown while students watch the run reach this stop. If it is empty, the previous stop's text stays.
+    #[serde(default)]
+    pub watching: String,
 }
 
-/// Returns the lab file, after playing it once.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Recording {
+    pub title: String,
+    pub stops: Vec<Stop>,
+    /// The closing question, which assignments grade. Its link isn't used.
+    pub question: Option<Stop>,
+    /// Replacements for the page's fixed phrases, by key.
+    pub phrases: BTreeMap<String, String>,
+}
+
+#[derive(Debug)]
+pub struct Recorded {
+    pub file: String,
+    /// Every step that students see before the closing question.
+    pub steps: Vec<Listed>,
+}
+
+/// A step as the teacher reviews it.
+#[derive(Debug, Serialize)]
+pub struct Listed {
+    /// The index of the stop that it comes from.
+    pub stop: usize,
+    /// `stop`, `watch` on the way to it, or `reply` to its question.
+    pub kind: &'static str,
+    pub text: String,
+    /// What happens in it.
+    pub about: String,
+}
+
+impl Recording {
+    /// Makes the lab file, and plays it once. All of its sentences are the teacher's.
+    ///
+    /// # Errors
+    /// With a sentence for the teacher.
+    pub fn build(&self) -> Result<Recorded, String> {
+        check_name("title", &self.title)?;
+        let links = self.stops.iter().map(|stop| read_link(&stop.link)).collect::<Result<Vec<_>, _>>()?;
+        let (Some(first), Some(last)) = (links.first(), links.last()) else {
+            return Err("Add at least one step.".to_owned());
+        };
+        let mut source = first.origin.source(Files::default())?;
+        let world = source.world().map_err(|error| error.to_string())?;
+        // The scenario plans what happened before the first stop.
+        source.scenario.interventions.extend(actions(first));
+        let (mut lines, mut steps) = (Vec::new(), Vec::new());
+        for (listed, mut step) in self.steps(&links, &world)? {
+            step["text"] = escaped(&listed.text).into();
+            lines.push(step.to_string());
+            steps.push(listed);
+        }
+        let mut optional = String::new();
+        if let Some(question) = &self.question {
+            let question = json!({ "text": escaped(&question.text), "answers": answers(question)? });
+            optional += &format!("\"question\": {question},\n");
+        }
+        if !self.phrases.is_empty() {
+            optional += &format!("\"phrases\": {},\n", json!(self.phrases));
+        }
+        let file = format!(
+            "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n{optional}\"scenario\": {},\n\"jobs\": {}}}\n",
+            Value::from(self.title.trim()),
+            lines.join(",\n"),
+            source.scenario.to_json().trim_end(),
+            Value::from(job_lines(&source, &world, moment(last))?),
+        );
+        check(&file).map(|()| Recorded { file, steps })
+    }
+
+    /// Each step's JSON, without its text.
+    fn steps(&self, links: &[Link], world: &World) -> Result<Vec<(Listed, Value)>, String> {
+        let (mut steps, mut done, mut now) = (Vec::new(), actions(&links[0]), moment(&links[0]));
+        let listed = |stop, kind, text: &str, about: &str| Listed {
+            stop,
+            kind,
+            text: text.to_owned(),
+            about: about.to_owned(),
+        };
+        let reply = |stop: usize| {
+            listed(
+                stop,
+                "reply",
+                &self.stops[stop].text,
+                "Students see the correct answer and your explanation.",
+            )
+        };
+        let is_english = self.phrases.is_empty()
+            && self.stops.iter().all(|stop| stop.text.chars().all(|c| c.is_ascii() || !c.is_alphabetic()));
+        for (index, (stop, link)) in self.stops.iter().zip(links).enumerate() {
+            let (all, at, previous) = (actions(link), moment(link), &self.stops[index.saturating_sub(1)]);
+            let new = all
+                .strip_prefix(done.as_slice())
+                .filter(|new| link.origin == links[0].origin && new.first().map_or(at, |act| act.at) >= now);
+            let mut new = new.ok_or(
+                "This step doesn't follow from the previous one, because the run was rewound or replaced. Return to the previous step, or delete it.",
+            )?;
+            while now < at {
+                let (due, later) = new.split_at(new.partition_point(|act| act.at <= now));
+                let until = later.first().map_or(at, |act| act.at);
+                let text = if stop.watching.trim().is_empty() { &previous.text } else { &stop.watching };
+                let about =
+                    format!("{}Students watch {} pass.", described(world, due), span(until.since(now)));
+                steps.push((
+                    listed(index, "watch", text, &about),
+                    watching_step(steps.len(), due, until.since(now)),
+                ));
+                (new, now) = (later, until);
+            }
+            let mut step = stop_step(link, new, world, is_english);
+            let mut about = described(world, new);
+            step["id"] = format!("step-{}", index + 1).into();
+            match index {
+                0 => step["start_at"] = seconds(now.since(SimTime::ZERO)),
+                _ => step["reply"] = (!previous.answers.is_empty()).into(),
+            }
+            if !stop.answers.is_empty() {
+                step["answers"] = answers(stop)?;
+                about += "This prediction isn't graded.";
+                // A step with answers forgets the last reply, so that needs a step of its own.
+                if step["reply"] == true {
+                    let own =
+                        json!({ "id": format!("reply-{index}"), "reply": true, "do": step["do"].take() });
+                    steps.push((reply(index - 1), own));
+                    (step["do"], step["reply"]) = (json!([]), false.into());
+                }
+            }
+            steps.push((listed(index, "stop", &stop.text, about.trim_end()), step));
+            done = all;
+        }
+        if self.stops.last().is_some_and(|stop| !stop.answers.is_empty()) {
+            steps.push((reply(self.stops.len() - 1), json!({ "id": "end", "reply": true })));
+        }
+        Ok(steps)
+    }
+}
+
+/// Finds out whether a lab that can be assigned can start at this link, before the teacher has written anything. If only
+/// its moment is too late, this returns the link to the beginning of the same run.
 ///
 /// # Errors
-/// With a sentence for the teacher.
-pub fn record(title: &str, stops: &[Stop]) -> Result<String, String> {
-    check_name("title", title)?;
-    let links = stops.iter().map(|stop| read_link(&stop.link)).collect::<Result<Vec<_>, _>>()?;
-    let (Some(first), Some(last)) = (links.first(), links.last()) else {
-        return Err("Add at least one step.".to_owned());
+/// When the run can't be recorded at any moment.
+pub fn check_start(fragment: &str) -> Result<Option<String>, String> {
+    let fits_link = |link: &str| {
+        let stops = vec![Stop { link: link.to_owned(), text: "Start".to_owned(), ..Stop::default() }];
+        let recording = Recording { title: "Start".to_owned(), stops, ..Recording::default() };
+        recording.build().map(|recorded| lab_link(&recorded.file).is_ok())
     };
-    let mut source = first.origin.source(Files::default())?;
-    let world = source.world().map_err(|error| error.to_string())?;
-    let (mut steps, mut done, mut now) = (Vec::new(), actions(first), moment(first));
-    // The scenario plans what happened before the first stop.
-    source.scenario.interventions.extend(done.iter().cloned());
-    for (index, (stop, link)) in stops.iter().zip(&links).enumerate() {
-        let (all, at) = (actions(link), moment(link));
-        let new = all
-            .strip_prefix(done.as_slice())
-            .filter(|new| link.origin == first.origin && new.first().map_or(at, |act| act.at) >= now);
-        let mut new = new.ok_or(
-            "This step doesn't follow from the previous one, because the run was rewound or replaced. Return to the previous step, or delete it.",
-        )?;
-        while now < at {
-            let (due, later) = new.split_at(new.partition_point(|act| act.at <= now));
-            let until = later.first().map_or(at, |act| act.at);
-            steps.push(watching_step(&format!("watch-{}", steps.len()), &world, due, until.since(now)));
-            (new, now) = (later, until);
-        }
-        let mut step = stop_step(stop, link, new, &world)?;
-        step["id"] = format!("step-{}", index + 1).into();
-        match index.checked_sub(1) {
-            None => step["start_at"] = seconds(now.since(SimTime::ZERO)),
-            Some(previous) => step["reply"] = (!stops[previous].answers.is_empty()).into(),
-        }
-        // A step with answers forgets the last reply, so that needs a step of its own.
-        if step["reply"] == true && !stop.answers.is_empty() {
-            steps.push(json!({ "id": format!("reply-{index}"), "text": "Here is the answer.", "reply": true, "do": step["do"].take() }));
-            (step["do"], step["reply"]) = (json!([]), false.into());
-        }
-        steps.push(step);
-        done = all;
+    let here = fits_link(fragment);
+    if here == Ok(true) {
+        return Ok(None);
     }
-    if stops.last().is_some_and(|stop| !stop.answers.is_empty()) {
-        steps.push(json!({ "id": "end", "text": "Here is the answer.", "reply": true }));
-    }
-    let lines: Vec<String> = steps.iter().map(Value::to_string).collect();
-    let file = format!(
-        "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n\"scenario\": {},\n\"jobs\": {}}}\n",
-        Value::from(title.trim()),
-        lines.join(",\n"),
-        source.scenario.to_json().trim_end(),
-        Value::from(job_lines(&source, &world, moment(last))?),
-    );
-    play(&file).map_err(|problem| {
+    let mut beginning = Link { origin: read_link(fragment)?.origin, paused: Some(true), ..Link::default() };
+    beginning.moment.at = Some(FIRST_MOMENT);
+    let beginning = Writer::default().write(&beginning).map_err(|error| error.to_string())?;
+    Ok((fits_link(&beginning)? || here.is_err()).then_some(beginning))
+}
+
+/// Doubles each opening brace that doesn't start a metric, so that it is shown as it was typed.
+fn escaped(text: &str) -> String {
+    let mut parts = text.trim().split('{');
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |text, part| {
+        let is_metric =
+            part.split_once('}').is_some_and(|(name, _)| Text::try_from(format!("{{{name}}}")).is_ok());
+        text + if is_metric { "{" } else { "{{" } + part
+    })
+}
+
+fn answers(stop: &Stop) -> Result<Value, String> {
+    let correct = stop.answers.get(stop.correct).filter(|_| stop.answers.len() > 1);
+    let correct = correct.ok_or("A question needs at least two answers, with one marked as correct.")?;
+    let answers = stop.answers.iter().enumerate().map(|(index, text)| {
+        // The arrow points to the correct answer in any language.
+        let reply = match (stop.explanation.trim(), index == stop.correct) {
+            ("", _) => format!("→ {correct}"),
+            (explanation, true) => explanation.to_owned(),
+            (explanation, false) => format!("{explanation} → {correct}"),
+        };
+        json!({ "text": escaped(text), "reply": escaped(&reply), "correct": index == stop.correct })
+    });
+    Ok(answers.collect())
+}
+
+fn check(file: &str) -> Result<(), String> {
+    play(file).map_err(|problem| {
         // The teacher has never seen the file, so a position in it is of no use.
         let problem = problem
             .split_once(": ")
             .filter(|(place, _)| place.starts_with("line "))
             .map_or(&*problem, |(_, rest)| rest);
+        if problem.contains("too many simulation events") {
+            return "Too much time has passed since the previous step. Rewind on the timeline, and add the step there.".to_owned();
+        }
         format!("This can't be recorded: {problem}.")
-    })?;
-    Ok(file)
+    })
 }
 
 fn read_link(fragment: &str) -> Result<Link, String> {
@@ -125,46 +262,35 @@ fn intents(actions: &[Intervention]) -> Vec<Intent> {
     actions.iter().map(|act| Intent::Do(act.command.clone())).collect()
 }
 
-fn watching_step(id: &str, world: &World, actions: &[Intervention], lasts: SimDuration) -> Value {
-    let text = match actions.last() {
-        Some(act) => {
-            let done = sentence(world, &Event::Intervened(act.command.clone()));
-            format!(
-                "Watch what happens. {}",
-                done.replace(['{', '}'], "").chars().take(200).collect::<String>()
-            )
-        }
-        None => format!("Watch what happens in the next {}.", span(lasts)),
-    };
+/// For the teacher, with a space after each sentence.
+fn described(world: &World, actions: &[Intervention]) -> String {
+    actions.iter().take(3).map(|act| sentence(world, &Event::Intervened(act.command.clone())) + " ").collect()
+}
+
+fn watching_step(number: usize, actions: &[Intervention], lasts: SimDuration) -> Value {
     // Above speed 1, labs show an election in slow motion.
     let speed = pace::clamp((lasts.as_secs_f64() / WATCH_SECS).ceil().max(2.0));
-    json!({ "id": id, "text": text, "do": intents(actions), "run": { "speed": speed, "for": seconds(lasts) } })
+    json!({ "id": format!("watch-{number}"), "do": intents(actions), "run": { "speed": speed, "for": seconds(lasts) } })
 }
 
 /// The step shows what the teacher had selected and opened.
-fn stop_step(stop: &Stop, link: &Link, actions: &[Intervention], world: &World) -> Result<Value, String> {
-    if stop.answers.len() == 1 || !stop.answers.is_empty() && stop.correct >= stop.answers.len() {
-        return Err("A question needs at least two answers, with one marked as correct.".to_owned());
-    }
+fn stop_step(link: &Link, actions: &[Intervention], world: &World, is_english: bool) -> Value {
     let display = &link.display;
     let mut intents = intents(actions);
     intents.push(display.open.map_or(Intent::Home, |node| Intent::OpenNode(Some(node))));
     intents.extend(display.tab.flatten().map(Intent::OpenTab));
     intents.extend(display.lanes.map(Intent::GanttBy));
     intents.extend(display.colours.map(Intent::ColourBy));
-    let point: Vec<Value> =
-        display.selection.iter().flatten().map(|thing| json!([thing, thing_name(world, *thing)])).collect();
-    let answers = stop.answers.iter().enumerate().map(|(index, text)| {
-        let verdict = if index == stop.correct {
-            "Yes.".to_owned()
-        } else {
-            format!("No. The answer is \"{}\".", stop.answers[stop.correct].trim_end_matches('.'))
-        };
-        json!({ "text": text, "reply": format!("{verdict} {}", stop.explanation).trim_end() })
+    let point = display.selection.iter().flatten().map(|thing| {
+        // In another language, "Replica B" is just "B".
+        let name = thing_name(world, *thing);
+        let words = name.split(' ').filter(|word| {
+            is_english || word.contains(char::is_numeric) || !word.contains(char::is_lowercase)
+        });
+        let label = words.collect::<Vec<_>>().join(" ");
+        json!([thing, escaped(if label.is_empty() { "•" } else { &label })])
     });
-    Ok(
-        json!({ "text": stop.text.trim(), "do": intents, "point": point, "answers": answers.collect::<Vec<_>>() }),
-    )
+    json!({ "do": intents, "point": point.collect::<Value>() })
 }
 
 /// The jobs that the scenario doesn't contain, as far as the recording goes.

@@ -2,14 +2,17 @@
 
 use std::sync::Arc;
 
-use switchyard_lessons::lab::{Grade, Lab, Question, Task, Transcript};
+use switchyard_lessons::lab::{Grade, Lab, Question, RunCache, Task, Transcript};
 use switchyard_link::read_moves;
 
-use crate::hand_in::Work;
+use crate::hand_in::{Solution, Work};
+
+/// Each script takes a replay, so a file can't ask for any number of them.
+const MOST_SCRIPTS: usize = 200;
 
 /// The labs that have been read, each with its replayed attempts.
-#[derive(Debug, Default)]
-pub(crate) struct Replays(Vec<(String, Arc<Lab>, Vec<Transcript>)>);
+#[derive(Default)]
+pub struct Replays(Vec<(String, RunCache, Vec<Transcript>)>);
 
 /// One student's attempts at one lab.
 #[derive(Debug)]
@@ -19,6 +22,8 @@ pub(crate) struct Replayed {
     /// The graded questions in the whole lab.
     questions: usize,
     pub(crate) lab: Arc<Lab>,
+    /// For each challenge that has scripts, the latest one that meets its goal, or else the latest one.
+    pub(crate) best: Vec<(Solution, Grade)>,
 }
 
 impl Replays {
@@ -27,9 +32,13 @@ impl Replays {
         if index == self.0.len() {
             let lab =
                 Lab::read(work.file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
-            self.0.push((work.file.clone(), Arc::new(lab), Vec::new()));
+            self.0.push((work.file.clone(), RunCache::new(Arc::new(lab)), Vec::new()));
         }
-        let (_, lab, known) = &mut self.0[index];
+        let (_, cache, known) = &mut self.0[index];
+        let lab = Arc::clone(cache.lab());
+        if work.scripts.len() > MOST_SCRIPTS {
+            return Err(format!("\"{}\" has more than {MOST_SCRIPTS} scripts", lab.title));
+        }
         let mut attempts = Vec::new();
         for (number, moves) in work.attempts.iter().enumerate() {
             let failed =
@@ -39,7 +48,7 @@ impl Replays {
             attempts.push(if let Some(same) = known.iter().find_map(|other| other.for_same_run(&moves)) {
                 same
             } else {
-                let transcript = Transcript::replay(Arc::clone(lab), &moves).map_err(|why| failed(&why))?;
+                let transcript = Transcript::replay_with(cache, &moves).map_err(|why| failed(&why))?;
                 known.push(transcript.clone());
                 transcript
             });
@@ -48,16 +57,27 @@ impl Replays {
             title: lab.title.clone(),
             attempts,
             questions: lab.graded_steps().count(),
-            lab: Arc::clone(lab),
+            best: lab.challenge_steps().filter_map(|step| best_script(cache, step, &work.scripts)).collect(),
+            lab: Arc::clone(&lab),
         })
     }
 
-    pub(crate) fn count(&self) -> usize {
+    /// How many attempts were replayed. The others repeated one of those runs.
+    pub fn count(&self) -> usize {
         self.0.iter().map(|(.., known)| known.len()).sum()
     }
 }
 
-/// The scripts that have been scored on hidden seeds, each with its lab. Students often hand in the same one.
+fn best_script(cache: &mut RunCache, step: &str, scripts: &[Solution]) -> Option<(Solution, Grade)> {
+    let mut latest_first = scripts.iter().rev().filter(|solution| solution.step == step);
+    let met = latest_first.clone().filter(|solution| !solution.missed).find_map(|solution| {
+        Some((solution.clone(), cache.grade(step, &solution.script).filter(|grade| grade.is_met)?))
+    });
+    let missed = Grade { is_met: false, text: "no script reached the goal".to_owned() };
+    met.or_else(|| Some((Solution { missed: true, ..latest_first.next()?.clone() }, missed)))
+}
+
+/// For version 1: the scripts that have been scored on hidden seeds, each with its lab. Students often hand in the same one.
 #[derive(Debug, Default)]
 pub(crate) struct Grades(Vec<(Arc<Lab>, Task, Grade)>);
 
@@ -84,11 +104,11 @@ impl Replayed {
         first
     }
 
-    /// The number of correct first answers, and of graded questions. A student who finished had only the questions on their
+    /// For version 1: the number of correct first answers, and of graded questions. A student who finished had only the questions on their
     /// way through the lab, and one who stopped early has missed the rest.
     pub(crate) fn score(&self) -> (usize, usize) {
         let graded = self.first_answers().into_iter().filter(|question| question.is_graded());
-        let verdicts: Vec<&str> = graded.map(verdict).collect();
+        let verdicts: Vec<&str> = graded.map(|question| verdict(question, 1)).collect();
         let correct = verdicts.iter().filter(|verdict| **verdict == "correct").count();
         let is_finished = self.attempts.iter().any(|attempt| attempt.is_finished);
         (correct, if is_finished { verdicts.len() } else { self.questions.max(verdicts.len()) })
@@ -110,10 +130,10 @@ impl Replayed {
     }
 }
 
-pub(crate) fn verdict(question: &Question) -> &'static str {
+pub(crate) fn verdict(question: &Question, version: u64) -> &'static str {
     match question.answer() {
         None => "skipped",
-        Some(_) if !question.is_graded() => "not graded",
+        Some(_) if !question.is_graded() || version > 1 && !question.is_closing => "not graded",
         Some(answer) if answer.is_correct() => "correct",
         Some(_) => "incorrect",
     }

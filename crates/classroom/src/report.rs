@@ -6,6 +6,7 @@ use switchyard_lessons::lab::Transcript;
 use crate::DISCLAIMER;
 use crate::hand_in::HandIn;
 use crate::replays::{Replayed, verdict};
+use crate::score::LabScore;
 
 const HEAD: &str = r#"<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -24,34 +25,25 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
     let mut page = format!(
         "{HEAD}<title>{name}: {title}</title>\n<h1>{title}</h1>\n<p>Handed in by <b>{name}</b></p>\n"
     );
+    if hand_in.version > 1 {
+        let scores: Vec<LabScore> = labs.iter().map(LabScore::of).collect();
+        page += &format!(
+            "<p>Student ID: <b>{}</b></p>\n<p>Saved {}</p>\n<p>Score: <b>{} of {}</b></p>\n",
+            escaped(&hand_in.id),
+            hand_in.date.replace('T', " at ").replace('Z', " UTC"),
+            scores.iter().map(LabScore::points).sum::<usize>(),
+            scores.iter().map(|score| score.possible).sum::<usize>()
+        );
+    }
     for lab in labs {
-        let (correct, questions) = lab.score();
-        page += &format!("<h2>{}</h2>\n<p>Progress: {}", escaped(&lab.title), lab.progress());
-        if !lab.attempts.is_empty() {
-            page += &format!(" ({})", counted(lab.attempts.len() as u64, "attempt"));
-        }
-        if questions > 0 {
-            page += &format!(". Correct on the first try: <b>{correct} of {questions}</b>");
-        }
-        page += ".</p>\n";
-        for (step, task) in lab.scripts() {
-            let Some(task) = task else { continue };
-            let (grade, lines) = (task.grade(&lab.lab), task.script.lines().map(escaped).collect::<Vec<_>>());
-            page += &format!(
-                "<h3>Challenge \"{}\": {}</h3>\n<p>On the lab's jobs: {}. The gradebook scores it on other jobs.</p>\n<pre>{}</pre>\n",
-                escaped(step),
-                grade.verdict(),
-                escaped(&grade.text),
-                lines.join("\n")
-            );
-        }
+        page += &if hand_in.version > 1 { score_html(lab) } else { version_1_score_html(lab) };
         for (index, attempt) in lab.attempts.iter().enumerate() {
             page += &format!(
                 "<h3>Attempt {}{}</h3>\n",
                 index + 1,
                 if attempt.is_finished { "" } else { " (not finished)" }
             );
-            page += &attempt_html(attempt);
+            page += &attempt_html(attempt, hand_in.version);
         }
     }
     page + &format!(
@@ -60,13 +52,60 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
     )
 }
 
-fn attempt_html(attempt: &Transcript) -> String {
+fn score_html(lab: &Replayed) -> String {
+    let score = LabScore::of(lab);
+    let mut html = format!(
+        "<h2>{}</h2>\n<p>Progress: {}. Score: <b>{} of {}</b>.</p>\n",
+        escaped(&lab.title),
+        score.progress(lab.attempts.len()),
+        score.points(),
+        score.possible
+    );
+    for (solution, grade) in &lab.best {
+        html += &format!(
+            "<h3>Challenge \"{}\": {}</h3>\n<p>Result: {}.</p>\n<pre>{}</pre>\n",
+            escaped(&solution.step),
+            grade.verdict(),
+            escaped(&grade.text),
+            solution.script.lines().map(escaped).collect::<Vec<_>>().join("\n")
+        );
+    }
+    html
+}
+
+fn version_1_score_html(lab: &Replayed) -> String {
+    let (correct, questions) = lab.score();
+    let mut page = format!("<h2>{}</h2>\n<p>Progress: {}", escaped(&lab.title), lab.progress());
+    if !lab.attempts.is_empty() {
+        page += &format!(" ({})", counted(lab.attempts.len() as u64, "attempt"));
+    }
+    if questions > 0 {
+        page += &format!(". Correct on the first try: <b>{correct} of {questions}</b>");
+    }
+    page += ".</p>\n";
+    for (step, task) in lab.scripts() {
+        let Some(task) = task else { continue };
+        let (grade, lines) = (task.grade(&lab.lab), task.script.lines().map(escaped).collect::<Vec<_>>());
+        page += &format!(
+            "<h3>Challenge \"{}\": {}</h3>\n<p>On the lab's jobs: {}. The gradebook scores it on other jobs.</p>\n<pre>{}</pre>\n",
+            escaped(step),
+            grade.verdict(),
+            escaped(&grade.text),
+            lines.join("\n")
+        );
+    }
+    page
+}
+
+fn attempt_html(attempt: &Transcript, version: u64) -> String {
     let mut html = String::new();
     for question in &attempt.questions {
         let (answer, reply) = question.answer().map_or(("", ""), |answer| (&answer.text, &answer.reply));
         let [text, answer, reply] = [&question.text, answer, reply].map(escaped);
-        html +=
-            &format!("<tr><td>{text}<td><b>{answer}</b><small>{reply}</small><td>{}\n", verdict(question));
+        html += &format!(
+            "<tr><td>{text}<td><b>{answer}</b><small>{reply}</small><td>{}\n",
+            verdict(question, version)
+        );
     }
     if !html.is_empty() {
         html = format!("<table>\n<tr><th>Question<th>Answer<th>Result\n{html}</table>\n");

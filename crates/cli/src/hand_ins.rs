@@ -4,7 +4,9 @@ use std::fs::File;
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
-use switchyard_classroom::{COLUMNS, DISCLAIMER, Gradebook, MOST_BYTES, Row, Status, is_hand_in};
+use switchyard_classroom::{
+    COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HEAD_BYTES, MOST_BYTES, Row, Status, is_hand_in,
+};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -21,7 +23,7 @@ const MOST_WIDTH: usize = 100;
 
 /// Whether a path is a folder or a submission. It doesn't read from a pipe, which would consume it.
 pub(crate) fn is_one(path: &Path) -> bool {
-    path.is_dir() || path.is_file() && read(path, 512).is_ok_and(|head| is_hand_in(&head))
+    path.is_dir() || path.is_file() && read(path, HEAD_BYTES).is_ok_and(|head| is_hand_in(&head))
 }
 
 fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
@@ -38,16 +40,17 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
     if files.is_empty() {
         return Err(Failure::invalid(&paths[0], &"the folder contains no submissions"));
     }
-    let mut book = Gradebook::default();
+    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
     for path in &files {
         let bytes = read(path, MOST_BYTES + 1);
-        book.add(
+        book.add(checker.check(
             &path.display().to_string(),
             bytes.as_deref().map_err(|error| format!("The file can't be read: {error}.")),
-        );
+        ));
     }
     let rows = book.rows();
     let mut lines = vec![table(&rows), String::new()];
+    lines.extend(book.classes().iter().filter(|class| class.version > 1).map(scores));
     let mut problems: Vec<String> = rows
         .iter()
         .filter(|row| row.status != Status::Verified)
@@ -76,6 +79,22 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
         !is_hidden && entry.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("csv"))
     });
     entries.iter().try_for_each(|entry| collect(entry, depth + 1, files))
+}
+
+/// One row for each student, across all of their files.
+fn scores(class: &Class) -> String {
+    let plain = |text: &String| text.replace(char::is_control, " ");
+    let rows = class.students.iter().map(|student| {
+        let score = format!("{} of {}", student.score, class.possible);
+        [&student.id, &student.name, &class.title, &student.files.to_string(), &score].map(plain).into()
+    });
+    let table = switchyard_format::left_aligned(
+        &["id", "name", "assignment", "files", "score"],
+        rows.collect(),
+        MOST_WIDTH,
+    );
+    let notes: Vec<String> = class.warnings.iter().chain([&class.headline]).map(plain).collect();
+    format!("{table}\n\n{}", notes.join("\n"))
 }
 
 fn table(rows: &[Row]) -> String {

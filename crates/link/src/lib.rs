@@ -29,6 +29,7 @@ pub use error::LinkError;
 pub use limits::{LAST_MOMENT, MOST_CHARS};
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
+pub use packing::{deflate, inflate_up_to};
 pub use parts::{pack, read_moves, unpack, write_moves};
 pub use presentation::Presentation;
 pub use share::report;

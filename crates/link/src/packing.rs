@@ -46,7 +46,8 @@ pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
     Ok(pairs)
 }
 
-pub(super) fn deflate(text: &str) -> String {
+/// Compresses text with zlib, and encodes it as URL-safe Base64.
+pub fn deflate(text: &str) -> String {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     // Writing to memory does not fail.
     let bytes = encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish());
@@ -54,10 +55,18 @@ pub(super) fn deflate(text: &str) -> String {
 }
 
 pub(super) fn inflate(packed: &str) -> Result<String, LinkError> {
+    inflate_up_to(packed, MOST_INFLATED)
+}
+
+/// The reverse of [`deflate`].
+///
+/// # Errors
+/// When the data is damaged, or the text has more than `most` bytes.
+pub fn inflate_up_to(packed: &str, most: usize) -> Result<String, LinkError> {
     let bytes = URL_SAFE_NO_PAD.decode(packed.trim_end_matches('=')).map_err(|_| LinkError::Damaged)?;
-    let mut text = Vec::with_capacity(MOST_INFLATED + 1);
+    let mut text = Vec::with_capacity(most + 1);
     match Decompress::new(true).decompress_vec(&bytes, &mut text, FlushDecompress::None) {
-        _ if text.len() > MOST_INFLATED => Err(TOO_LARGE),
+        _ if text.len() > most => Err(TOO_LARGE),
         Ok(Status::StreamEnd) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
         _ => Err(LinkError::Damaged),
     }

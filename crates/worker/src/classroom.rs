@@ -2,8 +2,11 @@
 
 use serde::Deserialize;
 use serde_json::{Value, json};
-use switchyard_classroom::{Assignment, COLUMNS, DISCLAIMER, Gradebook, HandIn, Row, Stop, lab_link, record};
-use switchyard_lessons::lab::Lab;
+use switchyard_classroom::{
+    Assignment, COLUMNS, Checked, Checker, Class, DISCLAIMER, Format, Gradebook, HandIn, Recording, Row,
+    Work, check_start, lab_link, work_in_link, work_link,
+};
+use switchyard_lessons::lab::{Lab, PHRASES};
 
 pub(crate) const NAME: &str = "classroom";
 
@@ -15,40 +18,82 @@ enum Request {
     Open(String),
     /// Reads the lab file that is attached.
     ReadLab,
-    Record(String, Vec<Stop>),
+    /// Checks that a recording can start at this link.
+    CheckStart(String),
+    Record(Recording),
+    /// Lists the phrases that a lab can replace.
+    Phrases,
+    Score(Work),
+    PackWork(Vec<Work>),
+    UnpackWork(String),
     HandIn(HandIn),
-    /// Adds the file that is attached, which has this name, to the gradebook.
-    Check(String),
-    /// Returns the gradebook, and starts a new one.
-    Finish,
+    /// Reads the submission that is attached, so that its student can resume.
+    ReadHandIn,
+    /// Checks the file that is attached, unless the page has a problem with it.
+    Check {
+        name: String,
+        problem: Option<String>,
+    },
+    Summarize(Vec<Checked>),
+    /// Exports a class of the last summary. A roster may be attached.
+    Export(usize, Format),
+}
+
+/// What the worker keeps between requests.
+#[derive(Default)]
+pub(crate) struct State {
+    checker: Checker,
+    classes: Vec<Class>,
 }
 
 /// Answers a request with `{"Ok": …}` or `{"Err": "…"}`.
-pub(crate) fn reply(book: &mut Gradebook, request: &str, file: Option<&[u8]>) -> String {
+pub(crate) fn reply(state: &mut State, request: &str, file: Option<&[u8]>) -> String {
     let request = serde_json::from_str(request).map_err(|error| error.to_string());
-    match request.and_then(|request| answer(book, request, file)) {
+    match request.and_then(|request| answer(state, request, file)) {
         Ok(value) => json!({ "Ok": value }),
         Err(problem) => json!({ "Err": problem }),
     }
     .to_string()
 }
 
-fn answer(book: &mut Gradebook, request: Request, file: Option<&[u8]>) -> Result<Value, String> {
+fn answer(
+    State { checker, classes }: &mut State,
+    request: Request,
+    file: Option<&[u8]>,
+) -> Result<Value, String> {
     let file = file.ok_or_else(|| "The browser can't read the file.".to_owned());
     Ok(match request {
         Request::Assign(assignment) => assignment.link()?.into(),
         Request::Open(fragment) => json!(Assignment::of_link(&fragment)?),
         Request::ReadLab => lab(file?)?,
-        Request::Record(title, stops) => lab(record(&title, &stops)?.as_bytes())?,
-        Request::HandIn(hand_in) => hand_in.write()?.into(),
-        Request::Check(name) => {
-            book.add(&name, file);
-            Value::Null
+        Request::CheckStart(link) => check_start(&link)?.into(),
+        Request::Record(recording) => {
+            let recorded = recording.build()?;
+            json!({ "lab": lab(recorded.file.as_bytes())?, "steps": recorded.steps })
         }
-        Request::Finish => {
-            let book = std::mem::take(book);
+        Request::Phrases => json!(PHRASES[..]),
+        Request::Score(work) => json!(checker.replays.standing(&work)?),
+        Request::PackWork(labs) => work_link(labs)?.into(),
+        Request::UnpackWork(link) => json!(work_in_link(&link)?),
+        Request::HandIn(mut hand_in) => {
+            let page = hand_in.write(&mut checker.replays)?;
+            json!({ "page": page, "text": hand_in.as_text() })
+        }
+        Request::ReadHandIn => match HandIn::read(file?)? {
+            (hand_in, true) => json!(hand_in),
+            (_, false) => return Err("The file was changed after it was saved.".to_owned()),
+        },
+        Request::Check { name, problem } => json!(checker.check(&name, problem.map_or(file, Err))),
+        Request::Summarize(files) => {
+            let mut book = Gradebook::default();
+            files.into_iter().for_each(|file| book.add(file));
+            *classes = book.classes();
             let rows: Vec<_> = book.rows().iter().map(Row::cells).collect();
-            json!({ "summary": format!("{} {DISCLAIMER}", book.summary()), "columns": COLUMNS, "rows": rows, "csv": book.csv() })
+            let summary = format!("{} {DISCLAIMER}", book.summary());
+            json!({ "classes": classes, "problems": book.problems(), "summary": summary, "columns": COLUMNS, "rows": rows, "csv": book.csv() })
+        }
+        Request::Export(class, format) => {
+            json!(classes.get(class).ok_or("Add the submissions again.")?.export(format, file.ok())?)
         }
     })
 }

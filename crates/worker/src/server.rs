@@ -1,7 +1,6 @@
 //! The worker's end: starts a service by its name, and passes requests to it.
 
 use switchyard_actions::baseline::Replayer;
-use switchyard_classroom::Gradebook;
 use switchyard_engine::compare::scoreboard::Scorer;
 use switchyard_engine::import::Reader;
 use switchyard_engine::run_source::RunSource;
@@ -24,9 +23,9 @@ impl Server {
     /// Starts the service of this name for a run.
     pub fn start(name: &str, source: &str, files: Files<'_>) -> Result<Server, Failure> {
         if name == classroom::NAME {
-            let mut book = Gradebook::default();
+            let mut state = classroom::State::default();
             return Ok(Server(Box::new(move |request, files, _| {
-                classroom::reply(&mut book, request, files.next().as_deref())
+                classroom::reply(&mut state, request, files.next().as_deref())
             })));
         }
         let mut source = receive_run(source, files)?;

@@ -105,8 +105,8 @@ impl Platform for Shell {
             Command::ResetProgress => shell::reset_progress(),
             Command::OpenAssignDialog => shell::assign(),
             Command::OpenRecorder => shell::record(),
-            Command::RecordMoves { lab_file, moves, is_finished } => {
-                shell::played(lab_file, moves, is_finished);
+            Command::RecordMoves { lab_file, moves, step, is_finished } => {
+                shell::played(lab_file, moves, step, is_finished);
             }
             Command::ClaimInput { lists, has_pen } => shell::claim(lists, has_pen),
             Command::ReleaseKeyboard => shell::leave(),
@@ -176,6 +176,10 @@ impl Platform for Shell {
 
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8> {
         shell::rasterize(&serde_json::json!(image).to_string())
+    }
+
+    fn assigned_script(&self, lab_file: &str, step: &str) -> Option<String> {
+        shell::assigned_script(lab_file, step)
     }
 
     fn is_assigned(&self, lab_file: &str) -> bool {

@@ -78,7 +78,9 @@ extern "C" {
     pub(super) fn record();
     #[wasm_bindgen(js_name = isAssigned)]
     pub(super) fn is_assigned(file: &str) -> bool;
-    pub(super) fn played(file: &str, moves: Vec<String>, is_finished: bool);
+    #[wasm_bindgen(js_name = assignedScript)]
+    pub(super) fn assigned_script(file: &str, step: &str) -> Option<String>;
+    pub(super) fn played(file: &str, moves: Vec<String>, step: &str, is_finished: bool);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "script"])]

@@ -1,7 +1,7 @@
 // The teacher picks labs and gets a link.
 
 import { make } from '../make.mjs';
-import { pickHandIns } from './collect.mjs';
+import { showClass } from './collect.mjs';
 import { ask, fetchLab, keep, load } from './service.mjs';
 import { attempt, button, buttons, field, hint, linkField, MAIN, pick, showDialog } from './widgets.mjs';
 
@@ -41,8 +41,8 @@ export function assign(recorded) {
 
   async function share() {
     const labs = [...list.querySelectorAll('input')].filter((box) => box.checked).map((box) => choices.get(box));
-    const { shown, copy } = linkField(await ask({ assign: { title: title.value.trim(), labs } }));
-    const next = hint('Students open the link, do the labs, and send you one file each. To check the files, drop them or their folder on this page.');
+    const { shown, copy } = linkField(await ask({ assign: { version: 2, title: title.value.trim(), labs } }));
+    const next = hint('Students open the link, do the labs, and send you one file each. The link also works in a frame on your course page. To check the files, drop them or your course site’s zip on this page.');
     showDialog(title.value, next, shown, buttons(copy));
   }
 
@@ -54,12 +54,15 @@ export function assign(recorded) {
     hint('The link contains the whole assignment, so it needs no server and no accounts.'),
     field('Title', title),
     list,
-    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check submissions', pickHandIns)),
+    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check submissions', () => showClass())),
   );
   dialog.className = 'wide';
   for (const lab of own) offer('Your labs', lab.title, { file: lab.file });
   attempt(() => recorded && add(recorded));
   attempt(async () => {
-    for (const { name, title, chapter } of await (await fetchLab('index')).json()) offer(chapter ?? 'Other labs', title, { name });
+    for (const { name, title, chapter, edition = 1 } of await (await fetchLab('index')).json()) {
+      // The edition is pinned, so that the whole class plays the same lab.
+      offer(chapter ?? 'Other labs', title, { name: `${name}.${edition}` });
+    }
   });
 }

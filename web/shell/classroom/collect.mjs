@@ -1,65 +1,141 @@
-// The teacher drops submissions, and gets a table and a CSV.
+// The class page: the teacher adds submissions, and several workers check them.
 
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
-import { ask } from './service.mjs';
-import { attempt, button, buttons, download, hint, MAIN, pick, say, showDialog } from './widgets.mjs';
+import { cores } from '../workers.mjs';
+import { exportControls, showFiles } from './export.mjs';
+import { ask, connect } from './service.mjs';
+import { counted, summary } from './summary.mjs';
+import { isZip, LIMITS, listUploads } from './uploads.mjs';
+import { button, buttons, closeDialog, field, hint, MAIN, pick, showDialog, showPage } from './widgets.mjs';
 
-/** @typedef {{ name: string, file: File }} Named */
+/** @import { Book } from './types.js' */
+/** @import { Named } from './uploads.mjs' */
+/** @import { Entry } from './zip.mjs' */
 
-export const MOST_HAND_INS = 2000;
-/** As in crates/classroom/src/hand_in.rs. */
-const MOST_BYTES = 4 * 2 ** 20;
+const MOST_WORKERS = 8;
+/** Each worker starts by simulating the labs for itself, which only pays off with this many files. */
+const FILES_PER_WORKER = 10;
 
-/** @param {Named[]} files */
-export async function hasHandIn(files) {
-  for (const { file } of files) {
-    const head = await file.slice(0, 512).text().catch(() => '');
-    if (head.replaceAll('\0', '').includes('data-switchyard-hand-in')) return true;
-  }
-  return false;
-}
+/** The result of each file as JSON, so that a file that is added twice counts once. @type {Set<string>} */
+const results = new Set();
+/** The name of the zip, while all results come from it. */
+let source = '';
+/** @type {Book | undefined} */
+let book;
+/** @type {Promise<unknown>} */
+let queue = Promise.resolve();
 
-export function pickHandIns() {
-  pick({}, (files) => collect(files.map((file) => ({ name: file.name, file }))));
-}
+export const isClassOpen = () => Boolean(document.getElementById('class'));
 
-/** @param {Named[]} all */
-export async function collect(all) {
-  await whenReady;
-  // The folder may hold the CSV of an earlier check.
-  const files = all.filter(({ name }) => !/\.csv$/i.test(name));
-  if (all.length > MOST_HAND_INS) return say(`You can check up to ${MOST_HAND_INS} submissions at a time. For more, use the command line.`);
-  const bar = make('progress', { max: files.length, value: 0, ariaLabel: 'Submissions checked' });
-  const dialog = showDialog('Checking submissions', bar);
-  await attempt(async () => {
-    for (const { name, file } of files) {
-      if (!dialog.isConnected) break;
-      const bytes = await file.slice(0, MOST_BYTES + 1).arrayBuffer().catch(() => undefined);
-      await ask({ check: name }, bytes && new Blob([bytes]));
-      bar.value += 1;
+/** Adds files to the class page. If it was closed, they start a new class. @param {Named[]} files */
+export function collect(files) {
+  queue = queue.then(async () => {
+    await whenReady;
+    if (!isClassOpen()) {
+      results.clear();
+      book = undefined;
     }
-  });
-  await attempt(async () => {
-    const book = await ask('finish');
-    if (dialog.isConnected && bar.value === files.length) showTable(book);
-  });
+    const entries = await listUploads(files);
+    if (entries.length === 0) throw new Error('There are no submissions in that. To use a roster, click Export.');
+    source = results.size === 0 && files.length === 1 && isZip(files[0]) ? files[0].name : '';
+    const checked = await checkAll(entries);
+    for (const result of checked) results.add(result);
+    book = await ask({ summarize: [...results].map((result) => JSON.parse(result)) });
+    if (isClassOpen()) showClass(0, checked.length < entries.length ? `Stopped after ${checked.length} of ${entries.length} files, so these results are incomplete.` : '');
+  }).catch((error) => showClass(0, error.message));
 }
 
-/** @param {{ summary: string, columns: string[], rows: string[][], csv: string }} book */
-function showTable({ summary, columns, rows, csv }) {
-  const hasChallenges = rows.some((cells) => cells[columns.indexOf('challenges')]);
-  const lines = rows.map((cells) => {
-    const row = Object.fromEntries(columns.map((column, index) => [column, cells[index]]));
-    const score = Number(row.questions) > 0 ? `${row.correct} of ${row.questions}` : '';
-    const notes = row.problem ? `${row.file}: ${row.problem}` : [row.scripts, row.answers].filter(Boolean).join('; ');
-    const challenges = hasChallenges ? [row.challenges && `${row.challenges_met} of ${row.challenges}`] : [];
-    const shown = [row.name, row.lab, row.status, row.progress, row.attempts, score, ...challenges, notes];
-    return make('tr', { className: row.problem ? 'problem' : '' }, ...shown.map((text) => make('td', {}, text)));
-  });
-  const last = hasChallenges ? ['Challenges met', 'Scripts on hidden seeds, and first answers'] : ['First answers'];
-  const heads = ['Name', 'Lab', 'Status', 'Progress', 'Attempts', 'Correct', ...last].map((text) => make('th', {}, text));
-  const table = make('table', {}, make('tr', {}, ...heads), ...lines);
-  const save = button('Download CSV', () => download('submissions', 'csv', csv), { ...MAIN, autofocus: true });
-  showDialog('Submissions', hint(summary), make('div', { className: 'table', tabIndex: 0 }, table), buttons(save)).className = 'widest';
+/** @param {Entry[]} entries */
+async function checkAll(entries) {
+  const bar = make('progress', { max: entries.length, value: 0, ariaLabel: 'Files checked' });
+  const count = make('p', {}, `0 of ${counted(entries.length, 'file')}`);
+  const pool = Array.from({ length: Math.min(cores(), MOST_WORKERS, Math.ceil(entries.length / FILES_PER_WORKER)) }, connect);
+  const pending = entries.entries();
+  /** @type {string[]} */
+  const checked = [];
+  /** @param {ReturnType<typeof connect>} worker */
+  async function work(worker) {
+    for (const [index, { name, read }] of pending) {
+      if (!bar.isConnected) return;
+      const refuse = (/** @type {Error} */ error) => worker.ask({ check: { name, problem: error.message } });
+      const check = (/** @type {Blob} */ file) => bar.isConnected && worker.ask({ check: { name } }, file).catch((error) => {
+        // The file may have crashed the worker, so the others get a fresh one.
+        worker.stop();
+        return refuse(error);
+      });
+      const result = await read().then(check, refuse);
+      checked[index] = JSON.stringify(result);
+      bar.value += 1;
+      count.textContent = `${bar.value} of ${counted(entries.length, 'file')}`;
+    }
+  }
+  try {
+    await new Promise((resolve, reject) => {
+      const stop = button('Stop', () => resolve(undefined));
+      frame('Checking submissions…', 'Each one is replayed to verify its score.', make('div', { className: 'empty' }, bar, count, stop)).addEventListener('close', resolve);
+      Promise.all(pool.map(work)).then(resolve, reject);
+    });
+  } finally {
+    bar.remove();
+    for (const worker of pool) worker.stop();
+  }
+  return checked.filter(Boolean);
+}
+
+/** @param {string} title @param {string} subtitle @param {(Node | string)[]} contents */
+function frame(title, subtitle, ...contents) {
+  closeDialog();
+  window.wasmBindings.switchyard_act('"pause"');
+  const leave = () => window.wasmBindings.switchyard_act('{"lab":"show_list"}');
+  return showPage({ id: 'class', title, subtitle, back: 'Back to Learn', leave }, ...contents);
+}
+
+function paste() {
+  const text = make('textarea', { className: 'link', rows: 6 });
+  function add() {
+    const parts = text.value.split(/(?=BEGIN-SWITCHYARD-SUBMISSION)/).filter((part) => part.startsWith('BEGIN-'));
+    if (parts.length === 0) throw new Error('A submission starts with the line BEGIN-SWITCHYARD-SUBMISSION.');
+    collect(parts.map((part, index) => ({ name: `Pasted text ${results.size + index + 1}`, file: new Blob([part]) })));
+  }
+  showDialog('Paste submissions', hint('Students who can’t download a file send text instead. You can paste several at once.'), field('Text', text), buttons(button('Add', add, MAIN)));
+}
+
+/** The files that don't count, and other reasons to look twice. @param {string[]} warnings */
+function problems(warnings) {
+  const files = book?.problems ?? [];
+  const lost = files.filter(({ status }) => status !== 'OtherLabs').map(({ file, problem }) => `${file}: ${problem}`);
+  const doubts = [...files.filter(({ status }) => status === 'OtherLabs').map(({ file, problem }) => `${file} is counted. ${problem}`), ...warnings];
+  const all = [...lost, ...doubts];
+  if (all.length === 0) return '';
+  const title = [lost.length > 0 && `${counted(lost.length, 'file')} couldn’t be counted`, doubts.length > 0 && counted(doubts.length, 'warning')].filter(Boolean).join(', ');
+  return make('details', { className: 'problems', open: all.length <= 3 || !book?.classes.length }, make('summary', {}, title), make('ul', { tabIndex: 0 }, ...all.map((text) => make('li', {}, text))));
+}
+
+/**
+ * @param {number} [index] of the assignment, if the files belong to several
+ * @param {string} [problem]
+ */
+export function showClass(index = 0, problem = '') {
+  const shown = book?.classes[index];
+  const add = button('Add submissions', () => pick({}, (files) => collect(files.map((file) => ({ name: file.name, file })))), shown ? {} : MAIN);
+  const tools = [add, button('Paste text', paste), book?.rows.length ? button('All files', () => book && showFiles(book)) : ''];
+  const notes = [problem && make('p', { className: 'problems', role: 'alert' }, problem), problems(shown?.warnings ?? [])];
+  const privacy = 'These files never leave this browser.';
+  if (!book || !shown) {
+    const drop = make('div', { className: 'empty' }, make('h2', {}, 'Drop the zip from your course site here'), make('p', {}, `Single files and folders work too. ${LIMITS}`), buttons(...tools));
+    return frame('Check submissions', privacy, ...notes, drop);
+  }
+  const files = `${counted(shown.students.reduce((sum, student) => sum + student.files, 0), 'submission')} from ${counted(shown.students.length, 'student')}`;
+  const choice = make('select', { onchange: () => showClass(choice.selectedIndex).querySelector('select')?.focus() },
+    ...book.classes.map((one) => make('option', { selected: one === shown }, `${one.title} (${counted(one.students.length, 'student')})`)));
+  const isOnly = book.classes.length === 1;
+  return frame(
+    shown.headline,
+    `${(isOnly && source) || shown.title} has ${files}. Each student is counted once.`,
+    isOnly ? '' : make('label', { className: 'problems' }, `These files belong to ${book.classes.length} assignments. Show `, choice),
+    ...notes,
+    summary(shown),
+    make('footer', {}, ...tools, make('p', {}, privacy), ...exportControls(shown, index)),
+  );
 }

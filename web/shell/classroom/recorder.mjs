@@ -5,13 +5,29 @@ import { make } from '../make.mjs';
 import { options } from '../options.mjs';
 import { assign } from './assign.mjs';
 import { ask, keep, load } from './service.mjs';
-import { button, buttons, closeDialog, download, field, hint, linkField, MAIN, say, showBar, showDialog } from './widgets.mjs';
+import { counted } from './summary.mjs';
+import { button, buttons, closeDialog, confirmDialog, download, field, hint, linkField, MAIN, QUIET, say, showBar, showDialog } from './widgets.mjs';
 
 /** @import { Lab } from './service.mjs' */
-/** @typedef {{ link: string, text: string, answers: string[], correct: number, explanation: string }} Stop */
+/** @typedef {{ link: string, text: string, answers: string[], correct: number, explanation: string, watching?: string }} Stop */
+/** @typedef {{ stop: number, kind: string, text: string, about: string }} Listed */
+/**
+ * @typedef {object} Recording
+ * @property {string} title
+ * @property {Stop[]} stops
+ * @property {Stop} [question] the closing question
+ * @property {Record<string, string>} [phrases]
+ * @property {string} [returnsTo] the link from before a preview
+ */
 
-/** @type {{ title: string, stops: Stop[], returnsTo?: string } | null} `returnsTo` is the link from before a preview. */
+/** @type {Stop} */
+const EMPTY = { link: '', text: '', answers: [], correct: -1, explanation: '' };
+
+/** @type {Recording | null} */
 let recording = null;
+
+/** @param {Partial<Recording>} [changes] @returns {Promise<{ lab: Lab, steps: Listed[] }>} */
+const build = (changes) => ask({ record: { ...recording, ...changes } });
 
 /** Continues a recording after a reload. */
 export function resumeRecording() {
@@ -20,37 +36,54 @@ export function resumeRecording() {
 }
 
 export function record() {
-  if (recording) return showSteps();
-  const title = make('input', { maxLength: 100, value: 'My lab' });
-  const start = () => {
+  // The app calls this within its frame, which an action must not enter again.
+  queueMicrotask(recording ? review : showStart);
+}
+
+function showStart() {
+  pause();
+  const title = make('input', { maxLength: 100, dir: 'auto', value: 'My lab' });
+  function begin() {
     recording = { title: title.value.trim() || 'My lab', stops: [] };
     closeDialog();
     update();
-  };
+  }
+  async function start() {
+    say('Checking the run…');
+    const beginning = await ask({ check_start: await pausedLink() });
+    if (!beginning) return begin();
+    const why = 'A lab includes everything that has happened so far, and this run has become too long for a link. You can record the same cluster from its beginning.';
+    confirmDialog('Restart the run?', why, 'Restart and record', closeDialog, () => {
+      begin();
+      goTo(beginning);
+    });
+  }
   showDialog(
     'Record a lab',
-    hint('Use the page as usual. Wherever students should stop, click Add a step and write a sentence or a question. The lab replays what you do between steps and points to whatever you selected.'),
+    hint('Wherever students should stop, click Add a step and write a sentence or a question, in any language. The lab replays what you do between steps and points to whatever you selected. The clock waits until you press Play.'),
     field('Title', title),
     buttons(button('Start recording', start, MAIN)),
   );
 }
 
 function update() {
-  keep('sessionStorage', 'recording', recording);
+  if (!options.framed) keep('sessionStorage', 'recording', recording);
   if (!recording) return showBar('Recording');
   const { title, stops, returnsTo } = recording;
-  /** @param {string} state */
-  const label = (state) => make('p', {}, make('b', {}, state), ` ${title}`);
-  if (returnsTo) return showBar('Recording', label('Preview'), button('Back to recording', () => goTo(returnsTo), MAIN));
-  async function add() {
-    const wasPlaying = new URLSearchParams(window.wasmBindings.switchyard_link()).get('paused') !== '1';
-    editStep(stops.length, { link: await pausedLink(), text: '', answers: [], correct: 0, explanation: '' }, wasPlaying);
-  }
-  showBar('Recording', label(`Recording (${stops.length} ${stops.length === 1 ? 'step' : 'steps'})`), button('Add a step', add, MAIN), button('Review', showSteps));
+  /** @param {string} state @param {string} text */
+  const label = (state, text) => make('p', {}, make('b', {}, state), ` ${text}`);
+  if (returnsTo) return showBar('Recording', label('Preview', title), button('Back to recording', () => goTo(returnsTo), MAIN));
+  const add = async () => editStep({ ...EMPTY, link: await pausedLink() }, stops.length);
+  const state = label(`Recording (${counted(stops.length, 'step')})`, 'Press Play when students should watch time pass.');
+  showBar('Recording', state, button('Add a step', add, MAIN), button('Review', review));
+}
+
+function pause() {
+  window.wasmBindings.switchyard_act('"pause"');
 }
 
 async function pausedLink() {
-  window.wasmBindings.switchyard_act('"pause"');
+  pause();
   // The link follows at the end of the frame that pauses.
   for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
   return window.wasmBindings.switchyard_link();
@@ -67,92 +100,132 @@ function goTo(link, returnsTo) {
   update();
 }
 
-/**
- * @param {number} index
- * @param {Stop} stop
- * @param {boolean} [resumes] whether the run was playing, and continues once the step is saved
- */
-function editStep(index, stop, resumes = false) {
-  const text = make('textarea', { rows: 3, maxLength: 300, value: stop.text });
-  const explanation = make('input', { maxLength: 200, value: stop.explanation });
-  const answers = [0, 1, 2, 3].map((number) => ({
-    mark: make('input', { type: 'radio', name: 'correct', checked: number === stop.correct, ariaLabel: `Answer ${number + 1} is correct` }),
-    input: make('input', { maxLength: 44, value: stop.answers[number] ?? '', ariaLabel: `Answer ${number + 1}` }),
-  }));
-  const question = make(
-    'details',
-    { open: stop.answers.length > 0 },
-    make('summary', {}, 'Add answers'),
-    hint('Fill in two or more, and mark the correct one.'),
-    ...answers.map(({ mark, input }) => make('div', { className: 'answer' }, mark, input)),
-    field('Explanation, shown at the next step', explanation),
-  );
+/** Keeps the changes only if they make a valid lab. @param {Partial<Recording>} changes @param {() => unknown} next */
+async function change(changes, next = review) {
+  say('Checking the lab…');
+  await build(changes);
+  if (recording) Object.assign(recording, changes);
+  update();
+  await next();
+}
 
-  async function save() {
-    if (!recording) return;
+/** @param {number} index @param {Stop} stop */
+const withStop = (index, stop) => ({ stops: Object.assign([...recording?.stops ?? []], { [index]: stop }) });
+
+/**
+ * @param {Stop} stop
+ * @param {number} [index] none for the closing question
+ */
+function editStep(stop, index) {
+  const isClosing = index === undefined;
+  const text = make('textarea', { rows: 3, maxLength: 300, dir: 'auto', value: stop.text });
+  const explanation = make('input', { maxLength: 200, dir: 'auto', value: stop.explanation });
+  const answers = [0, 1, 2, 3].map((number) => ({
+    mark: make('input', { type: 'radio', name: 'correct', checked: number === stop.correct && stop.answers.length > 0, ariaLabel: `Answer ${number + 1} is correct` }),
+    input: make('input', { maxLength: 44, dir: 'auto', value: stop.answers[number] ?? '', ariaLabel: `Answer ${number + 1}` }),
+  }));
+  const fields = [
+    hint(`Fill in two or more answers, and mark the correct one.${isClosing ? '' : ' This is a prediction, which isn’t graded. You can add a graded question in Review.'}`),
+    ...answers.map(({ mark, input }) => make('div', { className: 'answer' }, input, make('label', { className: 'answer' }, mark, 'Correct'))),
+    field('Explanation, shown afterward', explanation),
+  ];
+
+  function save() {
     const given = answers.filter(({ input }) => input.value.trim());
     const correct = given.findIndex(({ mark }) => mark.checked);
-    const stops = [...recording.stops];
-    stops[index] = {
-      link: stop.link,
+    const edited = {
+      ...stop,
       text: text.value,
       answers: given.map(({ input }) => input.value.trim()),
       correct: correct < 0 ? given.length : correct,
       explanation: explanation.value.trim(),
     };
-    say('Checking the step…');
-    await ask({ record: [recording.title, stops] });
-    const isNew = stops.length > recording.stops.length;
-    recording.stops = stops;
-    update();
-    if (isNew) closeDialog();
-    else showSteps();
-    if (resumes) window.wasmBindings.switchyard_act('"play"');
+    return isClosing ? change({ question: edited }) : change(withStop(index, edited), stop.text ? review : closeDialog);
   }
 
-  showDialog(`Step ${index + 1}`, field('Sentence or question', text), hint('The first sentence becomes the headline.'), question, buttons(button('Save step', save, MAIN)));
+  if (isClosing) {
+    const about = hint('It comes after the last step, without the scene. In an assignment, a student’s first answer is graded.');
+    return showDialog('Closing question', about, field('Question', text), ...fields, buttons(button('Save question', save, MAIN)));
+  }
+  const question = make('details', { open: stop.answers.length > 0 }, make('summary', {}, 'Add answers'), ...fields);
+  showDialog(stop.text ? 'Edit step' : 'Add a step', field('Sentence or question', text), hint('The first sentence becomes the headline.'), question, buttons(button('Save step', save, MAIN)));
 }
 
-function showSteps() {
-  if (!recording) return;
+/** @param {Stop} stop that students are on their way to @param {number} index */
+function editWatching(stop, index) {
+  const text = make('textarea', { rows: 3, maxLength: 300, dir: 'auto', value: stop.watching ?? '' });
+  const save = () => change(withStop(index, { ...stop, watching: text.value }));
+  showDialog('Edit step', field('Text while students watch', text), hint('If you leave it empty, the text of the previous step stays.'), buttons(button('Save step', save, MAIN)));
+}
+
+async function editPhrases() {
+  /** @type {[string, string][]} */
+  const all = await ask('phrases');
+  const inputs = all.map(([key]) => make('input', { name: key, maxLength: 100, dir: 'auto', value: recording?.phrases?.[key] ?? '' }));
+  const save = () => change({ phrases: Object.fromEntries(inputs.map(({ name, value }) => [name, value.trim()]).filter(([, value]) => value)) });
+  const fields = make('div', { className: 'pair' }, ...all.map(([, english], index) => field(english, inputs[index])));
+  showDialog('Translate buttons', hint('The page adds these phrases to a lab. Any that you leave empty stay in English.'), fields, buttons(button('Save phrases', save, MAIN))).className = 'wide';
+}
+
+/** Every step that students will see. @param {Recording} own @param {Listed[]} steps */
+function stepList(own, steps) {
+  /** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools */
+  const row = (number, text, about, tools) => make('li', {},
+    make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about)),
+    ...Object.entries(tools).map(([label, action]) => button(label, action, { ...QUIET, ariaLabel: `${label} step ${number}` })));
+  /** Unlike `change`, it also works if the lab is then invalid. @param {Partial<Recording>} rest */
+  function remove(rest) {
+    Object.assign(own, rest);
+    update();
+    return review();
+  }
+  const { stops, question } = own;
+  const rows = steps.map(({ stop: index, kind, text, about }, position) => {
+    const stop = stops[index];
+    const Edit = () => (kind === 'watch' ? editWatching : editStep)(stop, index);
+    const Delete = () => remove({ stops: stops.filter((other) => other !== stop) });
+    return row(position + 1, text, about, kind === 'stop' ? { 'Go to': () => goTo(stop.link), Delete, Edit } : { Edit });
+  });
+  if (question) rows.push(row(rows.length + 1, question.text, 'This closing question is graded.', { Delete: () => remove({ question: undefined }), Edit: () => editStep(question) }));
+  return make('ol', { className: 'rows' }, ...rows);
+}
+
+async function review() {
   const own = recording;
-  const title = make('input', { maxLength: 100, value: own.title });
+  if (!own) return;
+  pause();
+  const title = make('input', { maxLength: 100, dir: 'auto', value: own.title });
   title.onchange = () => {
     own.title = title.value.trim() || own.title;
     update();
   };
-  const rows = own.stops.map((stop, index) => {
-    /** @param {string} label @param {() => unknown} action */
-    const tool = (label, action) => button(label, action, { ariaLabel: `${label} step ${index + 1}` });
-    const remove = () => {
-      own.stops.splice(index, 1);
-      update();
-      showSteps();
-    };
-    return make('li', {}, make('span', {}, stop.text), tool('Go to', () => goTo(stop.link)), tool('Edit', () => editStep(index, stop)), tool('Delete', remove));
-  });
-  /** @returns {Promise<Lab>} */
-  const build = () => ask({ record: [own.title, own.stops] });
-
-  async function preview() {
-    const lab = await build();
+  const preview = async () => {
+    const { lab } = await build();
     if (!lab.link) throw new Error('This lab is too large for a link. To preview it, download it and drop the file on the page.');
     goTo(lab.link, own.returnsTo ?? await pausedLink());
-  }
-
+  };
   function stop() {
-    if (own.stops.length > 0 && !confirm('Stop recording? Your lab will be lost unless you saved its file or link.')) return;
     recording = null;
     closeDialog();
     update();
   }
+  if (own.stops.length === 0) return showDialog('Record a lab', hint('There are no steps yet. Close this dialog and click Add a step.'), buttons(button('Stop recording', stop)));
 
+  let problem = '';
+  const { steps } = await build().catch((error) => {
+    problem = error.message;
+    return { steps: own.stops.map(({ text }, stop) => ({ stop, kind: 'stop', text, about: '' })) };
+  });
+  const askToStop = () => confirmDialog('Stop recording?', 'Your lab will be lost unless you saved its file or link.', 'Stop recording', review, stop);
   showDialog(
     'Record a lab',
     field('Title', title),
-    rows.length > 0 ? make('ol', { className: 'rows' }, ...rows) : hint('There are no steps yet. Close this dialog and click Add a step.'),
-    buttons(button('Get file and link', async () => showResult(await build()), MAIN), button('Preview', preview), button('Stop recording', stop)),
+    stepList(own, steps),
+    own.question ? '' : hint('Without a closing question, an assignment gives one point for finishing this lab.'),
+    buttons(own.question ? '' : button('Add a closing question', () => editStep(EMPTY), QUIET), button('Translate buttons', editPhrases, QUIET)),
+    buttons(button('Get file and link', async () => showResult((await build()).lab), MAIN), button('Preview', preview), button('Stop recording', askToStop)),
   );
+  if (problem) say(problem);
 }
 
 /** @param {Lab} lab */

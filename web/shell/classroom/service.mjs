@@ -6,28 +6,39 @@ import * as workers from '../workers.mjs';
 
 /** @typedef {{ title: string, file: string, link: string | null }} Lab */
 
-let worker = 0;
-/** @type {Promise<unknown>} */
-let last = Promise.resolve();
+/** A worker that answers one request at a time. It starts with the first one, and again after `stop`. */
+export function connect() {
+  let worker = 0;
+  /** @type {Promise<unknown>} */
+  let last = Promise.resolve();
 
-/**
- * Rejects with a sentence for the user.
- * @param {unknown} request
- * @param {Blob} [file]
- */
-export function ask(request, file) {
-  const reply = last.then(async () => {
-    worker ||= workers.start(undefined, 'classroom', '', []);
-    const files = file ? [stored.store(file)] : [];
-    workers.send(worker, JSON.stringify(request), files);
-    files.forEach(stored.release);
-    const { Ok, Err } = JSON.parse(await workers.reply(worker));
-    if (Err) throw new Error(Err);
-    return Ok;
-  });
-  last = reply.catch(() => {});
-  return reply;
+  /**
+   * Rejects with a sentence for the user.
+   * @param {unknown} request
+   * @param {Blob} [file]
+   */
+  function ask(request, file) {
+    const reply = last.then(async () => {
+      worker ||= workers.start(undefined, 'classroom', '', []);
+      const files = file ? [stored.store(file)] : [];
+      workers.send(worker, JSON.stringify(request), files);
+      files.forEach(stored.release);
+      const { Ok, Err } = JSON.parse(await workers.reply(worker));
+      if (Err) throw new Error(Err);
+      return Ok;
+    });
+    last = reply.catch(() => {});
+    return reply;
+  }
+
+  function stop() {
+    workers.stop(worker);
+    worker = 0;
+  }
+  return { ask, stop };
 }
+
+export const { ask } = connect();
 
 /** @param {string} name of a lab, or `index` */
 export async function fetchLab(name) {

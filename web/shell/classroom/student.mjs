@@ -1,133 +1,189 @@
-// The student opens an assignment's link, plays its labs, and saves a submission.
+// The student opens an assignment's link, plays its labs, and sees their progress and score.
 
+import { setAddress } from '../history.mjs';
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
-import { options } from '../options.mjs';
-import { ask, fetchLab, keep, load } from './service.mjs';
-import { attempt, button, buttons, closeDialog, download, field, hint, MAIN, say, showBar, showDialog } from './widgets.mjs';
+import { options, setOptions } from '../options.mjs';
+import { assignmentIn, carry } from './address.mjs';
+import { bestScript } from './attempts.mjs';
+import { ask, keep, load } from './service.mjs';
+import { showResume, showSubmission, showWorkLink } from './transfer.mjs';
+import { attempt, button, buttons, closeDialog, confirmDialog, field, hint, MAIN, QUIET, showBar, showDialog } from './widgets.mjs';
+import { Work } from './work.mjs';
 
-/** @import { Lab } from './service.mjs' */
-/** @typedef {Lab & { name?: string, attempts: string[][], isFinished: boolean }} Work */
+/** @import { LabWork } from './work.mjs' */
 
-/** As in crates/classroom/src/hand_in.rs. */
-const MOST_ATTEMPTS = 50;
+/** As in crates/link/src/limits.rs. */
+const MOST_MOVES = 1000;
 
-/** @type {{ key: string, title: string, name: string, labs: Work[] } | undefined} */
+/** @type {Work | undefined} */
 let current;
+/** The assignment that is open or being opened. */
+let wanted = '';
+/** The moves that were made while it was being opened, as after a bookmark. @type {Parameters<typeof played>[]} */
+let early = [];
+/** Whether the page shows the last step of an assigned lab. */
+let isAtEnd = false;
+/** Updates the list of labs, if it is open. */
+let redraw = () => {};
 
-/** Opens the assignment in the address, or the one that this tab had before a reload. */
+/** Opens the assignment in the address, or the one that this tab had before. */
 export function watchAssignments() {
-  if (options.framed) return;
-  const inAddress = () => (/[#&]assignment=/.test(location.hash) ? location.hash : undefined);
-  const first = inAddress();
-  const kept = load('sessionStorage', 'assignment');
-  whenReady.then(() => attempt(() => (first ? open(first).then(showLabs) : kept && open(kept))));
-  addEventListener('hashchange', () => {
-    const link = inAddress();
-    if (link) whenReady.then(() => attempt(() => open(link).then(showLabs)));
+  if (options.hero) return;
+  const follow = () => open(location.hash, !/&(lab|lab_file|z|t|page)=/.test(location.hash));
+  // The frames of a page share their session storage, so a frame only goes by its address.
+  if (assignmentIn(location.hash) || options.framed) follow();
+  else open(load('sessionStorage', 'assignment') ?? '', false);
+  addEventListener('hashchange', follow);
+  addEventListener('storage', ({ key }) => {
+    if (!current || key !== `switchyard-${current.key}`) return;
+    // Two tabs can write at the same moment, and then the one that lost writes again.
+    if (current.pull()) current.save();
+    rescore();
   });
+}
+
+/** @param {string} link @param {boolean} showsLabs @returns {Promise<void>} */
+async function open(link, showsLabs) {
+  const assignment = assignmentIn(link);
+  if (!assignment) return;
+  if (assignment !== wanted) [current, early] = [undefined, []];
+  setWanted(assignment);
+  // Labs need the editor and the other panels that an embed hides.
+  setOptions({ controls: 'full' });
+  await whenReady;
+  if (!current) showBar('Assignment', make('p', {}, 'Opening the assignment…'));
+  try {
+    const work = current ?? await Work.open(assignment);
+    if (wanted !== assignment) return;
+    current ??= work;
+  } catch (error) {
+    const problem = make('p', { role: 'alert', className: 'wraps' }, make('b', {}, 'The assignment can’t be opened.'), ` ${Object(error).message}`);
+    return showBar('Assignment', problem, button('Try again', () => open(link, true)), closeButton());
+  }
+  if (link.includes('&work=')) await attempt(async () => current?.resume(await ask({ unpack_work: link })));
+  for (const moves of early.splice(0)) played(...moves);
+  await rescore();
+  if (showsLabs) showLabs();
+}
+
+/** @param {string} assignment */
+function setWanted(assignment) {
+  wanted = assignment;
+  carry(assignment);
+  if (!options.framed) keep('sessionStorage', 'assignment', assignment ? `#${assignment}` : null);
+}
+
+function closeButton() {
+  function close() {
+    current = undefined;
+    setWanted('');
+    setAddress(location.hash.slice(1));
+    showBar('Assignment');
+  }
+  // In a frame, or without storage, there would be no way back.
+  return options.framed || current?.isStored === false ? '' : button('×', close, { ariaLabel: 'Close assignment' });
 }
 
 /** @param {string} file the text of a lab */
-export const isAssigned = (file) => current?.labs.some((work) => work.file === file) ?? false;
+const labOf = (file) => current?.labs.find((lab) => lab.file === file);
 
-/** @param {string} link */
-async function open(link) {
-  const assignment = await ask({ open: link });
-  const key = `work-${JSON.stringify(assignment)}`;
-  /** @type {typeof current | null} */
-  const earlier = load('localStorage', key);
-  /** @type {Work[]} */
-  const labs = [];
-  for (const { name, file } of assignment.labs) {
-    const lab = await ask('read_lab', name ? await (await fetchLab(name)).blob() : new Blob([file]));
-    // Moves make sense only in the lab file in which they were made.
-    labs.push(earlier?.labs.find((work) => work.file === lab.file) ?? { ...lab, name, attempts: [], isFinished: false });
+/** @param {string} file */
+export const isAssigned = (file) => Boolean(labOf(file));
+
+/** @param {string} file @param {string} step */
+export const assignedScript = (file, step) => bestScript(labOf(file)?.scripts ?? [], step)?.script;
+
+/**
+ * Called by the app after each move.
+ * @param {string} file @param {string[]} moves @param {string} step @param {boolean} hasEnded
+ */
+export function played(file, moves, step, hasEnded) {
+  if (wanted && !current) early.push([file, moves, step, hasEnded]);
+  const lab = labOf(file);
+  isAtEnd = Boolean(lab) && hasEnded;
+  if (lab && moves.length > 0 && moves.length <= MOST_MOVES && current?.record(lab, moves, step, hasEnded)) rescore();
+  else updateBar();
+}
+
+async function rescore() {
+  await attempt(() => current?.score());
+  updateBar();
+  redraw();
+}
+
+function updateBar() {
+  const work = current;
+  if (!work) return;
+  const finished = work.labs.filter((lab) => work.isFinished(lab)).length;
+  const isDone = finished === work.labs.length;
+  const hasMore = isAtEnd && work.labs.some((lab) => !lab.standing?.ended.includes(true));
+  const show = button(isDone ? 'Submit work' : hasMore ? 'Next assigned lab' : 'Show assignment', showLabs, isDone || isAtEnd ? MAIN : {});
+  const warning = work.isStored ? '' : make('b', { className: 'warning' }, ' Not saved');
+  showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${work.labs.length} finished`), warning, ` ${work.title}`), show, closeButton());
+}
+
+/** @param {Work} work @param {LabWork} lab */
+function row(work, lab) {
+  const { attempts, standing, title } = lab;
+  const isFinished = work.isFinished(lab);
+  const open = isFinished || attempts.at(-1)?.hasEnded ? undefined : attempts.at(-1);
+  function start() {
+    const problem = window.wasmBindings.switchyard_open_link(`${lab.link}${open ? `&path=${open.moves.map(encodeURIComponent).join(',')}` : ''}`);
+    if (problem) throw new Error(problem);
+    closeDialog();
   }
-  current = { key, title: assignment.title, name: earlier?.name ?? '', labs };
-  keep('sessionStorage', 'assignment', link);
-  update();
-}
-
-/**
- * Saves the work, and returns whether that is possible.
- * @param {boolean} [isAtEnd] whether the lab on the page has just ended
- */
-function update(isAtEnd = false) {
-  if (!current) return false;
-  const finished = current.labs.filter((lab) => lab.isFinished).length;
-  const leave = button('×', () => {
-    current = undefined;
-    keep('sessionStorage', 'assignment', null);
-    showBar('Assignment');
-  }, { ariaLabel: 'Close assignment' });
-  const next = isAtEnd ? button('Next assigned lab', showLabs, MAIN) : button('Show assignment', showLabs);
-  const show = finished === current.labs.length ? button('Submit work', showLabs, MAIN) : next;
-  showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${current.labs.length} finished`), ` ${current.title}`), show, leave);
-  return keep('localStorage', current.key, { name: current.name, labs: current.labs });
-}
-
-/**
- * Called by the app after each move. Going back and choosing differently starts another attempt.
- * @param {string} file
- * @param {string[]} moves
- * @param {boolean} isFinished
- */
-export function played(file, moves, isFinished) {
-  const lab = current?.labs.find((work) => work.file === file);
-  if (!lab || moves.length === 0) return;
-  // The app keeps only the latest choice of each setting, so those moves don't tell attempts apart.
-  const way = (/** @type {string[]} */ all) => all.filter((move) => !move.startsWith('s')).map((move) => `${move}\n`).join('');
-  // Nor does running another script in the same step.
-  const step = (/** @type {string[]} */ all) => (all.at(-1)?.startsWith('x') ? way(all.slice(0, -1)) : undefined);
-  const continued = lab.attempts.findIndex((other) => way(moves).startsWith(way(other)) || (step(moves) ?? null) === step(other));
-  if (continued >= 0) lab.attempts[continued] = moves;
-  else if (!lab.attempts.some((other) => way(other).startsWith(way(moves)))) lab.attempts[Math.min(lab.attempts.length, MOST_ATTEMPTS - 1)] = moves;
-  lab.isFinished ||= isFinished;
-  update(isFinished);
+  const [state, label] = open ? ['Started', 'Continue'] : attempts.length > 0 ? [isFinished ? 'Finished' : 'Not finished', 'Try again'] : ['', 'Start'];
+  const scored = work.version > 1 ? standing : undefined;
+  const isNext = lab === work.labs.find((other) => !work.isFinished(other));
+  const words = make('span', {}, make('bdi', {}, title), make('small', {}, scored?.remark ? `${state}. ${scored.remark}` : state));
+  return make('li', {}, words, hint(scored ? `${scored.points} of ${scored.possible}` : ''), button(label, start, { ariaLabel: `${label}: ${title}`, ...(isNext && MAIN) }));
 }
 
 function showLabs() {
-  if (!current) return;
-  const assignment = current;
-  const next = assignment.labs.find((lab) => !lab.isFinished);
-  const rows = assignment.labs.map((lab) => {
-    const unfinished = lab.isFinished ? undefined : lab.attempts.at(-1);
-    const start = () => {
-      closeDialog();
-      const path = unfinished ? `&path=${unfinished.map(encodeURIComponent).join(',')}` : '';
-      window.wasmBindings.switchyard_open_link((lab.name ? `v=1&lab=${lab.name}` : lab.link ?? '') + path);
+  const work = current;
+  if (!work) return;
+  const back = () => rescore().then(showLabs);
+  /** @param {'name' | 'id'} key */
+  function input(key) {
+    const made = make('input', { maxLength: 100, dir: 'auto', spellcheck: false, autocomplete: key === 'name' ? 'name' : 'off' });
+    made.oninput = () => {
+      if (work) work.student = { ...work.student, [key]: made.value, time: Date.now() };
+      work?.save();
     };
-    const [state, label] = lab.isFinished ? ['Finished', 'Try again'] : unfinished ? ['Started', 'Continue'] : ['', 'Start'];
-    return make('li', {}, make('span', {}, lab.title), hint(state), button(label, start, { ariaLabel: `${label}: ${lab.title}`, ...(lab === next && MAIN) }));
+    return made;
+  }
+  const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and all attempts from this browser.', 'Erase', showLabs, () => {
+    work.erase();
+    window.wasmBindings.switchyard_act('{"lab":"leave"}');
+    return back();
   });
-  const name = make('input', { maxLength: 100, autocomplete: 'name', value: assignment.name });
-  name.oninput = () => { assignment.name = name.value; };
-  name.onchange = () => update();
-
-  async function handIn() {
-    say('Replaying your attempts…');
-    const labs = assignment.labs.map(({ file, attempts }) => ({ file, attempts }));
-    const page = await ask({ hand_in: { name: name.value.trim(), title: assignment.title, labs } });
-    download(`${name.value} ${assignment.title}`, 'html', page);
-    const unfinished = assignment.labs.filter((lab) => !lab.isFinished).map((lab) => lab.title);
-    const warning = unfinished.length > 0 ? ` You haven’t finished: ${unfinished.join(', ')}.` : '';
-    say(`Saved. Send the file to your teacher without changing it.${warning}`);
-  }
-
-  function erase() {
-    if (!confirm('Erase your name and all attempts from this browser?')) return;
-    assignment.name = '';
-    for (const lab of assignment.labs) Object.assign(lab, { attempts: [], isFinished: false });
-    showLabs();
-  }
-
-  const where = update() ? 'Your work stays in this browser until you send it.' : 'This browser can’t save your work, so keep this tab open.';
+  const [name, id, list, total] = [input('name'), input('id'), make('ol', { className: 'rows' }), make('p', { className: 'total' })];
+  const submit = button('Download submission', () => showSubmission(work, true, showLabs));
+  redraw = () => {
+    const sum = (/** @type {'points' | 'possible'} */ key) => work.labs.reduce((sum, { standing }) => sum + (standing?.[key] ?? 0), 0);
+    list.replaceChildren(...work.labs.map((lab) => row(work, lab)));
+    total.textContent = work.version > 1 ? `Your score: ${sum('points')} of ${sum('possible')}` : '';
+    submit.classList.toggle('first', work.labs.every((lab) => work.isFinished(lab)));
+    if (name.value !== work.student.name) name.value = work.student.name;
+    if (id.value !== work.student.id) id.value = work.student.id;
+  };
+  work.save();
+  redraw();
+  const rules = work.version > 1
+    ? 'Predictions aren’t graded. Your first answer to each closing question counts, so don’t skip it. In a challenge, your best script counts.'
+    : 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
+  const storage = work.isStored
+    ? hint('Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.')
+    : make('p', { className: 'warning' }, 'Your work can’t be saved here, because storage is blocked. Before you close or reload this page, click Link to my work.');
   showDialog(
-    assignment.title,
-    hint(`Your submission lists every attempt, and scores your first answer to each question. ${where}`),
-    make('ol', { className: 'rows' }, ...rows),
-    field('Your name', name),
-    buttons(button('Download submission', handIn, next ? {} : MAIN), button('Erase my work', erase)),
+    work.title,
+    hint(rules),
+    storage,
+    list,
+    total,
+    make('div', { className: 'pair' }, field('Your name', name), work.version > 1 ? field('Student ID', id) : ''),
+    buttons(submit, button('Copy as text', () => showSubmission(work, false, showLabs))),
+    buttons(button('Resume from a file', () => showResume(work, back), QUIET), button('Link to my work', () => showWorkLink(work, showLabs), QUIET), button('Erase my work', erase, QUIET)),
   );
 }

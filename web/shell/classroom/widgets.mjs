@@ -3,6 +3,7 @@
 import { element } from '../elements.mjs';
 import { make } from '../make.mjs';
 import { notify } from '../notice.mjs';
+import { options } from '../options.mjs';
 import { linkTo, publicAddressField } from '../public-address.mjs';
 import { copyText } from '../report.mjs';
 import { file } from '../save.mjs';
@@ -11,8 +12,26 @@ import { file } from '../save.mjs';
 const SAFE_LENGTH = 2000;
 
 export function closeDialog() {
-  document.getElementById('classroom')?.remove();
-  element('switchyard-canvas').focus();
+  const dialog = document.getElementById('classroom');
+  if (!(dialog instanceof HTMLDialogElement)) return;
+  dialog.onclose = null;
+  // Above the class page, this returns the focus to the button that opened it.
+  dialog.close();
+  dialog.remove();
+  if (mayTakeFocus()) element('switchyard-canvas').focus();
+}
+
+/** A frame must not take the focus from its host, which would also scroll there. */
+const mayTakeFocus = () => !options.framed || document.hasFocus();
+
+/** @param {HTMLDialogElement} dialog */
+function openDialog(dialog) {
+  // The app listens on the document, and would take the clipboard for its own fields.
+  for (const kind of ['copy', 'cut', 'paste']) dialog.addEventListener(kind, (event) => event.stopPropagation());
+  document.body.append(dialog);
+  if (mayTakeFocus()) dialog.showModal();
+  else dialog.open = true;
+  return dialog;
 }
 
 /**
@@ -24,13 +43,49 @@ export function showDialog(title, ...contents) {
   closeDialog();
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: closeDialog }, '×');
   const status = make('p', { className: 'fine', role: 'status' });
-  const card = make('div', { className: 'card' }, make('h1', {}, title), ...contents, status, close);
-  const dialog = make('dialog', { id: 'classroom', ariaLabel: title, onclose: closeDialog }, card);
-  // The app listens on the document, and would take the clipboard for its own fields.
-  for (const kind of ['copy', 'cut', 'paste']) dialog.addEventListener(kind, (event) => event.stopPropagation());
-  document.body.append(dialog);
-  dialog.showModal();
-  return dialog;
+  const card = make('div', { className: 'card' }, make('h1', { dir: 'auto' }, title), ...contents, status, close);
+  return openDialog(make('dialog', { id: 'classroom', ariaLabel: title, onclose: closeDialog }, card));
+}
+
+/**
+ * Asks before something is lost. A sandboxed frame can't use `confirm`.
+ * @param {string} title @param {string} text @param {string} label @param {() => unknown} cancel @param {() => unknown} action
+ */
+export function confirmDialog(title, text, label, cancel, action) {
+  showDialog(title, make('p', {}, text), buttons(button('Cancel', cancel), button(label, action)));
+}
+
+/**
+ * Shows a page that covers the app, or replaces its contents. The browser's Back button closes it too.
+ * @param {{ id: string, title: string, subtitle: string, back: string, leave?: () => unknown }} page
+ * @param {(Node | string)[]} contents
+ */
+export function showPage({ id, title, subtitle, back, leave }, ...contents) {
+  const open = document.getElementById(id);
+  const page = open instanceof HTMLDialogElement ? open : openDialog(make('dialog', { id, className: 'class-page' }));
+  const close = () => page.close();
+  page.onclose = () => page.remove();
+  if (!open) addEventListener('popstate', close, { once: true });
+  const brand = make('b', {}, ...element('title').cloneNode(true).childNodes);
+  const heading = make('h1', { tabIndex: -1 }, title);
+  const exit = button(back, () => {
+    close();
+    leave?.();
+  });
+  page.ariaLabel = title;
+  page.replaceChildren(make('header', {}, brand, exit, heading, make('p', {}, subtitle)), ...contents);
+  heading.focus();
+  return page;
+}
+
+/** Takes the files that are dropped while a dialog is open. @param {HTMLElement} dialog @param {(files: File[]) => unknown} take */
+export function onDrop(dialog, take) {
+  dialog.ondrop = (event) => {
+    const files = [...event.dataTransfer?.files ?? []];
+    if (files.length === 0) return;
+    event.preventDefault();
+    attempt(() => take(files));
+  };
 }
 
 /** @param {string} sentence shown in the dialog, or else as a notice */
@@ -68,6 +123,7 @@ export function button(label, action, properties) {
 }
 
 export const MAIN = { className: 'first' };
+export const QUIET = { className: 'plain' };
 
 /** @param {(Node | string)[]} all */
 export function buttons(...all) {
@@ -101,21 +157,32 @@ export function showBar(name, ...contents) {
 new ResizeObserver(() => { element('stage').style.bottom = `${element('bars').offsetHeight}px`; }).observe(element('bars'));
 
 /**
- * A link as text, and the button that copies it.
+ * Read-only text, and the button that copies it.
+ * @param {string} name @param {string} value @param {string} label of the button
+ */
+export function copyField(name, value, label) {
+  const text = make('textarea', { className: 'link', readOnly: true, rows: 3, value });
+  // Otherwise the field scrolls to its end when it gets the focus.
+  text.setSelectionRange(0, 0);
+  const copy = button(label, async () => {
+    text.select();
+    // The older command comes first in a frame, which usually has no access to the clipboard.
+    const isCopied = (options.framed && document.execCommand('copy')) || (await copyText(text.value)) || document.execCommand('copy');
+    say(isCopied ? `${name} copied.` : 'The browser blocked the clipboard. Copy the selected text manually.');
+  }, MAIN);
+  return { text, shown: field(name, text), copy };
+}
+
+/**
+ * A link for other people, and the button that copies it.
  * @param {string} fragment
  */
 export function linkField(fragment) {
   const url = linkTo(fragment);
-  const text = make('textarea', { className: 'link', readOnly: true, rows: 3, value: url });
-  // Otherwise the field scrolls to its end when it gets the focus.
-  text.setSelectionRange(0, 0);
-  const copy = button('Copy link', async () => {
-    text.select();
-    say((await copyText(text.value)) || document.execCommand('copy') ? 'Link copied.' : 'Copy the selected link manually.');
-  }, MAIN);
+  const { text, shown, copy } = copyField('Link', url, 'Copy link');
   const warning = url.length > SAFE_LENGTH ? hint('This link is long, and some chat apps may truncate it. Post it on your course page.') : '';
   const address = publicAddressField(() => { text.value = linkTo(fragment); });
-  return { shown: make('div', {}, field('Link', text), warning, address), copy };
+  return { shown: make('div', {}, shown, warning, address), copy };
 }
 
 /**

@@ -3,8 +3,13 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Progress, World};
 
-/// Events of one step at most: about three hours of the yard with its usual timing.
+/// The events that any step may have: about three hours of the yard with its usual timing.
 const MOST_EVENTS: u64 = 600_000;
+/// A step may go on beyond that if it is on course to reach its time limit within this many events. A recorded lab can
+/// start days into a run.
+pub(super) const MOST_EVENTS_ON_COURSE: u64 = 20_000_000;
+/// A long way is covered in larger slices, up to this size, so that it doesn't take thousands of frames.
+const LARGEST_SLICE: u64 = 40_000;
 /// Events of one slice: a few milliseconds.
 pub(super) const SLICE: u64 = 3_000;
 const TOO_LONG: &str = "this step needs too many simulation events; shorten it, or use longer intervals in the scenario's \"timing\"";
@@ -17,22 +22,37 @@ pub(super) struct Lookahead {
     pub slice: u64,
     limit: SimTime,
     first_event: u64,
+    start: SimTime,
 }
 
 impl Lookahead {
     pub(super) fn new(world: World, limit: SimTime) -> Self {
-        Lookahead { first_event: world.steps(), world, is_done: false, slice: SLICE, limit }
+        Lookahead {
+            first_event: world.steps(),
+            start: world.now(),
+            world,
+            is_done: false,
+            slice: SLICE,
+            limit,
+        }
     }
 
     /// Goes on for a slice. `ends` is asked between moments only, where the page's clock can stop too.
     pub(super) fn advance(&mut self, ends: &mut dyn FnMut(&World) -> bool) -> Result<(), String> {
-        let pause = self.world.steps() + self.slice;
+        let pause = self.world.steps() + self.slice.max((self.events() / 16).min(LARGEST_SLICE));
         while !self.is_done && self.world.steps() < pause {
             let next = self.world.next_at().map_or(self.limit, |next| next.min(self.limit));
             let reached = self.world.run_until(next, self.slice) == Progress::Reached;
             self.is_done = reached && (next == self.limit || ends(&self.world));
         }
-        if self.world.steps() - self.first_event > MOST_EVENTS { Err(TOO_LONG.to_owned()) } else { Ok(()) }
+        let [covered, whole] =
+            [self.world.now(), self.limit].map(|at| u128::from(at.since(self.start).as_micros()));
+        let is_on_course = u128::from(self.events()) * whole < u128::from(MOST_EVENTS_ON_COURSE) * covered;
+        if self.events() <= MOST_EVENTS || is_on_course { Ok(()) } else { Err(TOO_LONG.to_owned()) }
+    }
+
+    fn events(&self) -> u64 {
+        self.world.steps() - self.first_event
     }
 }
 

@@ -14,6 +14,7 @@ mod phrases;
 mod player;
 mod question;
 mod retrace;
+mod run_cache;
 mod session;
 mod sweep;
 #[cfg(test)]
@@ -33,6 +34,7 @@ pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use phrases::{PHRASES, Phrases};
 pub use player::Player;
 pub use retrace::{Move, Retrace};
+pub use run_cache::RunCache;
 pub use session::{Effect, Session};
 pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};

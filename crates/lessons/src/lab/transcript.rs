@@ -6,10 +6,12 @@ use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_sim::{Intervention, Progress};
 
-use super::{Lab, Move, Player, Task};
+use super::challenge::SKIP;
+use super::lookahead::MOST_EVENTS_ON_COURSE;
+use super::{Lab, Move, Player, RunCache, Task};
 
-/// The moves come from a file, so the events of one attempt are limited: about a day on 32 nodes.
-const MOST_EVENTS: u64 = 5_000_000;
+/// The moves come from a file, so the events of one attempt are limited: a late start, and then about a day on 32 nodes.
+const MOST_EVENTS: u64 = MOST_EVENTS_ON_COURSE + 5_000_000;
 const TOO_LONG: &str = "it needs too many simulation events";
 
 #[derive(Clone, Debug, PartialEq)]
@@ -21,6 +23,8 @@ pub struct Transcript {
     /// The challenges for which the student ran a script, each with the last one.
     pub scripts: Vec<Task>,
     pub is_finished: bool,
+    /// Whether the student skipped a goal other than a script's.
+    pub skips_goal: bool,
     /// Of the run at the last step.
     pub digest: String,
 }
@@ -30,9 +34,11 @@ pub struct Question {
     /// The id of its step.
     pub step: String,
     pub text: String,
-    answers: Vec<Answer>,
+    pub answers: Vec<Answer>,
+    /// Whether it is the lab's closing question.
+    pub is_closing: bool,
     /// None if it was skipped.
-    chosen: Option<usize>,
+    pub chosen: Option<usize>,
     /// The index of the move that answered it.
     position: usize,
 }
@@ -67,12 +73,21 @@ impl Transcript {
     /// # Errors
     /// When the lab doesn't allow these moves.
     pub fn replay(lab: Arc<Lab>, moves: &[Move]) -> Result<Self, String> {
-        let mut player = Player::new(lab, None)?;
+        Self::replay_with(&mut RunCache::new(lab), moves)
+    }
+
+    /// Like [`Transcript::replay`], without repeating the simulations of earlier attempts.
+    ///
+    /// # Errors
+    /// When the lab doesn't allow these moves.
+    pub fn replay_with(cache: &mut RunCache, moves: &[Move]) -> Result<Self, String> {
+        let mut player = cache.player()?;
+        let mut skips_goal = false;
         let (mut questions, mut goals, mut table) = (Vec::new(), Vec::<(String, bool)>::new(), Vec::new());
         let (mut budget, mut events, mut is_finished) = (MOST_EVENTS, 0, false);
         let mut scripts = Vec::<Task>::new();
         for position in 0..=moves.len() {
-            while !player.prepare()? {}
+            cache.prepare(&mut player)?;
             let steps = player.world.steps();
             // A step that restarts the run has simulated all of its events again.
             let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
@@ -95,6 +110,12 @@ impl Transcript {
                 table = view.rows.iter().map(|row| row_text(row, &view.columns)).collect();
             }
             let Some(next) = moves.get(position) else { break };
+            skips_goal |= *next == Move::Press(LabIntent::Next)
+                && player.step().challenge.is_none()
+                && view
+                    .buttons
+                    .iter()
+                    .any(|button| [SKIP, player.lab.phrases.get(SKIP)].contains(&&*button.text));
             let chosen = match next {
                 Move::Press(LabIntent::Answer(number)) if *number >= view.answers.len() => {
                     return Err(format!("step \"{}\" has no answer {number}", view.step));
@@ -116,6 +137,7 @@ impl Transcript {
                     step: view.step,
                     text: view.text,
                     answers: player.answers(),
+                    is_closing: player.lab.question_index() == Some(player.index),
                     chosen,
                     position,
                 });
@@ -131,6 +153,7 @@ impl Transcript {
             results: goals.chain(table).collect(),
             scripts,
             is_finished,
+            skips_goal,
             digest: player.world.digest().to_string(),
         })
     }
@@ -163,6 +186,12 @@ impl Transcript {
             same.questions[index].chosen = Some(answer);
         }
         Some(same)
+    }
+}
+
+impl Lab {
+    pub const fn has_closing_question(&self) -> bool {
+        self.question_index().is_some()
     }
 }
 

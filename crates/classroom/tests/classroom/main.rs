@@ -1,15 +1,17 @@
-//! Records labs, assigns them, hands them in and checks the submissions.
+//! Assigns labs, hands them in and checks the submissions. The tests in this file use version 1.
 #![allow(clippy::unwrap_used)]
+
+mod class;
+mod recording;
 
 use std::sync::Arc;
 
 use switchyard_actions::intent::LabIntent;
-use switchyard_classroom::{Assigned, Assignment, Gradebook, HandIn, Status, Stop, Work, lab_link, record};
+use switchyard_classroom::{Assigned, Assignment, Checker, Gradebook, HandIn, Replays, Status, Work};
 use switchyard_inputs::input_file::checksum;
-use switchyard_lessons::lab::{Lab, Transcript};
+use switchyard_lessons::lab::{Lab, RunCache, Transcript};
 use switchyard_lessons::testing::{Page, text_of};
-use switchyard_link::{Files, Link, read_moves, write_moves};
-use switchyard_model::SimTime;
+use switchyard_link::{Link, read_moves, write_moves};
 
 /// Two predictions, and between them a choice that changes the run.
 const LAB: &str = r#"{"lab": 1, "title": "Node <failure>",
@@ -31,8 +33,17 @@ fn moves(path: &str) -> Vec<String> {
 }
 
 fn hand_in_of(file: &str, name: &str, attempts: Vec<Vec<String>>) -> String {
-    let labs = vec![Work { file: file.to_owned(), attempts, outcomes: Vec::new() }];
-    HandIn { name: name.to_owned(), title: "Week 3".to_owned(), labs }.write().unwrap()
+    let labs = vec![Work { file: file.to_owned(), attempts, ..Work::default() }];
+    HandIn {
+        version: 1,
+        id: String::new(),
+        date: String::new(),
+        name: name.to_owned(),
+        title: "Week 3".to_owned(),
+        labs,
+    }
+    .write(&mut Replays::default())
+    .unwrap()
 }
 
 fn hand_in(name: &str, attempts: &[&str]) -> String {
@@ -40,9 +51,13 @@ fn hand_in(name: &str, attempts: &[&str]) -> String {
 }
 
 fn checked(files: &[&[u8]]) -> Gradebook {
+    checked_by(&mut Checker::default(), files)
+}
+
+fn checked_by(checker: &mut Checker, files: &[&[u8]]) -> Gradebook {
     let mut book = Gradebook::default();
     for (index, bytes) in files.iter().enumerate() {
-        book.add(&format!("{index}.html"), Ok(bytes));
+        book.add(checker.check(&format!("{index}.html"), Ok(bytes)));
     }
     book
 }
@@ -56,7 +71,7 @@ fn with_new_checksum(page: &str) -> String {
 #[test]
 fn an_assignment_survives_its_link_and_truncation_is_noticed() {
     let labs = vec![Assigned::Name("backfill".to_owned()), Assigned::File(LAB.to_owned())];
-    let assignment = Assignment { title: "Week 3 & <more>".to_owned(), labs };
+    let assignment = Assignment { version: 2, title: "Week 3 & <more>".to_owned(), labs };
     let link = assignment.link().unwrap();
     assert_eq!(Assignment::of_link(&format!("https://example.org/#{link}.")), Ok(assignment.clone()));
     assert!(Link::read(&link).is_ok(), "the page opens its usual cluster behind the assignment");
@@ -64,6 +79,7 @@ fn an_assignment_survives_its_link_and_truncation_is_noticed() {
     assert!(
         Assignment { labs: vec![Assigned::Name("../x".to_owned())], ..assignment.clone() }.link().is_err()
     );
+    assert!(Assignment { version: 3, ..assignment.clone() }.link().unwrap_err().contains("newer version"));
     assert!(Assignment { labs: Vec::new(), ..assignment }.link().is_err());
 }
 
@@ -133,7 +149,7 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
         (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
-        (page.replace("hand-in=\"1\"", "hand-in=\"2\""), Status::Unreadable, "version 2"),
+        (page.replace("hand-in=\"1\"", "hand-in=\"3\""), Status::Unreadable, "version 3"),
         ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a submission"),
     ];
     let mut files = vec![page.as_bytes(), &utf16];
@@ -162,85 +178,16 @@ fn two_hundred_hand_ins_need_one_replay_for_each_distinct_run() {
 
     let pages: Vec<String> =
         (0..12).map(|n| hand_in("A", &[&format!("a{},a{},n,a{}", n % 3, n / 3 % 2, n / 6)])).collect();
-    let book = checked(&pages.iter().cycle().take(200).map(String::as_bytes).collect::<Vec<_>>());
-    assert_eq!((book.summary().as_str(), book.replays()), ("Verified 200 of 200 submissions.", 2));
+    let mut checker = Checker::default();
+    let book =
+        checked_by(&mut checker, &pages.iter().cycle().take(200).map(String::as_bytes).collect::<Vec<_>>());
+    assert_eq!((book.summary().as_str(), checker.replays.count()), ("Verified 200 of 200 submissions.", 2));
 }
 
 #[test]
 fn a_stored_hand_in_of_version_1_still_verifies() {
     let rows = checked(&[text_of("tests/compatibility/files/hand-in-1.html").as_bytes()]).rows();
     assert_eq!((rows[0].status, rows[0].counts), (Status::Verified, Some([2, 1, 2])));
-}
-
-fn stop(link: &str, text: &str, answers: &[&str]) -> Stop {
-    let answers = answers.iter().map(|answer| (*answer).to_owned()).collect();
-    Stop {
-        link: link.to_owned(),
-        text: text.to_owned(),
-        answers,
-        correct: 1,
-        explanation: "Leases take time.".to_owned(),
-    }
-}
-
-#[test]
-fn a_recorded_lab_repeats_the_teachers_run() {
-    for cluster in [
-        "v=1",
-        "v=1&hardware=dgx-h100",
-        "v=1&nodes=8&seed=3",
-        "v=1&hardware=dgx-h100&nodes=16&workload=small",
-    ] {
-        let acts = "i=20:set_backfill:false,60.5:crash_node:n3,70:crash_node:n4";
-        let stops = [
-            stop(&format!("{cluster}&{acts}&t=60&sel=node:3"), "What if it dies?", &["Nothing", "A requeue"]),
-            stop(&format!("{cluster}&{acts}&t=70"), "And now?", &["Up", "Down"]),
-            stop(&format!("{cluster}&{acts}&t=130.25&tab=queue"), "Two nodes are down.", &[]),
-        ];
-        let file = record("Two failures", &stops).unwrap();
-        let mut page = Page::of(lab_link(&file).unwrap().0);
-        assert_eq!(page.view().pointers.len(), 1);
-        page.press("Nothing").watch(1.0).is_at("reply-1");
-        assert_eq!(page.view().reply.unwrap().1, "No. The answer is \"A requeue\". Leases take time.");
-        page.send(&LabIntent::Next).press("Down").watch(1.0).is_at("step-3");
-
-        let link = Link::read(&stops[2].link).unwrap();
-        let mut world = link.origin.source(Files::default()).unwrap().world().unwrap();
-        for act in link.acts.unwrap().iter() {
-            world.run_until(act.at, u64::MAX);
-            world.apply(act.command.clone()).unwrap();
-        }
-        world.run_until(SimTime::from_micros(130_250_000), u64::MAX);
-        let state = |world: &switchyard_sim::World| {
-            (
-                world.now(),
-                world.counts(),
-                world.busy_units(),
-                world.mean_wait(),
-                world.interventions().to_vec(),
-            )
-        };
-        assert_eq!(state(page.time.world()), state(&world), "{cluster}");
-
-        let page = hand_in_of(&file, "A", vec![write_moves(page.session.path())]);
-        assert_eq!(checked(&[page.as_bytes()]).rows()[0].counts, Some([1, 1, 2]));
-    }
-}
-
-#[test]
-fn a_recording_says_what_is_wrong_with_a_step() {
-    let first = stop("v=1&t=20&i=10:crash_node:n1", "Look.", &[]);
-    for (second, problem) in [
-        (stop("v=1&t=15&i=10:crash_node:n1", "Earlier.", &[]), "rewound"),
-        (stop("v=1&t=30", "Undone.", &[]), "rewound"),
-        (stop("v=1&t=30&seed=2&i=10:crash_node:n1", "Another run.", &[]), "replaced"),
-        (stop("v=1&lab=backfill", "A lab.", &[]), "not a lab"),
-        (stop(&first.link, "One answer?", &["Yes"]), "two answers"),
-        (stop(&first.link, &"word ".repeat(51), &[]), "recorded: the text has 51 words"),
-    ] {
-        let error = record("Title", &[first.clone(), second]).unwrap_err();
-        assert!(error.contains(problem), "{error}");
-    }
 }
 
 #[test]
@@ -267,4 +214,30 @@ fn scripts_are_handed_in_and_scored_on_seeds_that_the_student_never_saw() {
     assert_eq!((row.status, row.challenges), (Status::Verified, Some([1, 3])), "{}", row.scripts);
     assert!(row.scripts.starts_with("mean-wait: met, mean wait ") && !row.scripts.contains(&seen.text));
     assert!(row.scripts.contains("; starvation: no script; backfill: not met, the script failed (line 2: "));
+}
+
+#[test]
+fn released_submissions_give_the_released_csv_and_are_written_as_before() {
+    let stored = |name: &str| text_of(&format!("tests/compatibility/files/{name}"));
+    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
+    for name in ["hand-in-1.html", "hand-in-1-scripts.html"] {
+        book.add(checker.check(name, Ok(stored(name).as_bytes())));
+    }
+    assert_eq!(book.csv(), stored("gradebook-1.csv"));
+    let page = stored("hand-in-1-scripts.html");
+    assert_eq!(HandIn::read(page.as_bytes()).unwrap().0.write(&mut checker.replays).unwrap(), page);
+}
+
+#[test]
+fn cached_runs_give_the_same_transcripts() {
+    let lab = Arc::new(Lab::read(LAB.replace("\"5 s\"", "\"20 min\"").as_bytes()).unwrap());
+    let mut cache = RunCache::new(Arc::clone(&lab));
+    for path in ["a0,a0,n", "a1,a1,n,a0", "a2,a0,n,a1", "t12,n,a1,n", "10:crash_node:n1,n,a1,n"] {
+        let moves = read_moves(&moves(path)).unwrap();
+        assert_eq!(
+            Transcript::replay_with(&mut cache, &moves),
+            Transcript::replay(Arc::clone(&lab), &moves),
+            "{path}"
+        );
+    }
 }

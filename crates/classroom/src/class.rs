@@ -1,0 +1,211 @@
+//! The class summary of one assignment: a score for each student, and how the class answered each question.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use switchyard_actions::words::counted;
+
+use crate::check::Checked;
+use crate::score::{Kind, LabScore, Response};
+
+#[derive(Debug, Serialize)]
+pub struct Class {
+    pub title: String,
+    pub version: u64,
+    pub headline: String,
+    pub possible: usize,
+    pub students: Vec<Student>,
+    pub labs: Vec<LabSummary>,
+    /// The index of the lab that the headline suggests reviewing.
+    pub review: Option<usize>,
+    /// What the teacher should look at before using the grades.
+    pub warnings: Vec<String>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Student {
+    /// Empty in version 1.
+    pub id: String,
+    pub name: String,
+    pub files: usize,
+    /// Of the latest file.
+    pub date: String,
+    /// For each lab. None if the student did none of its graded work.
+    pub points: Vec<Option<usize>>,
+    pub score: usize,
+    #[serde(skip)]
+    labs: Vec<LabScore>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct LabSummary {
+    pub title: String,
+    pub possible: usize,
+    /// How many students earned every point.
+    pub perfect: usize,
+    pub charts: Vec<Chart>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Chart {
+    pub kind: Kind,
+    pub text: String,
+    pub bars: Vec<Bar>,
+    /// The indexes of the students who didn't answer.
+    pub missing: Vec<usize>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Bar {
+    pub text: String,
+    pub is_correct: bool,
+    /// The indexes of the students who chose it.
+    pub students: Vec<usize>,
+}
+
+/// The form in which IDs and names are compared.
+pub(crate) fn folded(text: &str) -> String {
+    text.trim().to_lowercase()
+}
+
+fn grouped<'a, Key: Ord>(
+    files: impl Iterator<Item = &'a Checked>,
+    key: impl Fn(&'a Checked) -> Key,
+) -> Vec<Vec<&'a Checked>> {
+    let mut groups = BTreeMap::<Key, Vec<&Checked>>::new();
+    for file in files {
+        groups.entry(key(file)).or_default().push(file);
+    }
+    groups.into_values().collect()
+}
+
+impl Class {
+    /// Files belong together if they have the same title and labs. The wording within a lab may change during a course.
+    pub(crate) fn all(files: &[Checked]) -> Vec<Class> {
+        let assignments = grouped(files.iter().filter(|file| !file.labs.is_empty()), |file| {
+            let labs = file.labs.iter().map(|lab| (&lab.title, (file.version > 1).then_some(lab.possible)));
+            (&file.rows[0].assignment, labs.collect::<Vec<_>>())
+        });
+        let mut classes: Vec<Class> = assignments.into_iter().map(Class::of).collect();
+        classes.sort_by_key(|class| Reverse(class.students.len()));
+        classes
+    }
+
+    fn of(mut files: Vec<&Checked>) -> Class {
+        files.sort_by_key(|file| (&file.date, &file.rows[0].file));
+        let first = files[0];
+        let owners = grouped(files.iter().copied(), |file| {
+            folded(if file.version > 1 { &file.id } else { &file.rows[0].name })
+        });
+        let students: Vec<Student> = owners.iter().map(|files| Student::of(files)).collect();
+        // The charts take their wording and correct answers from the most common lab files.
+        let mut wordings = grouped(files.into_iter(), |file| &file.rows[0].labs_id);
+        wordings.sort_by_key(|files| Reverse(files.len()));
+        let files = wordings.concat();
+        let labs: Vec<LabSummary> =
+            (0..first.labs.len()).map(|index| LabSummary::of(index, &files, &students)).collect();
+        let (review, headline) = headline(&labs, students.len());
+        Class {
+            title: first.rows[0].assignment.clone(),
+            version: first.version,
+            possible: labs.iter().map(|lab| lab.possible).sum(),
+            warnings: owners.iter().filter_map(|files| warning(files)).collect(),
+            headline,
+            students,
+            labs,
+            review,
+        }
+    }
+}
+
+/// Whether files that count as one student's may come from two.
+fn warning(files: &[&Checked]) -> Option<String> {
+    let (Checked { id, version, .. }, name) = (files[0], &files[0].rows[0].name);
+    if *version == 1 && files.len() > 1 {
+        return Some(format!(
+            "{} files have the name {name} and no ID or date. They count as one student, in order of file name.",
+            files.len()
+        ));
+    }
+    let other = files.iter().map(|file| &file.rows[0].name).find(|other| folded(other) != folded(name))?;
+    Some(format!("{name} and {other} both entered the ID {id}, so they count as one student."))
+}
+
+impl Student {
+    /// The files are in order of date.
+    fn of(files: &[&Checked]) -> Student {
+        let (mut labs, last) = (files[0].labs.clone(), files[files.len() - 1]);
+        for file in &files[1..] {
+            labs.iter_mut().zip(&file.labs).for_each(|(own, later)| own.merge(later));
+        }
+        let is_tried = |lab: &LabScore| {
+            lab.responses.iter().any(|one| one.kind != Kind::Prediction && one.chosen.is_some())
+        };
+        Student {
+            id: last.id.trim().to_owned(),
+            name: last.rows[0].name.clone(),
+            files: files.len(),
+            date: last.date.clone(),
+            points: labs.iter().map(|lab| is_tried(lab).then(|| lab.points())).collect(),
+            score: labs.iter().map(LabScore::points).sum(),
+            labs,
+        }
+    }
+}
+
+impl LabSummary {
+    fn of(index: usize, files: &[&Checked], students: &[Student]) -> LabSummary {
+        let mut asked: Vec<&Response> = Vec::new();
+        for response in files.iter().flat_map(|file| &file.labs[index].responses) {
+            if !asked.iter().any(|known| known.is_to_same(response)) {
+                asked.push(response);
+            }
+        }
+        let scores: Vec<&LabScore> = students.iter().map(|student| &student.labs[index]).collect();
+        LabSummary {
+            title: scores[0].title.clone(),
+            possible: scores.iter().map(|score| score.possible).max().unwrap_or(0),
+            perfect: scores.iter().filter(|score| score.points() == score.possible).count(),
+            charts: asked.into_iter().map(|question| Chart::of(question, &scores)).collect(),
+        }
+    }
+}
+
+impl Chart {
+    fn of(question: &Response, scores: &[&LabScore]) -> Chart {
+        let who_chose = |option: Option<usize>| {
+            let chosen =
+                |score: &LabScore| score.responses.iter().find(|one| one.is_to_same(question))?.chosen;
+            (0..scores.len()).filter(|student| chosen(scores[*student]) == option).collect()
+        };
+        let options = question.options.iter().cloned().enumerate();
+        let mut bars: Vec<Bar> = options
+            .map(|(index, (text, is_correct))| Bar { text, is_correct, students: who_chose(Some(index)) })
+            .collect();
+        bars.sort_by_key(|bar| Reverse((bar.is_correct, bar.students.len())));
+        Chart { kind: question.kind, text: question.text.clone(), bars, missing: who_chose(None) }
+    }
+}
+
+/// Names the most common mistake, if at least a quarter of the class made it.
+fn headline(labs: &[LabSummary], students: usize) -> (Option<usize>, String) {
+    let charts =
+        labs.iter().enumerate().flat_map(|(index, lab)| lab.charts.iter().map(move |chart| (index, chart)));
+    let mistakes = charts.filter(|(_, chart)| chart.kind != Kind::Prediction).filter_map(|(index, chart)| {
+        Some((chart.bars.iter().find(|bar| !bar.is_correct)?.students.len(), index, chart.kind))
+    });
+    let all = counted(students as u64, "student");
+    match mistakes.min_by_key(|(count, ..)| Reverse(*count)) {
+        Some((count, index, kind)) if count > 1 && 4 * count >= students => {
+            let what = if kind == Kind::Goal { "missed the same goal" } else { "made the same mistake" };
+            (Some(index), format!("Review {}: {count} of {all} {what}.", labs[index].title))
+        }
+        _ => {
+            let hardest = labs.iter().filter(|lab| lab.perfect < students).min_by_key(|lab| lab.perfect);
+            let sentence =
+                |lab: &LabSummary| format!("{} of {all} earned full credit for {}.", lab.perfect, lab.title);
+            (None, hardest.map_or_else(|| "Every student earned full credit.".to_owned(), sentence))
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! Writes a class's grades, with one row for each student, as plain CSV or for the importers of Canvas and Moodle.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use switchyard_format::csv::quoted_line;
+use switchyard_workload::text_cell;
+
+use crate::class::{Class, Student};
+use crate::roster::{POINTS_POSSIBLE, Roster};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Format {
+    Canvas,
+    Moodle,
+    Csv,
+}
+
+#[derive(Debug, Default, Serialize)]
+pub struct Export {
+    pub csv: String,
+    pub grades: usize,
+    /// A sentence for each student who is left out, with the score to enter by hand.
+    pub unmatched: Vec<String>,
+    /// The names in the roster that get no grade. They have no row, because an empty cell would erase a grade.
+    pub absent: Vec<String>,
+    /// The maximum score of the course site's assignment, if the scores were scaled to it.
+    pub scaled_to: Option<f64>,
+}
+
+/// Each exported student, after the cells that identify them.
+type Identified<'a> = Vec<(Vec<String>, &'a Student)>;
+
+fn owned<const N: usize>(cells: [&str; N]) -> Vec<String> {
+    cells.map(str::to_owned).into()
+}
+
+fn csv(rows: impl IntoIterator<Item = Vec<String>>) -> String {
+    let as_text = |cell: String| text_cell(cell.replace(char::is_control, " ").trim()).into_owned();
+    rows.into_iter().map(|row| quoted_line(row.into_iter().map(as_text)) + "\n").collect()
+}
+
+impl Class {
+    /// `roster` is the gradebook that the teacher exported from the course site.
+    ///
+    /// # Errors
+    /// When the roster isn't one of that site's.
+    pub fn export(&self, format: Format, roster: Option<&[u8]>) -> Result<Export, String> {
+        Ok(match format {
+            Format::Canvas => {
+                self.for_canvas(roster.map(|bytes| Roster::of_canvas(bytes, &self.title)).transpose()?)
+            }
+            Format::Moodle => self.for_moodle(roster.map(Roster::of_moodle).transpose()?),
+            Format::Csv => Export { csv: self.csv(), grades: self.students.len(), ..Export::default() },
+        })
+    }
+
+    /// With a byte order mark, for Excel.
+    fn csv(&self) -> String {
+        let mut header = owned(["id", "name", "assignment", "date", "files", "score", "possible"]);
+        header.extend(self.labs.iter().map(|lab| lab.title.clone()));
+        let rows = self.students.iter().map(|student| {
+            let mut row = owned([&student.id, &student.name, &self.title, &student.date]);
+            row.extend([student.files, student.score, self.possible].map(|number| number.to_string()));
+            row.extend(
+                student
+                    .points
+                    .iter()
+                    .map(|points| points.map(|points| points.to_string()).unwrap_or_default()),
+            );
+            row
+        });
+        format!("\u{feff}{}", csv([header].into_iter().chain(rows)))
+    }
+
+    /// Canvas looks a student up by its own ID, then by either SIS column, and then by name.
+    fn for_canvas(&self, roster: Option<Roster>) -> Export {
+        let (students, export) = self.identify(roster.as_ref(), |Student { id, name, .. }| {
+            owned([&name.replace(POINTS_POSSIBLE, &POINTS_POSSIBLE.to_lowercase()), "", id, id, ""])
+        });
+        let (mut header, assignment) = roster.map_or_else(
+            || (owned(["Student", "ID", "SIS User ID", "SIS Login ID", "Section"]), None),
+            |roster| (roster.header, roster.assignment),
+        );
+        let (title, most) = assignment.unwrap_or_else(|| (self.title.clone(), None));
+        let scaled_to = most.filter(|most| (most - self.possible as f64).abs() > f64::EPSILON);
+        let most = scaled_to.unwrap_or(self.possible as f64);
+        let mut points = owned([POINTS_POSSIBLE]);
+        points.resize(header.len(), String::new());
+        points.push(most.to_string());
+        header.push(title);
+        let rows =
+            students.into_iter().map(|(cells, student)| [cells, vec![self.scaled(student, most)]].concat());
+        Export { csv: csv([header, points].into_iter().chain(rows)), scaled_to, ..export }
+    }
+
+    /// The teacher maps the columns while importing. A grade item is out of 100 by default, so there is a percentage too.
+    fn for_moodle(&self, roster: Option<Roster>) -> Export {
+        let (students, export) =
+            self.identify(roster.as_ref(), |student| owned([&student.id, &student.name]));
+        let mut header = roster.map_or_else(|| owned(["ID number", "Full name"]), |roster| roster.header);
+        header.extend([self.title.clone(), format!("{} (%)", self.title)]);
+        let rows = students.into_iter().map(|(cells, student)| {
+            [cells, vec![student.score.to_string(), self.scaled(student, 100.0)]].concat()
+        });
+        Export { csv: csv([header].into_iter().chain(rows)), ..export }
+    }
+
+    fn scaled(&self, student: &Student, most: f64) -> String {
+        ((student.score as f64 * most * 100.0 / self.possible.max(1) as f64).round() / 100.0).to_string()
+    }
+
+    /// Without a roster, `typed` gives the cells from what the student entered.
+    fn identify(
+        &self,
+        roster: Option<&Roster>,
+        typed: impl Fn(&Student) -> Vec<String>,
+    ) -> (Identified<'_>, Export) {
+        let Some(roster) = roster else {
+            let students = self.students.iter().map(|student| (typed(student), student)).collect();
+            return (students, Export { grades: self.students.len(), ..Export::default() });
+        };
+        let found: Vec<_> = self.students.iter().map(|student| roster.find(student)).collect();
+        let (mut matched, mut unmatched) = (BTreeMap::new(), Vec::new());
+        for (student, result) in self.students.iter().zip(&found) {
+            let why = match *result {
+                Ok(person) if found.iter().filter(|other| *other == result).count() == 1 => {
+                    matched.insert(person, student);
+                    continue;
+                }
+                Ok(_) => "matches the same person as another ID",
+                Err(why) => why,
+            };
+            let id = if student.id.is_empty() { "no ID" } else { &student.id };
+            unmatched.push(format!(
+                "{} ({id}) {why}. Score: {} of {}.",
+                student.name, student.score, self.possible
+            ));
+        }
+        let absent = roster.people.iter().enumerate().filter(|(index, _)| !matched.contains_key(index));
+        let absent = absent.map(|(_, person)| person.name.clone()).collect();
+        let export = Export { grades: matched.len(), unmatched, absent, ..Export::default() };
+        (
+            matched
+                .into_iter()
+                .map(|(person, student)| (roster.people[person].cells.clone(), student))
+                .collect(),
+            export,
+        )
+    }
+}

@@ -1,0 +1,122 @@
+//! Reads the gradebook that a teacher exported from Canvas or Moodle, and finds students in it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use switchyard_format::csv::rows;
+use switchyard_workload::text_of;
+
+use crate::class::{Student, folded};
+use crate::hand_in::MOST_BYTES;
+
+/// Canvas takes any row whose first cell contains this for the assignments' maximum scores.
+pub(crate) const POINTS_POSSIBLE: &str = "Points Possible";
+
+#[derive(Debug)]
+pub(crate) struct Roster {
+    /// The headers of the columns that identify a student. The site's other columns are dropped.
+    pub(crate) header: Vec<String>,
+    pub(crate) people: Vec<Person>,
+    /// Canvas's header for the assignment and its maximum score, if the course already has it.
+    pub(crate) assignment: Option<(String, Option<f64>)>,
+    /// The people that each ID or name can mean, in order of preference.
+    lookups: Vec<BTreeMap<String, BTreeSet<usize>>>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Person {
+    pub(crate) name: String,
+    pub(crate) cells: Vec<String>,
+}
+
+/// The header, and the other rows.
+fn table(bytes: &[u8]) -> Result<(Vec<String>, Vec<Vec<String>>), String> {
+    if bytes.len() > MOST_BYTES {
+        return Err(format!(
+            "A roster can be at most {} MiB. Export it with fewer columns.",
+            MOST_BYTES >> 20
+        ));
+    }
+    let text = text_of("the roster", bytes).map_err(|_| "The roster must be a CSV file.")?;
+    let mut rows = rows(&text).into_iter();
+    Ok((rows.next().ok_or("The roster is empty.")?, rows.collect()))
+}
+
+/// "Lovelace, Ada" and "Ada Lovelace" have the same key, which no trimmed ID can have.
+fn name_key(name: &str) -> String {
+    let words: BTreeSet<String> = name.replace(',', " ").split_whitespace().map(folded).collect();
+    words.iter().flat_map(|word| [" ", word]).collect()
+}
+
+impl Roster {
+    pub(crate) fn of_canvas(bytes: &[u8], title: &str) -> Result<Roster, String> {
+        let (header, mut rows) = table(bytes)?;
+        let column = |name: &str| header.iter().position(|cell| cell.trim() == name);
+        let Some((id @ 1..=2, section)) =
+            column("ID").zip(column("Section")).filter(|(id, section)| id < section)
+        else {
+            return Err(
+                "This isn't a Canvas gradebook, which starts with the columns Student, ID and Section."
+                    .to_owned(),
+            );
+        };
+        let points = rows.iter().find(|row| row[0].contains(POINTS_POSSIBLE));
+        // Canvas adds its own number, as in "Week 3 (1234)".
+        let own = header
+            .iter()
+            .position(|cell| cell.rsplit_once(" (").is_some_and(|(name, _)| folded(name) == folded(title)));
+        let most = |column: usize| points?.get(column)?.trim().replace(',', ".").parse::<f64>().ok();
+        let assignment = own.map(|column| {
+            (header[column].clone(), most(column).filter(|most| most.is_finite() && *most > 0.0))
+        });
+        rows.retain(|row| row.get(id).is_some_and(|cell| !cell.trim().is_empty()));
+        // Students don't know Canvas's own ID, so a mistyped number must not match it while there are other IDs.
+        let ids: Vec<usize> = if section > id + 1 { (id + 1..section).collect() } else { vec![id] };
+        Ok(Roster { assignment, ..Roster::new(&header[..=section], rows, &Vec::from_iter(0..id), &ids) })
+    }
+
+    /// Moodle translates its headers. By default, two names and the ID number come first, and the email address comes last.
+    pub(crate) fn of_moodle(bytes: &[u8]) -> Result<Roster, String> {
+        let (header, rows) = table(bytes)?;
+        let named = |names: &[&str]| {
+            Vec::from_iter((0..header.len()).filter(|column| names.contains(&&*folded(&header[*column]))))
+        };
+        let mut ids = named(&["id number", "username", "email address"]);
+        if ids.is_empty() && named(&["section"]).is_empty() {
+            let email = rows
+                .iter()
+                .find_map(|row| row.iter().take(header.len()).rposition(|cell| cell.contains('@')));
+            ids.extend(email.into_iter().flat_map(|email| [email.min(2), email]));
+        }
+        let last = *ids.last().ok_or(
+            "This isn't a Moodle gradebook, which has a column for the ID number, username or email address.",
+        )?;
+        let names = Some(named(&["first name", "last name", "surname", "full name"]))
+            .filter(|names| !names.is_empty());
+        Ok(Roster::new(&header[..=last], rows, &names.unwrap_or_else(|| vec![0, 1]), &ids))
+    }
+
+    fn new(header: &[String], rows: Vec<Vec<String>>, names: &[usize], ids: &[usize]) -> Roster {
+        let (mut people, mut lookups) = (Vec::new(), vec![BTreeMap::<String, BTreeSet<usize>>::new(); 2]);
+        for mut cells in rows.into_iter().filter(|row| row.len() >= header.len() && !row.concat().is_empty())
+        {
+            let name =
+                names.iter().filter_map(|column| cells.get(*column).cloned()).collect::<Vec<_>>().join(" ");
+            for key in ids.iter().map(|column| folded(&cells[*column])).chain([name_key(&name)]) {
+                if let Some((user, _)) = key.split_once('@') {
+                    lookups[1].entry(user.to_owned()).or_default().insert(people.len());
+                }
+                lookups[0].entry(key).or_default().insert(people.len());
+            }
+            cells.truncate(header.len());
+            people.push(Person { name, cells });
+        }
+        Roster { header: header.to_vec(), people, assignment: None, lookups }
+    }
+
+    /// The index of a student, or why there is none. Only a submission without an ID is matched by name.
+    pub(crate) fn find(&self, student: &Student) -> Result<usize, &'static str> {
+        let key = if student.id.is_empty() { name_key(&student.name) } else { folded(&student.id) };
+        let found = self.lookups.iter().find_map(|lookup| lookup.get(&key)).ok_or("isn't in the roster")?;
+        found.first().copied().filter(|_| found.len() == 1).ok_or("matches several people in the roster")
+    }
+}

@@ -1,0 +1,192 @@
+//! What a student's work on one lab is worth.
+//!
+//! In version 2, the closing question and each challenge are worth a point, and a lab with neither is worth one for finishing.
+//! Version 1 also grades predictions, and scores the latest script on hidden seeds.
+
+use serde::{Deserialize, Serialize};
+use switchyard_lessons::lab::Question;
+
+use crate::hand_in::{Solution, Work};
+use crate::replays::{Grades, Replayed, Replays};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Kind {
+    /// Never graded.
+    Prediction,
+    /// The first answer counts.
+    Question,
+    /// A challenge, or finishing the lab. The best try counts.
+    Goal,
+}
+
+/// A student's response to one question or goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Response {
+    pub kind: Kind,
+    pub step: String,
+    pub text: String,
+    /// Each with whether it is correct.
+    pub options: Vec<(String, bool)>,
+    /// None if it was skipped.
+    pub chosen: Option<usize>,
+}
+
+impl Response {
+    fn for_question(question: &Question, is_graded: bool) -> Response {
+        Response {
+            kind: if is_graded { Kind::Question } else { Kind::Prediction },
+            step: question.step.clone(),
+            text: question.text.clone(),
+            options: question
+                .answers
+                .iter()
+                .map(|answer| (answer.text.clone(), answer.is_correct()))
+                .collect(),
+            chosen: question.chosen,
+        }
+    }
+
+    fn for_goal(step: &str, text: String, is_met: Option<bool>) -> Response {
+        let options = vec![("Goal met".to_owned(), true), ("Goal not met".to_owned(), false)];
+        Response {
+            kind: Kind::Goal,
+            step: step.to_owned(),
+            text,
+            options,
+            chosen: is_met.map(|met| usize::from(!met)),
+        }
+    }
+
+    /// Whether both respond to the same question or goal.
+    pub(crate) fn is_to_same(&self, other: &Response) -> bool {
+        (self.kind, &self.step) == (other.kind, &other.step)
+    }
+
+    pub(crate) fn earns_point(&self) -> bool {
+        let chosen = self.chosen.and_then(|index| self.options.get(index));
+        self.kind != Kind::Prediction && chosen.is_some_and(|(_, is_correct)| *is_correct)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LabScore {
+    pub title: String,
+    pub responses: Vec<Response>,
+    pub possible: usize,
+    pub is_finished: bool,
+}
+
+impl LabScore {
+    pub(crate) fn of(lab: &Replayed) -> LabScore {
+        let best = |step: &str| lab.best.iter().find(|(solution, _)| solution.step == step);
+        let mut responses = challenges(
+            lab.lab.challenge_steps().map(|step| (step, best(step).map(|(_, grade)| grade.is_met))),
+        );
+        let possible = responses.len() + usize::from(lab.lab.has_closing_question());
+        let is_finished = responses.iter().all(Response::earns_point)
+            && lab.attempts.iter().any(|attempt| {
+                // Where finishing earns the point, it takes an answer to every question.
+                let mut required =
+                    attempt.questions.iter().filter(|question| question.is_closing || possible == 0);
+                attempt.is_finished
+                    && !attempt.skips_goal
+                    && required.all(|question| question.chosen.is_some())
+            });
+        responses.extend(
+            lab.first_answers().iter().map(|question| Response::for_question(question, question.is_closing)),
+        );
+        if possible == 0 {
+            let result = (!lab.attempts.is_empty()).then_some(is_finished);
+            responses.push(Response::for_goal("", "Finish the lab".to_owned(), result));
+        }
+        LabScore { title: lab.title.clone(), responses, possible: possible.max(1), is_finished }
+    }
+
+    pub(crate) fn of_version_1(lab: &Replayed, grades: &mut Grades) -> LabScore {
+        let scripts = lab.scripts().into_iter();
+        let mut responses =
+            challenges(scripts.map(|(step, task)| (step, task.map(|task| grades.of(&lab.lab, task).is_met))));
+        let possible = responses.len() + lab.score().1;
+        responses.extend(
+            lab.first_answers().iter().map(|question| Response::for_question(question, question.is_graded())),
+        );
+        LabScore { title: lab.title.clone(), responses, possible, is_finished: lab.progress() == "finished" }
+    }
+
+    pub(crate) fn points(&self) -> usize {
+        self.responses.iter().filter(|response| response.earns_point()).count().min(self.possible)
+    }
+
+    /// Adds the same student's work from a later file.
+    pub(crate) fn merge(&mut self, later: &LabScore) {
+        for response in &later.responses {
+            match self.responses.iter_mut().find(|own| own.is_to_same(response)) {
+                None => self.responses.push(response.clone()),
+                Some(own) if own.kind == Kind::Goal && !own.earns_point() => {
+                    own.chosen = response.chosen.or(own.chosen)
+                }
+                Some(_) => {}
+            }
+        }
+        self.is_finished |= later.is_finished;
+    }
+
+    pub(crate) const fn progress(&self, attempts: usize) -> &'static str {
+        match (self.is_finished, attempts) {
+            (true, _) => "finished",
+            (false, 0) => "not started",
+            (false, _) => "started",
+        }
+    }
+
+    /// Tells the student where points were lost.
+    fn remark(&self) -> String {
+        let missed = self.responses.iter().filter(|response| !response.earns_point());
+        let remarks = missed.filter_map(|response| match (response.kind, response.chosen) {
+            (Kind::Question, None) => Some("You skipped the closing question the first time.".to_owned()),
+            (Kind::Question, Some(_)) => Some("Your first closing answer was incorrect.".to_owned()),
+            (Kind::Goal, _) if !response.step.is_empty() => Some(format!("{} isn't met yet.", response.text)),
+            _ => None,
+        });
+        remarks.collect::<Vec<_>>().join(" ")
+    }
+}
+
+fn challenges<'a>(results: impl Iterator<Item = (&'a str, Option<bool>)>) -> Vec<Response> {
+    results
+        .zip(1..)
+        .map(|((step, is_met), number)| Response::for_goal(step, format!("Challenge {number}"), is_met))
+        .collect()
+}
+
+/// What a student sees of one lab before submitting, by the rules of version 2.
+#[derive(Debug, Serialize)]
+pub struct Standing {
+    pub points: usize,
+    pub possible: usize,
+    pub is_finished: bool,
+    pub remark: String,
+    /// For each attempt, whether it reached the last step.
+    pub ended: Vec<bool>,
+    /// The best script for each challenge.
+    pub scripts: Vec<Solution>,
+}
+
+impl Replays {
+    /// # Errors
+    /// When an attempt can't be replayed.
+    pub fn standing(&mut self, work: &Work) -> Result<Standing, String> {
+        let lab =
+            self.replay(work).map_err(|problem| format!("The work can't be scored because {problem}."))?;
+        let score = LabScore::of(&lab);
+        Ok(Standing {
+            points: score.points(),
+            possible: score.possible,
+            is_finished: score.is_finished,
+            remark: if lab.attempts.is_empty() { String::new() } else { score.remark() },
+            ended: lab.attempts.iter().map(|attempt| attempt.is_finished).collect(),
+            scripts: lab.best.into_iter().map(|(solution, _)| solution).collect(),
+        })
+    }
+}
