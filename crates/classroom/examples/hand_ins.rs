@@ -7,7 +7,7 @@ use std::error::Error;
 use rand::RngExt;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_classroom::{HandIn, Replays, Solution, VERSION, Work};
-use switchyard_lessons::lab::latest_edition;
+use switchyard_lessons::lab::{BoardContent, SLIDER, place_piece};
 use switchyard_lessons::testing::{Page, text_of};
 use switchyard_link::write_moves;
 use switchyard_model::{Stream, stream};
@@ -18,15 +18,16 @@ const MAX_MOVES: usize = 60;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("usage: hand_ins FOLDER [--scripts]")?;
-    let last = if std::env::args().any(|word| word == "--scripts") { "own-scheduler" } else { "priorities" };
+    let last =
+        if std::env::args().any(|word| word == "--scripts") { "own-scheduler" } else { "time-limits.2" };
     std::fs::create_dir_all(&folder)?;
     let mut replays = Replays::default();
     for student in 0..STUDENTS {
         let mut draws = stream(student, "student");
-        let labs = ["backfill", "leader-lost", "partition", last].map(|name| {
+        let labs = ["backfill.2", "leader-lost.2", "partition.2", last].map(|name| {
             let mut work = Work::default();
             for _ in 0..=draws.random_range(0..3) / 2 {
-                play(&latest_edition(name), &mut work, &mut draws);
+                play(name, &mut work, &mut draws);
             }
             work
         });
@@ -48,6 +49,14 @@ fn play(lab: &str, work: &mut Work, draws: &mut Stream) {
     let mut page = Page::open(lab);
     for _ in 0..MAX_MOVES {
         let view = page.watch(15.0).view();
+        for _ in 0..draws.random_range(1..8) {
+            match view.board.as_ref().filter(|board| board.is_open).map(|board| &board.content) {
+                Some(BoardContent::Faults(_)) => page.send(&place_piece(draws.random_range(0..5), 1)),
+                Some(_) => page.send(&place_piece(draws.random_range(2..6), draws.random_range(1..30))),
+                None if view.sweep.is_some() => page.send(&LabIntent::Set(SLIDER, draws.random_range(0..6))),
+                None => break,
+            };
+        }
         if let Some(task) = &view.task {
             let script = solution(&task.step, draws).unwrap_or_else(|| task.script.to_string());
             let script = format!("// Draft {}\n{script}", draws.random::<u32>());

@@ -184,7 +184,17 @@ impl Replays {
             points: score.points(),
             possible: score.possible,
             is_finished: score.is_finished,
-            remark: if lab.attempts.is_empty() { String::new() } else { score.remark() },
+            remark: match score.remark() {
+                _ if lab.attempts.is_empty() => String::new(),
+                remark
+                    if remark.is_empty()
+                        && !score.is_finished
+                        && lab.attempts.iter().any(|attempt| attempt.is_finished) =>
+                {
+                    "You skipped a challenge or a question.".to_owned()
+                }
+                remark => remark,
+            },
             ended: lab.attempts.iter().map(|attempt| attempt.is_finished).collect(),
             scripts: lab.best.into_iter().map(|(solution, _)| solution).collect(),
         })

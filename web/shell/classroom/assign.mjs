@@ -60,9 +60,9 @@ export function assign(recorded) {
   for (const lab of own) offer('Your labs', lab.title, { file: lab.file });
   attempt(() => recorded && add(recorded));
   attempt(async () => {
-    for (const { name, title, chapter, edition = 1 } of await (await fetchLab('index')).json()) {
+    for (const { name, title, chapter, edition } of await (await fetchLab('index')).json()) {
       // The edition is pinned, so that the whole class plays the same lab.
-      offer(chapter ?? 'Other labs', title, { name: `${name}.${edition}` });
+      offer(chapter ?? 'Other labs', title, { name: edition ? `${name}.${edition}` : name });
     }
   });
 }

@@ -6,8 +6,11 @@
 /** As in crates/classroom/src/hand_in.rs. */
 const MOST_ATTEMPTS = 50;
 
-/** The app keeps only the latest choice of a setting, so those moves don't tell attempts apart. @param {string[]} moves */
-const way = (moves) => moves.filter((move) => !move.startsWith('s')).map((move) => `${move}\n`).join('');
+/** Moves of a tuning or a slider, which the app drops or reorders. Those on a board, from 110 up, stay as they were made. */
+const SETTING = /^s(\d\d?|10\d)\./;
+
+/** Settings don't tell attempts apart. @param {string[]} moves */
+const way = (moves) => moves.filter((move) => !SETTING.test(move)).map((move) => `${move}\n`).join('');
 
 /** Nor does running another script in the same step. @param {Attempt} one @param {Attempt} other */
 function continues({ moves }, other) {

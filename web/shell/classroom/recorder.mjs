@@ -26,8 +26,17 @@ const EMPTY = { link: '', text: '', answers: [], correct: -1, explanation: '' };
 /** @type {Recording | null} */
 let recording = null;
 
+/** Building a lab plays it, which takes seconds late in a run. @type {{ key: string, lab: Lab, steps: Listed[] } | undefined} */
+let built;
+
 /** @param {Partial<Recording>} [changes] @returns {Promise<{ lab: Lab, steps: Listed[] }>} */
-const build = (changes) => ask({ record: { ...recording, ...changes } });
+async function build(changes) {
+  const record = { ...recording, ...changes, returnsTo: undefined };
+  const key = JSON.stringify(record);
+  const result = built?.key === key ? built : { key, ...await ask({ record }) };
+  built = result;
+  return result;
+}
 
 /** Continues a recording after a reload. */
 export function resumeRecording() {
@@ -52,7 +61,7 @@ function showStart() {
     say('Checking the run…');
     const beginning = await ask({ check_start: await pausedLink() });
     if (!beginning) return begin();
-    const why = 'A lab includes everything that has happened so far, and this run has become too long for a link. You can record the same cluster from its beginning.';
+    const why = 'A lab replays everything that has happened so far, and this run has become too long for that. You can record the same cluster from its beginning.';
     confirmDialog('Restart the run?', why, 'Restart and record', closeDialog, () => {
       begin();
       goTo(beginning);

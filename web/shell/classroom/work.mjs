@@ -42,8 +42,8 @@ export class Work {
     const work = new Work(link, assignment);
     const stored = load('localStorage', work.key);
     for (const [index, { name, file }] of assignment.labs.entries()) {
-      let lab = await ask('read_lab', name ? await (await fetchLab(name.replace(/\.1$/, ''))).blob() : new Blob([file]));
-      if (name) lab.link = `v=1&lab=${name.includes('.') ? name : `${name}.1`}`;
+      let lab = await ask('read_lab', name ? await (await fetchLab(name)).blob() : new Blob([file]));
+      if (name) lab.link = `v=1&lab=${name}`;
       const earlier = stored?.labs?.[index];
       // Work survives a change of wording. If the site changed the lab's steps, the student keeps the lab that they started.
       if (earlier?.attempts?.length > 0 && earlier.file !== lab.file) {

@@ -173,3 +173,10 @@ fn pasted_text_survives_a_course_sites_editor_but_not_an_edit() {
         assert_eq!(checked(&[damaged.as_bytes()]).rows()[0].status, Status::Unreadable);
     }
 }
+
+#[test]
+fn a_sliders_goal_has_to_be_tried() {
+    let played = |path| Work { file: text_of("traces/labs/checkpoints.2.json"), ..work(&[path]) };
+    assert!(!standing(&played("n,b0,n,n,n,a0")).2);
+    assert!(standing(&played("s100.1,n,b0,n,n,n,a0")).2);
+}

@@ -8,7 +8,8 @@ use switchyard_sim::{Intervention, Progress};
 
 use super::challenge::SKIP;
 use super::lookahead::MOST_EVENTS_ON_COURSE;
-use super::{Lab, Move, Player, RunCache, Task};
+use super::sweep::Sweep;
+use super::{Diagram, Lab, LabView, Move, Player, RunCache, Task};
 
 /// The moves come from a file, so the events of one attempt are limited: a late start, and then about a day on 32 nodes.
 const MOST_EVENTS: u64 = MOST_EVENTS_ON_COURSE + 5_000_000;
@@ -92,7 +93,15 @@ impl Transcript {
             // A step that restarts the run has simulated all of its events again.
             let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
+            // A board's view takes a replay, and only its last one matters.
+            if let Some(next @ Move::Press(LabIntent::Set(..))) = moves.get(position)
+                && player.step().board.is_some()
+            {
+                player.make(next.clone())?;
+                continue;
+            }
             let view = player.view();
+            let is_skip = player.would_skip_goal(&view);
             is_finished |= view.is_last;
             if let Some(task) = view.task.filter(|task| task.is_own) {
                 scripts.retain(|earlier| earlier.step != task.step);
@@ -110,12 +119,7 @@ impl Transcript {
                 table = view.rows.iter().map(|row| row_text(row, &view.columns)).collect();
             }
             let Some(next) = moves.get(position) else { break };
-            skips_goal |= *next == Move::Press(LabIntent::Next)
-                && player.step().challenge.is_none()
-                && view
-                    .buttons
-                    .iter()
-                    .any(|button| [SKIP, player.lab.phrases.get(SKIP)].contains(&&*button.text));
+            skips_goal |= is_skip && *next == Move::Press(LabIntent::Next);
             let chosen = match next {
                 Move::Press(LabIntent::Answer(number)) if *number >= view.answers.len() => {
                     return Err(format!("step \"{}\" has no answer {number}", view.step));
@@ -196,6 +200,16 @@ impl Lab {
 }
 
 impl Player {
+    /// Whether Next would skip a goal. Scripts are scored separately, rounds are optional, and a slider only has to be tried.
+    fn would_skip_goal(&self, view: &LabView) -> bool {
+        if view.diagram == Some(Diagram::Slider) && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
+            return !self.path.iter().any(|one| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _))));
+        }
+        view.task.is_none()
+            && self.round_seed().is_none()
+            && view.buttons.iter().any(|button| button.text == SKIP)
+    }
+
     fn answers(&self) -> Vec<Answer> {
         let facts = self.facts(&self.world);
         let answers = self.step().answers.iter().map(|answer| Answer {
