@@ -199,12 +199,13 @@ fn headline(labs: &[LabSummary], students: usize) -> (Option<usize>, String) {
     match mistakes.min_by_key(|(count, ..)| Reverse(*count)) {
         Some((count, index, kind)) if count > 1 && 4 * count >= students => {
             let what = if kind == Kind::Goal { "missed the same goal" } else { "made the same mistake" };
-            (Some(index), format!("Review {}: {count} of {all} {what}.", labs[index].title))
+            (Some(index), format!("Review “{}”: {count} of {all} {what}.", labs[index].title))
         }
         _ => {
             let hardest = labs.iter().filter(|lab| lab.perfect < students).min_by_key(|lab| lab.perfect);
-            let sentence =
-                |lab: &LabSummary| format!("{} of {all} earned full credit for {}.", lab.perfect, lab.title);
+            let sentence = |lab: &LabSummary| {
+                format!("{} of {all} earned full credit for “{}”.", lab.perfect, lab.title)
+            };
             (None, hardest.map_or_else(|| "Every student earned full credit.".to_owned(), sentence))
         }
     }

@@ -48,7 +48,7 @@ impl Response {
     }
 
     fn for_goal(step: &str, text: String, is_met: Option<bool>) -> Response {
-        let options = vec![("Goal met".to_owned(), true), ("Goal not met".to_owned(), false)];
+        let options = vec![("met".to_owned(), true), ("not met".to_owned(), false)];
         Response {
             kind: Kind::Goal,
             step: step.to_owned(),

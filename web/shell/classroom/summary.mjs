@@ -36,12 +36,13 @@ function barChart({ kind, text, bars, missing }, total, filter) {
     fill.style.setProperty('--share', String(bar.students.length / total));
     const tone = bar.is_correct ? 'good' : bar === mistake ? 'bad' : '';
     const amount = make('span', { className: 'amount' }, fill, ` ${bar.students.length}`);
-    return line(`bar ${tone}`, bar.students, `“${bar.text}”`, tone ? mark(bar.is_correct) : make('i', {}), make('bdi', {}, bar.text), amount);
+    const label = kind === 'goal' ? `${text}: ${bar.text}` : bar.text;
+    return line(`bar ${tone}`, bar.students, `“${label}”`, tone ? mark(bar.is_correct) : make('i', {}), make('bdi', {}, label), amount);
   });
   const isCommon = kind === 'question' && mistake && mistake.students.length > bars[0].students.length;
   const question = filter ? (text.match(/^.*[?？؟]/)?.[0] ?? text) : text;
   return make('div', { className: `chart ${kind}`, role: 'group', ariaLabel: question },
-    make('p', { title: text }, make('bdi', {}, question)),
+    kind === 'goal' ? '' : make('p', { title: text }, make('bdi', {}, question)),
     ...lines,
     isCommon ? make('p', { className: 'bad' }, `Most common wrong answer: “${mistake.text}”`) : '',
     missing.length > 0 ? line('missing', missing, 'No answer', `${counted(missing.length, 'student')} didn’t ${kind === 'goal' ? 'try' : 'answer'}.`) : '');
@@ -51,7 +52,9 @@ function barChart({ kind, text, bars, missing }, total, filter) {
 function columns(shown, index, filter) {
   return headings(shown).map((title, column) => {
     const charts = shown.labs[index].charts.filter(({ kind }) => (kind === 'prediction') === (column === 0));
-    return make('div', {}, ...(charts.length > 0 ? [title] : []), ...charts.map((chart) => barChart(chart, shown.students.length, filter)));
+    if (!filter) title.ariaLevel = '2';
+    if (charts.length === 0) return filter ? make('div', {}, title, make('small', {}, 'None')) : '';
+    return make('div', {}, title, ...charts.map((chart) => barChart(chart, shown.students.length, filter)));
   });
 }
 
@@ -64,7 +67,7 @@ function present(shown, index) {
     button('Previous', () => go(-1), { disabled: index === 0 }),
     button('Next', () => go(1), { ...MAIN, disabled: index + 1 === shown.labs.length }));
   const subtitle = `${perfect} of ${counted(shown.students.length, 'student')} earned full credit.`;
-  const charts = make('div', { className: 'slide', tabIndex: 0 }, ...columns(shown, index));
+  const charts = make('div', { className: 'projected', tabIndex: 0 }, ...columns(shown, index));
   showPage({ id: 'class-slide', title, subtitle, back: 'Back to summary' }, charts, shown.labs.length > 1 ? steps : '').onkeydown = ({ key }) => {
     if (key === 'ArrowRight' || key === 'PageDown') go(1);
     if (key === 'ArrowLeft' || key === 'PageUp') go(-1);

@@ -94,7 +94,7 @@ fn each_student_counts_once_with_their_files_in_order_of_date() {
         [&chart.bars[0].students, &chart.bars[1].students, &chart.missing],
         [&vec![1], &vec![0, 2], &vec![3]]
     );
-    assert_eq!(class.headline, "Review Node <failure>: 2 of 4 students made the same mistake.");
+    assert_eq!(class.headline, "Review “Node <failure>”: 2 of 4 students made the same mistake.");
     assert_eq!(class.warnings.len(), 1, "two names share an ID");
 }
 
