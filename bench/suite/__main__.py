@@ -39,7 +39,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.
-SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "hero", "builds"]
+SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "submissions", "hero", "builds"]
 USUAL = [name for name in SECTIONS if name not in SLOW]
 
 

@@ -1,5 +1,5 @@
 //! Writes 200 submissions into a folder, for the benchmarks. Each student plays four labs with random choices, and a third of
-//! them play a lab twice. With `--scripts`, the last lab is Write a scheduler, and no two students have the same script.
+//! them play a lab twice. With `--scripts`, the last lab is Write a scheduler.
 #![allow(clippy::print_stderr, reason = "a benchmark talks to the person who started it")]
 
 use std::error::Error;
@@ -88,7 +88,11 @@ fn solution(step: &str, draws: &mut Stream) -> Option<String> {
                 ),
             )
         }
-        _ => (0.4, text_of("crates/lessons/src/lab/tests/backfill.rhai")),
+        // The hints spell out the first two scripts, but everyone writes their own backfill.
+        _ => {
+            let variable = format!("running_{}", draws.random::<u32>());
+            (0.4, text_of("crates/lessons/src/lab/tests/backfill.rhai").replace("other", &variable))
+        }
     };
     draws.random_bool(chance).then_some(script)
 }

@@ -21,6 +21,8 @@ use super::variable::{Facts, Variable};
 pub struct Player {
     pub(super) lab: Arc<Lab>,
     pub(super) source: RunSource,
+    /// The world at time 0, which is quicker to copy than to make again.
+    beginning: Arc<World>,
     pub(super) index: usize,
     /// As the step began; in a free step, as it was last looked at.
     pub(super) world: World,
@@ -64,9 +66,11 @@ impl Player {
     }
 
     pub(super) fn on(lab: Arc<Lab>, source: RunSource) -> Result<Self, String> {
+        let world = source.loaded_world().map_err(|error| error.to_string())?;
         let mut player = Player {
             path: Vec::new(),
-            world: source.loaded_world().map_err(|error| error.to_string())?,
+            beginning: Arc::new(world.clone()),
+            world,
             visits: vec![0; lab.steps.len()],
             scripts: vec![None; lab.steps.len()],
             kept: vec![None; lab.steps.len()],
@@ -229,12 +233,11 @@ impl Player {
         self.pauses.clear();
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
-        self.approach =
-            Some(Lookahead::new(self.source.loaded_world().map_err(|error| error.to_string())?, at));
+        self.approach = Some(Lookahead::new(World::clone(&self.beginning), at));
         Ok(())
     }
 
-    fn arrive(&mut self) -> Result<(), String> {
+    pub(super) fn arrive(&mut self) -> Result<(), String> {
         let lab = Arc::clone(&self.lab);
         let step = &lab.steps[self.index];
         self.set_up(step).map_err(|problem| step.error(&problem))
@@ -282,7 +285,7 @@ impl Player {
             Some(run) if !run.free => Some(Lookahead::new(self.world.clone(), self.deadline)),
             None if step.columns.is_some() => {
                 let limit = if all_started(&self.world) { SimTime::MAX } else { now };
-                Some(Lookahead::new(self.source.loaded_world().map_err(|error| error.to_string())?, limit))
+                Some(Lookahead::new(World::clone(&self.beginning), limit))
             }
             _ => None,
         };

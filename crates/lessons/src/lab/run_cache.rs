@@ -12,8 +12,9 @@ use switchyard_sim::{Intervention, Scenario};
 use super::lookahead::Lookahead;
 use super::{Grade, Lab, Player, challenge_entry};
 
-/// Each run holds a world, so the least recently used ones are dropped.
-const MOST_RUNS: usize = 64;
+/// Each run holds a world, so the least recently used ones are dropped, and sooner in a large cluster.
+const MOST_RUNS: usize = 256;
+const MOST_NODES: usize = 32_768;
 
 pub struct RunCache {
     lab: Arc<Lab>,
@@ -21,8 +22,8 @@ pub struct RunCache {
     runs: VecDeque<(Start, Run)>,
     /// It keeps the scores of the built-in policies.
     scorer: Option<Scorer>,
-    /// By step and script.
-    grades: BTreeMap<(String, String), Grade>,
+    /// By step and [`code_of`] the script. None if the script failed.
+    grades: BTreeMap<(String, String), Option<Grade>>,
 }
 
 /// Everything that a step's run depends on.
@@ -71,13 +72,16 @@ impl RunCache {
     /// Has the same effect as calling [`Player::prepare`] until it is done.
     pub(super) fn prepare(&mut self, player: &mut Player) -> Result<(), String> {
         if let Some(mut approach) = player.approach.clone() {
-            (player.approach, _) = self.run(Start::of(player), || {
+            let (end, _) = self.run(Start::of(player), || {
                 while !approach.is_done {
                     approach.advance(&mut |_| false).map_err(|problem| player.step().error(&problem))?;
                 }
                 Ok((Some(approach), Vec::new()))
             })?;
-            player.prepare()?;
+            if let Some(end) = end {
+                (player.world, player.approach) = (end.world, None);
+                player.arrive()?;
+            }
         }
         if player.ahead.as_ref().is_some_and(|ahead| !ahead.is_done) {
             (player.ahead, player.pauses) = self.run(Start::of(player), || {
@@ -94,22 +98,42 @@ impl RunCache {
         let run =
             known.and_then(|index| self.runs.remove(index)).map_or_else(simulate, |(_, run)| Ok(run))?;
         self.runs.push_front((start, run.clone()));
-        self.runs.truncate(MOST_RUNS);
+        let nodes = self.first_step.as_ref().map_or(1, |player| player.world.fleet().nodes().len());
+        self.runs.truncate(MOST_RUNS.min(MOST_NODES / nodes.max(1)));
         Ok(run)
     }
 
-    /// Scores a script for the challenge of a step, on the jobs that the lab shows.
+    /// Scores a script for the challenge of a step, on the jobs that the lab shows. A script that fails has no grade.
     pub fn grade(&mut self, step: &str, script: &str) -> Option<Grade> {
         let challenge = self.lab.steps[self.lab.index_of(step)?].challenge.as_ref()?;
-        let grade = self.grades.entry((step.to_owned(), script.to_owned())).or_insert_with(|| {
+        let script = Script::compile(script).ok()?;
+        let grade = self.grades.entry((step.to_owned(), code_of(script.text()))).or_insert_with(|| {
             let source = self.lab.source();
             let scorer = self.scorer.get_or_insert_with(|| Scorer::new(Subject::of(&source)));
-            Script::compile(script)
-                .and_then(|script| {
-                    Ok(challenge.grade(&script, &scorer.score(&challenge_entry(&source, &script)?)?))
-                })
-                .unwrap_or_else(|error| Grade { is_met: false, text: format!("the script failed ({error})") })
+            let scores = challenge_entry(&source, &script).and_then(|entry| scorer.score(&entry));
+            Some(challenge.grade(&script, &scores.ok()?))
         });
-        Some(grade.clone())
+        grade.clone()
+    }
+}
+
+/// A script without its comments and layout, in which students who follow the same hint differ. A script with a string or a
+/// block comment stays as it is, because `//` may mean something else there.
+fn code_of(script: &str) -> String {
+    let lines = script.lines().filter_map(|line| line.split("//").next());
+    let code = lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
+    if code.contains(['"', '\'', '`']) || code.contains("/*") { script.to_owned() } else { code }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::code_of;
+
+    #[test]
+    fn only_comments_and_layout_are_ignored() {
+        assert_eq!(code_of("// Ada's\nfn f() {\n\t1 // one\n}"), "fn f() { 1 }");
+        for script in ["\"//\".len() + 1", "/* // */ 1", "`a  b`"] {
+            assert_eq!(code_of(script), script);
+        }
     }
 }
