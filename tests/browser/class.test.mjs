@@ -96,7 +96,8 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   const guest = user(framed);
   await guest.sees('storage is blocked');
   assert.equal(await host.page.evaluate(() => document.activeElement?.tagName), 'BODY');
-  await guest.click('Start: 选举');
+  await host.page.keyboard.press('Tab');
+  await framed.frame.locator('[aria-label="Start: 选举"]:focus').press('Enter');
   await framed.untilText(/多数派是 \{A, B, C\}/);
   await guest.reach('step-1');
   await framed.press('集群停止');

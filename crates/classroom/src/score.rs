@@ -124,7 +124,7 @@ impl LabScore {
             match self.responses.iter_mut().find(|own| own.is_to_same(response)) {
                 None => self.responses.push(response.clone()),
                 Some(own) if own.kind == Kind::Goal && !own.earns_point() => {
-                    own.chosen = response.chosen.or(own.chosen)
+                    own.chosen = response.chosen.or(own.chosen);
                 }
                 Some(_) => {}
             }

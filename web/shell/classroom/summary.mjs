@@ -20,9 +20,9 @@ const headings = ({ version }) => [heading('Predicted', 'not graded'), heading(v
 
 /**
  * Without a filter, this is the chart for the projector.
- * @param {Chart} chart @param {number} total students @param {Filter} [filter]
+ * @param {Chart} chart @param {number} longest the count that fills a bar @param {Filter} [filter]
  */
-function barChart({ kind, text, bars, missing }, total, filter) {
+function barChart({ kind, text, bars, missing }, longest, filter) {
   /** @param {string} className @param {number[]} students @param {string} label @param {(Node | string)[]} contents */
   function line(className, students, label, ...contents) {
     if (!filter) return make('div', { className }, ...contents);
@@ -33,7 +33,7 @@ function barChart({ kind, text, bars, missing }, total, filter) {
   const mistake = kind === 'prediction' ? undefined : bars.find((bar) => !bar.is_correct && bar.students.length > 0);
   const lines = bars.map((bar) => {
     const fill = make('span', { className: 'fill' });
-    fill.style.setProperty('--share', String(bar.students.length / total));
+    fill.style.setProperty('--share', String(bar.students.length / longest));
     const tone = bar.is_correct ? 'good' : bar === mistake ? 'bad' : '';
     const amount = make('span', { className: 'amount' }, fill, ` ${bar.students.length}`);
     const label = kind === 'goal' ? `${text}: ${bar.text}` : bar.text;
@@ -50,11 +50,12 @@ function barChart({ kind, text, bars, missing }, total, filter) {
 
 /** A lab's predictions, and its graded work. @param {Class} shown @param {number} index @param {Filter} [filter] */
 function columns(shown, index, filter) {
+  const longest = Math.max(1, ...shown.labs.flatMap((lab) => lab.charts).flatMap((chart) => chart.bars).map((bar) => bar.students.length));
   return headings(shown).map((title, column) => {
     const charts = shown.labs[index].charts.filter(({ kind }) => (kind === 'prediction') === (column === 0));
     if (!filter) title.ariaLevel = '2';
     if (charts.length === 0) return filter ? make('div', {}, title, make('small', {}, 'None')) : '';
-    return make('div', {}, title, ...charts.map((chart) => barChart(chart, shown.students.length, filter)));
+    return make('div', {}, title, ...charts.map((chart) => barChart(chart, longest, filter)));
   });
 }
 

@@ -34,6 +34,16 @@ function openDialog(dialog) {
   return dialog;
 }
 
+// Such a dialog becomes modal when the keyboard enters the frame, so that Tab and Escape work in it.
+addEventListener('keyup', ({ key }) => {
+  const dialog = document.querySelector('#classroom:not(:modal)');
+  if (!(dialog instanceof HTMLDialogElement)) return;
+  if (key === 'Escape') return closeDialog();
+  if (dialog.contains(document.activeElement)) return;
+  dialog.open = false;
+  dialog.showModal();
+}, true);
+
 /**
  * Replaces the classroom's dialog.
  * @param {string} title
