@@ -77,11 +77,13 @@ pub(crate) fn action_bar_ui(
         None => row.shrink2(vec2(GAP, 0.0)),
     };
     match &view.lab {
+        _ if view.state.is_following => crate::script::way_back_ui(ui, center, out),
         Some(lab) => steps_ui(ui, lab, center, out),
         None => actions_ui(ui, &view.bar, center, out),
     }
     match &view.lab {
         Some(lab) if lab.has_open_board() => tools_ui(ui, lab, playback, out),
+        _ if view.shows_attempts() => {}
         _ => playback_ui(ui, &view.bar, playback, has_speed, out),
     }
     let mut output = BarOutput {

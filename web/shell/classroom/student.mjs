@@ -153,7 +153,7 @@ function showLabs() {
     };
     return made;
   }
-  const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and all attempts from this browser.', 'Erase', showLabs, () => {
+  const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and your progress in this assignment. Scripts stay in the editor’s list of attempts.', 'Erase', showLabs, () => {
     work.erase();
     window.wasmBindings.switchyard_act('{"lab":"leave"}');
     return back();
