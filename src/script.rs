@@ -56,8 +56,8 @@ fn update(
         return;
     }
     let session = labs.session(simulation.run);
-    let (task, position) =
-        (session.and_then(Session::task), session.and_then(challenge_position).unwrap_or_default());
+    let task = session.and_then(|session| crate::classroom::task(session, &browser));
+    let position = session.and_then(challenge_position).unwrap_or_default();
     let is_open = page.0.open_tab() == Some(Tab::Script);
     let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
     let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };

@@ -33,12 +33,13 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "frames": web.frames,
     "drawing": web.drawing,
     "what-if": web.what_if,
+    "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),
     "hero": partial(web.results_of, "hero"),
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.
-SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "hero", "builds"]
+SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "submissions", "hero", "builds"]
 USUAL = [name for name in SECTIONS if name not in SLOW]
 
 
