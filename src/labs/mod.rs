@@ -1,6 +1,7 @@
 //! Plays labs and incidents: fetches their files, and has the driver do what their sessions ask for.
 
 pub(crate) mod fetch;
+mod input;
 
 use std::sync::Arc;
 
@@ -261,115 +262,9 @@ impl Labs {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
-    app.add_systems(Update, (take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
+    app.add_systems(Update, (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
-}
-
-/// Incidents begin as links do.
-fn open_incident(opener: &mut Opener, ticket: Ticket) {
-    drop(opener.open(&format!("v=1&incident={ticket}&paused=1")));
-}
-
-/// Short enough to be read out to a class.
-fn fresh_number(browser: &Browser) -> u64 {
-    browser.random() % 9_000 + 1_000
-}
-
-fn take_input(
-    browser: Res<Browser>,
-    mut dropped: MessageReader<DroppedLab>,
-    mut messages: MessageReader<LabMessage>,
-    mut labs: ResMut<Labs>,
-    mut simulation: ResMut<Simulation>,
-    (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
-    mut opener: NonSendMut<Opener>,
-    mut redraw: ResMut<RedrawState>,
-) {
-    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some()
-        || labs.investigation.take_if(|(_, run)| *run != simulation.run).is_some()
-    {
-        simulation.playback.set_speed(Playback::default().speed);
-    }
-    for (path, bytes) in fetch::arrived() {
-        labs.receive(&path, bytes);
-        redraw.wake();
-    }
-    for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
-        if !Incident::is_incident(bytes) {
-            labs.begin(name, Lab::read(bytes).map(Arc::new), true);
-            redraw.wake();
-            continue;
-        }
-        match Incident::read(bytes) {
-            Ok(incident) => {
-                open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number(&browser)));
-            }
-            Err(problem) => {
-                labs.show_list();
-                labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
-                redraw.wake();
-            }
-        }
-    }
-    let labs = &mut *labs;
-    for message in messages.read() {
-        match (message, &mut labs.current) {
-            (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
-            (LabMessage::Intent(LabIntent::CloseList), _) => {
-                (labs.wants_list, labs.wanted) = (Some(false), None);
-            }
-            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
-            (LabMessage::Intent(LabIntent::ResetProgress), _) => {
-                browser.run(Command::ResetProgress);
-                labs.load_progress();
-            }
-            (LabMessage::Intent(LabIntent::Read(number)), _) => {
-                if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
-                    browser.run(Command::OpenInNewTab(address));
-                }
-            }
-            (LabMessage::LineEntered(line), None)
-                if let Some((investigation, _)) = &mut labs.investigation =>
-            {
-                investigation.enter(line, simulation.world());
-            }
-            (LabMessage::Intent(LabIntent::Incident), _) => {
-                open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
-            }
-            (LabMessage::Intent(LabIntent::Leave), current)
-                if current.is_some() || labs.investigation.is_some() =>
-            {
-                (labs.current, labs.investigation) = (None, None);
-                look.write(LookAt::Home);
-                simulation.scene_builder.colour_by(Display::COLOURS);
-                simulation.playback.set_speed(Playback::default().speed);
-                runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
-            }
-            (LabMessage::Intent(LabIntent::ShareRound), Some(current))
-                if let Some((base, _)) = &labs.last =>
-            {
-                crate::link::share_round(&browser, base, &current.session);
-            }
-            (LabMessage::Restart, _) if opener.restart_figure() => {}
-            (LabMessage::Restart, Some(current)) => {
-                let (name, session) = (current.name.clone(), current.session.again());
-                labs.play(name, session);
-            }
-            (LabMessage::Intent(intent), Some(current)) => {
-                if let Err(problem) = current.session.press(intent, simulation.world()) {
-                    labs.fail(&problem);
-                }
-            }
-            (LabMessage::Intent(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
-                investigation.press(intent, simulation.world(), &mut labs.incidents.score);
-            }
-            (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
-                open_incident(&mut opener, investigation.case.ticket);
-            }
-            _ => {}
-        }
-    }
 }
 
 /// Before the driver's turn, so that all effects have come about by the next frame.

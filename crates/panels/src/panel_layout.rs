@@ -106,7 +106,8 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let kind = LayoutKind::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
-    let is_crowded = contents.investigation || contents.attempts || contents.details && contents.worksheet.is_some();
+    let is_crowded =
+        contents.investigation || contents.attempts || contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match kind {
         LayoutKind::Desktop => page.with_max_y(page.top() + 60.0),

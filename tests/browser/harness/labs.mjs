@@ -33,7 +33,7 @@ export const WAYS = {
   ],
   'fair-share': [
     ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
-    ['why', 'Test yourself', /30 min.+150 min/],
+    ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
   ],
   'own-scheduler': [
     ['look', 'Next'], ['mean-wait', 'Skip the challenge'], ['starvation', 'Skip the challenge'], ['backfill', 'Skip the challenge'], ['why', 'Test yourself'],
