@@ -38,13 +38,7 @@ fn tell_shell(
     *told = (simulation.run, session.path().to_vec());
     let lab = session.lab();
     // A link can open a lab with another seed or policy, and a submission couldn't replay that.
-    if simulation.source.scenario == lab.source().scenario {
-        let (step, is_finished) = (session.step_id(), labs.view().is_some_and(|view| view.is_last));
-        browser.run(Command::RecordMoves {
-            lab_file: &lab.text,
-            moves: write_moves(&told.1),
-            step,
-            is_finished,
-        });
-    }
+    let lab_file = if simulation.source.scenario == lab.source().scenario { &lab.text } else { "" };
+    let (step, is_finished) = (session.step_id(), labs.view().is_some_and(|view| view.is_last));
+    browser.run(Command::RecordMoves { lab_file, moves: write_moves(&told.1), step, is_finished });
 }

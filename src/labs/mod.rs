@@ -359,14 +359,14 @@ fn show(
         if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
-        // The position may only be known after the last step has begun, when a link leads there.
-        let is_finished = |view: &LabView| view.is_last && view.position.is_some();
+        // The list may only arrive after the last step has begun, when a link leads there.
+        let is_finished = |view: &LabView| view.is_last && view.is_listed;
         if is_finished(&view)
             && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
         {
             browser.run(Command::MarkLab { name: &current.name, stage: "done" });
         }
-        if view.position.is_some() && shown.as_ref().is_none_or(|old| old.position != view.position) {
+        if view.is_listed && shown.as_ref().is_none_or(|old| !old.is_listed || old.title != view.title) {
             browser.run(Command::MarkLab { name: &current.name, stage: "started" });
         }
         view

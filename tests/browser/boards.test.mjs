@@ -91,7 +91,7 @@ test('on a phone, a tap previews and a button confirms, and pods can be dragged 
     await visited.untilText(new RegExp(`Job ${index + 2} needs`), CAPTION);
     await tap(await node(number));
   }
-  await visited.untilText(/job 8 fits on no node, with 8 GPUs free/, CAPTION);
+  await visited.untilText(/job 8 doesn't fit anywhere, with 8 GPUs free/, CAPTION);
   await visited.press('Next');
   assert.equal((await reach(visited, 'packing', 'stuck')).running, 7);
   assertNoErrors(visited);

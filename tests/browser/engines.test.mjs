@@ -180,7 +180,7 @@ async function browseLabs(session, name) {
   await click('.next .gold');
   await session.until('the lab', (state) => state.lab?.ready);
   await click('.steps .gold');
-  await session.until('its second step', (state) => state.lab?.step === 'guess');
+  await session.until('its second step', (state) => state.lab?.step === 'place');
   await takePicture(session, `${name}-lab`);
   await engine.evaluate(() => history.back());
   await untilTitle('Learn');

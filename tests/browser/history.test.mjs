@@ -34,8 +34,8 @@ test('Back leads from a lab to Learn, and on to the run as it was left', async (
   await visited.press('Learn');
   await arrive(visited, 'Learn', /^#v=1&page=learn$/);
   await visited.press('Start the lab');
-  await visited.press('Next');
-  await arrive(visited, 'Backfill', /lab=backfill&step=guess/);
+  await visited.press('Be the scheduler');
+  await arrive(visited, 'Backfill', /lab=backfill\.2&step=place/);
 
   await go(visited, -1);
   await arrive(visited, 'Learn', /page=learn/);
@@ -43,7 +43,7 @@ test('Back leads from a lab to Learn, and on to the run as it was left', async (
   await go(visited, -1);
   assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
   await go(visited, 2);
-  assert.equal((await arrive(visited, 'Backfill', /step=guess/)).lab?.step, 'guess');
+  assert.equal((await arrive(visited, 'Backfill', /step=place/)).lab?.step, 'place');
   assertNoErrors(visited);
 });
 
@@ -112,7 +112,7 @@ test('each action links to its lab, even on a phone', async (t) => {
     await visited.act('same_start_again');
     await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
     await visited.act(action);
-    await visited.page.locator(`a[href="#v=1&lab=${lab}"]`).waitFor();
+    await visited.page.locator(`a[href="#v=1&lab=${lab}.2"]`).waitFor();
   }
   await visited.tap(...await visited.locate('Try the lab'));
   await arrive(visited, 'Backfill', /lab=backfill/);

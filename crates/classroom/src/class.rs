@@ -34,6 +34,8 @@ pub struct Student {
     /// For each lab. None if the student did none of its graded work.
     pub points: Vec<Option<usize>>,
     pub score: usize,
+    /// In version 1, this depends on the student's path through each lab.
+    pub possible: usize,
     #[serde(skip)]
     labs: Vec<LabScore>,
 }
@@ -148,6 +150,7 @@ impl Student {
             files: files.len(),
             date: last.date.clone(),
             points: labs.iter().map(|lab| is_tried(lab).then(|| lab.points())).collect(),
+            possible: labs.iter().map(|lab| lab.possible).sum(),
             score: labs.iter().map(LabScore::points).sum(),
             labs,
         }

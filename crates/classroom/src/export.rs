@@ -62,7 +62,7 @@ impl Class {
         header.extend(self.labs.iter().map(|lab| lab.title.clone()));
         let rows = self.students.iter().map(|student| {
             let mut row = owned([&student.id, &student.name, &self.title, &student.date]);
-            row.extend([student.files, student.score, self.possible].map(|number| number.to_string()));
+            row.extend([student.files, student.score, student.possible].map(|number| number.to_string()));
             row.extend(
                 student
                     .points
@@ -91,7 +91,7 @@ impl Class {
         points.push(most.to_string());
         header.push(title);
         let rows =
-            students.into_iter().map(|(cells, student)| [cells, vec![self.scaled(student, most)]].concat());
+            students.into_iter().map(|(cells, student)| [cells, vec![Self::scaled(student, most)]].concat());
         Export { csv: csv([header, points].into_iter().chain(rows)), scaled_to, ..export }
     }
 
@@ -102,13 +102,13 @@ impl Class {
         let mut header = roster.map_or_else(|| owned(["ID number", "Full name"]), |roster| roster.header);
         header.extend([self.title.clone(), format!("{} (%)", self.title)]);
         let rows = students.into_iter().map(|(cells, student)| {
-            [cells, vec![student.score.to_string(), self.scaled(student, 100.0)]].concat()
+            [cells, vec![student.score.to_string(), Self::scaled(student, 100.0)]].concat()
         });
         Export { csv: csv([header].into_iter().chain(rows)), ..export }
     }
 
-    fn scaled(&self, student: &Student, most: f64) -> String {
-        ((student.score as f64 * most * 100.0 / self.possible.max(1) as f64).round() / 100.0).to_string()
+    fn scaled(student: &Student, most: f64) -> String {
+        ((student.score as f64 * most * 100.0 / student.possible.max(1) as f64).round() / 100.0).to_string()
     }
 
     /// Without a roster, `typed` gives the cells from what the student entered.
@@ -135,7 +135,7 @@ impl Class {
             let id = if student.id.is_empty() { "no ID" } else { &student.id };
             unmatched.push(format!(
                 "{} ({id}) {why}. Score: {} of {}.",
-                student.name, student.score, self.possible
+                student.name, student.score, student.possible
             ));
         }
         let absent = roster.people.iter().enumerate().filter(|(index, _)| !matched.contains_key(index));

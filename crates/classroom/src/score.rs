@@ -145,7 +145,9 @@ impl LabScore {
         let missed = self.responses.iter().filter(|response| !response.earns_point());
         let remarks = missed.filter_map(|response| match (response.kind, response.chosen) {
             (Kind::Question, None) => Some("You skipped the closing question the first time.".to_owned()),
-            (Kind::Question, Some(_)) => Some("Your first closing answer was incorrect.".to_owned()),
+            (Kind::Question, Some(_)) => {
+                Some("Your first answer to the closing question was incorrect.".to_owned())
+            }
             (Kind::Goal, _) if !response.step.is_empty() => Some(format!("{} isn't met yet.", response.text)),
             _ => None,
         });

@@ -238,7 +238,7 @@ fn a_refusal_names_its_cause() {
         ("compare=best".to_owned(), "unknown policy \"best\""),
         ("trace=00000000".to_owned(), "a different trace"),
         ("t=1&".repeat(8_001), "32,000 characters"),
-        (format!("z={}", packing::deflate(&"0".repeat(5_000_000))), "256 KiB"),
+        (format!("z={}", deflate(&"0".repeat(5_000_000))), "256 KiB"),
         (format!("i={}", "1:heal,".repeat(2_001)), "2,000 interventions"),
         (format!("nodes=2048&i={}", "1:mute:A,".repeat(33)), "this many network partitions"),
         ("nodes=257&i=1:cut_link:*-*&t=2".to_owned(), "every network link"),

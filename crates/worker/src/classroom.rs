@@ -35,8 +35,8 @@ enum Request {
         problem: Option<String>,
     },
     Summarize(Vec<Checked>),
-    /// Exports a class of the last summary. A roster may be attached.
-    Export(usize, Format),
+    /// Exports a class of the last summary.  The flag says whether a roster is attached.
+    Export(usize, Format, bool),
 }
 
 /// What the worker keeps between requests.
@@ -92,8 +92,13 @@ fn answer(
             let summary = format!("{} {DISCLAIMER}", book.summary());
             json!({ "classes": classes, "problems": book.problems(), "summary": summary, "columns": COLUMNS, "rows": rows, "csv": book.csv() })
         }
-        Request::Export(class, format) => {
-            json!(classes.get(class).ok_or("Add the submissions again.")?.export(format, file.ok())?)
+        Request::Export(class, format, has_roster) => {
+            json!(
+                classes
+                    .get(class)
+                    .ok_or("Add the submissions again.")?
+                    .export(format, has_roster.then_some(file).transpose()?)?
+            )
         }
     })
 }

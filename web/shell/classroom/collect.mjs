@@ -37,7 +37,7 @@ export function collect(files) {
       book = undefined;
     }
     const entries = await listUploads(files);
-    if (entries.length === 0) throw new Error('There are no submissions in that. To use a roster, click Export.');
+    if (entries.length === 0) throw new Error('No submissions were found. To use a roster, click Export.');
     source = results.size === 0 && files.length === 1 && isZip(files[0]) ? files[0].name : '';
     const checked = await checkAll(entries);
     for (const result of checked) results.add(result);

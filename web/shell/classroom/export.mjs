@@ -45,7 +45,7 @@ export function exportControls(shown, index) {
 
 /** @param {Class} shown @param {number} index @param {File} [roster] */
 async function showExport(shown, index, roster) {
-  const { csv, grades, unmatched, absent, scaled_to: scaledTo } = await ask({ export: [index, format.toLowerCase()] }, roster?.slice(0, MOST_BYTES + 1));
+  const { csv, grades, unmatched, absent, scaled_to: scaledTo } = await ask({ export: [index, format.toLowerCase(), Boolean(roster)] }, roster?.slice(0, MOST_BYTES + 1));
   const site = SITES[format];
   const saveGrades = () => save(`${shown.title} ${site ? format : ''} grades`, csv);
   if (!site) return saveGrades();

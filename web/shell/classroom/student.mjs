@@ -3,6 +3,7 @@
 import { setAddress } from '../history.mjs';
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
+import { notify } from '../notice.mjs';
 import { options, setOptions } from '../options.mjs';
 import { assignmentIn, carry } from './address.mjs';
 import { bestScript } from './attempts.mjs';
@@ -24,6 +25,8 @@ let wanted = '';
 let early = [];
 /** Whether the page shows the last step of an assigned lab. */
 let isAtEnd = false;
+/** The lab of the previous move, or empty if that move didn't count. @type {string | undefined} */
+let previousFile;
 /** Updates the list of labs, if it is open. */
 let redraw = () => {};
 
@@ -95,15 +98,25 @@ export const isAssigned = (file) => Boolean(labOf(file));
 export const assignedScript = (file, step) => bestScript(labOf(file)?.scripts ?? [], step)?.script;
 
 /**
- * Called by the app after each move.
+ * Called by the app after each move. `file` is empty if the lab has another seed or policy.
  * @param {string} file @param {string[]} moves @param {string} step @param {boolean} hasEnded
  */
 export function played(file, moves, step, hasEnded) {
   if (wanted && !current) early.push([file, moves, step, hasEnded]);
-  const lab = labOf(file);
+  if (!current) return;
+  const lab = moves.length <= MOST_MOVES ? labOf(file) : undefined;
+  const hasJustOpened = previousFile !== (lab?.file ?? '');
+  previousFile = lab?.file ?? '';
   isAtEnd = Boolean(lab) && hasEnded;
-  if (lab && moves.length > 0 && moves.length <= MOST_MOVES && current?.record(lab, moves, step, hasEnded)) rescore();
-  else updateBar();
+  if (!lab && hasJustOpened) notify('This run doesn’t count toward your assignment. To get credit, start the lab from Show assignment.');
+  const record = () => (lab && moves.length > 0 && current?.record(lab, moves, step, hasEnded) ? rescore() : updateBar());
+  // A link to the end of a lab may be someone else's, and the first answer to the closing question is final.
+  if (hasJustOpened && isAtEnd && current.version > 1 && !lab?.attempts.some((one) => one.hasEnded)) {
+    confirmDialog('Are these your answers?', 'This link leads to the end of a lab. If you add its answers to your work, they will be graded as yours.', 'Add to my work', showLabs, () => {
+      closeDialog();
+      return record();
+    });
+  } else record();
 }
 
 async function rescore() {
@@ -155,6 +168,7 @@ function showLabs() {
   }
   const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and your progress in this assignment. Scripts stay in the editor’s list of attempts.', 'Erase', showLabs, () => {
     work.erase();
+    previousFile = undefined;
     window.wasmBindings.switchyard_act('{"lab":"leave"}');
     return back();
   });

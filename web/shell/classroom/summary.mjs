@@ -77,7 +77,7 @@ function present(shown, index) {
 
 /** @param {Class} shown */
 function studentTable({ students, labs, possible, version }) {
-  const rows = students.map(({ id, name, files, date, points, score }) => {
+  const rows = students.map(({ id, name, files, date, points, score, possible }) => {
     const cells = points.map((earned, index) => {
       if (earned === null) return make('small', {}, 'Skipped');
       return labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`;

@@ -13,7 +13,7 @@ export interface Class {
   version: number;
   headline: string;
   possible: number;
-  students: { id: string; name: string; files: number; date: string; points: (number | null)[]; score: number }[];
+  students: { id: string; name: string; files: number; date: string; points: (number | null)[]; score: number; possible: number }[];
   labs: { title: string; possible: number; perfect: number; charts: Chart[] }[];
   review: number | null;
   warnings: string[];

@@ -109,11 +109,11 @@ impl LabList {
         }
     }
 
-    /// Adds the lab's position in the course or among the electives and, on the last step, the buttons that lead to other labs.
+    /// Marks a listed lab and, on the last step, adds the buttons that lead to other labs.
     pub fn place(&self, name: &str, is_loading: bool, view: &mut LabView) {
         let course = self.in_order(self.find(name).is_some_and(|entry| entry.elective));
         let index = course.iter().position(|entry| entry.name == name);
-        view.position = index.map(|index| (index + 1, course.len()));
+        view.is_listed = index.is_some();
         if view.is_last {
             let words = if is_loading { "Loading\u{2026}" } else { "Next lab" };
             let next = index.and_then(|index| course.get(index + 1));

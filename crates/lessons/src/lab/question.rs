@@ -95,9 +95,9 @@ impl Player {
 impl LabView {
     /// Puts a question's answers in an order that has nothing to do with which is correct. Their numbers in links don't change.
     pub fn shuffle_answers(&mut self) {
-        let rank = |text: &str| {
-            stream(0, &format!("{} {}", self.title, text.trim_end_matches(" (tried)"))).next_u32()
-        };
+        let tried = format!(" ({})", self.phrases.get("tried"));
+        let rank =
+            |text: &str| stream(0, &format!("{} {}", self.title, text.trim_end_matches(&tried))).next_u32();
         self.answers.sort_by_key(|answer| rank(&answer.text));
         if let Some(quiz) = &mut self.quiz {
             quiz.choices.sort_by_key(|choice| rank(&choice.text));

@@ -37,8 +37,12 @@ impl Player {
             }
             Move::Press(intent @ LabIntent::Set(super::SLIDER, _)) => {
                 self.press(intent)?;
-                // Each value that was tried stays on the curve.
-                self.path.retain(|old| *old != next);
+                // Each value that was tried in a step stays in the path, once.
+                let mut tries =
+                    self.path.iter().rev().take_while(|old| matches!(old, Move::Press(LabIntent::Set(..))));
+                if let Some(back) = tries.position(|old| *old == next) {
+                    self.path.remove(self.path.len() - 1 - back);
+                }
             }
             Move::Press(intent @ LabIntent::Set(setting, _)) => {
                 self.press(intent)?;

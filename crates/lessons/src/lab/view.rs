@@ -59,8 +59,8 @@ pub struct Choice {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LabView {
     pub title: String,
-    /// The lab's number, starting at 1, and how many labs the site lists. Incidents and unlisted labs have none.
-    pub position: Option<(usize, usize)>,
+    /// Whether Learn lists the lab, and so keeps track of its progress.
+    pub is_listed: bool,
     /// The step's id.
     pub step: String,
     pub text: String,

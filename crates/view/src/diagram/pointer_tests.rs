@@ -7,7 +7,6 @@ use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, rack_name};
 use switchyard_fabric::Part;
-use switchyard_lessons::lab::LabList;
 use switchyard_lessons::testing::{Page, board_moves, editions, text_of};
 use switchyard_model::NodeId;
 use switchyard_sim::World;

@@ -134,10 +134,10 @@ impl Faults {
             let status = match (role, hosts[0]) {
                 (Some(Role::Leader), _) => "Leader".to_owned(),
                 (Some(Role::Follower), _) => "Follower".to_owned(),
-                (Some(Role::Candidate | Role::PreCandidate), _) => "Asks for votes".to_owned(),
+                (Some(Role::Candidate | Role::PreCandidate), _) => "Candidate".to_owned(),
                 (None, Endpoint::Node(node)) => {
                     let part = world.agents().get(node.index()).and_then(|agent| agent.running().next());
-                    part.map_or_else(|| "Idle".to_owned(), |part| format!("Runs job {}", part.job))
+                    part.map_or_else(|| "Idle".to_owned(), |part| format!("Running job {}", part.job))
                 }
                 (None, _) => "Down".to_owned(),
             };

@@ -116,7 +116,7 @@ impl PackingView {
         match self.next {
             None => Some(format!("Goal met: all {} jobs have a node.", self.total)),
             Some(pod) if self.is_stuck => Some(format!(
-                "Not yet: job {} fits on no node, with {} free.",
+                "Not yet: job {} doesn't fit anywhere, with {} free.",
                 pod.index + 1,
                 counted(self.free().into(), "GPU")
             )),

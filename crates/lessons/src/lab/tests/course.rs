@@ -17,10 +17,10 @@ fn the_next_lab_follows_the_chapters_and_skips_labs_outside_them() {
     let placed = |name| {
         let mut view = LabView { is_last: true, ..LabView::default() };
         list.place(name, false, &mut view);
-        (view.position, view.buttons[0].intent.clone())
+        (view.is_listed, view.buttons[0].intent.clone())
     };
-    assert_eq!(placed("b"), (Some((1, 2)), Intent::Lab(LabIntent::Open("a".into()))));
-    assert_eq!(placed("c"), (None, Intent::Lab(LabIntent::ShowList)));
+    assert_eq!(placed("b"), (true, Intent::Lab(LabIntent::Open("a".into()))));
+    assert_eq!(placed("c"), (false, Intent::Lab(LabIntent::ShowList)));
     list.set_progress("", "a removed bb");
     assert_eq!(list.0.iter().map(|entry| entry.is_done).collect::<Vec<_>>(), [true, false, false]);
     let unknown = LabList::read(format!("[{}]", entry("a", "\"raft\"")).as_bytes());

@@ -147,5 +147,12 @@ fn a_curve_grows_from_tries_and_each_try_gets_a_verdict() {
             );
         }
         assert_eq!(page.view().buttons[0].text, "Next");
+        let tries = page.session.path().to_vec();
+        page.press("Next").send(&LabIntent::Set(SLIDER, 0)).send(&LabIntent::Set(SLIDER, 0));
+        assert_eq!(
+            page.session.path().strip_prefix(&tries[..]).map(<[Move]>::len),
+            Some(2),
+            "a later step keeps the tries"
+        );
     }
 }

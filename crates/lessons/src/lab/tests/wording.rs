@@ -32,12 +32,10 @@ fn the_headline_is_the_first_sentence() {
 }
 
 #[test]
-fn the_position_in_the_list_is_not_part_of_the_title() {
-    let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    let mut view = Page::open("time-limits").view();
-    assert_eq!(view.position, None);
-    list.place("time-limits", false, &mut view);
-    assert_eq!((&*view.title, view.position), ("Time limits", Some((2, list.course().len()))));
+fn a_failed_try_keeps_the_number_of_its_step() {
+    let mut page = Page::open("backfill.2");
+    assert_eq!(page.press("Be the scheduler").view().step_number, Some((2, 10)));
+    assert_eq!(page.press("Run my schedule").watch(15.0).is_at("slow").view().step_number, Some((2, 10)));
 }
 
 #[test]
