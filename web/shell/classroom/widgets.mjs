@@ -34,15 +34,14 @@ function openDialog(dialog) {
   return dialog;
 }
 
-// Such a dialog becomes modal when the keyboard enters the frame, so that Tab and Escape work in it.
-addEventListener('keyup', ({ key }) => {
+// Such a dialog becomes modal when the focus enters the page behind it, so that the keyboard reaches it.
+addEventListener('focusin', () => setTimeout(() => {
   const dialog = document.querySelector('#classroom:not(:modal)');
-  if (!(dialog instanceof HTMLDialogElement)) return;
-  if (key === 'Escape') return closeDialog();
-  if (dialog.contains(document.activeElement)) return;
+  if (!(dialog instanceof HTMLDialogElement) || dialog.contains(document.activeElement) || !mayTakeFocus()) return;
   dialog.open = false;
   dialog.showModal();
-}, true);
+}), true);
+addEventListener('keydown', ({ key }) => key === 'Escape' && document.querySelector('#classroom:not(:modal)') && closeDialog(), true);
 
 /**
  * Replaces the classroom's dialog.
