@@ -45,13 +45,14 @@ test('a student delays job 2 with the mouse, fixes it with the keyboard, and sha
   await reach(visited, 'backfill', 'late');
   await visited.untilText(/job 2 started at 01:30/, CAPTION);
   await visited.press('Try again');
-  await visited.press('Undo');
+  await visited.locate('Undo');
+  await visited.key('Control+z');
 
   await visited.page.getByRole('button', { name: /^Job 5/ }).focus();
   await visited.frames(4);
   for (const [key, says] of /** @type {const} */ ([
     ['Enter', /Job 5 would start at 00:20 on n3/], ['ArrowLeft', /can't share a node with job 3/], ['ArrowRight', /on n3/], ['ArrowUp', /on n4/],
-    ['Enter', /Not yet/], ['Tab', /Not yet/], ['Enter', /Job 6 would start/], ['Escape', /Not yet/], ['Enter', /Job 6 would start/], ['Enter', /Goal met/],
+    ['Enter', /is now/], ['Tab', /is now/], ['Enter', /Job 6 would start/], ['Escape', /is now/], ['Enter', /Job 6 would start/], ['Enter', /Goal met/],
   ])) {
     await visited.key(key);
     await visited.untilText(says, CAPTION);
@@ -77,7 +78,7 @@ test('on a phone, a tap previews and a button confirms, and pods can be dragged 
   await tap(await cell(visited, 30, 4));
   await visited.untilText(/Job 6 would start at 00:30 on n4/, CAPTION);
   await visited.press('Place job 6');
-  await visited.untilText(/Not yet: the mean wait is 72 minutes/, CAPTION);
+  await visited.untilText(/The mean wait is now 72 minutes/, CAPTION);
 
   await visited.act({ lab: { open: 'packing.2' } });
   await reach(visited, 'packing', 'place');

@@ -18,6 +18,7 @@ let hasDragged = false;
 /** Call this before anything else listens for keys, because the arrows usually turn the camera or scroll a host. */
 export function watchBoard() {
   addEventListener('keydown', onKey, true);
+  addEventListener('keydown', undoByKey, true);
   board.addEventListener('pointerdown', onPointerDown);
   board.addEventListener('click', onClick);
 }
@@ -44,6 +45,15 @@ function onKey(event) {
   event.stopImmediatePropagation();
   dragging?.abort();
   send(KEYS[event.key]);
+}
+
+/** On a board, U and Ctrl+Z take back a move. @param {KeyboardEvent} event */
+function undoByKey(event) {
+  const undo = blockNamed('tools').element.querySelector('button');
+  const isUndo = event.key === (event.ctrlKey || event.metaKey ? 'z' : 'u');
+  if (!undo || !isUndo || (event.target instanceof Element && event.target.closest('input, textarea, dialog'))) return;
+  event.stopImmediatePropagation();
+  undo.click();
 }
 
 /**

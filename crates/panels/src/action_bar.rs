@@ -86,7 +86,7 @@ pub(crate) fn action_bar_ui(
         None => actions_ui(ui, &view.bar, center, out),
     }
     match &view.lab {
-        Some(lab) if lab.has_open_board() => tools_ui(ui, lab, playback, out),
+        Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback, out),
         _ if view.shows_attempts() => {}
         _ => playback_ui(ui, &view.bar, playback, has_speed, status, out),
     }

@@ -340,7 +340,7 @@ fn bar_area(
     let mut bar = BarOutput::default();
     panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
-    if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::has_open_board) {
+    if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::hides_playback) {
         timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
     }
     bar

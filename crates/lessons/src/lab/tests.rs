@@ -57,7 +57,7 @@ fn explore(name: &str) -> Vec<LabView> {
         for moves in board_moves(&view) {
             let mut next = page.clone();
             views.extend(moves.iter().map(|one| next.send(one).view()));
-            let button = next.view().buttons.remove(0);
+            let button = next.view().buttons.pop().unwrap();
             next.press(&button.text);
             open.push((next, guess.clone()));
         }

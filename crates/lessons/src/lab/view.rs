@@ -130,6 +130,11 @@ impl LabView {
         }
     }
 
+    /// A board or a slider has runs of its own, so the page's clock would mislead.
+    pub fn hides_playback(&self) -> bool {
+        self.has_open_board() || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
+    }
+
     pub fn has_open_board(&self) -> bool {
         self.board.as_ref().is_some_and(|board| board.is_open)
     }

@@ -85,6 +85,6 @@ impl SweepChart {
         let results = self.sweep.points.iter().filter_map(|point| {
             Some(format!(" {}: {}.", point.label, self.sweep.summary(point.result.as_ref()?)))
         });
-        format!("{}, by {}.{}", self.sweep.axis, self.sweep.label.to_lowercase(), results.collect::<String>())
+        format!("{}. {}:{}", self.sweep.axis, self.sweep.label, results.collect::<String>())
     }
 }

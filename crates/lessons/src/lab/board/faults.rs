@@ -80,6 +80,8 @@ impl Faults {
     }
 
     fn chosen(&self, choices: &[Choice]) -> Vec<usize> {
+        // With only one fault to give, each choice replaces the one before.
+        let choices = if self.most == 1 { &choices[choices.len().saturating_sub(1)..] } else { choices };
         (0..self.pieces()).filter(|piece| place_of(choices, *piece) > 0).collect()
     }
 
@@ -87,12 +89,12 @@ impl Faults {
         if piece >= self.pieces() || place > 1 {
             return Some(NO_SUCH_MOVE.to_owned());
         }
-        (place == 1 && self.chosen(choices).len() == self.most).then(|| match self.action {
+        (place == 1 && self.most > 1 && self.chosen(choices).len() == self.most).then(|| match self.action {
             Action::Cut => {
-                format!("You can cut only {}, so restore one first.", counted(self.most as u64, "link"))
+                format!("You can cut only {}, so heal one first.", counted(self.most as u64, "link"))
             }
             Action::Kill => {
-                format!("You can kill only {}, so restore one first.", counted(self.most as u64, "replica"))
+                format!("You can kill only {}, so restart one first.", counted(self.most as u64, "replica"))
             }
         })
     }
@@ -119,7 +121,8 @@ impl Faults {
     /// An open board shows the student's choices, and a closed one shows the world's faults.
     pub(super) fn view(&self, choices: &[Choice], is_open: bool, world: &World) -> FaultsView {
         let toggle = |action: Action, piece: usize, in_world: bool| {
-            let (can_flip, place) = (is_open && action == self.action, place_of(choices, piece));
+            let (can_flip, place) =
+                (is_open && action == self.action, usize::from(self.chosen(choices).contains(&piece)));
             Toggle {
                 is_on: if can_flip { place > 0 } else { in_world },
                 flip: can_flip.then(|| place_piece(piece, 1 - place)),

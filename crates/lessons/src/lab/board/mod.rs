@@ -130,7 +130,8 @@ impl Board {
             Kind::Packing(packing) => packing.refusal(&self.choices, choice),
             Kind::Faults(faults) => faults.refusal(&self.choices, choice),
         };
-        let is_made = self.refusal.is_none() && place_of(&self.choices, choice.0) != choice.1;
+        let stays = matches!(self.kind, Kind::Schedule(_)) && place_of(&self.choices, choice.0) == choice.1;
+        let is_made = self.refusal.is_none() && !stays;
         self.choices.extend(is_made.then_some(choice));
         is_made
     }
@@ -158,8 +159,8 @@ fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
             && node.capacity == nodes[0].capacity
             && (1..=8).contains(&node.capacity.gpus)
     });
-    if !is_usable || !(2..=8).contains(&nodes.len()) || !world.jobs().is_empty() {
-        return Err("this board needs a scenario without jobs, and 2 to 8 identical nodes with 1 to 8 GPUs that each have their own name as a feature".to_owned());
+    if !is_usable || !(2..=8).contains(&nodes.len()) {
+        return Err("this board needs  2 to 8 identical nodes with 1 to 8 GPUs that each have their own name as a feature".to_owned());
     }
     Ok(Arc::new(Fleet::clone(world.fleet())))
 }

@@ -75,8 +75,15 @@ impl Player {
                 *held = Some(Held { piece, place, is_dragged: true });
             }
             BoardIntent::MoveTo(column, row) => {
+                // A tap in the middle of a gap means that gap, so the job slides to its start if it then still covers the tap.
                 let held = held.as_mut()?;
-                held.place = puzzle.place_near(held.piece, column, row);
+                let tapped = puzzle.place_near(held.piece, column, row);
+                let slid = puzzle.slide_left(choices, (held.piece, tapped));
+                held.place = if puzzle.slot_at((held.piece, slid))?.end.cast_signed() > column {
+                    slid
+                } else {
+                    tapped
+                };
             }
             BoardIntent::MoveBy(columns, rows) => {
                 let held = held.as_mut()?;
@@ -159,6 +166,15 @@ impl Player {
                 if self.round_seed().is_some() { "Skip this round" } else { SKIP },
                 LabIntent::Next,
             )];
+        }
+        if matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck) {
+            for button in &mut view.buttons {
+                button.is_main = false;
+            }
+            view.buttons.insert(
+                0,
+                Control { is_main: true, ..Control::staying("Try again", LabIntent::Set(START_OVER, 0)) },
+            );
         }
         if self.round_seed().is_some() {
             let own = [

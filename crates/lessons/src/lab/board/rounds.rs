@@ -44,7 +44,7 @@ pub(super) fn generate(level: usize, seed: u64, fleet: &Arc<Fleet>) -> Result<Pu
     Err("no round can be generated with this seed; choose another one".to_owned())
 }
 
-/// Sets the goal to what backfill would achieve if it tried the smallest jobs first.
+/// Looks for a better schedule by letting backfill try the smallest jobs first.
 fn aim_for_smallest_first(puzzle: &mut Puzzle) -> Result<(), String> {
     let mut order: Vec<usize> = (0..puzzle.jobs.len()).collect();
     order[puzzle.head + 1..].sort_by_key(|job| puzzle.jobs[*job].nodes * puzzle.jobs[*job].columns);

@@ -46,7 +46,7 @@ pub(super) struct Puzzle {
     pub head: usize,
     pub fcfs: Vec<Slot>,
     pub backfill: Vec<Slot>,
-    /// A schedule whose mean wait is the goal.
+    /// A schedule that meets the goal, which is to match backfill or, if this does better, to beat it.
     pub goal: Vec<Slot>,
 }
 
@@ -118,6 +118,12 @@ impl Puzzle {
         Some(format!("Job {} can't share a node with job {}.", job + 1, other + 1))
     }
 
+    /// Where a job stops if it slides to the left from a place.
+    pub(super) fn slide_left(&self, choices: &[Choice], (job, place): Choice) -> usize {
+        let earlier = (1..=place).rev().step_by(self.rows() as usize).skip(1);
+        earlier.take_while(|place| self.refusal(choices, (job, *place)).is_none()).last().unwrap_or(place)
+    }
+
     /// Completes the student's schedule: the other jobs start in order, as soon as they fit around the placed ones.
     fn plan(&self, choices: &[Choice]) -> Vec<Slot> {
         let (mut slots, mut start) = (self.fixed(choices), 0);
@@ -165,8 +171,12 @@ impl Puzzle {
         slots[self.head].start.saturating_sub(self.fcfs[self.head].start) * MINUTES_PER_COLUMN
     }
 
+    pub(super) fn goal_wait(&self) -> u32 {
+        self.mean_wait(&self.goal).max(self.mean_wait(&self.backfill).saturating_sub(1))
+    }
+
     pub(super) fn meets_goal(&self, slots: &[Slot]) -> bool {
-        self.delay(slots) == 0 && self.mean_wait(slots) <= self.mean_wait(&self.goal)
+        self.delay(slots) == 0 && self.mean_wait(slots) <= self.goal_wait()
     }
 }
 

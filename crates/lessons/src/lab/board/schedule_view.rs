@@ -107,7 +107,13 @@ impl Puzzle {
         let (head, wait, goal) = (self.head + 1, self.mean_wait(&slots), view.goal);
         let headline = match (culprit, wanted) {
             (Some(job), _) if slots[job].start < view.head.1 => {
-                format!("Job {} is too long for the gap, so it would delay job {head}.", job + 1)
+                let earliest = self.slot_at((job, self.slide_left(&choices, (job, place_of(&choices, job)))));
+                let why = if earliest.is_some_and(|slot| slot.end <= view.head.1) {
+                    "starts too late"
+                } else {
+                    "is too long for the gap"
+                };
+                format!("Job {} {why}, so it would delay job {head}.", job + 1)
             }
             (Some(job), _) => format!("Job {} would take a node that job {head} is waiting for.", job + 1),
             (None, Some((job, 0))) => {
@@ -117,7 +123,7 @@ impl Puzzle {
             (None, None) if self.meets_goal(&slots) => {
                 format!("Goal met: the mean wait is {wait} minutes, and job {head} is on time.")
             }
-            (None, None) => format!("Not yet: the mean wait is {wait} minutes, and the goal is {goal}."),
+            (None, None) => format!("The mean wait is now {wait} minutes, and the goal is {goal}."),
         };
         (view, refusal.or((!choices.is_empty()).then_some(headline)))
     }
@@ -144,7 +150,7 @@ impl Puzzle {
                 .collect(),
             charts: schedules.iter().map(|(name, slots)| self.chart(name, slots)).collect(),
             head: (self.head, self.fcfs[self.head].start),
-            goal: self.mean_wait(&self.goal),
+            goal: self.goal_wait(),
             now: None,
             held: None,
         }

@@ -88,6 +88,23 @@ fn every_round_starts_at_the_score_of_fcfs_and_can_be_won() {
 }
 
 #[test]
+fn a_job_that_fits_the_gap_is_late_rather_than_long_and_a_tap_slides_it_in() {
+    let mut page = backfill();
+    page.send(&place_piece(2, 3)).send(&LabIntent::Board(BoardIntent::Drag(4, Some((4, 3)))));
+    assert_eq!(page.view().caption().0, "Job 5 starts too late, so it would delay job 2.");
+    page.send(&LabIntent::Board(BoardIntent::MoveTo(4, 3)));
+    assert_eq!(page.view().caption().0, "Job 5 would start at 00:20 on n4.");
+}
+
+#[test]
+fn a_single_cut_moves_to_the_link_that_was_chosen_last() {
+    let mut page = Page::open("partition.2");
+    page.press("Try to break it").send(&place_piece(2, 1)).send(&place_piece(0, 1));
+    page.press("Run the cluster").watch(15.0).is_at("once").press("Try again").send(&place_piece(2, 1));
+    page.press("Run the cluster").watch(15.0).is_at("twice");
+}
+
+#[test]
 fn a_seed_keeps_its_rounds() {
     let fleet = board_fleet(backfill().time.world()).unwrap();
     let jobs = [1, 2, 3].map(|level| {
@@ -107,10 +124,12 @@ fn impossible_moves_are_explained_and_not_recorded() {
         page.send(&place_piece(0, 1)).send(&place_piece(1, 1)).view().caption().0,
         "Job 2 needs 6 GPUs, but n1 has 4 free."
     );
-    let mut cuts = Page::open("partition.2");
-    cuts.press("Try to break it").send(&place_piece(0, 1)).send(&place_piece(1, 1));
-    assert_eq!(cuts.view().caption().0, "You can cut only 1 link, so restore one first.");
-    for (mut page, moves) in [(page, 1), (cuts, 2), (backfill(), 1)] {
+    let mut cuts = Page::open("minority.2");
+    for link in 0..9 {
+        cuts.send(&place_piece(link, 1));
+    }
+    assert_eq!(cuts.view().caption().0, "You can cut only 8 links, so heal one first.");
+    for (mut page, moves) in [(page, 1), (cuts, 8), (backfill(), 1)] {
         for intent in [
             place_piece(99, 1),
             place_piece(2, usize::MAX),

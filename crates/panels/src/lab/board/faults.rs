@@ -14,7 +14,7 @@ pub(super) fn board(html: &mut Html<'_>, view: &FaultsView, is_open: bool) -> El
     for (index, host) in view.hosts.iter().enumerate() {
         let tag = if host.down.flip.is_some() { "button.host" } else { "div.host" };
         let element = group(tag, [text("b", &host.name), text("span", &host.status)])
-            .with(host.has_job.then(|| text("em", "Has your job")))
+            .with(host.has_job.then(|| text("em", "Stored your job")))
             .set("data-leader", host.is_leader);
         parts.push(toggle(html, at(element, position(index)), &host.down, &format!("Kill {}", host.name)));
     }

@@ -104,11 +104,7 @@ fn line_chart(view: &SweepChart) -> LineChart {
     let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
     let line = |(index, (name, _)): (usize, &(String, String))| {
         let value = chosen.result.as_ref().map(|result| format!(": {}", sweep.words(result.values[index])));
-        let points = sweep
-            .points
-            .iter()
-            .filter(|run| !run.is_hidden)
-            .map(|run| (run.x, view.height(run, index).unwrap_or(f64::NAN)));
+        let points = sweep.points.iter().map(|run| (run.x, view.height(run, index).unwrap_or(f64::NAN)));
         let line = series_line(index, &(name.clone() + &value.unwrap_or_default()), points.collect());
         Line { color: series_color(view, index), dots: Dots::All, ..line }
     };
