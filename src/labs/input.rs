@@ -3,33 +3,20 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use serde_json::json;
-use switchyard_actions::intent::{FullPage, Intent, LabIntent};
+use switchyard_actions::intent::LabIntent;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name};
-use switchyard_link::{Base, Display};
-use switchyard_model::SimTime;
-use switchyard_panels::LearnView;
-use switchyard_view::announce::Topic;
-use switchyard_view::embed::Controls;
-
-use crate::access::Announce;
-use crate::app::AppSystems;
-use crate::browser::{Browser, Command};
-use crate::camera::LookAt;
-use crate::driver::{Notice, Playback, Simulation, StartRun};
-use crate::intents::IntentMessage;
-use crate::link::Opener;
-use crate::modes::{Lesson, SwitchState};
-use crate::panels::Page;
-use crate::redraw::RedrawState;
-use crate::script::Scripting;
-use crate::web::StateExtras;
+use switchyard_lessons::incident::{Incident, Ticket};
+use switchyard_lessons::lab::Lab;
+use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
+use crate::browser::{Browser, Command};
+use crate::camera::LookAt;
+use crate::driver::{Playback, Simulation, StartRun};
+use crate::link::Opener;
+use crate::redraw::RedrawState;
 
 /// Incidents begin as links do.
 fn open_incident(opener: &mut Opener, ticket: Ticket) {

@@ -232,10 +232,10 @@ fn shared<'a>(one: &'a str, other: &str) -> &'a str {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{job, world};
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_actions::testing::{job, world};
 
     #[test]
     fn what_hangs_is_answered_when_the_database_thaws_or_given_up() {

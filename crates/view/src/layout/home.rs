@@ -219,11 +219,12 @@ pub fn frame(bounds: &Bounds, now: &View, free: Vec2, canvas_height: f32) -> Vie
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+    use switchyard_model::RackId;
+
     use super::*;
     use crate::layout::sight::Sight;
     use crate::scene_state::Rack;
-    use proptest::prelude::*;
-    use switchyard_model::RackId;
 
     fn scene(racks: u32) -> SceneState {
         let rack = |id| Rack { id: RackId(id), name: "R".into(), nodes: Vec::new(), traffic: 0.0 };

@@ -360,12 +360,13 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
 
 #[cfg(test)]
 mod tests {
+    use switchyard_actions::words::rack_name;
+    use switchyard_model::{JobId, RackId};
+
     use super::*;
     use crate::layout::racks::rack_places;
     use crate::scene_builder::SceneBuilder;
     use crate::scene_state::Waiting;
-    use switchyard_actions::words::rack_name;
-    use switchyard_model::{JobId, RackId};
 
     #[test]
     fn what_is_not_drawn_is_counted() {

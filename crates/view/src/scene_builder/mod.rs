@@ -9,6 +9,8 @@ mod traffic;
 use std::sync::Arc;
 
 use footprint::{footprint, slots_of};
+pub use hardware::Subject;
+use parted::{are_parted, passes, reference};
 use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
@@ -31,9 +33,6 @@ use crate::scene_state::{
 };
 use crate::services::services;
 use crate::staging::Staging;
-
-pub use hardware::Subject;
-use parted::{are_parted, passes, reference};
 
 /// Jobs that stand in the lane; the rest is told as a number.
 const QUEUE_SHOWN: usize = 14;

@@ -7,11 +7,10 @@ use switchyard_lessons::lab::{SLIDER, SweepPoint};
 use switchyard_view::diagram::sweep::SweepChart;
 
 use super::pen::{Pen, series, series_line};
-use crate::access;
 use crate::control::{take_bottom, take_left, take_top};
-use crate::drawing;
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
+use crate::{access, drawing};
 
 /// The room that the picture needs above the curves, or beside them on a low page.
 const HEIGHT_FOR_PICTURE: f32 = 300.0;
