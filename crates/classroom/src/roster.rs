@@ -116,7 +116,11 @@ impl Roster {
     /// The index of a student, or why there is none. Only a submission without an ID is matched by name.
     pub(crate) fn find(&self, student: &Student) -> Result<usize, &'static str> {
         let key = if student.id.is_empty() { name_key(&student.name) } else { folded(&student.id) };
-        let found = self.lookups.iter().find_map(|lookup| lookup.get(&key)).ok_or("isn't in the roster")?;
+        let look_up = |key: &str| self.lookups.iter().find_map(|lookup| lookup.get(key));
+        // A spreadsheet drops the leading zeros of a number.
+        let found = look_up(&key)
+            .or_else(|| look_up(&key.parse::<u64>().ok()?.to_string()))
+            .ok_or("isn't in the roster")?;
         found.first().copied().filter(|_| found.len() == 1).ok_or("matches several people in the roster")
     }
 }

@@ -341,7 +341,16 @@ fn bar_area(
     panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
     if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::hides_playback) {
-        timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
+        // Over HTML, the canvas wouldn't notice the pointer leaving the expanded timeline.
+        let is_below_html =
+            view.lab.as_ref().is_some_and(|lab| lab.board.is_some() || lab.investigation.is_some());
+        timeline_ui(
+            ctx,
+            &view.tape,
+            bar.timeline.unwrap_or(edge),
+            !is_below_html && layout.kind == LayoutKind::Desktop,
+            out,
+        );
     }
     bar
 }

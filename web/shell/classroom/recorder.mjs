@@ -26,6 +26,9 @@ const EMPTY = { link: '', text: '', answers: [], correct: -1, explanation: '' };
 /** @type {Recording | null} */
 let recording = null;
 
+/** What the teacher typed and didn't save, by the step that it is for. @type {Map<Stop | string, Stop>} */
+const drafts = new Map();
+
 /** Building a lab plays it, which takes seconds late in a run. @type {{ key: string, lab: Lab, steps: Listed[] } | undefined} */
 let built;
 
@@ -53,6 +56,7 @@ function showStart() {
   pause();
   const title = make('input', { maxLength: 100, dir: 'auto', value: 'My lab' });
   function begin() {
+    drafts.clear();
     recording = { title: title.value.trim() || 'My lab', stops: [] };
     closeDialog();
     update();
@@ -122,16 +126,18 @@ async function change(changes, next = review) {
 const withStop = (index, stop) => ({ stops: Object.assign([...recording?.stops ?? []], { [index]: stop }) });
 
 /**
- * @param {Stop} stop
+ * @param {Stop} saved
  * @param {number} [index] none for the closing question
  */
-function editStep(stop, index) {
+function editStep(saved, index) {
   const isClosing = index === undefined;
-  const text = make('textarea', { rows: 3, maxLength: 300, dir: 'auto', value: stop.text });
-  const explanation = make('input', { maxLength: 200, dir: 'auto', value: stop.explanation });
+  const key = saved.text || isClosing ? saved : 'new step';
+  const stop = { ...saved, ...drafts.get(key), link: saved.link };
+  const text = make('textarea', { rows: 3, dir: 'auto', value: stop.text });
+  const explanation = make('input', { dir: 'auto', value: stop.explanation });
   const answers = [0, 1, 2, 3].map((number) => ({
-    mark: make('input', { type: 'radio', name: 'correct', checked: number === stop.correct && stop.answers.length > 0, ariaLabel: `Answer ${number + 1} is correct` }),
-    input: make('input', { maxLength: 44, dir: 'auto', value: stop.answers[number] ?? '', ariaLabel: `Answer ${number + 1}` }),
+    mark: make('input', { type: 'radio', name: 'correct', checked: number === stop.correct && number < stop.answers.length, ariaLabel: `Answer ${number + 1} is correct` }),
+    input: make('input', { dir: 'auto', value: stop.answers[number] ?? '', ariaLabel: `Answer ${number + 1}` }),
   }));
   const fields = [
     hint(`Fill in two or more answers, and mark the correct one.${isClosing ? '' : ' This is a prediction, which isn’t graded. You can add a graded question in Review.'}`),
@@ -139,30 +145,34 @@ function editStep(stop, index) {
     field('Explanation, shown afterward', explanation),
   ];
 
-  function save() {
+  function typed() {
     const given = answers.filter(({ input }) => input.value.trim());
     const correct = given.findIndex(({ mark }) => mark.checked);
-    const edited = {
+    return {
       ...stop,
       text: text.value,
       answers: given.map(({ input }) => input.value.trim()),
       correct: correct < 0 ? given.length : correct,
       explanation: explanation.value.trim(),
     };
-    return isClosing ? change({ question: edited }) : change(withStop(index, edited), stop.text ? review : closeDialog);
   }
+  async function save() {
+    await (isClosing ? change({ question: typed() }) : change(withStop(index, typed()), saved.text ? review : closeDialog));
+    drafts.delete(key);
+  }
+  for (const control of [text, explanation, ...answers.flatMap(Object.values)]) control.oninput = () => drafts.set(key, typed());
 
   if (isClosing) {
     const about = hint('It comes after the last step, without the scene. In an assignment, a student’s first answer is graded.');
     return showDialog('Closing question', about, field('Question', text), ...fields, buttons(button('Save question', save, MAIN)));
   }
   const question = make('details', { open: stop.answers.length > 0 }, make('summary', {}, 'Add answers'), ...fields);
-  showDialog(stop.text ? 'Edit step' : 'Add a step', field('Sentence or question', text), hint('The first sentence becomes the headline.'), question, buttons(button('Save step', save, MAIN)));
+  showDialog(saved.text ? 'Edit step' : 'Add a step', field('Sentence or question', text), hint('The first sentence becomes the headline.'), question, buttons(button('Save step', save, MAIN)));
 }
 
 /** @param {Stop} stop that students are on their way to @param {number} index */
 function editWatching(stop, index) {
-  const text = make('textarea', { rows: 3, maxLength: 300, dir: 'auto', value: stop.watching ?? '' });
+  const text = make('textarea', { rows: 3, dir: 'auto', value: stop.watching ?? '' });
   const save = () => change(withStop(index, { ...stop, watching: text.value }));
   showDialog('Edit step', field('Text while students watch', text), hint('If you leave it empty, the text of the previous step stays.'), buttons(button('Save step', save, MAIN)));
 }

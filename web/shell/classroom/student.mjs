@@ -131,7 +131,7 @@ function updateBar() {
   const finished = work.labs.filter((lab) => work.isFinished(lab)).length;
   const isDone = finished === work.labs.length;
   const hasMore = isAtEnd && work.labs.some((lab) => !lab.standing?.ended.includes(true));
-  const show = button(isDone ? 'Submit work' : hasMore ? 'Next assigned lab' : 'Show assignment', showLabs, isDone || isAtEnd ? MAIN : {});
+  const show = button(isDone ? 'Submit work' : hasMore ? 'Choose the next lab' : 'Show assignment', showLabs, isDone || isAtEnd ? MAIN : {});
   const warning = work.isStored ? '' : make('b', { className: 'warning' }, ' Not saved');
   showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${work.labs.length} finished`), warning, ` ${work.title}`), show, closeButton());
 }
@@ -185,7 +185,7 @@ function showLabs() {
   work.save();
   redraw();
   const rules = work.version > 1
-    ? 'Predictions aren’t graded. Your first answer to each closing question counts, so don’t skip it. In a challenge, your best script counts.'
+    ? 'Predictions aren’t graded. Your first answer to each closing question counts, so don’t skip it. If a lab asks for code, your best script counts.'
     : 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
   const storage = work.isStored
     ? hint('Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.')

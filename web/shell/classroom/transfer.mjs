@@ -17,7 +17,7 @@ import { saved } from './work.mjs';
 export async function showSubmission(work, downloads, back) {
   say('Replaying your attempts…');
   const { page, text } = await work.handIn();
-  const unfinished = work.labs.filter((lab) => !work.isFinished(lab)).map((lab) => lab.title);
+  const unfinished = work.labs.filter((lab) => !work.isFinished(lab)).map(({ title, standing }) => (work.version > 1 && standing?.remark ? `${title} (${standing.remark})` : title));
   const warning = unfinished.length > 0 ? ` You haven’t finished: ${unfinished.join(', ')}.` : '';
   if (downloads) download(`${work.student.id} ${work.student.name} ${work.title}`, 'html', page);
   if (downloads && !options.framed) return say(`Send the downloaded file to your teacher without changing it. If no file was saved, use Copy as text.${warning}`);
