@@ -1,7 +1,7 @@
 // Draws the picture of link previews from the poster: `node assets/poster/opengraph.mjs` rewrites opengraph.png. Needs Chromium.
 
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { PNG } from 'pngjs';
 import { launch } from '../../tests/browser/harness/browser.mjs';
 import { PAGE } from './colors.mjs';
 
@@ -23,5 +23,8 @@ await page.setContent(`<!doctype html>
 </style>
 ${read('poster.svg')}
 <header><h1>Switchyard</h1>A GPU cluster simulator</header>`);
-await page.screenshot({ path: fileURLToPath(new URL('opengraph.png', import.meta.url)) });
+const picture = PNG.sync.read(await page.screenshot());
+// Six bits for each color look the same in a preview, and make the file much smaller.
+picture.data.set(picture.data.map((/** @type {number} */ value) => value | 3));
+writeFileSync(new URL('opengraph.png', import.meta.url), PNG.sync.write(picture, { colorType: 2, deflateStrategy: 0, filterType: 0 }));
 await browser.close();

@@ -75,7 +75,8 @@ export function licenses(name, target, features = '') {
   /** @type {Map<string, { text: string, covered: Set<string> }>} */
   const distinct = new Map();
   for (const { part, texts } of parts) {
-    for (const text of texts) {
+    // Most copies of the Apache license differ only in the notice after its terms, so the two are listed separately.
+    for (const text of texts.flatMap((whole) => whole.split(/(?<=END OF TERMS AND CONDITIONS)\n+/))) {
       const words = text.replace(/\s+/g, '');
       distinct.set(words, { text, covered: (distinct.get(words)?.covered ?? new Set()).add(part) });
     }

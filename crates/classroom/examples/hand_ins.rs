@@ -8,7 +8,7 @@ use rand::RngExt;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_classroom::{HandIn, Replays, Solution, VERSION, Work};
 use switchyard_lessons::lab::{BoardContent, SLIDER, place_piece};
-use switchyard_lessons::testing::{Page, text_of};
+use switchyard_lessons::testing::Page;
 use switchyard_link::write_moves;
 use switchyard_model::{Stream, stream};
 
@@ -91,7 +91,7 @@ fn solution(step: &str, draws: &mut Stream) -> Option<String> {
         // The hints spell out the first two scripts, but everyone writes their own backfill.
         _ => {
             let variable = format!("running_{}", draws.random::<u32>());
-            (0.4, text_of("crates/lessons/src/lab/tests/backfill.rhai").replace("other", &variable))
+            (0.4, include_str!("backfill.rhai").replace("other", &variable))
         }
     };
     draws.random_bool(chance).then_some(script)

@@ -96,7 +96,9 @@ pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> V
         collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
     }
     let mut defects = Vec::new();
-    defects.extend(texts.is_empty().then(|| "no text is painted".to_owned()));
+    // An embedded board is all HTML, which the browser tests check.
+    let has_board = page.ctx.read_response(egui::Id::new(("html", "board"))).is_some();
+    defects.extend((texts.is_empty() && !has_board).then(|| "no text is painted".to_owned()));
 
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
@@ -175,8 +177,10 @@ fn pointer_defects(page: &Page) -> Vec<String> {
     }
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
     let scene = drawn.as_ref().unwrap().free.shrink2(vec2(3.0, 16.0));
-    let is_replaced =
-        ["diagram", "worksheet"].into_iter().filter_map(area).any(|panel| panel.contains_rect(scene));
+    let is_replaced = ["diagram", "worksheet", "details"]
+        .into_iter()
+        .filter_map(area)
+        .any(|panel| panel.contains_rect(scene));
     if !is_replaced && (!scene.is_positive() || points(scene).any(is_owned)) {
         defects.push("the scene doesn't get the pointer".to_owned());
     }
