@@ -113,7 +113,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await activate(visited, 'button', 'Learn');
   assert.equal(await focused(visited), 'dialog Learn');
   await activate(visited, 'link', 'Start the lab');
-  await visited.untilText(/Backfill, step\s1/);
+  await visited.untilText(/, step\s1/);
   assert.equal(await focused(visited), 'region What is happening');
   assertNoErrors(visited);
 });

@@ -46,7 +46,8 @@ test('a student delays job 2 with the mouse, fixes it with the keyboard, and sha
   await visited.untilText(/job 2 started at 01:30/, CAPTION);
   await visited.press('Try again');
   await visited.locate('Undo');
-  await visited.key('Control+z');
+  await visited.page.keyboard.press('Control+z');
+  await visited.untilText(/is now/, CAPTION);
 
   await visited.page.getByRole('button', { name: /^Job 5/ }).focus();
   await visited.frames(4);
@@ -60,7 +61,7 @@ test('a student delays job 2 with the mouse, fixes it with the keyboard, and sha
   await visited.page.waitForURL(/s205\.11/);
   await visited.page.reload();
   await visited.ready();
-  await visited.untilText(/Goal met: the mean wait is 38 minutes/, CAPTION);
+  await visited.untilText(/Goal met:\sthe mean wait is 38 minutes/, CAPTION);
 
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=backfill.2&step=round-2&seed=7'));
   await visited.press('New jobs');
@@ -84,14 +85,15 @@ test('on a phone, a tap previews and a button confirms, and pods can be dragged 
   await reach(visited, 'packing', 'place');
   /** @param {number} number */
   const node = (number) => pointIn(visited, `[aria-label^="Place on n${number}"]`, 0.5, 0.5);
+  for (const [index, number] of [1, 2, 3, 4, 1, 3].entries()) {
+    await tap(await node(number));
+    await visited.untilText(new RegExp(`Job ${index + 2} needs`), CAPTION);
+  }
+  // The drag comes last, because Chromium can ignore a tap right after such a fast swipe.
   const devtools = await visited.devtools();
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [await pointIn(visited, '[data-piece]')] });
-  await devtools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [await node(1)] });
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [await node(4)] });
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  for (const [index, number] of [2, 3, 4, 1, 3, 4].entries()) {
-    await visited.untilText(new RegExp(`Job ${index + 2} needs`), CAPTION);
-    await tap(await node(number));
-  }
   await visited.untilText(/job 8 doesn't fit anywhere, with 8 GPUs free/, CAPTION);
   await visited.press('Next');
   assert.equal((await reach(visited, 'packing', 'stuck')).running, 7);

@@ -84,9 +84,17 @@ fn collect<'a>(shape: &'a Shape, clip: Rect, texts: &mut Vec<Text<'a>>) {
     }
 }
 
+const NO_TEXT: &str = "no text is painted";
+
 fn defects(page: &Page) -> Vec<String> {
-    [pointer_defects(page), text_defects(page, page.state().drawn.as_ref().unwrap().caption.unwrap())]
-        .concat()
+    let (view, drawn) = (&page.state().screen.view, &page.state().drawn);
+    let mut defects =
+        [pointer_defects(page), text_defects(page, drawn.as_ref().unwrap().caption.unwrap())].concat();
+    // In an embed, a board or a challenge is all HTML, which the browser tests check.
+    if view.lab.as_ref().is_some_and(|lab| lab.has_open_board() || lab.task.is_some()) {
+        defects.retain(|defect| defect != NO_TEXT);
+    }
+    defects
 }
 
 /// Text within `caption` must be whole.
@@ -96,9 +104,7 @@ pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> V
         collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
     }
     let mut defects = Vec::new();
-    // An embedded board is all HTML, which the browser tests check.
-    let has_board = page.ctx.read_response(egui::Id::new(("html", "board"))).is_some();
-    defects.extend((texts.is_empty() && !has_board).then(|| "no text is painted".to_owned()));
+    defects.extend(texts.is_empty().then(|| NO_TEXT.to_owned()));
 
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
