@@ -45,7 +45,7 @@ async function build(cwd) {
     'app/example/page.tsx': example.replaceAll('../embed.js', 'switchyard-embed').replace('../react.js', 'switchyard-embed/react'),
   };
   writeFolder(cwd, new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
-  await run(process.execPath, ['node_modules/next/dist/bin/next', 'build'], { cwd, env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1' } });
+  await run(process.execPath, ['node_modules/next/dist/bin/next', 'build'], { cwd, env: { ...process.env, NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' } });
 }
 
 test('in a Next.js static export, on a direct load', PUBLISHED, async (t) => {
