@@ -44,6 +44,5 @@ pub use run_cache::RunCache;
 pub use session::{Effect, Session};
 pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};
-pub use tries::REVEAL;
 pub use variable::{Unit, Variable, votes};
 pub use view::{Choice, Control, LabView, Quiz};

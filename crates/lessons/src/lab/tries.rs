@@ -6,7 +6,7 @@ use super::challenge::SKIP;
 use super::{Control, Diagram, LabView, Move, Player, SLIDER};
 
 /// The setting number with which `LabIntent::Set` reveals the whole curve.
-pub const REVEAL: usize = 101;
+const REVEAL: usize = 101;
 
 impl Player {
     /// Hides the results that the student hasn't tried, and says whether the latest try meets the goal.
