@@ -80,7 +80,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.press('5');
   await visited.press('Run comparison');
   const { words, command, tables } = await results(visited);
-  assert.match(words, /^The mean wait is .* with EASY backfill and .* shorter in 5 of 5 seeds\.$/);
+  assert.match(words, /^Waits are shortest under EASY backfill: .* shorter in 5 of 5 runs\./);
   await visited.press('Copy command');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');

@@ -36,7 +36,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   await visited.press('Meta\'s RSC-1 rate');
   await visited.press('Checkpoints: 4 h');
 
-  assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes, the mean time pending drops from/);
+  assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes \(\+\d+% GPUs\), the mean time pending drops from/);
   await visited.press('No failures');
   const failures = await answerTo(visited, 'failure-rate=0');
   assert.match(failures.words, /^Failures add .* to the training run\.$/);
@@ -158,7 +158,7 @@ test('a price can be entered without restarting the run, and goes into its link'
 test('a service can be added, compared with a fixed split, and scaled up early', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=8&workload=training&run_nodes=2&run_days=2&load=90&price=2&what_if=nodes:9' });
   await visited.press('Inference: Service');
-  assert.match((await answerTo(visited, 'split=fixed')).words, /^Sharing lets training use [\d,.]+ GPU-hours \(\$/);
+  assert.match((await answerTo(visited, 'split=fixed')).words, /^With sharing instead of a fixed split, /);
   await visited.shot('what-if-fixed-split');
   await visited.fill('Service', 'chat:gpus=8,max=3,load=20min,demand=0h:1/8h:3/20h:1');
   await visited.press('Scale up early');

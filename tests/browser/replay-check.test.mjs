@@ -36,7 +36,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   await visited.dropBytes('history.swf', history('; MaxProcs: 8\n'));
   await visited.press("Run on the trace's cluster");
   assert.equal((await untilFit(visited, 'good')).playing, false);
-  await visited.untilText(/Can you trust a what-if\?\nYes, /, 'Replay check');
+  await visited.untilText(/Can you trust a what-if\?\nProbably\. /, 'Replay check');
   await visited.shot('replay-check');
 
   await visited.press('Inferred outages');

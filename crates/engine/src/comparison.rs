@@ -84,6 +84,8 @@ pub struct Row {
     /// `None` for the first policy, with fewer than [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means
     /// that there is no clear difference.
     pub verdict: Option<Verdict>,
+    /// Whether the policy started the same jobs as the first. Otherwise, it has no verdict.
+    pub is_comparable: bool,
 }
 
 impl Compared {
@@ -97,7 +99,7 @@ impl Compared {
             let better = quantity.better.unwrap_or(Better::Higher);
             let paired = (index > 0).then(|| Paired::of(&base, &paired, better, ""));
             let sample = Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>());
-            let mut row = Row { sample, paired, verdict: None };
+            let mut row = Row { sample, paired, verdict: None, is_comparable: true };
             row.verdict = rows.first().and_then(|first| row.judged(first, &quantity));
             rows.push(row);
         }
@@ -130,7 +132,9 @@ impl Row {
         if let Some(paired) = &self.paired {
             cells.push(unit.signed(paired.difference.mean));
             if several {
-                cells.extend([interval(unit, paired.interval), signs(paired), probability(paired.sign_p)]);
+                let tests = [signs(paired), probability(paired.sign_p)];
+                cells.push(interval(unit, paired.interval));
+                cells.extend(tests.map(|test| if self.is_comparable { test } else { NOTHING.to_owned() }));
             }
         }
         cells
@@ -139,7 +143,7 @@ impl Row {
     /// Whether the interval of its difference excludes 0.
     pub fn is_clear(&self) -> bool {
         let interval = self.paired.as_ref().and_then(|paired| paired.interval);
-        interval.is_some_and(|interval| interval.excludes(0.0))
+        self.is_comparable && interval.is_some_and(|interval| interval.excludes(0.0))
     }
 }
 
@@ -147,7 +151,13 @@ impl Row {
 fn compared(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
     let values: Vec<Vec<Option<f64>>> =
         trials.iter().map(|of_policy| of_policy.iter().map(|trial| quantity.of(trial)).collect()).collect();
-    values.iter().flatten().any(Option::is_some).then(|| Compared::new(quantity, &values))
+    let mut compared =
+        values.iter().flatten().any(Option::is_some).then(|| Compared::new(quantity, &values))?;
+    for (row, own) in compared.rows.iter_mut().zip(trials) {
+        row.is_comparable = own.iter().zip(&trials[0]).all(|(own, first)| own.unstarted == first.unstarted);
+        row.verdict.take_if(|_| !row.is_comparable);
+    }
+    Some(compared)
 }
 
 impl<'a> Comparison<'a> {
@@ -183,6 +193,11 @@ impl<'a> Comparison<'a> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
         rows.sort_by_key(|compared| compared.quantity.place());
         rows
+    }
+
+    /// Any metric under all policies, if it applies.
+    pub fn of_metric(&self, metric: Metric) -> Option<Compared> {
+        compared(Quantity::of_metric(metric), self.trials)
     }
 
     /// What a GPU-hour costs, if the runs have a price.

@@ -12,6 +12,7 @@ pub mod digest;
 pub mod executor;
 pub mod fleet;
 pub mod given;
+pub mod headline;
 pub mod import;
 pub mod loaded;
 pub mod metric;

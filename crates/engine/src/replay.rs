@@ -407,6 +407,7 @@ impl Replayed {
                 stranded,
                 lost,
             },
+            size_bands: crate::waits::by_size_band(&self.waits()),
             capacity_hours: self.ledger.capacity.as_hours_f64(),
             down_hours: self.ledger.down.as_hours_f64(),
             down_share: self.ledger.down.share_of(self.ledger.capacity),

@@ -38,7 +38,7 @@ impl RunSource {
     fn unplanned_request(&self) -> RunRequest {
         let (mut request, scenario) = (RunRequest::default(), &self.scenario);
         let RunRequest { spec, input, .. } = &mut request;
-        spec.price = scenario.price();
+        spec.set_price(scenario.price());
         if self.is_snapshot() {
             input.trace = self.files().map(|file| (*file.name).into()).collect();
             return request;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::Price;
+use switchyard_model::{JobId, Price};
 use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
@@ -13,6 +13,7 @@ use crate::attempts;
 use crate::metric::{Meaning, Metric, ReleasedKey};
 use crate::recorded::Waits;
 use crate::teams::TeamResult;
+use crate::waits::{SIZE_BANDS, Tally};
 
 /// The results of one replay. Read them through [`Metric::of`].
 #[derive(Clone, Debug)]
@@ -44,6 +45,9 @@ pub struct Trial {
     pub fragmentation: Option<f64>,
     /// Why the first job that never started didn't.
     pub never: Option<String>,
+    /// The jobs that never started, in ascending order.
+    pub unstarted: Vec<JobId>,
+    pub size_bands: [Tally; SIZE_BANDS.len()],
     /// Empty unless requested.
     pub metrics: Vec<Row>,
     /// Empty unless requested.
@@ -233,6 +237,8 @@ impl Trial {
         } else {
             (effective, last_attempts.clone())
         };
+        let mut unstarted: Vec<JobId> = run.never_started.iter().map(|(job, _)| *job).collect();
+        unstarted.sort_unstable();
         Trial {
             summary: last_attempts.clone(),
             gpu_utilisation: effective.gpus,
@@ -249,6 +255,8 @@ impl Trial {
             effective,
             fragmentation: None,
             never: None,
+            unstarted,
+            size_bands: Default::default(),
             metrics: Vec::new(),
             curves: None,
             pod_hours: PodHours::default(),

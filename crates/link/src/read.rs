@@ -159,7 +159,11 @@ impl Keys {
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
             lease_secs: self.get("lease", SECONDS, seconds)?.map(|secs| secs.clamp(11, 86_400)),
-            price: self.get("price", "dollars per GPU-hour, such as 2.50", price)?.filter(|_| !is_plan),
+            price: if is_plan {
+                None
+            } else {
+                self.get("price", "dollars per GPU-hour, such as 2.50", price)?
+            },
             from: self.get("from", SECONDS, moment)?,
             limits: self.get("from_limits", "a time limit model, such as exact", |text| text.parse().ok())?,
         })

@@ -23,6 +23,7 @@ pub mod duration;
 pub mod job_changes;
 pub mod list;
 pub mod mix;
+mod per_hardware;
 mod policy;
 pub mod pool;
 pub mod quotas;
@@ -35,15 +36,16 @@ mod unused;
 pub mod values;
 
 pub use defaults::Defaults;
+pub use per_hardware::{PerHardware, Prices, Speedup};
 pub use policy::{CONFIGURED_POLICY, PolicySpec, Variant, modify_policy};
 pub use setting::{Effect, FrontEnd, Group, PolicyStep, Setting, Source};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Price, Repair, SimDuration};
+use switchyard_model::{Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Script;
 use switchyard_workload::{LimitModel, LoadScale, Shake};
 pub use unused::{JobOrigin, Unused, Usage};
-pub use values::{Lemons, Speedup};
+pub use values::Lemons;
 
 use crate::mix::MixKind;
 
@@ -64,7 +66,7 @@ pub struct RunSpec {
     pub procs: Option<u32>,
     pub fleet: Option<String>,
     pub site: Option<String>,
-    pub price: Option<Price>,
+    pub price: Option<Prices>,
 
     pub policy: Option<PolicySpec>,
     pub order: Option<String>,

@@ -176,61 +176,6 @@ impl fmt::Display for Lemons {
     }
 }
 
-/// How many times faster GPU jobs run than their recorded or generated runtimes, as the user measured it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Speedup {
-    /// Each factor with the name of its hardware. A factor without a name applies to all other hardware.
-    factors: Vec<(Option<String>, f64)>,
-}
-
-impl Speedup {
-    /// The factor that is listed under the name of this hardware.
-    pub fn listed(&self, hardware: &Hardware) -> Option<f64> {
-        let is_named =
-            |name: &String| name.replace('_', "-").eq_ignore_ascii_case(&hardware.name.replace('_', "-"));
-        self.factors.iter().find(|(name, _)| name.as_ref().is_some_and(is_named)).map(|(_, factor)| *factor)
-    }
-
-    /// The factor that applies on a cluster with this hardware.
-    pub fn on(&self, hardware: Option<&Hardware>) -> Option<f64> {
-        let unnamed = || self.factors.iter().find(|(name, _)| name.is_none()).map(|(_, factor)| *factor);
-        hardware.and_then(|hardware| self.listed(hardware)).or_else(unnamed)
-    }
-}
-
-impl FromStr for Speedup {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Speedup, String> {
-        let mut factors = Vec::new();
-        for item in text.split(',') {
-            let (name, factor) = match item.rsplit_once([':', '=']) {
-                Some((name, factor)) => (Some(name.trim().to_owned()), factor),
-                None => (None, item),
-            };
-            let factor = factor.trim().trim_end_matches('x').parse().ok();
-            let factor = factor.filter(|factor| (0.01..=100.0).contains(factor)).ok_or(
-                "expected a factor from 0.01 to 100 with an optional hardware name, such as 1.8 or dgx-b200:1.8",
-            )?;
-            if factors.iter().any(|(other, _)| *other == name) {
-                return Err("give only one factor for each hardware name".to_owned());
-            }
-            factors.push((name, factor));
-        }
-        Ok(Speedup { factors })
-    }
-}
-
-impl fmt::Display for Speedup {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let item = |(name, factor): &(Option<String>, f64)| match name {
-            Some(name) => format!("{name}:{factor}"),
-            None => factor.to_string(),
-        };
-        f.write_str(&joined(&self.factors, ",", item))
-    }
-}
-
 pub(super) fn joined<T>(items: &[T], separator: &str, print: impl Fn(&T) -> String) -> String {
     items.iter().map(print).collect::<Vec<_>>().join(separator)
 }

@@ -66,10 +66,15 @@ impl Simulation {
         )?;
         let compared = comparison::Comparison::new(&runs.design, &runs.trials);
         say_recorded(runs.recorded.as_ref(), &mut session);
-        [compared.unmodeled_settings(), compared.cautions(), runs.design.not_modeled.clone()]
-            .concat()
-            .into_iter()
-            .for_each(|note| session.say(note));
+        [
+            vec![compared.headline(&compared.titles())],
+            compared.unmodeled_settings(),
+            compared.cautions(),
+            runs.design.not_modeled.clone(),
+        ]
+        .concat()
+        .into_iter()
+        .for_each(|note| session.say(note));
         Ok(Comparison { summary: summary(&compared), runs: table_of(&runs), notes: session.into_notes() })
     }
 }

@@ -52,6 +52,9 @@ pub(crate) struct CompareArgs {
     #[arg(long, help_heading = "Output")]
     pub(crate) json: bool,
 
+    #[command(flatten)]
+    pub(crate) length: show::brief::LengthArgs,
+
     /// Also compare every metric from `replay --metrics`
     #[arg(long, help_heading = "Output")]
     pub(crate) metrics: bool,
@@ -114,8 +117,11 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     }
     show::result(&if args.json {
         show::json(&compare_json::object(&comparison, &compare.unused))
+    } else if args.length.is_brief() && !args.metrics {
+        show::brief::comparison(&comparison)
     } else {
-        show::recorded::around(&compare_table::page(&comparison), recorded.as_ref())
+        let tables = show::recorded::around(&compare_table::page(&comparison), recorded.as_ref());
+        show::with_headline(&comparison.headline(&comparison.titles()), &tables)
     })?;
     Ok(if nothing_ran { Exit::NoProgress } else { Exit::Ok })
 }

@@ -6,7 +6,7 @@ use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::{Replayed, has_teams};
 use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::{RunRequest, notes};
+use switchyard_engine::{RunRequest, headline, notes};
 use switchyard_inputs::options::InputArgs;
 use switchyard_report::csv;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
@@ -28,6 +28,9 @@ pub(crate) struct ReplayArgs {
     /// Times are in seconds, and utilization is a fraction from 0 to 1.
     #[arg(long)]
     pub(crate) json: bool,
+
+    #[command(flatten)]
+    pub(crate) length: show::brief::LengthArgs,
 
     /// Write each job's submit, start and end time and its nodes to a CSV file
     ///
@@ -98,8 +101,12 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let results = ReplayResults { trial, replayed, metrics, recorded };
     let page = if args.json {
         replay_json::page(args, &single, &results)
+    } else if args.length.is_brief() && !args.metric_args.metrics {
+        show::brief::replay(&single, &results.trial, results.recorded.as_ref())
     } else {
-        show::recorded::around(&replay_table::page(args, &single, &results), results.recorded.as_ref())
+        let tables =
+            show::recorded::around(&replay_table::page(args, &single, &results), results.recorded.as_ref());
+        show::with_headline(&headline::of_policy(&policy.name, std::slice::from_ref(&results.trial)), &tables)
     };
     show::result(&page)?;
     Ok(exit)

@@ -18,6 +18,8 @@ use switchyard_settings::Unused;
 pub(crate) struct Page<'a> {
     /// Switchyard's version.
     version: &'a str,
+    /// Which policy has the shortest waits, and which jobs lose.
+    headline: String,
     /// The workloads' description.
     workload: String,
     /// A digest of the trace's jobs.
@@ -105,6 +107,8 @@ struct Of<'a> {
     mean: f64,
     /// Their standard deviation.
     sd: Option<f64>,
+    /// Whether it started the same jobs as the baseline. If not, `better` and `worse` are null.
+    is_comparable: bool,
     /// The paired differences from the baseline.
     difference: Option<Difference>,
 }
@@ -156,6 +160,7 @@ pub(crate) fn object<'a>(
     });
     Page {
         version: switchyard_engine::VERSION,
+        headline: comparison.headline(&comparison.titles()),
         workload: comparison.workloads(),
         input_digest: design.trace.as_deref().map(digest::of_jobs),
         replicates: design.replicates.iter().map(ToString::to_string).collect(),
@@ -199,9 +204,10 @@ fn quantity<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Quant
     let of = |(policy, row): (&'a str, &Row)| Of {
         policy,
         n: row.sample.n,
+        is_comparable: row.is_comparable,
         mean: row.sample.mean,
         sd: row.sample.sd,
-        difference: row.paired.as_ref().map(|paired| difference(paired, judged)),
+        difference: row.paired.as_ref().map(|paired| difference(paired, judged && row.is_comparable)),
     };
     Quantity {
         key: &quantity.key,

@@ -34,20 +34,29 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         comparison.unmodeled_settings().iter().map(|words| wrapped(words) + "\n\n").collect();
     let tables = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Released);
     let teams: String = tables.iter().map(|table| format!("\n\n{}", teams::table(table))).collect();
-    let clarified = super::clarifications(
-        comparison
-            .figures
-            .iter()
-            .filter_map(|compared| compared.quantity.metric())
-            .map(|metric| (ReleasedKey::of(metric), metric)),
-    );
-    format!("{unmodeled}{head}\n\n{figures}{clarified}\n\n{reading}{teams}{rest}{cautions}")
+
+    let sizes = super::brief::losers(comparison);
+    format!("{unmodeled}{head}\n\n{figures}\n\n{reading}\n\n{sizes}{teams}{rest}{cautions}")
 }
 
 /// The usual figures, a block for each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
-    let blocks = || comparison.figures.iter().chain(&comparison.additional);
+    let (mut released, mut renamed) = (Vec::new(), Vec::new());
+    for quantity in comparison.figures.iter().map(|compared| &compared.quantity) {
+        let Some(metric) = quantity.metric() else { continue };
+        let key = ReleasedKey::of(metric);
+        released.push(comparison.of_metric(key.in_text(metric)).filter(|_| key.in_text(metric) != metric));
+        renamed.extend(comparison.of_metric(metric).filter(|_| metric != key.usual));
+    }
+    let released = comparison
+        .figures
+        .iter()
+        .zip(&released)
+        .map(|(own, other)| (&own.quantity.name, other.as_ref().unwrap_or(own)));
+    let added =
+        comparison.additional.iter().chain(&renamed).map(|compared| (&compared.quantity.name, compared));
+    let blocks: Vec<(&String, &Compared)> = released.chain(added).collect();
     let rows = |compared: &Compared| -> Vec<Vec<String>> {
         let cells = |(name, row): (&str, &Row)| {
             [vec![format!("{:INDENT$}{name}", "")], row.cells(compared.unit, several)].concat()
@@ -56,13 +65,14 @@ fn figures(comparison: &Comparison<'_>) -> String {
     };
     let headings: Vec<String> =
         [""].iter().chain(comparison.columns().iter()).map(|&title| title.to_owned()).collect();
-    let mut columns =
-        Columns::fitting(&blocks().flat_map(rows).chain([headings.clone()]).collect::<Vec<_>>());
+    let mut columns = Columns::fitting(
+        &blocks.iter().flat_map(|(_, compared)| rows(compared)).chain([headings.clone()]).collect::<Vec<_>>(),
+    );
     let numbers: usize = columns.widths[1..].iter().map(|width| width + 2).sum();
     columns.widths[0] = columns.widths[0].min(WIDTH.saturating_sub(numbers));
     let mut lines = vec![columns.line(&headings)];
-    for compared in blocks() {
-        lines.push(format!("{}{}", compared.quantity.name, compared.unit.head()));
+    for (label, compared) in blocks {
+        lines.push(format!("{label}{}", compared.unit.head()));
         for mut row in rows(compared) {
             // A name that doesn't fit gets its own line.
             if row[0].chars().count() > columns.widths[0] {

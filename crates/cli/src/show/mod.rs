@@ -1,5 +1,6 @@
 //! What is written where: results on standard output, everything else on standard error.
 
+pub(crate) mod brief;
 pub(crate) mod compare_json;
 pub(crate) mod compare_table;
 pub(crate) mod events;
@@ -28,7 +29,6 @@ pub(crate) mod teams;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
-use switchyard_engine::metric::{Metric, ReleasedKey};
 pub(crate) use switchyard_format::seconds;
 use switchyard_format::{name_value_table, wrap};
 use switchyard_model::JobId;
@@ -74,6 +74,12 @@ pub(crate) fn wrapped(text: &str) -> String {
     wrap(text, WIDTH).join("\n")
 }
 
+/// Puts a headline above the released tables. In a pipe it stays on one line, so that no line of it starts like a row.
+pub(crate) fn with_headline(headline: &str, tables: &str) -> String {
+    let headline = if io::stdout().is_terminal() { wrapped(headline) } else { headline.to_owned() };
+    format!("{headline}\n\n{tables}")
+}
+
 /// Names and what they stand for, one below the other and moved in a little, in this width.
 pub(crate) fn entries(rows: &[(&str, Vec<&str>)], width: usize) -> String {
     let names = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
@@ -109,29 +115,6 @@ pub(crate) fn list<T: ToString>(items: impl ExactSizeIterator<Item = T>) -> Stri
     let more = items.len().saturating_sub(SHOWN);
     let shown = items.take(SHOWN).map(|item| item.to_string()).collect::<Vec<_>>().join(", ");
     if more == 0 { shown } else { format!("{shown} and {more} more") }
-}
-
-/// A paragraph that says which metrics are behind released row labels, where the labels alone would mislead. It may be empty.
-pub(crate) fn clarifications(rows: impl Iterator<Item = (ReleasedKey, Metric)>) -> String {
-    let renamed = rows.filter(|(key, metric)| key.usual != *metric);
-    let (lines, mut metrics): (Vec<String>, Vec<Metric>) = renamed
-        .map(|(key, metric)| (format!("\n  \"{}\" is the {}", key.label, metric.name()), metric))
-        .unzip();
-    if lines.is_empty() {
-        return String::new();
-    }
-    // One definition for each family is enough.
-    metrics.retain(|metric| {
-        [Metric::MeanPending, Metric::EffectiveCpuUtilization, Metric::OverallSlowdown].contains(metric)
-    });
-    let definitions = metrics
-        .iter()
-        .map(|metric| format!("\n{}", wrapped(&format!("{}: {}", metric.title(), metric.definition()))));
-    format!(
-        "\n\nJobs were interrupted, so in this table:{}{}",
-        lines.concat(),
-        definitions.collect::<String>()
-    )
 }
 
 #[cfg(test)]

@@ -31,10 +31,13 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         ("95th percentile wait", length(summary.p95_wait_secs)),
         ("maximum wait", length(summary.max_wait_secs)),
         ("bounded slowdown", format!("{:.2} ({})", summary.mean_bounded_slowdown, slowdown.definition())),
-        ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
+        (
+            "utilisation",
+            format!("{:.2} % ({})", results.trial.allocated.cpus * 100.0, utilisation.definition()),
+        ),
         ("makespan", length(summary.makespan_secs)),
     ];
-    if let Some(share) = results.trial.gpu_utilisation {
+    if let Some(share) = results.trial.allocated.gpus {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
     let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&results.trial)));
@@ -43,12 +46,14 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
             rows.extend(metric.of(&results.trial).map(|value| (metric.name(), metric_cell(metric, value))));
         }
     }
+    for (_, metric) in released.into_iter().filter(|(key, metric)| key.usual != *metric) {
+        rows.extend(metric.of(&results.trial).map(|value| (metric.name(), metric_cell(metric, value))));
+    }
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
     rows.extend(ledger::rows(&results.replayed.ledger, fleet, price));
-    let has_value = |(_, metric): &(ReleasedKey, Metric)| metric.of(&results.trial).is_some();
-    let mut table = super::table(&rows) + &super::clarifications(released.into_iter().filter(has_value));
+    let mut table = super::table(&rows);
     if let Some(unmodeled) = results.trial.queue_notes.not_modeled() {
         table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
     }
@@ -77,6 +82,9 @@ fn metric_cell(metric: Metric, value: f64) -> String {
     };
     match metric {
         Metric::CpuUtilization | Metric::GpuUtilization => format!("{text} (including lost work)"),
+        Metric::EffectiveCpuUtilization | Metric::EffectiveGpuUtilization => {
+            format!("{text} (without lost work)")
+        }
         Metric::Fragmentation => format!("{text} (free GPUs on partly used nodes)"),
         _ => text,
     }

@@ -15,6 +15,7 @@ mod explain;
 mod figure;
 mod fleets;
 mod forecasts;
+mod headlines;
 mod incidents;
 mod inspect;
 mod interruptions;

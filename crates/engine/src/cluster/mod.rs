@@ -12,7 +12,7 @@ use switchyard_scheduler::{Conditions, Policy, check_queues};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::pool::Pool;
 use switchyard_settings::quotas::team_names;
-use switchyard_settings::{MOST_NODES, Speedup};
+use switchyard_settings::{MOST_NODES, Prices, Speedup};
 
 use self::resize::resize;
 use crate::recorded::Calibration;
@@ -41,6 +41,8 @@ pub struct Cluster {
     pub calibration: Arc<Calibration>,
     /// What a GPU-hour costs. Answers only report it.
     pub price: Option<Price>,
+    /// What it would cost on other hardware.
+    pub prices: Prices,
     /// In a what-if about other files: the cluster of the second request.
     pub alternative: Option<Arc<Cluster>>,
     /// The jobs fitted to this cluster, if it came from other input files.
@@ -62,6 +64,7 @@ impl Cluster {
             keeps_groups: false,
             calibration: Arc::default(),
             price: None,
+            prices: Prices::default(),
             alternative: None,
             own_jobs: None,
         }

@@ -96,6 +96,12 @@ impl ReleasedKey {
         }
     }
 
+    /// What the key's row in a text table shows if the key holds `metric`. Those tables also have rows that are spelled
+    /// "utilization", and the two spellings must agree.
+    pub fn in_text(&self, metric: Metric) -> Metric {
+        if [Self::CPUS, Self::GPUS].contains(self) { self.usual } else { metric }
+    }
+
     /// The metric that it holds in replays with the same settings. One without interruptions fits either definition.
     pub fn metric_of_all<'a>(&self, trials: impl IntoIterator<Item = &'a Trial>) -> Metric {
         trials
@@ -103,12 +109,5 @@ impl ReleasedKey {
             .map(|trial| self.metric(trial))
             .find(|metric| *metric != self.usual)
             .unwrap_or(self.usual)
-    }
-
-    /// For a row of a text table whose label has to stay: what it shows, if that isn't what the label says.
-    pub fn clarification(&self, label: &str, metric: Metric) -> Option<String> {
-        let is_misleading = metric != self.usual || *self == Self::TRAINING_ETTR;
-        is_misleading
-            .then(|| format!("The row \"{label}\" shows the {}. {}", metric.name(), metric.definition()))
     }
 }

@@ -141,7 +141,7 @@ impl RunSource {
     pub fn plan(&self) -> Option<Planned> {
         let mut planned = Planned::clone(self.planned.as_ref()?);
         planned.plan.spec.seed = Some(self.scenario.seed);
-        planned.plan.spec.price = self.scenario.price();
+        planned.plan.spec.set_price(self.scenario.price());
         let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
             || planned
                 .plan

@@ -159,7 +159,7 @@ pub(super) fn holds(
         let size =
             [1.0 / 32.0, 0.25].iter().filter(|most| share(&job.run.request, capacity) > **most).count();
         let length = [1, 6].iter().filter(|hours| job.limit > HOUR.saturating_mul(**hours)).count();
-        groups[3 * size + length].push((job.id, hold));
+        groups[3 * size + length].push((job.spec.id, hold));
     }
     let mut random = stream(0, "calibration holds");
     let mut holds = BTreeMap::new();

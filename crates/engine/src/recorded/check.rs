@@ -7,6 +7,7 @@ use switchyard_format::{counted, grouped};
 use switchyard_model::{SimTime, calendar};
 
 use super::calibration::{Calibration, Stop};
+use super::ceilings::{self, Ceiling};
 use super::history::{History, PastJob, Waits};
 
 /// A mean wait matches the record if its relative error is no larger than this.
@@ -15,6 +16,8 @@ pub const TOLERANCE: f64 = 0.2;
 const NEGLIGIBLE_SECS: f64 = 60.0;
 /// A replay that is this close needs no calibration.
 const CLOSE: f64 = 0.05;
+/// Even an exact replay may lack a rule that only matters after a change.
+const MIN_MARGIN: f64 = 0.1;
 const DAY_SECS: u64 = 86_400;
 /// A trace with fewer weeks than this is also broken down by day.
 const FEW_WEEKS: u64 = 4;
@@ -23,7 +26,8 @@ const FEW_WEEKS: u64 = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fit {
-    /// The mean wait is within 20%, the weekly means follow the record, and queueing explains most of the wait.
+    /// The mean wait is within 20%, the weekly means follow the record, queueing explains most of the wait, and no limit is
+    /// known to be missing.
     Good,
     /// The mean wait is within a factor of two, or within a minute.
     Partial,
@@ -90,6 +94,8 @@ pub struct Check {
     pub fit: Fit,
     /// The likeliest missing input, unless the fit is good.
     pub missing: Option<Missing>,
+    /// The limits that the record suggests and the replay exceeds.
+    pub ceilings: Vec<Ceiling>,
     pub calibrated: Calibrated,
     /// The inferred stops. The replay includes them only if calibration was [used](Calibrated::Used).
     pub stops: Vec<Stop>,
@@ -124,7 +130,8 @@ impl Row {
     }
 
     fn of(label: String, from: SimTime, jobs: &[(&PastJob, Option<f64>)]) -> Row {
-        let recorded: f64 = jobs.iter().map(|(job, _)| job.run.start.since(job.submit).as_secs_f64()).sum();
+        let recorded: f64 =
+            jobs.iter().map(|(job, _)| job.run.start.since(job.spec.submit).as_secs_f64()).sum();
         let replayed = || jobs.iter().filter_map(|(_, wait)| *wait);
         let started = replayed().count();
         Row {
@@ -143,8 +150,9 @@ impl Check {
         let mut positions: Vec<(u64, usize)> = waits.jobs.iter().map(|(job, _)| job.0).zip(0..).collect();
         positions.sort();
         let wait_of = |job: &PastJob| {
-            let &(id, position) = positions[..positions.partition_point(|(id, _)| *id <= job.id.0)].last()?;
-            (id == job.id.0).then(|| waits.jobs[position].1.as_secs_f64())
+            let &(id, position) =
+                positions[..positions.partition_point(|(id, _)| *id <= job.spec.id.0)].last()?;
+            (id == job.spec.id.0).then(|| waits.jobs[position].1.as_secs_f64())
         };
         let jobs: Vec<(&PastJob, Option<f64>)> = history.jobs.iter().map(|job| (job, wait_of(job))).collect();
         let overall = Row::of("All jobs".to_owned(), SimTime::ZERO, &jobs);
@@ -161,6 +169,7 @@ impl Check {
             not_started: jobs.iter().filter(|(_, wait)| wait.is_none()).count() as u64,
             fit: Fit::Poor,
             missing: None,
+            ceilings: ceilings::exceeded(&history.ceilings, &jobs),
             calibrated: calibrated.map_or(Calibrated::Off, |(calibration, uncalibrated_s)| {
                 Calibrated::Used {
                     held_jobs: calibration.holds.len() as u64,
@@ -185,6 +194,7 @@ impl Check {
             && self.weekly_error() <= 0.5
             && self.held_share() < 0.5
             && not_started <= 0.01
+            && self.ceilings.is_empty()
         {
             Fit::Good
         } else if ((-0.5..=1.0).contains(&error) || self.overall.matches()) && not_started <= 0.1 {
@@ -192,6 +202,12 @@ impl Check {
         } else {
             Fit::Poor
         }
+    }
+
+    /// The error to allow for in a predicted mean wait. Only a good fit has one.
+    pub fn margin_secs(&self) -> Option<f64> {
+        let share = MIN_MARGIN + self.overall.error()?.abs();
+        (self.fit == Fit::Good).then_some((share * self.overall.recorded_s).max(NEGLIGIBLE_SECS))
     }
 
     /// The absolute errors of all weeks, as a share of the total recorded wait.
@@ -254,6 +270,8 @@ impl Check {
             "fit": self.fit,
             "headline": self.headline(),
             "missing_input": self.missing,
+            "inferred_limits": self.ceilings,
+            "margin_s": self.margin_secs(),
             "policy": self.policy,
             "jobs": self.overall.jobs,
             "not_started": self.not_started,
@@ -301,7 +319,7 @@ fn date(unix_start: Option<u64>, at: SimTime) -> Option<String> {
 
 /// A row for each period of this many days in which jobs were submitted.
 fn periods(jobs: &[(&PastJob, Option<f64>)], days: u64, unix_start: Option<u64>) -> Vec<Row> {
-    let index = |job: &PastJob| secs(job.submit) / (days * DAY_SECS);
+    let index = |job: &PastJob| secs(job.spec.submit) / (days * DAY_SECS);
     let rows = jobs.chunk_by(|(one, _), (other, _)| index(one) == index(other)).map(|jobs| {
         let index = index(jobs[0].0);
         let from = SimTime::from_secs(index * days * DAY_SECS);

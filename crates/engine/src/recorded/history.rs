@@ -2,20 +2,20 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, Oracle, Resources, SimDuration, SimTime, Site};
+use switchyard_model::{Fleet, JobId, JobSpec, Oracle, Resources, SimDuration, Site};
 use switchyard_scheduler::Policy;
 use switchyard_workload::Workload;
 
 use super::calibration::{self, Calibration};
+use super::ceilings::{self, Ceiling};
 use super::check::{Calibrated, Check, Missing};
 use super::occupancy::{self, Downtime, PastRun};
 use crate::replay::Replayed;
 
 /// A job that has a recorded wait.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct PastJob {
-    pub(super) id: JobId,
-    pub(super) submit: SimTime,
+    pub(super) spec: Arc<JobSpec>,
     pub(super) limit: SimDuration,
     pub(super) run: PastRun,
 }
@@ -33,6 +33,7 @@ pub struct History {
     /// The total time that jobs spent pending during inferred stops.
     pub(super) stopped_secs: f64,
     pub(super) inferred: Calibration,
+    pub(super) ceilings: Vec<Ceiling>,
 }
 
 /// How long the jobs waited under one policy.
@@ -102,6 +103,7 @@ impl History {
         let (stops, stopped_secs) = calibration::stops(&steps, &capacity);
         let holds = calibration::holds(&jobs, &steps, &stops, &capacity);
         Some(History {
+            ceilings: ceilings::find(&jobs),
             jobs,
             unix_start: trace
                 .unix_start
@@ -112,6 +114,10 @@ impl History {
             stopped_secs,
             inferred: Calibration { stops, holds, origin: trace.origin },
         })
+    }
+
+    pub(crate) const fn has_ceilings(&self) -> bool {
+        !self.ceilings.is_empty()
     }
 
     /// The stops and holds that the trace suggests. Pass them to [`verify`](Self::verify) before using them.
@@ -183,6 +189,8 @@ impl History {
             check.overall.replayed_s > Some(check.overall.recorded_s) && check.held_share() < 0.5;
         if self.is_guess || self.has_other_size || check.not_started * 100 > check.overall.jobs {
             Missing::ClusterSize
+        } else if !is_too_long && !check.ceilings.is_empty() {
+            Missing::Limits
         } else if is_too_long || self.stopped_secs.max(held_secs) < 0.05 * recorded_secs {
             Missing::Scheduler
         } else if self.stopped_secs > held_secs {
@@ -202,7 +210,7 @@ fn past_jobs(trace: &Workload, site: &Site) -> Vec<PastJob> {
         // Memory is left out, because traces often record a request that the cluster didn't enforce.
         let request = Resources { memory_mib: 0, ..spec.shape.total() };
         let run = PastRun { eligible, start, end: start + runtime, request };
-        Some(PastJob { id: spec.id, submit: spec.submit, limit: spec.limit.max(runtime), run })
+        Some(PastJob { limit: spec.limit.max(runtime), spec, run })
     });
     jobs.collect()
 }

@@ -4,6 +4,7 @@
 //! decides whether the replay fits better with a [`Calibration`]. docs/evidence/fidelity.md describes the method.
 
 mod calibration;
+mod ceilings;
 mod check;
 mod history;
 mod occupancy;
@@ -12,6 +13,8 @@ mod tests;
 mod words;
 
 pub use calibration::{Calibration, Stop};
+pub(crate) use ceilings::enforce;
+pub use ceilings::{Capped, Ceiling, Scope};
 pub use check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 pub use history::{History, Replay, Verified, Waits, has_waits, is_guess};
 pub use words::{Gap, Verdict, signed_percent};

@@ -3,12 +3,13 @@
 use switchyard_format::{counted, grouped, listed, rounded};
 
 use super::calibration::Stop;
+use super::ceilings::Ceiling;
 use super::check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 
 /// The answer to "Can you trust a what-if?"
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// `Yes,`, `Partly.` or `No.`
+    /// `Probably.`, `Partly.` or `No.`
     pub answer: &'static str,
     /// Follows the answer.
     pub reason: String,
@@ -120,8 +121,20 @@ impl Check {
         }
     }
 
-    /// What must be said before any result: that the fit is poor, or that it only comes from drawn holds.
+    /// What must be said before any result.
     pub fn warning(&self) -> Option<String> {
+        let sentences: Vec<String> = self.fit_warning().into_iter().chain(self.missing_limits()).collect();
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    fn missing_limits(&self) -> Option<String> {
+        (!self.ceilings.is_empty()).then(|| {
+            format!("The trace suggests {}, which the replay doesn't enforce.", Ceiling::list(&self.ceilings))
+        })
+    }
+
+    /// Says that the fit is poor, or that it only comes from drawn holds.
+    pub(crate) fn fit_warning(&self) -> Option<String> {
         let missing = self.missing?.sentence();
         if self.fit == Fit::Poor {
             return Some(format!("The replay fits the trace poorly. {} {missing}", self.headline()));
@@ -140,9 +153,15 @@ impl Check {
         let error = self.overall.error().unwrap_or(f64::INFINITY);
         let (answer, reason) = match self.fit {
             Fit::Good => {
-                let tie = (error.abs() * 100.0).ceil().max(5.0);
-                ("Yes,", format!("but treat a change in waits of less than {tie:.0}% as a tie."))
+                let margin = rounded(self.margin_secs().unwrap_or_default());
+                (
+                    "Probably.",
+                    format!(
+                        "Allow for an error of {margin} in the mean wait, and more if a change runs into a limit that these jobs never reached."
+                    ),
+                )
             }
+            Fit::Partial if let Some(limits) = self.missing_limits() => ("Partly.", limits),
             Fit::Partial if self.held_share() >= 0.5 => ("Partly.", self.holds_dominate()),
             Fit::Partial if error.abs() <= TOLERANCE && self.weekly_error() > 0.5 => (
                 "Partly.",
@@ -152,7 +171,9 @@ impl Check {
             Fit::Partial => {
                 ("Partly.", "Trust the direction of a large change, but not its size.".to_owned())
             }
-            Fit::Poor => ("No.", self.missing.map(Missing::sentence).unwrap_or_default()),
+            Fit::Poor => {
+                ("No.", self.missing_limits().or(self.missing.map(Missing::sentence)).unwrap_or_default())
+            }
         };
         let guess = (self.is_guess && self.fit == Fit::Good).then(|| {
             "The cluster's size is a guess, so enter the real size before you ask about nodes.".to_owned()
@@ -178,6 +199,9 @@ impl Check {
                 "Add --calibrate to infer outages, or supply them with --events and --reservations."
             }
             Missing::Outages => "Supply the real outages with --events and --reservations.",
+            Missing::Limits if !self.ceilings.is_empty() => {
+                "Look up the real limits with `sacctmgr show assoc` and `sacctmgr show qos`, and supply them with --site."
+            }
             Missing::Limits if is_off => {
                 "Add --calibrate to model holds, or supply the real limits with --site."
             }

@@ -149,6 +149,12 @@ impl ResolvedRun {
         spec.apply_to_conditions(&mut conditions);
         inputs.read_faults_and_demand(&mut conditions, spec, &fleet, session)?;
         let in_scenario = || base.as_ref()?.policies.iter().find(|policy| *policy.name == *OF_CONF).cloned();
+        let price = spec.price.as_ref().and_then(|prices| prices.on(conditions.hardware.as_ref()));
+        if spec.price.is_some() && price.is_none() {
+            session.say(
+                "None of the prices names this cluster's hardware, so they don't apply to it.".to_owned(),
+            );
+        }
         let mut cluster = Cluster {
             // A slurm.conf whose scheduler isn't supported can still describe the nodes.
             conf_policy: inputs.conf_policy().ok().flatten().map(|(policy, _)| policy).or_else(in_scenario),
@@ -156,7 +162,8 @@ impl ResolvedRun {
             grants_preemption: variant.grants_preemption,
             speedup: spec.speedup.clone().unwrap_or_default(),
             has_default_repair: spec.repair.is_none() && spec.spares.is_none() && input.scenario.is_none(),
-            price: spec.price.or_else(|| base.as_ref()?.price()),
+            price: price.or_else(|| base.as_ref()?.price()),
+            prices: spec.price.clone().unwrap_or_default(),
             ..Cluster::new(nodes, site, variant.policy, conditions)
         };
 

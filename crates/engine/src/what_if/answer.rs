@@ -10,7 +10,7 @@ use super::Study;
 use super::bar::{Bar, released_label};
 use super::teams::TeamChange;
 use super::words::with_dollars;
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::recorded::Check;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -56,13 +56,16 @@ pub struct Answer {
     /// How the baseline compares with the waits that its trace recorded. The command prints [`Check::json`] in its place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub check: Option<Check>,
+    /// The answer with the limits that the trace suggests. The other fields leave them out, except for the headline.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_inferred_limits: Option<Box<Answer>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Curve {
     /// What was varied.
     pub setting: String,
-    /// The metric's [released key](ReleasedKey).
+    /// The metric's [released key](crate::metric::ReleasedKey).
     #[serde(rename = "metric")]
     pub key: String,
     #[serde(rename = "metric_id")]
@@ -148,14 +151,30 @@ impl fmt::Display for Answer {
             let priced = self.bars.iter().filter(|bar| bar.values_usd.is_some()).flat_map(Bar::texts);
             let width =
                 priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
-            let first = self.bars.iter().map(|bar| released_label(bar.metric).len()).fold(20, usize::max);
+            let released = self.bars.iter().map(|bar| (released_label(bar.metric), bar));
+            // A metric whose released label isn't its name gets a second row.
+            let renamed = self.bars.iter().map(|bar| (bar.title(), bar));
+            let rows: Vec<_> =
+                released.chain(renamed.filter(|(name, bar)| *name != released_label(bar.metric))).collect();
+            let first = rows.iter().map(|(label, _)| label.len()).fold(20, usize::max);
             let columns = Columns { widths: vec![first, width, width], left_aligned: 1 };
             writeln!(f, "\n{}", columns.line(&["", before, after]))?;
-            for bar in &self.bars {
+            for (label, bar) in rows {
                 let [before, after] = bar.texts();
                 let noise = if bar.is_noise && bar.differs() { "  within the noise" } else { "" };
-                writeln!(f, "{}{noise}", columns.line(&[released_label(bar.metric), before, after]))?;
+                writeln!(f, "{}{noise}", columns.line(&[label, before, after]))?;
             }
+        }
+        if let Some(limited) = &self.with_inferred_limits
+            && !limited.bars.is_empty()
+        {
+            let bars =
+                limited.bars.iter().map(|bar| format!("{} {}", bar.metric.name(), bar.texts().join(" to ")));
+            writeln!(
+                f,
+                "\nThe table leaves out the inferred limits. With them: {}.",
+                bars.collect::<Vec<_>>().join(", ")
+            )?;
         }
         self.recorded_sentence().iter().try_for_each(|recorded| writeln!(f, "\n{recorded}"))?;
         self.worse_sentence().iter().try_for_each(|worse| writeln!(f, "\n{worse}"))?;
@@ -173,12 +192,7 @@ impl fmt::Display for Answer {
             }
         }
         writeln!(f, "\n{}", self.method)?;
-        for metric in self.bars.iter().map(|bar| bar.metric) {
-            let key = ReleasedKey::of(metric);
-            key.clarification(&released_label(metric), metric)
-                .iter()
-                .try_for_each(|text| writeln!(f, "{text}"))?;
-        }
+
         self.notes.iter().try_for_each(|note| writeln!(f, "{note}"))
     }
 }

@@ -5,7 +5,7 @@ use switchyard_format::capital;
 use switchyard_scheduler::metrics::{Paired, Verdict};
 
 use super::answer::mean;
-use super::measure::{Measures, applicable, cost_of};
+use super::measure::{Measures, applicable, cost_of, starts_same_jobs};
 use super::words::with_dollars;
 use crate::comparison::ENOUGH;
 use crate::metric::{Metric, ReleasedKey};
@@ -34,7 +34,11 @@ pub struct Bar {
 
 /// A metric's label in the text of an answer, which scripts may match.
 pub(super) fn released_label(metric: Metric) -> String {
-    capital(ReleasedKey::of(metric).label) + unit_of(metric)
+    match metric {
+        // Its label elsewhere is the British spelling of another row here.
+        Metric::CpuUtilization => metric.title(),
+        _ => capital(ReleasedKey::of(metric).label) + unit_of(metric),
+    }
 }
 
 /// What follows the name of a metric whose unit is in neither its name nor its values.
@@ -51,8 +55,11 @@ impl Bar {
         let metric = applicable(metric, baseline.iter().chain(changed));
         let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
         let bar = Bar::of_values(metric, &values(baseline), &values(changed));
-        let [before, after] = bar.values.map(|value| cost_of(metric, value, baseline));
-        Bar { values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
+        let (before, after) =
+            (cost_of(metric, bar.values[0], baseline), cost_of(metric, bar.values[1], changed));
+        // Metrics over different jobs prove nothing.
+        let is_clear = bar.is_clear && starts_same_jobs(baseline, changed);
+        Bar { is_clear, values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
     }
 
     /// From the metric's value in each run.
@@ -105,7 +112,9 @@ impl Bar {
     /// `the mean wait drops from 20 min to 2 min`.
     pub(super) fn movement(&self) -> String {
         let noun = match self.metric {
-            Metric::Utilization | Metric::TrainingEfficiency => self.metric.name().to_owned(),
+            Metric::Utilization | Metric::TrainingEfficiency | Metric::CpuUtilization => {
+                self.metric.name().to_owned()
+            }
             Metric::Served => "the share of demand that is served".to_owned(),
             Metric::MinutesShort => "the number of minutes with too few replicas".to_owned(),
             Metric::GainedByTraining | Metric::LostByTraining => {

@@ -122,13 +122,15 @@ impl Answer {
             let shares = both(self.down_share.map(|share| Metric::Down.text(share)));
             method += &format!(" The share of capacity that is under repair or held as spares is {shares}.");
         }
-        if let Some(price) = self.price_usd {
-            let daily = sides.map(|runs| {
-                let gpus =
-                    mean(runs, |run| run.capacity_hours * 3_600.0 / run.period_secs.max(f64::MIN_POSITIVE));
-                format!("{} a day", price.cost_text(24.0 * gpus))
-            });
-            method += &format!(" At ${price} per GPU-hour, the cluster costs {}.", both(daily));
+        let daily = sides.map(|runs| {
+            let gpus =
+                mean(runs, |run| run.capacity_hours * 3_600.0 / run.period_secs.max(f64::MIN_POSITIVE));
+            price_of(runs).map(|price| (price, format!("{} a day", price.cost_text(24.0 * gpus))))
+        });
+        if let [Some((price, before)), Some((new_price, after))] = daily {
+            let other = if new_price == price { String::new() } else { format!(" and ${new_price}") };
+            method +=
+                &format!(" At ${price}{other} per GPU-hour, the cluster costs {}.", both([before, after]));
         }
         method
     }

@@ -6,7 +6,7 @@ use switchyard_inputs::{Error, refuse};
 use switchyard_model::{Reliability, Service};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::quotas::team_names;
-use switchyard_settings::{Group, JobOrigin, RunSpec, Unused, Usage, Variant, table};
+use switchyard_settings::{Group, JobOrigin, Prices, RunSpec, Unused, Usage, Variant, table};
 use switchyard_workload::LimitModel;
 
 use super::question::{Change, Question};
@@ -51,6 +51,9 @@ impl Cluster {
             return refuse!(
                 "limits=as-given can't be the change; make it the baseline, and ask about the other model"
             );
+        }
+        if self.prices != Prices::default() {
+            changed.price = self.prices.on(changed.conditions.hardware.as_ref());
         }
         changed.speedup = spec.speedup.clone().unwrap_or(changed.speedup);
         let [before, after] = [self, &changed].map(|side| side.speedup.on(side.conditions.hardware.as_ref()));

@@ -7,7 +7,7 @@ use super::answer::{Answer, cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::labels::{label, opening};
-use super::measure::{Measures, mean_of};
+use super::measure::{Measures, mean_of, price_of, starts_same_jobs};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
@@ -87,15 +87,19 @@ fn trade_off(bars: &[Bar], worse: &[Bar], runs: [&[Measures]; 2]) -> String {
 pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs: [&[Measures]; 2]) -> Answer {
     let ([before, after], sides) = (runs, [&study.cluster, changed]);
     let bar = |metric| Bar::of(metric, before, after);
-    let bars: Vec<Bar> = metrics(study, change, changed).into_iter().map(bar).collect();
+    let mut bars: Vec<Bar> = metrics(study, change, changed).into_iter().map(bar).collect();
+    // On a cluster that mostly runs CPU jobs, the utilization of its few GPUs says little.
+    if mean_of(Metric::CpuUtilization, before) > 2.0 * mean_of(Metric::Utilization, before) {
+        bars.push(bar(Metric::CpuUtilization));
+    }
     let is_complete = stopped(before) + stopped(after) == 0;
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
 
-    let opening = opening(&study.cluster, change, changed);
-    let never = runs.map(|runs| mean(runs, |run| run.never_started as f64));
+    let opening = opening(study, change, changed);
+    let never = runs.map(|runs| mean(runs, |run| run.never_started.len() as f64));
     let fails = sides.map(|side| side.conditions.reliability.has_failures());
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
     let (finding, detail) = match change {
@@ -107,6 +111,13 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
             failures::cost(study, sides[failing], [runs[failing], runs[healthy]])
         }
         _ if !is_complete => unfinished(study, &opening, changed, runs),
+        _ if !starts_same_jobs(before, after) => (
+            match never[0] - never[1] {
+                more if more > 0.0 => format!("{opening}, {} can start.", counted(amount(more), "more job")),
+                _ => format!("{opening}, different jobs can never start."),
+            },
+            "The two sides run different jobs, so their metrics can't be compared.".to_owned(),
+        ),
         Change::FixedSplit => services::sharing(&study.cluster, runs),
         Change::Reclaim(_) => teams::sentences(&opening, &teams, None),
         Change::Quota(team, _) | Change::Borrow(team, _) => teams::sentences(&opening, &teams, Some(team)),
@@ -115,7 +126,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
 
     let mut labels = sides.map(|cluster| label(cluster, change));
     match change {
-        Change::Setting(_) | Change::File(..) => labels[1] = change.to_string(),
+        Change::Setting(_) | Change::File(..) => labels[1] = study.name_of(change),
         Change::Several(all) => labels[1] = format!("{} changes", all.len()),
         Change::Policy(policy) => labels[1] = policy.to_string(),
         _ => {}
@@ -125,7 +136,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     notes.extend(failures::notes(sides, runs));
     notes.extend(services::notes(sides, runs));
     notes.extend(notes_on_models(change, sides, runs));
-    let answer = Answer {
+    let mut answer = Answer {
         detail,
         labels,
         causes: failures::causes(bars[0].metric, runs),
@@ -136,7 +147,27 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
         teams,
         ..Answer::about(study, runs)
     };
+    answer.caveats.extend(cost_on_other_hardware(sides, runs));
     answer.with_headline(finding)
+}
+
+/// What the same jobs cost on each kind of hardware, or how to find that out.
+fn cost_on_other_hardware(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Option<String> {
+    let [old, new] = sides.map(|side| side.conditions.hardware.as_ref());
+    let (old, new) = old.zip(new).filter(|(old, new)| old.name != new.name)?;
+    let example = format!("{}:2.50,{}:4", old.name, new.name);
+    Some(match runs.map(price_of) {
+        [None, None] => return None,
+        [Some(before), Some(after)] if [old, new].iter().any(|one| sides[0].prices.listed(one).is_some()) => {
+            let hours = runs.map(|runs| mean(runs, |run| run.allocated_hours));
+            format!(
+                "The GPU-hours that the jobs use cost {} instead of {}.",
+                after.cost_text(hours[1]),
+                before.cost_text(hours[0])
+            )
+        }
+        _ => format!("To compare costs, give each kind of hardware its own price, as in {example}."),
+    })
 }
 
 /// A finding and a detail for runs that were stopped, whose metrics say little.
@@ -180,7 +211,7 @@ fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     let (mut notes, count) = (Vec::new(), runs[0].len());
     for (label, runs) in labels.iter().zip(runs) {
         if let Some(why) = runs.iter().find_map(|run| run.why_never.as_ref()) {
-            let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
+            let jobs = counted(amount(mean(runs, |run| run.never_started.len() as f64)), "job");
             notes.push(format!("{label}: {jobs} never started. {why}"));
         }
         notes.extend(

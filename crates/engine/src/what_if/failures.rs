@@ -65,9 +65,16 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
         "and",
     );
     let times = |interruptions: f64| counted(amount(interruptions), "time");
+
+    // A run starts with all nodes healthy, so a short one ends before repairs have piled up.
+    let steady = failing.conditions.reliability.mean_nodes_down(1) - spares / capacity;
+    let long_run = (steady > 0.001 && steady > 1.5 * down / capacity)
+        .then(|| Metric::Down.text(steady + wasted / capacity));
+    let in_long_run = long_run
+        .map(|share| format!("In the long run, failures cost about {share} of the cluster's capacity."));
     if parts.is_empty() {
         return (
-            format!("Failures cost nothing over {period}."),
+            in_long_run.unwrap_or_else(|| format!("Failures cost nothing over {period}.")),
             "No failure affected these runs.".to_owned(),
         );
     }
@@ -82,6 +89,12 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
         );
     }
     let interruptions = counted(amount(mean(with, |run| run.interruptions as f64)), "interruption");
+    if let Some(finding) = in_long_run {
+        return (
+            finding,
+            format!("Over the first {period}, they cost {share}: {parts}, with {interruptions} on average."),
+        );
+    }
     (
         format!("Failures cost {share} of the cluster's capacity over {period}."),
         format!("That is {parts}, with {interruptions} on average."),

@@ -1,8 +1,9 @@
 //! What an answer calls the change and its two sides.
 
-use switchyard_format::{count, counted};
+use switchyard_format::{count, counted, unit, units_of};
 use switchyard_workload::LoadScale;
 
+use super::Study;
 use super::question::Change;
 use super::words::amount;
 use crate::cluster::Cluster;
@@ -60,32 +61,55 @@ pub(super) fn label(cluster: &Cluster, change: &Change) -> String {
     }
 }
 
-/// `With 8 more nodes`.
-pub(super) fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
-    let (before, after) = (baseline.nodes(), changed.nodes());
+impl Study {
+    /// A change as the user typed it. Its own text may contain a whole file.
+    pub(super) fn name_of(&self, change: &Change) -> String {
+        let name = |part: &Change| match part {
+            Change::Setting(spec) if spec.script.is_some() => {
+                self.script_name.as_deref().unwrap_or("your script").to_owned()
+            }
+            Change::Hardware(hardware) => format!("hardware={}", hardware.name),
+            _ => part.to_string().trim_start_matches("param=").to_owned(),
+        };
+        change.parts().iter().map(name).collect::<Vec<_>>().join(" and ")
+    }
+}
+
+/// ` (+50% GPUs)`, which reveals a cluster that is smaller or larger than the user thinks.
+fn added_capacity(baseline: &Cluster, changed: &Cluster) -> Option<String> {
+    let (before, after) = (baseline.build().ok()?, changed.build().ok()?);
+    let [old, new] = [&before, &after].map(|fleet| f64::from(units_of(&before, &fleet.capacity())));
+    let sign = if new < old { '-' } else { '+' };
+    Some(format!(" ({sign}{}% {}s)", amount(100.0 * (new - old).abs() / old.max(1.0)), unit(&before)))
+}
+
+/// `With 8 more nodes (+50% GPUs)`.
+pub(super) fn opening(study: &Study, change: &Change, changed: &Cluster) -> String {
+    let (before, after, name) = (study.cluster.nodes(), changed.nodes(), study.name_of(change));
     match change {
         Change::Nodes(_) | Change::MoreNodes(_) if after == before => {
             "With the same number of nodes".to_owned()
         }
         Change::Nodes(_) | Change::MoreNodes(_) => {
             format!(
-                "With {}",
-                count(after.abs_diff(before), if after > before { "more node" } else { "fewer node" })
+                "With {}{}",
+                count(after.abs_diff(before), if after > before { "more node" } else { "fewer node" }),
+                added_capacity(&study.cluster, changed).unwrap_or_default()
             )
         }
         Change::Hardware(hardware) => format!("On {}", hardware.title),
         Change::Policy(policy) => format!("With {policy}"),
         Change::File(..) | Change::Several(_) if after != before => {
-            format!("With {change} ({} instead of {before})", count(after, "node"))
+            format!("With {name} ({} instead of {before})", count(after, "node"))
         }
         Change::File(_, path) => format!("With {path}"),
-        Change::Several(_) => format!("With {change}"),
+        Change::Several(_) => format!("With {name}"),
         Change::Setting(spec) => match spec.load {
             Some(LoadScale::Times(factor)) => {
                 let way = if factor < 1.0 { "less" } else { "more" };
                 format!("With {}% {way} demand", amount((factor - 1.0).abs() * 100.0))
             }
-            _ => format!("With {change}"),
+            _ => format!("With {name}"),
         },
         Change::Backfill(on) => if *on { "With backfill" } else { "Without backfill" }.to_owned(),
         Change::Checkpoint(None) => "Without checkpoints".to_owned(),

@@ -32,7 +32,8 @@ pub struct Measures {
     pub price: Option<Price>,
     /// Attempts that a failure ended.
     pub interruptions: usize,
-    pub never_started: usize,
+    /// In ascending order.
+    pub never_started: Vec<JobId>,
     pub why_never: Option<String>,
     pub timed_out: u64,
     /// Why the replay was given up on, if it was.
@@ -88,6 +89,10 @@ pub(super) fn applicable<'a>(metric: Metric, runs: impl IntoIterator<Item = &'a 
         (Metric::P95Wait, true) => Metric::P95Pending,
         _ => metric,
     }
+}
+
+pub(super) fn starts_same_jobs(baseline: &[Measures], changed: &[Measures]) -> bool {
+    baseline.iter().zip(changed).all(|(before, after)| before.never_started == after.never_started)
 }
 
 /// What a GPU-hour costs in these runs.
@@ -158,7 +163,7 @@ impl Measures {
             has_failures: conditions.reliability.has_failures(),
             price: cluster.price.filter(|_| run.capacity.gpus > 0),
             interruptions: run.spans.iter().filter(|span| span.outcome == Outcome::NodeFail).count(),
-            never_started: never_started.len(),
+            never_started: if never_started.is_empty() { Vec::new() } else { trial.unstarted },
             stopped: replayed
                 .stopped
                 .filter(|stopped| *stopped != Stopped::Until)

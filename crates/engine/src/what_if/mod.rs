@@ -46,6 +46,7 @@ pub use teams::TeamChange;
 
 pub use crate::cluster::Cluster;
 pub use crate::metric::Metric;
+use crate::recorded::{Ceiling, enforce};
 use crate::replay::has_teams;
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
@@ -73,6 +74,10 @@ pub struct Study {
     pub seeds: Vec<u64>,
     /// If the jobs come from a trace with recorded waits.
     pub recorded: Option<Arc<Recorded>>,
+    /// Limits from the record that both sides enforce.
+    ceilings: Vec<Ceiling>,
+    /// The file that the question's script came from.
+    script_name: Option<String>,
 }
 
 pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
@@ -80,7 +85,7 @@ pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
 impl Study {
     /// A study of jobs without recorded waits.
     pub const fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
-        Study { cluster, jobs, seeds, recorded: None }
+        Study { cluster, jobs, seeds, recorded: None, ceilings: Vec::new(), script_name: None }
     }
 
     /// The seeds of a study that names only its first. Larger studies get fewer, so that they stay interactive.
@@ -97,13 +102,16 @@ impl Study {
             Question::LatestScaleUp => services::USUAL_TRIES,
             Question::BestCheckpoint => search::INTERVALS.len() + 1,
         };
-        variants * self.seeds.len() + self.checking_replays()
+        let answers =
+            1 + usize::from(self.recorded.as_ref().is_some_and(|recorded| recorded.history.has_ceilings()));
+        answers * (variants * self.seeds.len() + self.checking_replays())
     }
 
     /// # Errors
     /// When the change is impossible on this cluster, or a replay fails.
     pub fn answer(&self, question: &Question, executor: Executor<'_>) -> Result<Answer, Error> {
-        self.conclude(question, true, executor)
+        let answer = self.conclude(question, true, executor)?;
+        self.answer_under_ceilings(answer, question, executor)
     }
 
     /// The answer from the first `runs` seeds, without the search for a bottleneck.
@@ -216,6 +224,7 @@ impl Study {
         if cluster.grants_preemption {
             give_rights(&mut cluster.site, &workload.jobs, &cluster.policy);
         }
+        enforce(&self.ceilings, &workload.jobs, &mut cluster.site);
         if cluster.policy != self.cluster.policy {
             cluster.policy = dated(cluster.policy, &workload);
         }

@@ -10,7 +10,7 @@ use super::answer::Answer;
 use super::measure::Wanted;
 use super::words::rounded;
 use super::{Cluster, Executor, Jobs, Question, Study};
-use crate::recorded::{Calibrated, Calibration, Check, Fit, History, Row, Waits};
+use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Row, Waits};
 
 /// What a study's trace recorded.
 #[derive(Clone, Debug)]
@@ -51,9 +51,47 @@ impl Study {
         Ok(Some(verified.check))
     }
 
+    /// If the record suggests limits that the baseline lacks, answers again with them, and puts both findings in the headline.
+    pub(super) fn answer_under_ceilings(
+        &self,
+        mut plain: Answer,
+        question: &Question,
+        executor: Executor<'_>,
+    ) -> Result<Answer, Error> {
+        let Some(check) = plain.check.as_ref().filter(|check| !check.ceilings.is_empty()) else {
+            return Ok(plain);
+        };
+        let study = Study { ceilings: check.ceilings.clone(), ..self.clone() };
+        let mut limited = study.conclude(question, false, executor)?;
+        let them = if study.ceilings.len() == 1 { "it" } else { "them" };
+        let finding = format!(
+            "{} That assumes {}, which the trace suggests.",
+            limited.finding(),
+            Ceiling::list(&study.ceilings)
+        );
+        let mut without = format!("Without {them}, {}", continuation(limited.finding(), plain.finding()));
+        // The first caveat was the check's warning. Now it only matters if the limits don't repair the fit.
+        if let Some(warning) = limited.check.take().and_then(|check| check.fit_warning()) {
+            without = format!("{without} {warning}");
+        }
+        plain.caveats[0] = without;
+        // These would read as if they held under the limits too.
+        (plain.detail, plain.bottleneck) = (String::new(), None);
+        plain.with_inferred_limits = Some(Box::new(limited));
+        Ok(plain.with_headline(finding))
+    }
+
     /// How many replays [`calibrate`](Self::calibrate) takes at most.
     pub(super) fn checking_replays(&self) -> usize {
         self.recorded.as_ref().map_or(0, |recorded| 1 + usize::from(recorded.calibration.is_some()))
+    }
+}
+
+/// The `second` of two findings as a clause, without an opening that it shares with the `first`.
+fn continuation(first: &str, second: &str) -> String {
+    match second.split_once(", ") {
+        Some((opening, rest)) if first.starts_with(opening) => rest.to_owned(),
+        _ => second.chars().take(1).flat_map(char::to_lowercase).chain(second.chars().skip(1)).collect(),
     }
 }
 

@@ -9,7 +9,7 @@ use switchyard_inputs::{Error, Session, refuse};
 use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_scheduler::{Policy, ReplayOptions};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused};
+use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
 use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
 use crate::compare::{Keep, Wanted};
@@ -62,6 +62,11 @@ impl WhatIf {
         let mut files = Files::open(&request.input, session)?;
         let baseline = resolve(request.clone(), &mut files, session)?;
         let mut study = baseline.study(session)?;
+        let mut typed = changes.iter().flat_map(|text| Question::split_changes(text)).map(Question::split);
+        // The value is either a file's name or the script itself.
+        let script =
+            typed.find(|(key, value)| Setting::named(key) == Some(&table::SCRIPT) && !value.contains('{'));
+        study.script_name = script.map(|(_, path)| path.to_owned());
 
         if let Some(mut second) = change.and_then(|change| with_files_of(change, &request)) {
             if second.input.slurm.slurm_conf != request.input.slurm.slurm_conf {

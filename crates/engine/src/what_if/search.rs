@@ -33,7 +33,7 @@ struct NodeSearch<'a> {
 impl NodeSearch<'_> {
     /// The runs on this many nodes, unless one was stopped or leaves out jobs that the baseline runs.
     fn runs(&self, nodes: u32) -> Option<&Vec<Measures>> {
-        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started as f64);
+        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started.len() as f64);
         let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
         self.tried.get(&nodes)?.as_ref().filter(|runs| stopped(runs) == 0 && never(runs) <= never(baseline))
     }
@@ -197,12 +197,14 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         }
         false => format!("From {shortest} to {longest}, the difference is within the noise. "),
     };
+    let mut young = String::new();
     if let super::Jobs::Mix(mix) = &study.jobs
         && mix.training_time().is_some()
-        && let Some(young) = reliability.young_interval(mix.training_nodes(&study.cluster.pool()?))
+        && let Some(interval) = reliability.young_interval(mix.training_nodes(&study.cluster.pool()?))
     {
-        detail += &format!("Young's formula gives {}.", rounded(young.as_secs_f64()));
+        young = format!("Young's formula gives {}.", rounded(interval.as_secs_f64()));
     }
+    detail += &young;
     let point = |(interval, runs): &(SimDuration, Vec<Measures>)| Point {
         setting: interval.as_secs_f64(),
         label: rounded(interval.as_secs_f64()),
@@ -228,6 +230,9 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     }
     let (value, period) = (mean_of(metric, runs), rounded(answer.period_s[1]));
     let value = with_dollars(metric.text(value), cost_of(metric, value, runs));
+    let is_tie = stopped(&baseline) == 0
+        && reliability.checkpoint != Some(*interval)
+        && Bar::of(metric, &baseline, runs).is_noise;
     let finding = match metric {
         _ if without.is_some() => {
             detail = format!(
@@ -239,6 +244,14 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
                 }
             );
             "Don't checkpoint these jobs.".to_owned()
+        }
+        _ if is_tie => {
+            detail =
+                format!("A checkpoint every {interval} did best, but its lead is within the noise. {young}");
+            match reliability.checkpoint {
+                Some(current) => format!("No interval is clearly better than the current {current}."),
+                None => "No interval is clearly better than not checkpointing.".to_owned(),
+            }
         }
         Metric::TrainingTime => {
             format!("Checkpoint every {interval} for the shortest training time: {value}.")

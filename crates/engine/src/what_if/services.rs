@@ -88,21 +88,23 @@ fn served(runs: &[Measures]) -> String {
 
 /// A headline and a detail that say what the shared cluster gains and costs.
 pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (String, String) {
-    let gained = match mean_of(Metric::GainedByTraining, shared) {
-        ..0.05 => "Training doesn't use any of the GPUs that a fixed split would reserve".to_owned(),
-        _ => format!(
-            "Sharing lets training use {} that a fixed split would reserve",
-            gpu_hours(Metric::GainedByTraining, shared)
-        ),
-    };
+    // Both sides run the same jobs, so what sharing saves is time, not GPU-hours.
+    let wait = format!(
+        "With sharing instead of a fixed split, {}",
+        Bar::of(Metric::MeanWait, fixed, shared).movement()
+    );
     let finding = match [shared, fixed].map(served) {
-        [own, other] if own == other => format!("{gained}, and {own} of demand is served either way."),
-        [own, other] => format!("{gained}, but {own} of demand is served instead of {other}."),
+        [own, other] if own == other => format!("{wait}, and {own} of demand is served either way."),
+        [own, other] => format!("{wait}, and {own} of demand is served instead of {other}."),
     };
-    let mut detail = vec![format!(
-        "The change is a fixed split, which reserves {}.",
-        count(reserved_gpus(&cluster.conditions.services), "GPU")
-    )];
+    let reserved = count(reserved_gpus(&cluster.conditions.services), "GPU");
+    let mut detail = vec![match mean_of(Metric::GainedByTraining, shared) {
+        ..0.05 => format!("A fixed split reserves {reserved}, which training doesn't use anyway."),
+        hours => format!(
+            "A fixed split reserves {reserved}. With sharing, training uses {} on them. That isn't money saved, because a fixed split only delays that work.",
+            counted(amount(hours), "GPU-hour")
+        ),
+    }];
     let (short, evictions) =
         (mean_of(Metric::MinutesShort, shared), mean_of(Metric::ServiceEvictions, shared));
     if short > 0.0 {
@@ -116,10 +118,7 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
             (gpu_hours(Metric::LostByTraining, shared), counted(amount(evictions), "eviction"));
         detail.push(format!("Training loses {lost} of work in {evictions}."));
     }
-    let wait = Bar::of(Metric::MeanWait, fixed, shared);
-    detail.extend(
-        wait.matters().then(|| format!("With sharing instead of a fixed split, {}.", wait.movement())),
-    );
+
     (finding, detail.join(" "))
 }
 

@@ -36,7 +36,7 @@ pub(super) fn extra_height(answer: &Answer) -> f32 {
     let causes = if answer.curve.is_some() { 0 } else { answer.cause_rows().len() };
     let text = 40.0 * sentences as f32 + 18.0 * answer.notes.len().min(3) as f32 + TABLE_ROW * causes as f32;
     let has_second_row = answer.curve.is_none() && answer.bars.len() > bars_per_row(answer);
-    let text = text + if has_second_row { BARS_HEIGHT } else { 0.0 };
+    let text = text + if has_second_row || answer.with_inferred_limits.is_some() { BARS_HEIGHT } else { 0.0 };
     if answer.teams.is_empty() || answer.curve.is_some() {
         return text;
     }
@@ -61,13 +61,13 @@ pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: 
     answer.bottleneck.iter().for_each(|bottleneck| sentence(ui, bottleneck, colors.text));
     answer.recorded_sentence().iter().for_each(|recorded| sentence(ui, recorded, colors.text));
     ui.add_space(if answer.curve.is_some() { 6.0 } else { 16.0 });
-    match &answer.curve {
-        Some(curve) => curve_ui(ui, curve),
-        None if answer.is_about_teams() => {}
-        None => {
-            let per_row = if width < SIDE_BY_SIDE { 1 } else { bars_per_row(answer) };
-            answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
+    if let Some(limited) = &answer.with_inferred_limits {
+        for (title, answer) in [("With inferred limits", &**limited), ("Without inferred limits", answer)] {
+            ui.label(RichText::new(title).font(strong_font(15.0)).color(colors.text));
+            ui.push_id(title, |ui| chart_ui(ui, answer, width));
         }
+    } else {
+        chart_ui(ui, answer, width);
     }
     if let Some(worse) = answer.worse_sentence() {
         ui.label(RichText::new(worse).color(colors.text));
@@ -101,6 +101,17 @@ pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: 
         check.calibration_note().iter().for_each(|note| sentence(ui, note, colors.muted));
         for rows in answer.recorded_tables() {
             table_ui(ui, &rows, &[0.29, 0.15, 0.2, 0.2, 0.16]);
+        }
+    }
+}
+
+fn chart_ui(ui: &mut Ui, answer: &Answer, width: f32) {
+    match &answer.curve {
+        Some(curve) => curve_ui(ui, curve),
+        None if answer.is_about_teams() => {}
+        None => {
+            let per_row = if width < SIDE_BY_SIDE { 1 } else { bars_per_row(answer) };
+            answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
         }
     }
 }

@@ -82,6 +82,9 @@ fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {
         return "baseline".to_owned();
     };
+    if !row.is_comparable {
+        return "not comparable: different jobs started".to_owned();
+    }
     let n = report.runs;
     if paired.equal as usize == n {
         return "no change".to_owned();

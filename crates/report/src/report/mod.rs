@@ -36,8 +36,11 @@ pub(crate) struct Report<'a> {
 /// The report; `command` is the command line that gives the same.
 pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
     let cluster = described(&comparison.design.fleet);
-    let subtitle =
-        format!("Scheduling policies, simulated on {cluster}. Workload: {}.", comparison.workloads());
+    let subtitle = format!(
+        "{} Simulated on {cluster}. Workload: {}.",
+        comparison.headline(&comparison.titles()),
+        comparison.workloads()
+    );
     let cautions = [comparison.poor_fit(), comparison.unmodeled_settings(), comparison.cautions()].concat();
     Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(command)
 }

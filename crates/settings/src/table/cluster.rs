@@ -139,6 +139,7 @@ pub static SITE: Setting = Setting {
 
 pub static PRICE: Setting = Setting {
     help: "Price of a GPU-hour in dollars, to show costs next to GPU-hours\n\n\
+           To compare hardware, give each kind its own price, as in dgx-h100:2.50,dgx-b200:4. \
            The price only affects how results are reported. It never changes a schedule or a digest.",
     example: "2.50",
     exceptions: &[(FrontEnd::WhatIf, "it doesn't change the runs; set it for both sides with --price")],

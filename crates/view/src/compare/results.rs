@@ -139,14 +139,9 @@ impl Results {
         let (warning, recorded) = runs.recorded.as_ref().map(sentences::recorded).unwrap_or_default();
         let note = runs.recorded.as_ref().and_then(Check::calibration_note);
         Results {
-            headline: [
-                warning,
-                vec![sentences::headline(comparison, titles)],
-                recorded,
-                comparison.unmodeled_settings(),
-            ]
-            .concat()
-            .join(" "),
+            headline: [warning, vec![comparison.headline(titles)], recorded, comparison.unmodeled_settings()]
+                .concat()
+                .join(" "),
             scope: [sentences::scope(comparison)].into_iter().chain(note).collect::<Vec<_>>().join(" "),
             is_calibrated: !runs.calibration.is_empty(),
             cautions: [

@@ -10,7 +10,7 @@ use switchyard_engine::replay::caveat;
 use switchyard_engine::replicate::Replicate;
 use switchyard_format::{cut_off_share, described, rounded};
 use switchyard_model::{Fleet, SimTime};
-use switchyard_scheduler::metrics::{CutOff, Verdict};
+use switchyard_scheduler::metrics::CutOff;
 use switchyard_scheduler::{Charge, Policy, Run, Span};
 use switchyard_workload::LimitModel;
 
@@ -19,39 +19,6 @@ use super::results::Decision;
 /// What one of the workloads is called.
 fn noun(comparison: &Comparison<'_>) -> &'static str {
     if comparison.design.trace.is_some() { "part" } else { "seed" }
-}
-
-/// The mean wait of the best of the other policies, against that of the first.
-pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String {
-    let waits = comparison.figures.first().map_or(&[][..], |compared| &compared.rows);
-    let mut rows = titles.iter().zip(waits);
-    let ran = comparison.trials.iter().flatten().find(|trial| trial.summary.jobs > 0);
-    let (Some((first, base)), Some(trial)) = (rows.next(), ran) else {
-        return "No job could start on this cluster.".to_owned();
-    };
-    let (wait, theirs) = (comparison.wait_metric().name(), rounded(base.sample.mean));
-    let best = rows.min_by(|a, b| a.1.sample.mean.total_cmp(&b.1.sample.mean));
-    let Some((name, row, paired)) = best.and_then(|(name, row)| Some((name, row, row.paired?))) else {
-        let (jobs, all) = (counted(trial.summary.jobs as u64, "job"), rounded(trial.summary.makespan_secs));
-        return format!("With {first}, {jobs} finished in {all}, with a {wait} of {theirs}.");
-    };
-    let (own, n) = (rounded(row.sample.mean), row.sample.n);
-    if !comparison.any_waited() {
-        return "No job has to wait under any of these policies, so this cluster is too large to show a difference."
-            .to_owned();
-    }
-    if paired.equal == n {
-        return format!("The {wait} is {theirs} with both {name} and {first}.");
-    }
-    let (way, count) =
-        if paired.difference.mean < 0.0 { ("shorter", paired.better) } else { ("longer", paired.worse) };
-    let signs = format!("{way} in {count} of {}", counted(n, noun(comparison)));
-    let evidence = match n {
-        1 => String::new(),
-        _ if row.verdict.is_some_and(|verdict| verdict != Verdict::Equal) => format!(". It is {signs}"),
-        _ => format!(". It is {signs}, which could be due to chance"),
-    };
-    format!("The {wait} is {own} with {name} and {theirs} with {first}{evidence}.")
 }
 
 /// What goes before the headline and after it. A poor fit comes first, and has the recorded wait in it.

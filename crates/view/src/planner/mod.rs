@@ -79,7 +79,7 @@ impl Planner {
             let mut plan = ClusterPlan::first();
             plan.spec.nodes = Some(nodes.min(MOST_NODES));
             plan.spec.seed = Some(source.scenario.seed);
-            plan.spec.price = source.scenario.price();
+            plan.spec.set_price(source.scenario.price());
             plan
         };
         let files = planned.as_ref().map(|planned| planned.files).unwrap_or_default();
@@ -113,7 +113,7 @@ impl Planner {
         let is_built_in = source.plan().is_none_or(|planned| {
             let mut first = ClusterPlan::first();
             (first.spec.seed, first.spec.policy) = (planned.plan.spec.seed, planned.plan.spec.policy.clone());
-            first.spec.price = planned.plan.spec.price;
+            first.spec.price.clone_from(&planned.plan.spec.price);
             planned.plan == first && planned.files.is_empty()
         });
         if is_built_in {
@@ -263,7 +263,7 @@ impl Planner {
 
     /// Follows a price that was changed outside the form.
     pub fn set_price(&mut self, price: Option<Price>) {
-        self.plan.spec.price = price;
+        self.plan.spec.set_price(price);
         self.invalid.remove(table::PRICE.key);
         self.restart();
     }

@@ -82,6 +82,8 @@ pub(super) fn run(args: &CompareArgs, request: RunRequest) -> Result<Exit, Failu
         let comparison = comparison.map(|comparison| compare_json::object(comparison, &[]));
         let recorded = answer.check.take().map(|check| check.json());
         show::json(&Json { answer: &answer, recorded, unused_settings: unused, comparison })
+    } else if args.length.is_brief() && !args.metrics {
+        show::brief::what_if(&answer)
     } else {
         let table = comparison.map(|comparison| format!("\n{}", compare_table::page(comparison)));
         let recorded = answer.check.as_ref().map(|check| format!("\n{}\n", show::recorded::section(check)));

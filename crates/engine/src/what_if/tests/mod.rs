@@ -10,6 +10,7 @@ use switchyard_workload::{LoadScale, ReadOptions, read};
 
 use super::*;
 
+mod ceilings;
 mod recorded;
 mod services;
 mod traps;

@@ -226,3 +226,14 @@ fn quotas_and_limits_are_named_as_the_bottleneck() {
 fn more_nodes_do_not_shorten_a_job() {
     assert!(ask(&training(), "nodes=+8").bottleneck.unwrap().contains("own runtimes are the bottleneck"));
 }
+
+/// Young's formula gives an hour, so 55 minutes is as good as any interval that the search tries.
+#[test]
+fn a_checkpoint_interval_within_the_noise_is_not_recommended() {
+    let mut study = training();
+    study.cluster.conditions.reliability.checkpoint = Some(minutes(55));
+    assert_eq!(
+        ask(&study, "checkpoint=best").finding(),
+        "No interval is clearly better than the current 55 min."
+    );
+}

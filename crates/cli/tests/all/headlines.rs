@@ -1,0 +1,124 @@
+//! What `replay`, `compare` and What if say first, and their one-screen summaries.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::Value;
+
+use crate::common::{figures, file, switchyard};
+
+fn args<'a>(words: &'a str, more: &[&'a str]) -> Vec<&'a str> {
+    words.split(' ').chain(more.iter().copied()).collect()
+}
+
+fn printed(words: &str, more: &[&str]) -> String {
+    let said = switchyard(&args(words, more));
+    assert_eq!(said.code, 0, "{}", said.err);
+    said.out
+}
+
+fn headline(words: &str, more: &[&str]) -> String {
+    printed(words, more).lines().next().unwrap().to_owned()
+}
+
+/// A four-hour job on both nodes arrives just ahead of two one-hour jobs. They wait 0, 4 and 4 hours in that order, or 1, 0
+/// and 0 if the shortest go first.
+fn three_jobs(name: &str) -> String {
+    file(name, "submit,runtime,limit,nodes,cpus,gpus\n0,4h,4h,2,8,8\n0,1h,1h,1,1,1\n0,1h,1h,1,1,1\n")
+}
+
+#[test]
+fn a_headline_says_who_loses() {
+    let jobs = three_jobs("who-loses.csv");
+    assert_eq!(
+        headline("replay --nodes 2 --cpus 8 --gpus 8 --policy fcfs", &[&jobs]),
+        "Under fcfs, a job waits 2.7 h on average, and 4 h at most. Jobs with 1 GPU wait longest: 4 h on average."
+    );
+    assert_eq!(
+        headline("compare --nodes 2 --cpus 8 --gpus 8 --policies fcfs,fcfs+order=shortest", &[&jobs]),
+        "Waits are shortest under fcfs+order=shortest: 20 min on average, compared with 2.7 h under fcfs. But under \
+         fcfs+order=shortest, jobs with over 8 GPUs wait 1 h instead of 0 s."
+    );
+}
+
+#[test]
+fn a_summary_fits_one_screen() {
+    for command in [
+        "replay --policy kai",
+        "compare --policies slurm,kueue,volcano,kai",
+        "compare --policy easy --seeds 0 --what-if nodes=+2",
+    ] {
+        let text = printed(command, &["--generate", "k8s-lab:80:0", "--price", "2", "--brief"]);
+        assert!(text.lines().count() < 24 && text.lines().all(|line| line.chars().count() <= 80), "{text}");
+        assert!(text.contains("--full") && !text.contains("tilisation"), "{text}");
+    }
+}
+
+#[test]
+fn both_spellings_of_utilization_agree() {
+    let number = |text: &str, label: &str| -> f64 {
+        let rest = text.split_once(&format!("\n{label}")).unwrap().1;
+        rest.split_whitespace().find_map(|word| word.parse().ok()).unwrap()
+    };
+    for command in ["replay --policy kai", "compare --policies kai,easy"] {
+        let text = printed(command, &["--generate", "k8s-lab:120:0"]);
+        let [british, american, effective] =
+            ["GPU utilisation", "GPU utilization", "effective GPU utilization"]
+                .map(|label| number(&text, label));
+        assert!(british.total_cmp(&american).is_eq() && effective < american, "{text}");
+    }
+}
+
+#[test]
+fn a_scheduler_that_drops_jobs_never_wins() {
+    let script = file(
+        "small-only.rhai",
+        "fn schedule(c) { for j in c.pending { if j.gpus <= 8 && c.fits(j) { c.start(j); } } }",
+    );
+    let run = "compare --generate yard:60:1 --fleet yard --seeds 0..4 --policies easy";
+    let json = figures(&args(run, &["--script", &script]));
+    assert!(json["headline"].as_str().unwrap().contains("didn't start, so its results can't be compared"));
+    let own = &json["figures"][0]["policies"][1];
+    assert_eq!((&own["is_comparable"], &own["difference"]["better"]), (&Value::Bool(false), &Value::Null));
+
+    let answer = figures(&args(run, &["--what-if", &format!("script={script}")]));
+    assert!(answer["headline"].as_str().unwrap().contains("can never start"));
+    assert!(answer["bars"].as_array().unwrap().iter().all(|bar| bar["is_clear"] == false));
+    assert_eq!(answer["labels"][1], script);
+}
+
+#[test]
+fn a_parameter_is_named_as_it_was_typed() {
+    let text =
+        headline("compare --generate yard:10:1 --seeds 0 --policy slurm --what-if bf_window=2880", &[]);
+    assert!(text.starts_with("With bf_window=2880, "), "{text}");
+}
+
+/// The jobs use 66 GPU-hours, and half as many at twice the speed.
+#[test]
+fn each_kind_of_hardware_can_have_its_own_price() {
+    let jobs = three_jobs("priced.csv");
+    let ask = |price| {
+        headline(
+            "compare --hardware dgx-h100 --nodes 2 --policy fcfs --seeds 0 --speedup dgx-b200:2 --what-if hardware=dgx-b200",
+            &[&jobs, "--price", price],
+        )
+    };
+    assert!(ask("dgx-h100:2,dgx-b200:5").contains("cost $165 instead of $132"));
+    assert!(ask("2").contains("give each kind of hardware its own price"));
+}
+
+/// A node that fails once in 100 days and takes 10 to repair is down for one day in 11.
+#[test]
+fn failures_are_priced_in_the_long_run() {
+    let run = "compare --nodes 4 --cpus 8 --gpus 8 --policy fcfs --seeds 0 --failure-rate 10 --repair 10d";
+    let text = headline(run, &[&three_jobs("long-run.csv"), "--what-if", "failure-rate=0"]);
+    assert_eq!(text, "In the long run, failures cost about 9.1% of the cluster's capacity.");
+}
+
+/// The job holds 6 of 8 CPUs, and then of 16.
+#[test]
+fn cpu_jobs_get_their_cpu_utilization() {
+    let jobs = file("cpu-only.csv", "submit,runtime,nodes,cpus\n0,1h,1,6\n");
+    let answer =
+        figures(&args("compare --nodes 1 --cpus 8 --gpus 2 --policy fcfs --what-if nodes=+1", &[&jobs]));
+    assert_eq!(answer["bars"][3]["values"], serde_json::json!([0.75, 0.375]));
+}

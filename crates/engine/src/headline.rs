@@ -1,0 +1,170 @@
+//! The sentences that open a replay or a comparison: what the answer is, and which jobs lose.
+//!
+//! They avoid the labels of the text tables, such as "mean wait", because scripts search the output for those.
+
+use switchyard_format::{count, counted, rounded};
+use switchyard_scheduler::metrics::Verdict;
+
+use crate::comparison::Comparison;
+use crate::metric::Metric;
+use crate::trial::Trial;
+use crate::waits::{SIZE_BANDS, Tally};
+
+/// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started.
+pub fn band_wait(trials: &[Trial], band: usize) -> Option<f64> {
+    let mut total = Tally::default();
+    trials.iter().for_each(|trial| total.add(&trial.size_bands[band]));
+    total.mean_wait_secs()
+}
+
+/// The mean over the trials that have a value.
+pub fn mean(trials: &[Trial], value: &dyn Fn(&Trial) -> Option<f64>) -> Option<f64> {
+    let values: Vec<f64> = trials.iter().filter_map(value).collect();
+    (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+}
+
+/// The mean wait of each job size and team, after a phrase that names its jobs.
+fn groups(trials: &[Trial]) -> Vec<(String, f64)> {
+    let sizes = SIZE_BANDS.iter().enumerate();
+    let sizes = sizes.filter_map(|(band, name)| Some((format!("with {name}"), band_wait(trials, band)?)));
+    let teams =
+        trials.first().filter(|trial| trial.teams.len() > 1).into_iter().flat_map(|trial| &trial.teams);
+    let teams = teams.filter_map(|team| {
+        let wait = mean(trials, &|trial| trial.teams.iter().find(|own| own.team == team.team)?.mean_wait_s)?;
+        Some((format!("from {}", team.team), wait))
+    });
+    sizes.chain(teams).collect()
+}
+
+/// Whether a wait is longer than another by enough to mention.
+fn is_longer(wait: f64, other: f64) -> bool {
+    wait > 1.1 * other && rounded(wait) != rounded(other)
+}
+
+fn unstarted(trials: &[Trial]) -> u64 {
+    trials.iter().map(|trial| trial.unstarted.len() as u64).sum()
+}
+
+/// The headline for one policy on its workloads.
+pub fn of_policy(name: &str, trials: &[Trial]) -> String {
+    let jobs: u64 = trials.iter().map(|trial| trial.summary.jobs as u64).sum();
+    let wait = mean(trials, &|trial| Some(trial.summary.mean_wait_secs)).unwrap_or_default();
+    let longest = mean(trials, &|trial| Some(trial.summary.max_wait_secs)).unwrap_or_default();
+    let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
+    let mut text = match (jobs, unstarted(trials)) {
+        (0, _) => format!("Under {name}, no job ran."),
+        (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
+        (_, 0) => format!("Under {name}, a job waits {waits}."),
+        (_, left) => format!("Under {name}, {} didn't start. The others wait {waits}.", count(left, "job")),
+    };
+    let worst = groups(trials).into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
+    if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
+        text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
+    }
+    if let Some(served) = mean(trials, &|trial| Metric::Served.of(trial)) {
+        text += &format!(" Inference meets {} of its demand.", Metric::Served.text(served));
+    }
+    text + stopped(trials)
+}
+
+fn stopped<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> &'static str {
+    let is_stopped = trials.into_iter().any(|trial| trial.stopped.is_some());
+    if is_stopped { " The simulation ended before every job had finished." } else { "" }
+}
+
+impl Comparison<'_> {
+    /// Which policy has the shortest waits, and which jobs pay for that. `titles` has a name for each policy.
+    pub fn headline(&self, titles: &[String]) -> String {
+        let trials = self.trials;
+        if let ([name], [trials]) = (titles, trials) {
+            return of_policy(name, trials);
+        }
+        let has_jobs = trials.iter().flatten().any(|trial| trial.summary.jobs > 0);
+        let fullest = (0..trials.len()).min_by_key(|policy| unstarted(&trials[*policy]));
+        let Some(fullest) = fullest.filter(|_| has_jobs) else {
+            return "No job could start on this cluster.".to_owned();
+        };
+        // Leaving jobs out shortens the waits of the rest, so only the policies that start the most jobs are ranked.
+        let (ranked, others): (Vec<usize>, Vec<usize>) = (0..trials.len()).partition(|policy| {
+            trials[*policy].iter().zip(&trials[fullest]).all(|(own, other)| own.unstarted == other.unstarted)
+        });
+        let unranked = |policy: usize| {
+            let (name, jobs) = (&titles[policy], count(unstarted(&trials[policy]), "job"));
+            format!(
+                "Under {name}, {jobs} didn't start, so its results can't be compared with those of {}.",
+                titles[fullest]
+            )
+        };
+        let mut sentences: Vec<String> = others.into_iter().map(unranked).collect();
+        sentences.push(
+            self.ranking(titles, &ranked).unwrap_or_else(|| of_policy(&titles[fullest], &trials[fullest])),
+        );
+        sentences.join(" ")
+    }
+
+    /// Compares the first of the `ranked` policies with the best of the others.
+    fn ranking(&self, titles: &[String], ranked: &[usize]) -> Option<String> {
+        let (rows, (&first, others)) = (&self.figures.first()?.rows, ranked.split_first()?);
+        let wait = |policy: usize| rows[policy].sample.mean;
+        let rival = *others.iter().min_by(|one, other| wait(**one).total_cmp(&wait(**other)))?;
+        let [best, other] = if wait(rival) < wait(first) { [rival, first] } else { [first, rival] };
+        let ([name, other_name], [own, theirs]) =
+            ([best, other].map(|policy| &titles[policy]), [best, other].map(|policy| rounded(wait(policy))));
+        let mut text = if !self.any_waited() {
+            "No job has to wait under any of these policies, so this cluster is too large to show a difference.".to_owned()
+        } else if own == theirs {
+            format!("A job waits {own} on average under both {name} and {other_name}.")
+        } else {
+            format!(
+                "Waits are shortest under {name}: {own} on average, compared with {theirs} under {other_name}."
+            )
+        };
+        let (row, runs) = (&rows[rival], self.design.replicates.len());
+        if let Some(paired) = row.paired.filter(|_| runs > 1 && own != theirs && first == 0) {
+            let wins = if best == rival { paired.better } else { paired.worse };
+            let is_clear = row.verdict.is_some_and(|verdict| verdict != Verdict::Equal);
+            let doubt = if is_clear { "" } else { ", which could be due to chance" };
+            text += &format!(" They are shorter in {wins} of {}{doubt}.", counted(runs, "run"));
+        }
+        let losses = losses(&self.trials[best], &self.trials[other]);
+        if !losses.is_empty() {
+            text += &format!(" But under {name}, {}.", losses.join(", and "));
+        } else if own != theirs {
+            text += " No job size waits much longer in return.";
+        }
+        if let left @ 1.. = unstarted(&self.trials[best]) {
+            text += &format!(" This leaves out {} that neither one started.", count(left, "job"));
+        }
+        Some(text + stopped(self.trials.iter().flatten()))
+    }
+}
+
+/// What is worse in the `own` trials than in the `others`, as clauses.
+fn losses(own: &[Trial], others: &[Trial]) -> Vec<String> {
+    let instead = |own: f64, other: f64| format!("{} instead of {}", rounded(own), rounded(other));
+    let before = groups(others);
+    let losers = groups(own).into_iter().filter_map(|(group, wait)| {
+        let (_, other) = before.iter().find(|(name, other)| *name == group && is_longer(wait, *other))?;
+        Some((wait - other, format!("jobs {group} wait {}", instead(wait, *other))))
+    });
+    let mut clauses =
+        Vec::from_iter(losers.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, clause)| clause));
+    let both = |value: &dyn Fn(&Trial) -> Option<f64>| mean(own, value).zip(mean(others, value));
+    if let Some((own, other)) = both(&|trial| Some(trial.summary.max_wait_secs))
+        && is_longer(own, other)
+    {
+        clauses.push(format!("the longest wait is {}", instead(own, other)));
+    }
+    if let Some((own, other)) = both(&|trial| Metric::Served.of(trial))
+        && own < other - 0.001
+    {
+        let [own, other] = [own, other].map(|share| Metric::Served.text(share));
+        clauses.push(format!("inference meets {own} of its demand instead of {other}"));
+    }
+    if let Some((own, other)) = both(&|trial| Metric::Interrupted.of(trial))
+        && own > 1.1 * other + 1.0
+    {
+        clauses.push("more work is interrupted".to_owned());
+    }
+    clauses
+}

@@ -1,0 +1,106 @@
+//! Limits that a trace doesn't list but shows, such as 64 GPUs per account. docs/evidence/fidelity.md describes the method.
+
+mod enforce;
+mod search;
+mod usage;
+
+use std::fmt;
+use std::sync::Arc;
+
+pub(crate) use enforce::enforce;
+pub(super) use search::{exceeded, find};
+use serde::{Deserialize, Serialize};
+use switchyard_format::{amount, count, listed_up_to};
+use switchyard_model::JobSpec;
+
+/// An amount that some jobs never exceeded together, and at which more of them kept waiting although the cluster had room.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ceiling {
+    pub resource: Capped,
+    pub max: u64,
+    pub per: Scope,
+    /// The user, account, QOS or partition. `None` stands for each of them.
+    pub name: Option<Arc<str>>,
+    /// The QOS or partition to which a limit per user is confined.
+    pub within: Option<(Scope, Arc<str>)>,
+    /// How many jobs were seen waiting for it.
+    pub delayed_jobs: usize,
+}
+
+/// What a ceiling counts. If several explain the waits equally well, the first is chosen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Capped {
+    Gpus,
+    Jobs,
+    Cpus,
+    Nodes,
+    MemoryMib,
+}
+
+/// Which jobs count together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Scope {
+    User,
+    Account,
+    Qos,
+    Partition,
+}
+
+impl Capped {
+    const ALL: [Capped; 5] = [Capped::Gpus, Capped::Jobs, Capped::Cpus, Capped::Nodes, Capped::MemoryMib];
+}
+
+impl Scope {
+    /// The name that a job has in this scope. It is empty if the trace gives none.
+    fn of(self, job: &JobSpec) -> &str {
+        match self {
+            Scope::User => &job.user,
+            Scope::Account => &job.account,
+            Scope::Qos => job.terms.qos.as_deref().unwrap_or_default(),
+            Scope::Partition => job.terms.partition.as_deref().unwrap_or_default(),
+        }
+    }
+
+    const fn noun(self) -> &'static str {
+        match self {
+            Scope::User => "user",
+            Scope::Account => "account",
+            Scope::Qos => "QOS",
+            Scope::Partition => "partition",
+        }
+    }
+}
+
+impl Ceiling {
+    fn covers(&self, job: &JobSpec) -> bool {
+        let own = self.per.of(job);
+        self.name.as_deref().map_or(!own.is_empty(), |name| name == own)
+            && self.within.as_ref().is_none_or(|(scope, name)| scope.of(job) == &**name)
+    }
+
+    /// `a limit of 64 GPUs per account`, or `limits of` the first few.
+    pub fn list(all: &[Ceiling]) -> String {
+        let limits = if all.len() == 1 { "a limit" } else { "limits" };
+        format!("{limits} of {}", listed_up_to(3, all.iter().map(ToString::to_string).collect(), "and"))
+    }
+}
+
+/// `64 GPUs per account` or `2 running jobs for user ann`.
+impl fmt::Display for Ceiling {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let max = match self.resource {
+            Capped::Gpus => count(self.max, "GPU"),
+            Capped::Jobs => count(self.max, "running job"),
+            Capped::Cpus => count(self.max, "CPU"),
+            Capped::Nodes => count(self.max, "node"),
+            Capped::MemoryMib => format!("{} GiB of memory", amount(self.max as f64 / 1024.0)),
+        };
+        match &self.name {
+            Some(name) => write!(f, "{max} for {} {name}", self.per.noun())?,
+            None => write!(f, "{max} per {}", self.per.noun())?,
+        }
+        self.within.iter().try_for_each(|(scope, name)| write!(f, " in {} {name}", scope.noun()))
+    }
+}

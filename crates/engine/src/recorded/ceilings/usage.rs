@@ -1,0 +1,97 @@
+//! Follows what groups of jobs held over time.
+
+use switchyard_model::{JobSpec, Shape, SimDuration, SimTime};
+
+use super::Capped;
+
+/// A real scheduler may take this long to notice that a job has ended.
+const SCHEDULING_DELAY: SimDuration = SimDuration::from_secs(120);
+/// Rounded timestamps can make consecutive jobs overlap for a moment, which doesn't count as a peak.
+const ROUNDING: SimDuration = SimDuration::from_secs(2);
+
+/// Indexed by [`Capped`].
+pub(super) type Amounts = [u64; Capped::ALL.len()];
+
+/// The starts and ends of some jobs, which are numbered in the order given.
+pub(super) struct Timeline {
+    /// A time in microseconds and a job, in order. A start has the number of jobs added, so ends come first.
+    events: Vec<(u64, usize)>,
+    pub(super) requests: Vec<Amounts>,
+}
+
+/// What each group of a [`Timeline`] held.
+pub(super) struct Usage {
+    /// For each group.
+    pub(super) peaks: Vec<Amounts>,
+    /// For each job, what its group held just before the job ended.
+    pub(super) before_end: Vec<Amounts>,
+    /// Pairs of a job that ended and the first job of its group that started right afterward.
+    pub(super) handovers: Vec<(usize, usize)>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Group {
+    held: Amounts,
+    /// When `held` last changed, and what it was until then.
+    changed_at: SimTime,
+    before: Amounts,
+    /// A recent end that no start has followed yet.
+    ended: Option<(SimTime, usize)>,
+}
+
+fn request(job: &JobSpec) -> Amounts {
+    let total = job.shape.total();
+    let nodes = if let Shape::Nodes { nodes, .. } = job.shape { nodes } else { 0 };
+    // The memory is clamped so that sums can't overflow.
+    [total.gpus.into(), 1, total.cpus.into(), nodes.into(), total.memory_mib.min(u32::MAX.into())]
+}
+
+impl Timeline {
+    pub(super) fn of(runs: &[(&JobSpec, SimTime, SimTime)]) -> Timeline {
+        let mut events = Vec::with_capacity(2 * runs.len());
+        for (job, (_, start, end)) in runs.iter().enumerate().filter(|(_, (_, start, end))| start < end) {
+            events.extend([(start.as_micros(), runs.len() + job), (end.as_micros(), job)]);
+        }
+        events.sort();
+        Timeline { events, requests: runs.iter().map(|(job, ..)| request(job)).collect() }
+    }
+
+    /// `group_of` has the number of each job's group.
+    pub(super) fn usage(&self, group_of: &[usize]) -> Usage {
+        let (jobs, count) = (self.requests.len(), group_of.iter().max().map_or(0, |last| last + 1));
+        let mut groups = vec![Group::default(); count];
+        let mut usage = Usage {
+            peaks: vec![Amounts::default(); count],
+            before_end: vec![Amounts::default(); jobs],
+            handovers: Vec::new(),
+        };
+        for (&group, request) in group_of.iter().zip(&self.requests) {
+            raise(&mut usage.peaks[group], request);
+        }
+        for &(micros, event) in &self.events {
+            let (now, job) = (SimTime::from_micros(micros), event.checked_sub(jobs).unwrap_or(event));
+            let group = &mut groups[group_of[job]];
+            if now.since(group.changed_at) > ROUNDING {
+                raise(&mut usage.peaks[group_of[job]], &group.held);
+            }
+            if now > group.changed_at {
+                (group.changed_at, group.before) = (now, group.held);
+            }
+            group.ended.take_if(|(at, _)| now.since(*at) > SCHEDULING_DELAY);
+            let amounts = group.held.iter_mut().zip(self.requests[job]);
+            if event < jobs {
+                amounts.for_each(|(held, own)| *held -= own);
+                usage.before_end[job] = group.before;
+                group.ended.get_or_insert((now, job));
+            } else {
+                amounts.for_each(|(held, own)| *held += own);
+                usage.handovers.extend(group.ended.take().map(|(_, ended)| (ended, job)));
+            }
+        }
+        usage
+    }
+}
+
+fn raise(peak: &mut Amounts, amounts: &Amounts) {
+    peak.iter_mut().zip(amounts).for_each(|(peak, amount)| *peak = (*peak).max(*amount));
+}
