@@ -8,6 +8,7 @@ import threading
 from datetime import datetime, timedelta
 from pathlib import Path
 
+import numpy as np
 import pandas as pd
 import polars as pl
 import pytest
@@ -41,6 +42,35 @@ def test_frames_go_in_with_dates_durations_and_gaps(frame):
         "gpus": [0, None, 0],
     }
     assert waits(frame(typed), policy="fcfs") == [0, 90, 130]
+
+
+@pytest.mark.parametrize("frame", [pd.DataFrame, pl.DataFrame])
+@pytest.mark.parametrize("limit", ["Timelimit", "TimelimitRaw"])
+def test_durations_keep_their_unit_in_sacct_columns(frame, limit):
+    start, hour = datetime(2026, 3, 8, 6, 30), timedelta(hours=1)
+    row = {"JobID": 1, "Submit": start, "Start": start, "Elapsed": hour / 6, "NCPUS": 1}
+    table = switchyard.jobs(frame([row | {"State": "COMPLETED", limit: hour}])).table
+    assert (table["runtime"], table["limit"]) == ([600], [3600])
+
+
+def test_durations_keep_their_unit_whatever_the_column_is_called():
+    times = np.array([0, 93_600_500_000_000], dtype="timedelta64[ns]")
+    hour = [timedelta(hours=1)] * 2
+    jobs = {"submit": times, "runtime_ms": hour, "limit_minutes": hour, "cpus": [1, 1]}
+    table = switchyard.jobs(jobs).table
+    assert table["submit"] == [0, 93_600.5]
+    assert table["runtime"] == table["limit"] == [3600, 3600]
+
+
+def test_an_index_is_a_column_and_an_infinite_limit_is_unlimited():
+    jobs = pd.DataFrame(JOBS | {"limit": [100, 50, float("inf")]}).set_index("submit")
+    table = switchyard.jobs(jobs).table
+    assert (table["submit"], table["limit"]) == ([0, 10, 20], [100, 50, 365 * 86_400])
+
+
+def test_an_arrow_table_goes_in():
+    pyarrow = pytest.importorskip("pyarrow")
+    assert waits(pyarrow.table(JOBS)) == [0, 90, 0]
 
 
 def test_paths_go_in(tmp_path):

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from ._convert import to_json
+from ._convert import settings_to_json
 from ._native import ClusterView, Job, Node, Simulation
 
 
@@ -44,7 +44,7 @@ def simulation(
         schedulers = [_scheduler(one) for one in scheduler]
     else:
         schedulers = [] if scheduler is None else [_scheduler(scheduler)]
-    return Simulation(to_json(settings), schedulers)
+    return Simulation(settings_to_json(settings), schedulers)
 
 
 def _scheduler(given: object) -> Scheduler:
