@@ -1,9 +1,9 @@
-//! Any bytes as tables of jobs.
+//! Any bytes as a table.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]
 mod rules;
 
-use switchyard_workload::Format;
-
-libfuzzer_sys::fuzz_target!(|bytes: &[u8]| rules::jobs(bytes, Format::Csv));
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    rules::table(bytes);
+});

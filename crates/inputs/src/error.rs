@@ -23,6 +23,8 @@ pub enum Error {
     Trace(#[from] ReadError),
     #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
+    #[error("{source}; most rows are malformed, so {remedy}")]
+    MostRows { source: ReadError, remedy: &'static str },
     #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
     NoObject { file: String, found: String },
     #[error(transparent)]
@@ -132,6 +134,7 @@ impl Error {
             | Error::TooLarge { .. }
             | Error::Trace(_)
             | Error::Row { .. }
+            | Error::MostRows { .. }
             | Error::Invalid { .. }
             | Error::Kubernetes(_)
             | Error::NoObject { .. }

@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::io::BufRead;
 use std::path::Path;
 
-use switchyard_workload::{Report, Workload, read_from};
+use switchyard_workload::{ReadError, ReadOptions, Report, SkipReason, Workload, read_from};
 
 use crate::options::FormatArgs;
 use crate::{Error, Session, open};
@@ -24,8 +24,27 @@ pub fn reported<T>(name: &str, (read, report): (T, impl Display), session: &mut 
 
 /// The jobs of a file that is open already, and what there is to say about them.
 pub fn read(name: &str, input: Box<dyn BufRead>, format: &FormatArgs) -> Result<(Workload, Report), Error> {
-    read_from(name, input, &format.options()).map_err(|source| match source.damaged_line() {
-        Some(_) => Error::Row { source },
-        None => source.into(),
+    let (head, input) = open::peek(Path::new(name), input)?;
+    let options = format.options();
+    read_from(name, input, &options).map_err(|source| match source {
+        _ if source.damaged_line().is_none() => source.into(),
+        _ if can_skip_damage(&head, &options) => Error::Row { source },
+        ReadError::FieldCount { .. } => Error::MostRows {
+            source,
+            remedy: "check that the header names every column, and that values with spaces or separators are quoted",
+        },
+        _ => Error::MostRows { source, remedy: "convert the whole column" },
     })
+}
+
+/// Whether a file that starts like this would keep at least half of its rows if the damaged ones were skipped.
+fn can_skip_damage(head: &[u8], options: &ReadOptions) -> bool {
+    #[cfg(not(target_family = "wasm"))]
+    let unpacked = crate::decode::gzip_head(head);
+    #[cfg(not(target_family = "wasm"))]
+    let head = unpacked.as_deref().unwrap_or(head);
+    match switchyard_workload::read("", head, &ReadOptions { skip_damaged: true, ..options.clone() }) {
+        Ok((_, report)) => 2 * report.skipped.count(SkipReason::Damaged) <= report.rows,
+        Err(error) => !matches!(error, ReadError::NoJobs { .. }),
+    }
 }

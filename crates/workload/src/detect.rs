@@ -2,8 +2,14 @@
 
 use crate::error::{ReadError, shown};
 use crate::foreign::{self, refusal};
-use crate::sheet::{Layout, Split, heading, number};
+use crate::sheet::{Layout, Split, duration, heading, number};
 use crate::{Format, ReadOptions, kind, plain_json, sacct, swf, table};
+
+const NO_HEADER: foreign::Foreign = (
+    "a table without a header",
+    "add a first line that names its columns in order, with the same separator, such as submit,runtime,procs or \
+     pid,arrival,burst",
+);
 
 /// The format of a text that begins like this.
 pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
@@ -33,7 +39,8 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
         return Err(refusal(file, kind));
     }
     // What is left lacks something. The reader that it is closest to says what.
-    if sacct::layout(head, &ReadOptions::default()).is_some() {
+    let dump = sacct::layout(head, &ReadOptions::default());
+    if dump.is_some_and(|layout| layout.header.is_empty() || sacct::resembles(&layout.names)) {
         return Ok(Format::Sacct);
     }
     match Layout::find(head, None, &table::resembles) {
@@ -70,10 +77,13 @@ fn by_header(head: &str, separator: Option<u8>) -> Option<Format> {
     let layout =
         Layout::find(head, separator, &|names| table::recognises(names) || sacct::recognises(names))?;
     let submit = layout.names.iter().position(|name| heading::key(name) == "submit");
-    let first = submit.and_then(|place| number::any(layout.values(place).next()?));
+    let first = submit.and_then(|place| layout.values(place).next());
+    let first = first.and_then(|text| number::any(text).or_else(|| duration::parse(text)));
     // Less than any date, even as a spreadsheet's serial number.
     let counts_seconds = first.is_some_and(|secs| secs < 25_000.0);
-    let is_dump = sacct::recognises(&layout.names) && !table::is_standard(&layout.names) && !counts_seconds;
+    let is_table = table::is_standard(&layout.names)
+        || sacct::is_from_other_scheduler(&layout.names) && table::recognises(&layout.names);
+    let is_dump = sacct::recognises(&layout.names) && !is_table && !counts_seconds;
     Some(if is_dump { Format::Sacct } else { Format::Csv })
 }
 
@@ -85,8 +95,15 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     if line.starts_with('<') {
         return Err(ReadError::WebPage { file: file.to_owned(), line: number, found: shown(line) });
     }
+    if is_headerless_exercise(line) {
+        return Err(refusal(file, NO_HEADER));
+    }
     if line.contains('|') {
-        return Ok(Format::Sacct);
+        let names: Vec<String> = line.split('|').map(|name| name.trim().to_owned()).collect();
+        if sacct::resembles(&names) || line.contains(|c: char| c.is_ascii_digit()) {
+            return Ok(Format::Sacct);
+        }
+        return Err(ReadError::UnknownTable { file: file.to_owned(), line: number, found: shown(line) });
     }
     let starts_with_number = line.starts_with(|c: char| c.is_ascii_digit());
     if starts_with_number && line.contains(';') {
@@ -101,13 +118,7 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     }
     if line.split([',', ';', '\t']).count() >= 3 {
         if starts_with_number {
-            return Err(refusal(
-                file,
-                (
-                    "a table without a header",
-                    "add a header line with the column names, such as submit,runtime,procs",
-                ),
-            ));
+            return Err(refusal(file, NO_HEADER));
         }
         return Err(ReadError::UnknownTable { file: file.to_owned(), line: number, found: shown(line) });
     }
@@ -123,6 +134,12 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
         });
     }
     Err(ReadError::UnknownFormat { file: file.to_owned(), line: number, found: shown(line) })
+}
+
+/// Whether the line is like `P1 0 5`: a name or a number, and a few more numbers.
+fn is_headerless_exercise(line: &str) -> bool {
+    let cells: Vec<&str> = line.split([',', ' ', '\t']).filter(|cell| !cell.is_empty()).collect();
+    (3..=4).contains(&cells.len()) && cells.iter().skip(1).all(|cell| number::is_digits(cell))
 }
 
 /// The format of a text whose columns are separated by something unusual.

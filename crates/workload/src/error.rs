@@ -103,7 +103,8 @@ pub enum ReadError {
     /// The table lacks a column that every job needs.
     #[error(
         "{file}, line {line}: no column was recognized as {meaning}; specify it with --columns \
-         {meaning}=COLUMN,...; found \"{found}\""
+         {meaning}=COLUMN,...{}; found \"{found}\"",
+        constant_hint(.meaning)
     )]
     NoMeaning {
         file: String,
@@ -266,6 +267,15 @@ impl ReadError {
             ReadError::Field { line, .. } | ReadError::FieldCount { line, .. } => Some(*line),
             _ => None,
         }
+    }
+}
+
+/// How to do without a column of this meaning, as a clause that follows other advice.
+fn constant_hint(meaning: &str) -> &'static str {
+    match meaning {
+        "procs" => ", or procs=1 if each job uses one CPU",
+        "submit" => ", or submit=0 if all jobs arrive at once",
+        _ => "",
     }
 }
 

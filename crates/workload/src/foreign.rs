@@ -2,7 +2,7 @@
 
 use crate::error::ReadError;
 use crate::sacct::values::is_job_id;
-use crate::sheet::heading::is_among;
+use crate::sheet::heading::{is_among, key};
 
 /// What a file is, and the remedy.
 pub(crate) type Foreign = (&'static str, &'static str);
@@ -12,6 +12,15 @@ const UNPACK: &str = "extract it and use the file that contains the jobs";
 const ORIGINAL: &str = "provide the jobs as text, either a CSV table or the output of sacct --parsable2";
 const SACCT: &str = "export the jobs with sacct --allusers --parsable2 --format=ALL";
 const TABLE: &str = "convert it to CSV with the columns submit, runtime (or start and end) and procs";
+
+const FROM_PBS: &str = "convert the output of qstat -fx to CSV with the columns ctime, stime, resources_used.walltime and \
+     Resource_List.ncpus";
+const FROM_LSF: &str = "export the jobs with bjobs -a -u all -o \"jobid user stat queue submit_time start_time \
+     finish_time nalloc_slot delimiter=','\"";
+const FROM_GRID_ENGINE: &str =
+    "convert the output of qacct -j to CSV with the columns qsub_time, start_time, end_time and slots";
+const FROM_CONDOR: &str = "export the jobs with condor_history -af:h ClusterId Owner QDate JobCurrentStartDate \
+     CompletionDate RequestCpus RequestGpus RequestMemory";
 
 const RECORDS: &str =
     "if it has one object per job, convert it to CSV with switchyard convert FILE -o jobs.csv";
@@ -91,8 +100,8 @@ const JSON: [(&[&str], Foreign); 15] = [
             "use the log it was created from, or a table with the columns submit, runtime and procs",
         ),
     ),
-    (&["\"pbs_version\""], ("JSON output from PBS qstat", TABLE)),
-    (&["\"COMMAND\"", "\"RECORDS\""], ("JSON output from LSF bjobs", TABLE)),
+    (&["\"pbs_version\""], ("JSON output from PBS qstat", FROM_PBS)),
+    (&["\"COMMAND\"", "\"RECORDS\""], ("JSON output from LSF bjobs", FROM_LSF)),
     (
         &["\"apiVersion\""],
         (
@@ -108,18 +117,28 @@ const JSON: [(&[&str], Foreign); 15] = [
     (&["\"licences\""], SITE),
     (&["\"qos\": ["], SITE),
 ];
-const TEXT: [(&[&str], Foreign); 16] = [
+const TEXT: [(&[&str], Foreign); 23] = [
     (&[";E;", "qtime="], PBS),
     (&[";S;", "qtime="], PBS),
     (&[";Q;", ";queue="], PBS),
-    (&["Job Id: ", "job_state = "], ("output from PBS qstat -f", TABLE)),
-    (&["Time Use", "Queue"], ("output from PBS qstat", TABLE)),
+    (&["Job Id: ", "job_state = "], ("output from PBS qstat -f", FROM_PBS)),
+    (&["Time Use", "Queue"], ("output from PBS qstat", FROM_PBS)),
+    (&["Req'd", "SessID"], ("output from PBS qstat", FROM_PBS)),
+    (
+        &["Job ID ", " NCPUs ", " Elap"],
+        ("a qhist listing without submit times", "export the jobs with qhist --csv"),
+    ),
     (&["\"JOB_FINISH"], ("an LSF accounting log (lsb.acct)", TABLE)),
     (&["\"JOB_NEW\""], ("an LSF event log (lsb.events)", TABLE)),
-    (&["Job <", "User <"], ("output from LSF bacct or bhist", TABLE)),
-    (&["FROM_HOST", "EXEC_HOST"], ("output from LSF bjobs", TABLE)),
-    (&["\nqname ", "\njobnumber "], GRID_ENGINE),
-    (&["ClusterId = ", "QDate = "], ("an HTCondor history file", TABLE)),
+    (&["Job <", "User <"], ("output from LSF bacct or bhist", FROM_LSF)),
+    (&["JOBID", "PSUSP", "UNKWN"], ("output from LSF bhist", FROM_LSF)),
+    (&["FROM_HOST", "EXEC_HOST"], ("output from LSF bjobs", FROM_LSF)),
+    (&["qname ", "\njobnumber "], ("output from Grid Engine (SGE) qacct -j", FROM_GRID_ENGINE)),
+    (&["job-ID", "submit/start at"], ("output from Grid Engine (SGE) qstat", FROM_GRID_ENGINE)),
+    (&["WALLCLOCK ", " UTIME ", " IOW"], ("a summary from Grid Engine (SGE) qacct", FROM_GRID_ENGINE)),
+    (&["ClusterId = ", "QDate = "], ("an HTCondor history file", FROM_CONDOR)),
+    (&["OWNER ", " SUBMITTED ", " RUN_TIME "], ("output from HTCondor without job sizes", FROM_CONDOR)),
+    (&["OWNER ", " BATCH_NAME "], ("output from HTCondor condor_q", FROM_CONDOR)),
     (&["JobId=", "JobState=", "ProcCnt="], ("a Slurm job completion log (jobcomp)", SACCT)),
     (&["] ", "_slurm_rpc_"], ("a slurmctld log", SACCT)),
     (&["#SBATCH"], ("a batch script", SACCT)),
@@ -182,7 +201,8 @@ pub(crate) fn text(head: &str) -> Option<Foreign> {
             "completed failed timeout cancelled cancelled+ running pending node_fail out_of_me+ preempted",
         )
     };
-    by_marks(head, &TEXT).or(if first.contains('|') {
+    let has_row = |name| head.lines().take(20).any(|line| key(line).starts_with(name));
+    by_marks(head, &TEXT).or(if first.contains('|') && !has_row("burst") {
         None
     } else if words().any(is_job_id) && words().any(is_state) {
         Some((
@@ -191,6 +211,8 @@ pub(crate) fn text(head: &str) -> Option<Foreign> {
         ))
     } else if first.matches(':').count() >= 42 {
         Some(GRID_ENGINE)
+    } else if has_row("arrival") && has_row("burst") {
+        Some(("a table with one column for each process", "transpose it, so that each process has a row"))
     } else if first.starts_with("<?xml") && !head.contains("<html") {
         Some(("XML", TABLE))
     } else {

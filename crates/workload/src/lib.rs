@@ -242,7 +242,11 @@ fn why_none(report: &Report) -> String {
     let reasons: Vec<_> = report
         .skipped
         .iter()
-        .map(|(reason, entry)| format!("skipped {} ({})", report::rows(entry.count), reason.sentence()))
+        .map(|(reason, entry)| {
+            let example = entry.example.as_ref().filter(|_| reason == SkipReason::Damaged);
+            let cause = example.map_or_else(String::new, |error| format!(", as in {error}"));
+            format!("skipped {} ({}{cause})", report::rows(entry.count), reason.sentence())
+        })
         .collect();
     if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
 }

@@ -10,6 +10,8 @@ use crate::workload::Workload;
 const DAY: f64 = 86_400.0;
 /// Also the time limit that stands for `UNLIMITED`.
 const YEAR: f64 = 365.0 * DAY;
+/// A common maximum time limit, in hours.
+const WEEK_HOURS: f64 = 168.0;
 /// The longest public traces cover about ten years.
 const SPAN_MAX: f64 = 25.0 * YEAR;
 /// 8 TiB. Few nodes have more, but any request of over 8 GiB does if its KiB are taken for MiB.
@@ -42,10 +44,6 @@ pub(crate) fn check(workload: &Workload, report: &mut Report) {
         let are_thousands = all.iter().all(|job| is_whole(runtime(job) / 1000.0));
         let least = if are_thousands && all.len() > 1 { 1 } else { most.max(3) };
         warn(least, &|_, job| runtime(job) > 14.0 * DAY, "ran for over two weeks", "runtime_ms");
-        let spans_hours = all.last().is_some_and(|job| job.spec.submit.as_secs_f64() > 7200.0);
-        let is_tiny =
-            |_, job: &Job| longest < 32.0 && runtime(job) > 0.0 && (runtime(job) < 1.0 || spans_hours);
-        warn(most, &is_tiny, "ran for only seconds or less", "runtime_h or runtime_days");
     }
     let has_huge_limit = |index, job: &Job| {
         let limit = job.spec.limit.as_secs_f64();
@@ -63,4 +61,28 @@ pub(crate) fn check(workload: &Workload, report: &mut Report) {
     let has_huge_memory = |_, job: &Job| job.spec.shape.parts().1.memory_mib > MEMORY_MAX_MIB;
     warn(most, &has_huge_memory, "requested over 8 TiB of memory per node or task", "mem_kb or mem_bytes");
     report.notes.append(&mut warnings);
+}
+
+/// Warns about a table whose runtimes look like hours or days. `has_dates` means that it records real jobs.
+pub(crate) fn check_short_runtimes(workload: &Workload, has_dates: bool, report: &mut Report) {
+    let all = &workload.jobs;
+    let runtime = |job: &Job| Oracle::new().runtime(&job.truth).as_secs_f64();
+    let longest = all.iter().map(runtime).fold(0.0, f64::max);
+    let is_long_trace = has_dates || all.last().is_some_and(|job| job.spec.submit.as_secs_f64() > 7200.0);
+    // Schedulers record whole seconds, so 36.5 is more likely hours.
+    let has_fractions = has_dates && all.iter().any(|job| !is_whole(runtime(job)));
+    if longest >= if has_fractions { WEEK_HOURS } else { 32.0 } {
+        return;
+    }
+    let mut short = all.iter().filter(|job| runtime(job) > 0.0 && (runtime(job) < 1.0 || is_long_trace));
+    let Some(first) = short.next() else { return };
+    let count = 1 + short.count();
+    if count > all.len() / 2 {
+        report.notes.push(format!(
+            "Warning: {} ran for only seconds or less (first: job {}). If the column has another unit, add it to the \
+             name, as in runtime_h or runtime_days.",
+            jobs(count as u64),
+            first.spec.id
+        ));
+    }
 }

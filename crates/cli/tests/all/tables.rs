@@ -96,6 +96,35 @@ fn round_durations_from_pandas_are_days() {
 }
 
 #[test]
+fn whole_days_from_pandas_are_days() {
+    let said = convert(&fixture("whole-days.xlsx"));
+    assert!(
+        said.out.contains("\n1,0,600,172800,") && said.out.contains("\n2,5,7200,5184000,"),
+        "{}",
+        said.out
+    );
+}
+
+#[test]
+fn a_textbooks_table_replays_on_one_cpu() {
+    let jobs = file("tables_textbook.csv", "pid,arrive,burst,priority\n1,0,6,2\n2,1,4,1\n3,2,8,3\n4,3,2,4\n");
+    let said = switchyard(&["replay", &jobs, "--policy", "fcfs"]);
+    assert!(said.out.contains("mean wait             7.0 s"), "{}{}", said.out, said.err);
+}
+
+#[test]
+fn skipping_is_only_suggested_if_it_leaves_jobs() {
+    let convert = |rows: &str| {
+        convert_bytes("tables_advice.csv", format!("submit,runtime,cpus\n{rows}").as_bytes()).err
+    };
+    assert!(convert("soon,60,1\n5,60,1\n").contains("--skip-damaged"));
+    for rows in ["soon,60,1\nlater,60,1\n", "0,60,1,x\n5,60,1,y\n"] {
+        let said = convert(rows);
+        assert!(said.contains("most rows are malformed") && !said.contains("--skip-damaged"), "{said}");
+    }
+}
+
+#[test]
 fn damaged_files_are_errors() {
     for name in ["pandas-snappy.parquet", "polars.parquet", "polars.xlsx", "pandas.json", "pandas.csv.zst"] {
         let (mut bytes, copy) = (std::fs::read(fixture(name)).unwrap(), format!("tables_damaged_{name}"));

@@ -17,6 +17,8 @@ use std::path::Path;
 
 use crate::{Error, Session, open};
 
+pub(crate) use unpack::gzip_head;
+
 type Input = Box<dyn BufRead>;
 
 /// Why a table can't be converted, as the rest of a sentence that starts with the file's name.

@@ -22,7 +22,7 @@ pub(super) fn is_zstd(head: &[u8]) -> bool {
 }
 
 /// The start of what a gzip file contains, or `None` for any other file.
-pub(super) fn gzip_head(head: &[u8]) -> Option<Vec<u8>> {
+pub(crate) fn gzip_head(head: &[u8]) -> Option<Vec<u8>> {
     head.starts_with(b"\x1f\x8b").then(|| super::head_of(MultiGzDecoder::new(head)))
 }
 

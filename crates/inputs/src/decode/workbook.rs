@@ -1,6 +1,6 @@
 //! Converts the sheet with the jobs in an Excel workbook (xlsx) to CSV.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_workload::{FileKind, Format, ReadOptions, kind_of, read};
 
@@ -184,7 +184,7 @@ impl Book {
     }
 
     /// The sheet with each row on the line that has its number, and whether it has durations from pandas. Those are
-    /// fractions of days in a format for whole numbers, and are converted only if `whole_is_days` is set.
+    /// converted only if `whole_is_days` is set.
     fn sheet(
         &self,
         package: &mut Package<'_>,
@@ -193,7 +193,7 @@ impl Book {
         whole_is_days: bool,
     ) -> Result<(String, bool), Problem> {
         let (mut grid, mut cell, mut next_column) = (Grid::new(budget), Cell::default(), 0);
-        let (mut has_fractions, mut can_be_days) = (false, self.is_from_python);
+        let mut timedeltas = Timedeltas::default();
         package.walk(member, &mut |step| {
             match step {
                 Step::Open("row", tag) => {
@@ -221,21 +221,20 @@ impl Book {
                 }
                 Step::Close("f", _) => cell.has_formula = true,
                 Step::Close("v", value) => {
-                    if cell.style == Style::Whole && matches!(&*cell.kind, "" | "n") {
-                        has_fractions |= value.contains('.');
-                        can_be_days &= value.parse().is_ok_and(|days: f64| days <= TIMEDELTA_DAYS_MAX);
-                    }
                     cell.value.text.push_str(value);
                 }
                 Step::Close("c", _) => match self.text(&cell)? {
                     text if text.is_empty() => {}
-                    text => grid.push_at(cell.column, &text)?,
+                    text => {
+                        grid.push_at(cell.column, &text)?;
+                        timedeltas.learn(&cell, text);
+                    }
                 },
                 other => cell.value.take_in(&other),
             }
             Ok(())
         })?;
-        Ok((grid.into_csv(), has_fractions && can_be_days))
+        Ok((grid.into_csv(), self.is_from_python && timedeltas.are_present()))
     }
 
     fn text(&self, cell: &Cell) -> Result<String, Problem> {
@@ -273,6 +272,45 @@ struct Cell {
     style: Style,
     has_formula: bool,
     value: RichText,
+}
+
+/// Evidence that the cells with [`Style::Whole`] are durations from pandas, which writes them as days.
+#[derive(Default)]
+struct Timedeltas {
+    /// The last text above each column's numbers.
+    headers: BTreeMap<usize, String>,
+    columns: BTreeSet<usize>,
+    has_fractions: bool,
+    has_too_many_days: bool,
+    /// pandas gives other numbers no format.
+    has_plain_numbers: bool,
+}
+
+impl Timedeltas {
+    fn learn(&mut self, cell: &Cell, text: String) {
+        match (matches!(&*cell.kind, "" | "n"), cell.style) {
+            (false, _) if !self.columns.contains(&cell.column) => _ = self.headers.insert(cell.column, text),
+            (true, Style::Whole) => {
+                self.columns.insert(cell.column);
+                self.has_fractions |= text.contains('.');
+                self.has_too_many_days |= !text.parse().is_ok_and(|days: f64| days <= TIMEDELTA_DAYS_MAX);
+            }
+            (true, Style::Number) => self.has_plain_numbers = true,
+            _ => {}
+        }
+    }
+
+    /// Whole days look like any other number, so their columns must be named like durations without a unit.
+    fn are_present(&self) -> bool {
+        let is_duration = |column| {
+            let name = self.headers.get(column).map(|name| name.to_lowercase()).unwrap_or_default();
+            let endings = ["time", "limit", "duration", "elapsed", "wait", "timelimitraw", "elapsedraw"];
+            endings.iter().any(|ending| name.ends_with(ending))
+        };
+        let are_whole_days =
+            self.has_plain_numbers && !self.columns.is_empty() && self.columns.iter().all(is_duration);
+        !self.has_too_many_days && (self.has_fractions || are_whole_days)
+    }
 }
 
 /// Text that may be split into runs, without its phonetic reading.

@@ -371,6 +371,20 @@ pub(crate) fn recognises(names: &[String]) -> bool {
             || !has("runtime duration gpus ngpus numgpus procs cores limit walltime status queue"))
 }
 
+/// Whether a header has names that PBS, LSF or Grid Engine use, and none that only Slurm does.
+pub(crate) fn is_from_other_scheduler(names: &[String]) -> bool {
+    let has = |wanted| names.iter().any(|name| is_among(&key(name), wanted));
+    has("queue qname ngpus walltime slots stat qtime ctime")
+        && !has("partition alloctres reqtres alloccpus timelimit jobidraw")
+}
+
+/// Whether sacct could have printed this header, so that the advice to export it again makes sense.
+pub(crate) fn resembles(names: &[String]) -> bool {
+    names.iter().any(|name| is_among(&key(name), "jobid jobidraw jobname elapsed alloccpus alloctres maxrss"))
+        && !names.iter().any(|name| name.contains([' ', '_']))
+        && !is_from_other_scheduler(names)
+}
+
 fn names_a_job(name: &str) -> bool {
     is_among(&key(name), "jobid jobidraw")
 }

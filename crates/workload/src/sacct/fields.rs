@@ -8,6 +8,12 @@ use super::row::{Fault, Remarks, has_gpu};
 use super::values::{self, Memory, Per, Tres};
 use crate::limits::LEAST_LIMIT;
 use crate::report::ChangeKind;
+use crate::sheet::duration;
+
+/// A duration in a column of raw numbers, as a DataFrame may have it.
+fn with_own_unit(text: &str) -> Option<SimDuration> {
+    SimDuration::from_secs_f64(duration::unambiguous(text)?)
+}
 
 pub(super) struct Fields<'f, 'r> {
     pub(super) fields: &'f [&'r str],
@@ -52,8 +58,11 @@ impl<'r> Fields<'_, 'r> {
     }
 
     pub(super) fn runtime(&self) -> Result<Option<SimDuration>, Fault> {
-        if let Some(secs) = self.count(Column::ElapsedRaw)? {
-            return Ok(Some(SimDuration::from_secs(secs)));
+        let raw = self.read(Column::ElapsedRaw, "a whole number below 2^32", |text| {
+            values::count(text).map(SimDuration::from_secs).or_else(|| with_own_unit(text))
+        })?;
+        if raw.is_some() {
+            return Ok(raw);
         }
         if matches!(self.text(Column::Elapsed), Some("INVALID" | "Unknown")) {
             return Ok(None);
@@ -103,8 +112,10 @@ impl<'r> Fields<'_, 'r> {
             let expected = "a duration like 1-02:03:04, UNLIMITED or Partition_Limit";
             self.read(column, expected, |text| values::duration(text, false))?
         } else {
-            let minutes = self.read(column, "a number of minutes", |text| text.parse::<u64>().ok())?;
-            minutes.map(|minutes| SimDuration::from_secs(60).saturating_mul(minutes))
+            self.read(column, "a number of minutes", |text| match text.parse() {
+                Ok(minutes) => Some(SimDuration::from_secs(60).saturating_mul(minutes)),
+                Err(_) => with_own_unit(text),
+            })?
         };
         Ok(limit.unwrap_or(runtime).max(LEAST_LIMIT))
     }

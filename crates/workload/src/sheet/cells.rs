@@ -137,7 +137,7 @@ impl Cells {
                 rest = behind.trim_start();
                 continue;
             }
-            let mut end = end_of(rest);
+            let mut end = month_day_and_time(rest).unwrap_or_else(|| end_of(rest));
             while let Some(next) = rest[end..].strip_prefix(' ').map(|next| &next[..end_of(next)])
                 && goes_on(&rest[..end], next)
             {
@@ -166,12 +166,31 @@ fn is_text_formula(cell: &str) -> bool {
     cell.starts_with("=\"") && cell.ends_with('"') && cell.matches('"').count() == 2
 }
 
+/// The length of the `Mar  9 08:00` that the text starts with, if it does.
+fn month_day_and_time(text: &str) -> Option<usize> {
+    let mut words = text.split_whitespace();
+    let (month, day, time) = (words.next()?, words.next()?, words.next()?);
+    let is_date = month.starts_with(char::is_uppercase)
+        && day.len() <= 2
+        && time.contains(':')
+        && super::date::is_month(month)
+        && super::number::is_digits(day);
+    is_date.then(|| Some(text.find(time)? + time.len()))?
+}
+
 /// Whether `next` is the time of a date, the unit of a name, or part of a phrase of sacct.
 fn goes_on(cell: &str, next: &str) -> bool {
-    let is_day = || !cell.contains(':') && super::date::parse(cell).is_some();
+    let is_day = || {
+        let is_short = || cell.len() <= 5 && cell.contains('/');
+        !cell.contains(':')
+            && (super::date::parse(cell).is_some()
+                || is_short() && super::date::without_year(&format!("{cell} {next}")).is_some())
+    };
     next.contains(':') && is_day()
         || matches!((cell, next), ("CANCELLED", "by") | ("CANCELLED by", _) | ("None", "assigned"))
         || matches!(next, "AM" | "PM") && cell.ends_with(|c: char| c.is_ascii_digit()) && cell.contains(':')
+        || matches!(next, "E" | "L" | "X") && cell.contains(':') && cell.starts_with(char::is_uppercase)
+        || next == "second(s)"
         || next.starts_with('(') && super::heading::is_unit(next)
 }
 

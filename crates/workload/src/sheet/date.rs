@@ -2,6 +2,7 @@
 
 use super::heading::is_among;
 use super::number::is_digits;
+use super::year::LEAP_YEAR;
 use crate::sacct::values::stamp;
 
 const MONTHS: [&str; 12] = [
@@ -40,7 +41,29 @@ pub(crate) struct Date {
 
 /// `2026/01/05 8:00`, `5 Jan 2026`, `1/5/26 8:00:00 PM`, `Mon Jan 5 08:00:00 UTC 2026`.
 pub(crate) fn parse(text: &str) -> Option<Date> {
+    parse_in(text, "")
+}
+
+/// `Mar  9 08:00`, `3/9 08:00` or `03/09-08:00:00`, as a date in [`LEAP_YEAR`].
+pub(super) fn without_year(text: &str) -> Option<Date> {
+    let (day, _) = text.split_once(':')?;
+    let mut date = parse_in(text, &LEAP_YEAR.to_string())?;
+    // LSF's `03/09-08:00` and the short ISO form `03-09T08:00` have the month first in every country.
+    if day.trim_end_matches(|c: char| c.is_ascii_digit()).ends_with(['-', 'T']) {
+        date.readings = [date.readings[1].or(date.readings[0]); 2];
+    }
+    Some(date)
+}
+
+pub(super) fn is_month(word: &str) -> bool {
+    MONTHS.iter().any(|names| is_among(word, names))
+}
+
+/// `added_year` is empty, or the year of a text that must have none.
+fn parse_in(text: &str, added_year: &str) -> Option<Date> {
     let text = text.trim_start_matches('\'');
+    // LSF marks a finish time as estimated, limited or exact.
+    let text = [" E", " L", " X"].iter().find_map(|mark| text.strip_suffix(mark)).unwrap_or(text);
     let (day, time) = match text.find(':') {
         Some(colon) => text.split_at(text[..colon].trim_end_matches(|c: char| c.is_ascii_digit()).len()),
         None => (text, "0:00"),
@@ -50,7 +73,7 @@ pub(crate) fn parse(text: &str) -> Option<Date> {
     let (time, ahead) = without_zone(time)?;
     let secs = time_of_day(time)? - ahead;
     let day = day.trim_end_matches(['T', '_']);
-    let words = day.split(|c: char| c.is_whitespace() || "/-.,年月日".contains(c)).chain([year]);
+    let words = day.split(|c: char| c.is_whitespace() || "/-.,年月日".contains(c)).chain([year, added_year]);
     let mut words = words.filter(|word| !word.is_empty() && (is_digits(word) || !is_among(word, FILLERS)));
     let (Some(first), Some(second), Some(third), None) =
         (words.next(), words.next(), words.next(), words.next())

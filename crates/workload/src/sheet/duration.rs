@@ -30,9 +30,15 @@ pub(crate) fn has_two_parts(text: &str) -> bool {
 /// The seconds of anything but a bare number.
 pub(crate) fn parse(text: &str) -> Option<f64> {
     with_colons(text)
+        .or_else(|| with_plus(text))
         .or_else(|| date::time_of_day(text))
         .or_else(|| with_first_day(text))
         .or_else(|| with_units(text))
+}
+
+/// Like [`parse`], but not `1:30`, which may be hours or minutes.
+pub(crate) fn unambiguous(text: &str) -> Option<f64> {
+    parse(text).filter(|_| !has_two_parts(text))
 }
 
 fn with_colons(text: &str) -> Option<f64> {
@@ -44,6 +50,12 @@ fn with_colons(text: &str) -> Option<f64> {
     Some(values::duration(whole, false)?.as_secs_f64() + fraction)
 }
 
+/// HTCondor's `1+02:03:04`.
+fn with_plus(text: &str) -> Option<f64> {
+    let (days, time) = text.split_once('+')?;
+    with_colons(&format!("{days}-{time}"))
+}
+
 /// A time of day on the day from which a spreadsheet counts.
 fn with_first_day(text: &str) -> Option<f64> {
     let (day, time) = text.split_once([' ', 'T'])?;
@@ -52,10 +64,10 @@ fn with_first_day(text: &str) -> Option<f64> {
     date::time_of_day(time).filter(|_| is_among(day, first))
 }
 
-/// `90 min`, `1h 30m`, `1,5 h`, `PT1H30M`.
+/// `90 min`, `1h 30m`, `1,5 h`, `PT1H30M`, `3600 second(s)`.
 fn with_units(text: &str) -> Option<f64> {
     let is_iso = text.starts_with('P');
-    let text = text.trim_start_matches("PT").replace("DT", "D");
+    let text = text.trim_start_matches("PT").replace("DT", "D").replace("(s)", "");
     let mut rest = text.strip_prefix('P').filter(|days| days.contains('D')).unwrap_or(&text);
     let mut secs = None;
     while !rest.is_empty() {

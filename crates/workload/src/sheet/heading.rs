@@ -76,7 +76,7 @@ fn with_suffix(name: &str) -> (String, Unit) {
 
 fn unit(text: &str) -> Unit {
     let word = key(text.trim_start_matches("in "));
-    let plain = "utc gmt local iso iso8601 unix epoch date time datetime timestamp count number";
+    let plain = "utc gmt local iso iso8601 unix epoch date time datetime timestamp count number at bt";
     match word.as_str() {
         "hhmm" | "hmm" => Unit::HoursMinutes,
         _ if word.starts_with("ddmmy") => Unit::Dates(Order::DayFirst),

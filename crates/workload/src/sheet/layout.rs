@@ -63,6 +63,9 @@ impl Layout {
             {
                 let Some((names, height)) = header(&lines, at, &split, wanted) else { continue };
                 let layout = Layout::new(head, at, height, split, names);
+                if separator.is_none() && layout.is_aligned_with_tabs() {
+                    continue;
+                }
                 let fits = |row: &Cells| 2 * row.len() > layout.names.len();
                 let is_comment = line.starts_with('#') && layout.sample.first().is_some_and(has_no_digits);
                 if layout.sample.iter().any(fits) && !is_comment {
@@ -88,6 +91,18 @@ impl Layout {
             titles: head.lines().take(at).map(heading::key).filter(|key| !key.is_empty()).collect(),
             split,
         }
+    }
+
+    /// Whether runs of tabs only line the columns up, and don't enclose empty cells.
+    fn is_aligned_with_tabs(&self) -> bool {
+        let named = self.names.iter().filter(|name| !name.is_empty()).count();
+        let is_shifted = |row: &Cells| {
+            self.names.iter().enumerate().any(|(at, name)| name.is_empty() != row.get(at).is_empty())
+        };
+        self.split == Split::At(b'\t')
+            && !self.name(0).is_empty()
+            && self.sample.iter().all(|row| row.filled().count() == named)
+            && self.sample.iter().any(is_shifted)
     }
 
     pub(crate) fn name(&self, column: usize) -> &str {
@@ -121,6 +136,12 @@ impl Layout {
     /// Whether a line like `dates=day-first` stands above the header.
     pub(super) fn declares(&self, setting: &str) -> bool {
         self.titles.contains(&heading::key(setting))
+    }
+
+    /// The year of a line like `year=2026` above the header.
+    pub(super) fn declared_year(&self) -> Option<u32> {
+        let year = |title: &String| title.strip_prefix("year")?.parse().ok();
+        self.titles.iter().filter_map(year).find(|year| (1970..9999).contains(year))
     }
 
     pub(crate) fn note(&self) -> Option<String> {
@@ -180,12 +201,40 @@ fn header(
             return Some((names, height + 1));
         }
     }
+    let first_row = || lines.iter().skip(at + height).find(|line| line.contains(char::is_alphanumeric));
+    if *split == Split::Blanks
+        && let Some(names) = first_row().and_then(|row| phrases(first, upper.len(), split.cells(row).len()))
+    {
+        return wanted(&names).then_some((names, height));
+    }
     let mut names = Some(owned(&upper)).filter(|names| wanted(names))?;
     let groups = split.cells(at.checked_sub(1).map_or("", line));
     if groups.len() == names.len() && groups.iter().skip(1).any(|group| !group.is_empty()) {
         inherit_units(&mut names, &groups);
     }
     Some((names, height))
+}
+
+/// The names in a header like `Process  Arrival Time  Burst Time`, which has more words than its rows have cells.
+fn phrases(line: &str, words: usize, cells: usize) -> Option<Vec<String>> {
+    if words <= cells || cells < 2 {
+        return None;
+    }
+    let apart =
+        line.split("  ").flat_map(|part| part.split('\t')).map(str::trim).filter(|name| !name.is_empty());
+    let mut joined: Vec<String> = Vec::new();
+    for word in Split::Blanks.cells(line).iter() {
+        let key = heading::parse(word).0;
+        match joined.last_mut() {
+            Some(name)
+                if heading::is_among(&key, "time id no") || key == "burst" && heading::key(name) == "cpu" =>
+            {
+                name.extend([" ", word]);
+            }
+            _ => joined.push(word.to_owned()),
+        }
+    }
+    [apart.map(str::to_owned).collect(), joined].into_iter().find(|names| names.len() == cells)
 }
 
 /// A cell like `Times (min)` above several names gives them its unit.

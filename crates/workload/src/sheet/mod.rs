@@ -14,6 +14,7 @@ mod notes;
 pub(crate) mod number;
 mod rejoin;
 mod rows;
+mod year;
 
 use std::collections::VecDeque;
 
@@ -61,7 +62,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
             notes: Notes::default(),
         };
         while sheet.ahead.len() < SAMPLE_ROWS && sheet.look_ahead(Cells::default())? {}
-        while sheet.notation.may_be_serial() && sheet.look_ahead(Cells::default())? {}
+        while sheet.notation.needs_all_rows() && sheet.look_ahead(Cells::default())? {}
         let sample = sheet.ahead.iter().take(SAMPLE_ROWS).filter(|row| row.len() == roles.len());
         sheet.notation.find_units(&sample.collect::<Vec<_>>());
         Ok(sheet)
@@ -126,6 +127,11 @@ impl<'s, 'a> Sheet<'s, 'a> {
     /// Whether moments were days of the calendar.
     pub(crate) fn has_dates(&self) -> bool {
         self.notation.has_dates()
+    }
+
+    /// Whether the dates have no year, so that only the times between them are known.
+    pub(crate) fn lacks_year(&self) -> bool {
+        self.notation.lacks_year()
     }
 
     /// Tells what was passed over and how values were read.

@@ -30,7 +30,7 @@ pub(super) fn is_plain_fraction(text: &str) -> bool {
 /// How programs and people write that there is no value.
 pub(crate) fn is_missing(text: &str) -> bool {
     !text.starts_with(|c: char| c.is_ascii_digit())
-        && is_among(text, "na n/a #n/a <na> nan nat null none unknown \\n - -- – —")
+        && is_among(text, "na n/a #n/a <na> nan nat null none unknown undefined \\n -/- - -- – —")
 }
 
 fn reading(text: &str, mark: char) -> Option<f64> {

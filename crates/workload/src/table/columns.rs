@@ -3,12 +3,17 @@
 use switchyard_model::{Profile, ProfileError};
 
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
-use super::values;
+use super::scope::{AMOUNTS, Scope};
+use super::textbook::Textbook;
+use super::{pbs, values};
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
 use crate::sheet::{Dialect, Layout, Role, number};
 
 const SIMULATOR: &str = "submit=dt id=job_id runtime=wall_time limit_minutes=wall_limit tasks=n_tasks user=user account=account partition=partition";
+
+/// `bjobs -o` prints this limit in minutes.
+const LSF: &str = "limit_minutes=RUNTIMELIMIT";
 
 /// The MIT Supercloud data set is Slurm's job table with a `job_type`. Its `tres-mapping.txt` lists two GPU models.
 const SUPERCLOUD: &str = "id_job time_submit kill_requid nodelist tres_alloc job_type";
@@ -16,22 +21,15 @@ const SUPERCLOUD_GPUS: [u64; 2] = [1001, 1002];
 /// Among the named columns, `gpu_tres=1001+1002` says which TRES IDs are GPUs.
 pub(super) const GPU_TRES: &str = "gpu_tres";
 
-/// What an amount is meant for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scope {
-    /// Each node; each task where there are no nodes; else the job.
-    Part,
-    Task,
-    Job,
-}
-
 /// The columns of a table.
 #[derive(Clone, Debug)]
 pub(super) struct Columns<'l> {
-    layout: &'l Layout,
+    pub(super) layout: &'l Layout,
     places: [Option<usize>; MEANINGS.len()],
     /// Meanings whose column the user has named.
     named: Vec<Meaning>,
+    /// Values that all jobs have, for meanings without a column.
+    constants: Vec<(Meaning, String)>,
     /// Columns with a usual name that don't count, as `MEANING=COLUMN`.
     passed_over: Vec<String>,
     /// Those among them that are a start and an end.
@@ -44,14 +42,22 @@ pub(super) struct Columns<'l> {
     pub(super) scopes: [Scope; 3],
     /// The job table of Slurm's database: limits are minutes, and states are numbers.
     pub(super) is_slurm_database: bool,
+    /// Whether it is a [`Textbook`]'s table.
+    pub(super) is_textbook: bool,
 }
-
-const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
 
 /// The meaning and the column of `MEANING=COLUMN`.
 pub(super) fn pair(item: &str) -> (&str, &str) {
     let (meaning, column) = item.split_once('=').unwrap_or((item, item));
     (meaning.trim(), column.trim())
+}
+
+/// The meaning and the value of `procs=1` or `submit=0`, which apply to every job.
+pub(super) fn constant(item: &str) -> Option<(Meaning, &str)> {
+    let (name, value) = pair(item);
+    let meaning = Meaning::all().find(|meaning| meaning.name().eq_ignore_ascii_case(name))?;
+    let can_be_constant = meaning == Meaning::Submit || meaning.role() == Role::Count;
+    (can_be_constant && !value.is_empty() && number::is_digits(value)).then_some((meaning, value))
 }
 
 /// Whether the text is a profile, or a misspelled one that deserves an error.
@@ -71,6 +77,8 @@ impl<'l> Columns<'l> {
             layout,
             places: [None; MEANINGS.len()],
             named: Vec::new(),
+            constants: Vec::new(),
+            is_textbook: false,
             passed_over: Vec::new(),
             unused_times: [None; 2],
             gpu_ids: if has_all(&layout.names, SUPERCLOUD) { SUPERCLOUD_GPUS.into() } else { Vec::new() },
@@ -86,6 +94,11 @@ impl<'l> Columns<'l> {
                 let ids: Option<_> = ids.split('+').filter(|id| !id.is_empty()).map(values::count).collect();
                 columns.gpu_ids =
                     ids.ok_or_else(|| refused("expected TRES IDs, as in gpu_tres=1001+1002".to_owned()))?;
+                continue;
+            }
+            if let Some((meaning, value)) = constant(item).filter(|_| columns.look_up(item).is_err()) {
+                columns.constants.push((meaning, value.to_owned()));
+                columns.named.push(meaning);
                 continue;
             }
             let (meaning, place) = columns.look_up(item).map_err(refused)?;
@@ -131,9 +144,47 @@ impl<'l> Columns<'l> {
         if self.is_slurm_database {
             self.take_known("limit_minutes=timelimit");
         }
+        self.take_known(LSF);
+        if has_all(&self.layout.names, "ClusterId QDate") {
+            self.take_known("id=ClusterId");
+        }
+        let textbook = Textbook::of(&self.layout.names).filter(|_| !names::is_complete(&self.layout.names));
+        if let Some(textbook) = textbook {
+            self.take_textbook(textbook);
+        }
+        self.find_by_name();
+        if self.is_textbook {
+            if !self.has(Meaning::Submit) {
+                self.constants.push((Meaning::Submit, "0".to_owned()));
+            }
+            if !Meaning::all().any(|meaning| meaning.is_size() && self.has(meaning)) {
+                self.constants.push((Meaning::Procs, "1".to_owned()));
+            }
+        }
+    }
+
+    fn take_textbook(&mut self, Textbook { id, arrival, burst }: Textbook) {
+        self.is_textbook = true;
+        for (meaning, place) in
+            [(Meaning::Id, id), (Meaning::Submit, arrival), (Meaning::Runtime, Some(burst))]
+        {
+            if place.is_some_and(|place| self.is_open(meaning, place)) {
+                self.places[meaning as usize] = place;
+            }
+        }
+    }
+
+    fn find_by_name(&mut self) {
         let mut found = Vec::new();
         for (place, name) in self.layout.names.iter().enumerate() {
-            let Some((meaning, fit)) = meaning_of(name) else { continue };
+            let Some((mut meaning, fit)) = meaning_of(name) else { continue };
+            // In an exercise, these are the solution for some other scheduler.
+            if self.is_textbook && matches!(meaning, Meaning::Start | Meaning::End | Meaning::Wait) {
+                continue;
+            }
+            if meaning == Meaning::Nodes && self.layout.values(place).any(pbs::is_request) {
+                meaning = Meaning::Tres;
+            }
             let is_implausible = !self.is_plausible(meaning, place);
             if is_implausible && matches!(meaning, Meaning::Profile | Meaning::Segment | Meaning::Switches) {
                 // Batsim's results, among others, have columns of these names that mean something else.
@@ -187,6 +238,13 @@ impl<'l> Columns<'l> {
             && numbers.reduce(f64::min).is_some_and(|least| least >= 1000.0)
     }
 
+    /// Whether it is a bare `cpu` with numbers that are large for a count, as in Grid Engine's accounting.
+    fn may_be_cpu_time(&self, place: usize) -> bool {
+        heading::key(self.layout.name(place)) == "cpu"
+            && !self.is_named(Meaning::Procs)
+            && self.layout.values(place).filter_map(number::any).any(|number| number > 1024.0)
+    }
+
     fn take_known(&mut self, pairs: &str) {
         for item in pairs.split(' ') {
             if let Ok((meaning, Some(place))) = self.look_up(item)
@@ -215,13 +273,23 @@ impl<'l> Columns<'l> {
     fn is_plausible(&self, meaning: Meaning, place: usize) -> bool {
         let (key, unit) = heading::parse(self.layout.name(place));
         let fits = |text: &str| match meaning {
-            Meaning::MemoryMib => unit != Unit::None || number::memory(text).is_some(),
+            // HTCondor's `RequestMemory` is in MiB.
+            Meaning::MemoryMib => {
+                unit != Unit::None || key == "requestmemory" || number::memory(text).is_some()
+            }
             Meaning::Partition => key != "queue" || number::any(text).is_none(),
             Meaning::Profile => resembles_profile(text),
             Meaning::Segment => values::count(text).is_some(),
             Meaning::Switches => values::switches(text).is_some(),
             Meaning::Gpus if text.starts_with("gpu:") => true,
-            Meaning::Start | Meaning::End => text.len() > 1 || key.len() <= 5 || key.contains("time"),
+            Meaning::Tres => key.contains("tres") || pbs::is_request(text) || text.contains("cpu="),
+            // PBS's `stime` is a start, but elsewhere it is the system CPU time.
+            Meaning::Start if key == "stime" => number::any(text).is_none_or(|secs| secs > 1e8),
+            Meaning::Start | Meaning::End => {
+                key.contains("time")
+                    || heading::is_among(&key, "start begin end ended")
+                    || text.len() > 1 && text.contains(|c: char| c.is_ascii_digit())
+            }
             _ if meaning.role() == Role::Count => {
                 number::readings(text).into_iter().flatten().any(number::is_whole)
             }
@@ -230,26 +298,9 @@ impl<'l> Columns<'l> {
         self.layout.values(place).next().is_none() || self.layout.values(place).any(fits)
     }
 
-    fn scope(&self, meaning: Meaning) -> Scope {
-        let is_usual = |meaning| matches!(meaning_of(self.column_name(meaning)), Some((_, Fit::Usual(_))));
-        let is_named = |meaning| self.named.contains(&meaning);
-        let parts = if self.has(Meaning::Nodes) { Meaning::Nodes } else { Meaning::Tasks };
-        let key = heading::parse(self.column_name(meaning)).0;
-        match meaning {
-            _ if key.contains("pertask") => Scope::Task,
-            _ if key.contains("pernode") || key == "ppn" => Scope::Part,
-            _ if self.has(Meaning::Procs) && self.column_name(meaning) != meaning.name() => Scope::Job,
-            _ if is_named(meaning) && is_named(parts) => Scope::Part,
-            _ if is_usual(meaning) || !is_named(parts) && (is_usual(parts) || is_named(meaning)) => {
-                Scope::Job
-            }
-            _ => Scope::Part,
-        }
-    }
-
     /// The name of a column that means something and is there twice.
     fn repeated(&self) -> Option<&str> {
-        Meaning::all().filter(|&meaning| self.has(meaning)).find_map(|meaning| {
+        Meaning::all().filter(|&meaning| self.place(meaning).is_some()).find_map(|meaning| {
             let (name, is_named) = (self.column_name(meaning), self.named.contains(&meaning));
             let is_same = |other: &&String| *other == name || !is_named && other.eq_ignore_ascii_case(name);
             (self.layout.names.iter().filter(is_same).count() > 1).then_some(name)
@@ -257,7 +308,16 @@ impl<'l> Columns<'l> {
     }
 
     pub(super) fn has(&self, meaning: Meaning) -> bool {
-        self.place(meaning).is_some()
+        self.place(meaning).is_some() || self.constant(meaning).is_some()
+    }
+
+    pub(super) fn is_named(&self, meaning: Meaning) -> bool {
+        self.named.contains(&meaning)
+    }
+
+    /// The value that every job has for a meaning without a column.
+    pub(super) fn constant(&self, meaning: Meaning) -> Option<&str> {
+        self.constants.iter().find(|(known, _)| *known == meaning).map(|(_, value)| value.as_str())
     }
 
     /// Where the column with this meaning stands.
@@ -290,7 +350,8 @@ impl<'l> Columns<'l> {
         };
         if is_own {
             Dialect::Seconds
-        } else if is_standard(Meaning::Runtime) && names::missing(&is_standard).is_none() {
+        } else if self.is_textbook || is_standard(Meaning::Runtime) && names::missing(&is_standard).is_none()
+        {
             Dialect::Standard
         } else {
             Dialect::Any
@@ -318,7 +379,7 @@ impl<'l> Columns<'l> {
     pub(super) fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
         let is_found = |meaning: &Meaning| {
-            self.has(*meaning)
+            self.place(*meaning).is_some()
                 && !self.named.contains(meaning)
                 && self.column_name(*meaning) != meaning.name()
         };
@@ -329,6 +390,36 @@ impl<'l> Columns<'l> {
                 "Columns matched by name: {}. To choose others, rename them in the file, or use --columns on the command line.",
                 pairs.join(",")
             ));
+        }
+        for (meaning, _) in self.constants.iter().filter(|(meaning, _)| !self.is_named(*meaning)) {
+            notes.push(match meaning {
+                Meaning::Submit => {
+                    "There are no arrival times, so every process arrives at time 0.".to_owned()
+                }
+                _ => {
+                    "There is no size column, so each process uses one CPU. Times without a unit are seconds."
+                        .to_owned()
+                }
+            });
+        }
+        if self.is_textbook
+            && matches!(heading::parse(self.column_name(Meaning::Runtime)).1, Unit::Seconds(secs) if secs < 1.0)
+        {
+            notes.push(
+                "Warning: text output rounds times to tenths of a second. For exact results, use --json, or remove the \
+                 units from the header and read each second as one unit."
+                    .to_owned(),
+            );
+        }
+        if let Some(place) = self.place(Meaning::Procs).filter(|&place| self.may_be_cpu_time(place)) {
+            notes.push(format!(
+                "Warning: the column {} is read as a number of CPUs, but its values look like CPU time. To ignore it, \
+                 rename it to cpu_time.",
+                shown(self.layout.name(place))
+            ));
+        }
+        if self.place(Meaning::Tres).is_some_and(|place| self.layout.values(place).any(pbs::is_request)) {
+            notes.push("Each chunk of a PBS resource request is read as one node.".to_owned());
         }
         if !self.gpu_ids.is_empty() {
             let ids: Vec<String> = self.gpu_ids.iter().map(u64::to_string).collect();
@@ -350,25 +441,7 @@ impl<'l> Columns<'l> {
                     .to_owned(),
             );
         }
-        for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
-            let name = shown(self.column_name(meaning));
-            let is_clear = name.is_empty() || name == "ppn" || heading::parse(&name).0.contains("per");
-            if self.has(Meaning::Nodes) && self.dialect() != Dialect::Seconds && !is_clear {
-                let (of, other) = if scope == Scope::Job {
-                    ("for the whole job", "_per_node")
-                } else {
-                    ("per node", "_total")
-                };
-                let (amount, unit) = if meaning == Meaning::MemoryMib {
-                    ("memory", " and include the unit")
-                } else {
-                    (meaning.name(), "")
-                };
-                notes.push(format!(
-                    "The column {name} is read as the amount {of}; to change that, rename it to {amount}{other}{unit}."
-                ));
-            }
-        }
+        notes.extend(self.scope_notes());
         notes
     }
 }

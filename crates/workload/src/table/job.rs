@@ -9,14 +9,14 @@ use switchyard_model::{
 
 use super::columns::Columns;
 use super::names::Meaning;
-use super::{size, values};
+use super::{size, textbook, values};
 use crate::error::{ReadError, wrong_field};
 use crate::generate::K8sJob;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sacct::UNLIMITED;
 use crate::sheet::heading::is_among;
-use crate::sheet::{Cells, Notes, number, unguarded};
+use crate::sheet::{Cells, Notes, duration, number, unguarded};
 use crate::workload::{Names, Row, Status, takes_nothing};
 
 /// A fleet that is derived from GPU jobs has nodes of so many GPUs, as most GPU clusters do.
@@ -38,7 +38,16 @@ pub(super) struct TableRow<'a> {
 impl TableRow<'_> {
     /// What stands in the column with this meaning; nothing where there is none.
     pub(super) fn text(&self, meaning: Meaning) -> &str {
-        self.columns.place(meaning).map_or("", |place| self.fields.get(place))
+        match self.columns.place(meaning) {
+            Some(place) => self.fields.get(place),
+            None => self.columns.constant(meaning).unwrap_or(""),
+        }
+    }
+
+    /// The job's state as a word.
+    fn state(&self) -> &str {
+        let text = self.text(Meaning::Status);
+        values::numbered_state(text).filter(|_| self.columns.is_slurm_database).unwrap_or(text)
     }
 
     fn wrong(&self, meaning: Meaning, expected: &'static str) -> ReadError {
@@ -127,6 +136,8 @@ pub(super) struct JobReader {
     /// The id of the last row that was no step.
     last_id: String,
     any_gang: bool,
+    /// Whether running jobs count, with their runtime so far.
+    pub(super) keeps_running: bool,
 }
 
 /// A job and whether it has a number, or why there is no job.
@@ -157,11 +168,14 @@ impl JobReader {
         let mut remarks = Vec::new();
         let given = limit(row, &mut remarks)?;
         let has_both = row.columns.has(Meaning::Start) && row.columns.has(Meaning::End);
+        let is_unfinished = values::is_unfinished(row.state());
         let runtime = match (runtime(row, given, &mut remarks)?, start, end) {
             (None | Some(SimDuration::ZERO), None, Some(_)) if has_both => {
                 return Ok(Err(SkipReason::CancelledBeforeStart));
             }
-            (Some(runtime), Some(start), Some(end)) if start <= end && !row.is_none(Meaning::Runtime) => {
+            (Some(runtime), Some(start), Some(end))
+                if start <= end && !is_unfinished && !row.is_none(Meaning::Runtime) =>
+            {
                 self.checked_runtime(row, runtime, [submit, start, end])
             }
             (Some(runtime), ..) => runtime,
@@ -170,6 +184,16 @@ impl JobReader {
             _ if is_negative(Meaning::Runtime) => return Ok(Err(SkipReason::NegativeRuntime)),
             _ => return Ok(Err(if has_both { SkipReason::NotEnded } else { SkipReason::NoRuntime })),
         };
+        // A table of jobs to simulate may call them all pending, but it has no start times, and no runtimes of 0.
+        if runtime.is_zero() && (is_unfinished || has_both && end.is_none()) {
+            return Ok(Err(SkipReason::NotEnded));
+        }
+        if is_unfinished && start.is_some() {
+            if !self.keeps_running {
+                return Ok(Err(SkipReason::NotEnded));
+            }
+            remarks.push(ChangeKind::StillRunning);
+        }
         if start.is_some_and(|start| start < submit) {
             self.notes.add(
                 "start time is before the submit time; the recorded wait is set to 0",
@@ -178,8 +202,9 @@ impl JobReader {
             );
         }
         // The sheet has written out real exponents, so `12e3` is a name.
-        let number =
-            Some(row.text(Meaning::Id)).filter(|id| !id.contains(['e', 'E'])).and_then(values::count);
+        let name = row.text(Meaning::Id);
+        let name = if row.columns.is_textbook { textbook::process_number(name) } else { name };
+        let number = Some(name).filter(|id| !id.contains(['e', 'E'])).and_then(values::count);
         let id = JobId(number.unwrap_or(0));
         let spec = if row.columns.has(Meaning::Gang) {
             self.any_gang = true;
@@ -200,6 +225,8 @@ impl JobReader {
         match given {
             Some(limit) => spec.limit = limit.max(LEAST_LIMIT),
             None if self.any_gang => remarks.push(ChangeKind::NoLimitMinutes),
+            // Shortest job first must tell bursts of a few milliseconds apart.
+            None if row.columns.is_textbook && !runtime.is_zero() => spec.limit = runtime,
             None => remarks.push(ChangeKind::NoLimit),
         }
         remarks.into_iter().for_each(|kind| report.change(kind, row.line));
@@ -253,9 +280,7 @@ impl JobReader {
         if text.is_empty() {
             return Status::Unknown;
         }
-        let status = values::status(
-            values::numbered_state(text).filter(|_| row.columns.is_slurm_database).unwrap_or(text),
-        );
+        let status = values::status(row.state());
         if status == Status::Unknown && !number::is_missing(text) {
             self.notes.add("unknown status; the job is kept without one", row.line, text);
         }
@@ -388,8 +413,12 @@ fn limit(row: &TableRow<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<Sim
     if row.negative(Meaning::LimitMinutes).is_some() {
         return Ok(None);
     }
-    row.read(Meaning::LimitMinutes, "a number of minutes", |text| {
-        SimDuration::from_secs_f64(text.parse::<f64>().ok()? * 60.0)
+    row.read(Meaning::LimitMinutes, "a number of minutes, or a duration like 02:00:00", |text| {
+        // LSF may add the host that the limit is normalized to, as in `720.0/host`.
+        let minutes = text.split('/').next()?.parse::<f64>().ok();
+        SimDuration::from_secs_f64(
+            minutes.map(|minutes| minutes * 60.0).or_else(|| duration::unambiguous(text))?,
+        )
     })
 }
 

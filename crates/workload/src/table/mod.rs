@@ -3,19 +3,22 @@
 mod columns;
 mod job;
 mod names;
+mod pbs;
+mod scope;
 mod size;
+mod textbook;
 mod values;
 
 use std::collections::BTreeMap;
 
 use switchyard_model::{Profile, ProfileError};
 
-use crate::ReadOptions;
 use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
 use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble_with_profiles, number_above_all};
+use crate::{ReadOptions, plausible};
 
 use columns::Columns;
 use job::{JobReader, TableRow};
@@ -43,21 +46,27 @@ pub(crate) fn read(
     let roles = columns.roles();
     let mut sheet = Sheet::open(source, &layout, &roles, columns.dialect())?;
     let mut table = Table { filled: vec![0; roles.len()], ..Table::default() };
+    table.reader.keeps_running = options.keep_running;
     let mut row = Cells::default();
     while sheet.next(&mut row)? {
         report.rows += 1;
         let read = sheet.check(&row).and_then(|()| table.row(&file, &row, &columns, report));
         read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
-    let has_dates = sheet.has_dates();
+    let has_dates = sheet.has_dates() && !sheet.lacks_year();
     let mut submitted = columns.place(Meaning::Submit).into_iter().flat_map(|place| layout.values(place));
     let has_offset =
         |text: &str| text.split_once(':').is_some_and(|(_, time)| time.contains(['+', '-', 'Z']));
     if has_dates && !submitted.all(has_offset) {
         report.notes.push("The times have no time zone and are read as UTC.".to_owned());
     }
+    let is_recorded = sheet.has_dates();
     sheet.finish(report);
-    Ok(table.finish(&file, &columns, has_dates, report))
+    let workload = table.finish(&file, &columns, has_dates, report);
+    if !columns.is_textbook {
+        plausible::check_short_runtimes(&workload, is_recorded, report);
+    }
+    Ok(workload)
 }
 
 /// What was expected of an invalid profile, and the part of its text that is at fault.
@@ -83,7 +92,14 @@ fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadE
         }
         text => text.and_then(|text| text.bytes().next()),
     };
-    let pairs = || options.columns.iter().flatten().map(|item| columns::pair(item));
+    let pairs = || {
+        options
+            .columns
+            .iter()
+            .flatten()
+            .filter(|item| columns::constant(item).is_none())
+            .map(|item| columns::pair(item))
+    };
     let named = || {
         pairs().filter(|&(field, name)| field != columns::GPU_TRES && !name.is_empty()).map(|(_, name)| name)
     };
@@ -158,20 +174,28 @@ impl Table {
             })
             .collect();
         self.reader.notes.tell(report);
-        let fits_minutes = |row: &&Row| {
-            row.runtime > row.spec.limit.saturating_mul(2) && row.runtime <= row.spec.limit.saturating_mul(61)
-        };
-        if columns.has(Meaning::Limit) && 4 * self.rows.iter().filter(fits_minutes).count() > self.rows.len()
-        {
-            report.notes.push(
-                "Many jobs ran far past their time limits. If the limits are in minutes, \
-                 rename the column to limit_minutes."
-                    .to_owned(),
-            );
+        if columns.has(Meaning::Limit) {
+            report.notes.extend(overrun_warning(&self.rows));
         }
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);
         let workload = assemble_with_profiles(file, self.rows, &self.profiles, report);
-        Workload { made_for, unix_start, ..workload }
+        let declared_procs =
+            (columns.is_textbook && columns.constant(Meaning::Procs) == Some("1")).then_some(1);
+        Workload { made_for, unix_start, declared_procs, ..workload }
     }
+}
+
+/// A warning if the time limits seem to be in a larger unit than they were read in.
+fn overrun_warning(rows: &[Row]) -> Option<String> {
+    let exceeding =
+        |factor| rows.iter().filter(|row| row.runtime > row.spec.limit.saturating_mul(factor)).count();
+    (4 * exceeding(2) > rows.len()).then(|| {
+        let (unit, name) = match exceeding(66) {
+            over if 20 * over <= rows.len() => ("minutes", "limit_minutes"),
+            _ if 20 * exceeding(4000) <= rows.len() => ("hours", "limit_hours"),
+            _ => ("days", "limit_days"),
+        };
+        format!("Warning: many jobs ran far past their time limits. If the limits are in {unit}, rename the column to {name}.")
+    })
 }

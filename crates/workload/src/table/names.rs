@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use super::textbook::Textbook;
 use crate::sheet::Role;
 use crate::sheet::heading::{self, Unit};
 
@@ -41,39 +42,43 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 26] = [
     (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
     (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
         "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
-         arrival arrivaltime queuedtimestamp queuedat qtime createdat created creationtime createtime"),
+         arrival arrivaltime queuedtimestamp queuedat qtime createdat created creationtime createtime qsubtime qdate ctime"),
     (Meaning::Runtime, Role::Runtime, "runtime duration duration_s run_time runtime_s",
         "elapsed elapsedtime elapsedraw executiontime exectime runningtime jobduration wallclockused walltimeused usedwalltime \
-         resourcesusedwalltime ruwallclock"),
-    (Meaning::Start, Role::Start, "", "start starttime started startedat startdate starttimestamp timestart startingtime begintime begin"),
+         resourcesusedwalltime ruwallclock remotewallclocktime elap"),
+    (Meaning::Start, Role::Start, "",
+        "start starttime started startedat jobcurrentstartdate startdate starttimestamp timestart startingtime begintime begin stime \
+         began dispatch dispatched launch launched"),
     (Meaning::End, Role::End, "",
-        "end endtime ended endedat enddate endtimestamp timeend finish finishtime finished finishedat completiontime completedat"),
+        "end endtime ended endedat enddate endtimestamp timeend finish finishtime finished finishedat completiontime completedat \
+         completed completion stop stopped done obittime comptime"),
     (Meaning::LimitMinutes, Role::Number, "limit_minutes", "timelimitraw"),
     (Meaning::Limit, Role::OtherDuration, "limit limit_s time_limit walltime",
-        "requestedtime requestedwalltime reqwalltime walltimereq wallclockreq wallclocklimit walllimit resourcelistwalltime"),
+        "requestedtime requestedwalltime reqwalltime walltimereq wallclockreq wallclocklimit walllimit resourcelistwalltime hrt wall"),
     (Meaning::Nodes, Role::Count, "nodes",
         "nnodes numnodes nodenum nodecount numberofnodes numhosts nodesalloc numnodesalloc allocnodes nodesused nodesreq reqnodes \
-         numnodesreq nodesrequested requestednodes resourcelistnodect"),
+         numnodesreq nodesrequested requestednodes resourcelistnodect nodect nexechost"),
     (Meaning::Tasks, Role::Count, "tasks n_tasks", "numtasks"),
     (Meaning::Cpus, Role::Count, "cpus", "cpuspernode corespernode procspernode ppn cpuspertask"),
     (Meaning::Procs, Role::Count, "procs",
         "processors nprocs nproc numprocs numprocessors numberofprocessors cores ncores numcores corecount cpucores numberofcores ncpus \
          numcpus numcpu cpunum cpucount numberofcpus totalcpus cpustotal totalcores alloccpus cpusalloc numcoresalloc coresused \
          allocatedprocessors reqcpus cpusreq reqprocs numcoresreq coresrequested processorsreq requestedprocessors requestedcpus \
-         requestednumberofresources resourcelistncpus slots cpu"),
+         requestednumberofresources resourcelistncpus requestcpus slots nslots nallocslot nreqslot cpu"),
     (Meaning::Gpus, Role::Count, "gpus num_gpus gpus_per_node",
         "ngpus numgpu gpunum gpucount numberofgpus totalgpus gpustotal numgpusalloc allocgpus numgpusreq reqgpus gpusreq gpusrequested \
-         requestedgpus resourcelistngpus gpuspertask gresused gresalloc gpu"),
-    (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib", "memorypernode mempernode totalmemory memorytotal memtotal reqmem memreq requestedmemory ram"),
-    (Meaning::Tres, Role::List, "", "tres tresalloc alloctres tresreq reqtres"),
+         requestedgpus requestgpus resourcelistngpus gpuspertask gresused gresalloc gpu"),
+    (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib",
+        "memorypernode mempernode totalmemory memorytotal memtotal reqmem memreq requestedmemory requestmemory resourcelistmem rmem ram"),
+    (Meaning::Tres, Role::List, "", "tres tresalloc alloctres tresreq reqtres select resourcelistselect resourcelistnodes neednodes resourcelist resources"),
     (Meaning::Gang, Role::Count, "gang gang_size", ""),
     (Meaning::Priority, Role::Text, "priority", ""),
     (Meaning::User, Role::Text, "user", "username userid iduser uid owner usr usernamegenid"),
-    (Meaning::Account, Role::Text, "account", "accountname project projectname projectnamegenid group groupid vc"),
-    (Meaning::Partition, Role::Text, "partition", "partitionname queuename queue"),
+    (Meaning::Account, Role::Text, "account", "accountname project projectname projectnamegenid projname group groupid vc"),
+    (Meaning::Partition, Role::Text, "partition", "partitionname queuename qname queue"),
     (Meaning::Qos, Role::Text, "qos", ""),
     (Meaning::QosFactor, Role::Number, "qos_factor", ""),
-    (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate"),
+    (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate stat"),
     (Meaning::Wait, Role::Wait, "wait wait_s", "waittime waitingtime queuewait"),
     (Meaning::Profile, Role::Text, "profile", ""),
     (Meaning::Segment, Role::Text, "segment segment_size", ""),
@@ -111,6 +116,10 @@ impl Meaning {
         MEANINGS[self as usize].1
     }
 
+    pub(super) fn is_size(self) -> bool {
+        self.counts_cpus() || matches!(self, Meaning::Nodes | Meaning::Gpus | Meaning::Gang | Meaning::Tres)
+    }
+
     pub(super) fn counts_cpus(self) -> bool {
         matches!(self, Meaning::Procs | Meaning::Cpus | Meaning::Tasks)
     }
@@ -131,8 +140,13 @@ impl Meaning {
 /// What a column of this name means.
 pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
     let (key, unit) = heading::parse(name);
-    if !KEYS.contains(&key) || name.contains('%') {
+    if name.contains('%') {
         return None;
+    }
+    if !KEYS.contains(&key) {
+        return with_affix(&key)
+            .filter(|meaning| meaning.takes(unit))
+            .map(|meaning| (meaning, Fit::Usual(usize::MAX)));
     }
     let has_key =
         |known: &str| known.trim_end_matches("_mib").bytes().filter(|&byte| byte != b'_').eq(key.bytes());
@@ -154,21 +168,24 @@ pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
     })
 }
 
+/// The meaning of a known name with a word added, as in `Job Submit` or `start_ts`.
+fn with_affix(key: &str) -> Option<Meaning> {
+    let known = |rest: &str| Some(meaning_of(KEYS.iter().find(|known| *known == rest)?)?.0);
+    let of_job = key.strip_prefix("job").and_then(known).filter(|meaning| meaning.role().is_numeric());
+    of_job.or_else(|| {
+        let endings = "time date datetime timestamp ts dt epoch unix at on".split(' ');
+        endings
+            .filter_map(|ending| known(key.strip_suffix(ending)?))
+            .find(|meaning| meaning.role().is_moment())
+    })
+}
+
 /// What every job needs and a table with these meanings doesn't say.
 pub(super) fn missing(has: &dyn Fn(Meaning) -> bool) -> Option<Meaning> {
-    let sizes = [
-        Meaning::Nodes,
-        Meaning::Tasks,
-        Meaning::Procs,
-        Meaning::Cpus,
-        Meaning::Gpus,
-        Meaning::Gang,
-        Meaning::Tres,
-    ];
     let needs = [
         (Meaning::Submit, has(Meaning::Submit)),
         (Meaning::Runtime, has(Meaning::Runtime) || has(Meaning::Start) && has(Meaning::End)),
-        (Meaning::Procs, sizes.into_iter().any(has)),
+        (Meaning::Procs, Meaning::all().filter(|meaning| meaning.is_size()).any(has)),
     ];
     needs.into_iter().find(|(_, is_met)| !is_met).map(|(meaning, _)| meaning)
 }
@@ -188,6 +205,11 @@ pub(crate) fn is_standard(names: &[String]) -> bool {
 
 /// Whether the names tell jobs.
 pub(crate) fn recognises(names: &[String]) -> bool {
+    is_complete(names) || Textbook::of(names).is_some()
+}
+
+/// Whether the names give each job a submit time, a runtime and a size.
+pub(super) fn is_complete(names: &[String]) -> bool {
     let found = meanings(names);
     is_simulators(names) || missing(&|wanted| found.iter().any(|(meaning, _)| *meaning == wanted)).is_none()
 }

@@ -2,9 +2,9 @@
 
 use switchyard_model::{Resources, Shape};
 
-use super::columns::Scope;
 use super::job::TableRow;
 use super::names::Meaning;
+use super::scope::Scope;
 use super::values;
 use crate::error::ReadError;
 use crate::report::ChangeKind;

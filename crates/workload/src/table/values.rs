@@ -3,6 +3,7 @@
 use switchyard_model::{SimDuration, SimTime, slurm_time};
 
 use crate::sacct::values as slurm;
+use crate::sheet::heading::is_among;
 use crate::workload::Status;
 
 /// `599850`, `12.5`, `2017-10-09 07:01:55`, `2017-10-09T07:01:55.250Z`.
@@ -32,7 +33,11 @@ pub(super) fn count(text: &str) -> Option<u64> {
 }
 
 /// Resources as sacct lists them, or by their numbers in Slurm's database (`src/common/slurmdb_defs.h`).
+/// PBS's requests are accepted too, and so is a bare node count among them.
 pub(super) fn tres(text: &str) -> Option<slurm::Tres> {
+    if super::pbs::is_request(text) || crate::sheet::number::is_digits(text) {
+        return super::pbs::resources(text);
+    }
     slurm::tres(&format!(",{text}").replace(",1=", ",cpu=").replace(",2=", ",mem=").replace(",4=", ",node="))
 }
 
@@ -48,6 +53,11 @@ pub(super) fn numbered_state(text: &str) -> Option<&'static str> {
     states.split(' ').nth(text.parse().ok()?)
 }
 
+/// Whether the state is that of a pending or running job in Slurm, LSF or PBS.
+pub(super) fn is_unfinished(state: &str) -> bool {
+    is_among(state, "pending pend queued held running run suspended psusp ususp ssusp pd q h r")
+}
+
 /// How a job ended, in the words of several systems.
 pub(super) fn status(text: &str) -> Status {
     if let Some(status) = Status::named(text) {
@@ -61,7 +71,7 @@ pub(super) fn status(text: &str) -> Status {
         "complete" | "ok" | "pass" | "passed" | "succeeded" | "success" | "finished" | "done" => {
             Status::Completed
         }
-        "fail" | "error" => Status::Failed,
+        "fail" | "error" | "exit" => Status::Failed,
         "killed" => Status::Cancelled,
         "timeout" | "deadline" => Status::TimedOut,
         "node_fail" | "boot_fail" => Status::NodeFailed,

@@ -7,6 +7,7 @@ mod common;
 mod damaged_files;
 mod downtime;
 mod dumps;
+mod exports;
 mod fleet;
 mod openb;
 mod properties;

@@ -8,7 +8,7 @@ use rand::{Rng as _, RngExt as _};
 use switchyard_model::{Stream, stream};
 use switchyard_workload::Format;
 
-use rules::{fleet_yaml, gres_conf, jobs, kubernetes, nodes, pods, slurm_conf, topology_conf, words};
+use rules::{fleet_yaml, gres_conf, jobs, kubernetes, nodes, pods, slurm_conf, table, topology_conf, words};
 
 /// A parser and files that it reads.
 pub(crate) struct Target {
@@ -42,6 +42,9 @@ const BATSIM: &[&str] = &[
       "profiles":{"p":{"type":"delay","delay":5},"q":{"type":"parallel","cpu":[1]},"r":{"type":"composed","repeat":3,"seq":["p","p"]}}}"#,
 ];
 const CSV: &[&str] = &[
+    "Process  Arrival Time  Burst Time (ms)\nP1  0  8\nP2  1  4\n",
+    "year=2025\nJOBID STAT SUBMIT_TIME START_TIME FINISH_TIME RUN_TIME SLOTS\n1 DONE Dec 31 23:00 12/31-23:10:00 Jan  1 00:10 L 3600 second(s) 8\n",
+    "Job Submit,Job End,Walltime,Elapsed,Resources,nodes,cpus,nodelist\n2/29 8:00,3/1 9:00,12,0+01:30:00,2:ncpus=4:mem=1gb+n1:ppn=2,2,8,n\n",
     "sep=;\ndates=day-first\n;Times (min);;\nSubmit;Run;Cores;Memory\n;time;;\n05.01.2026 8:00;1,5;1.024;2 GB\n46027,5;1h 30m;n/a;\"1\n\"\nSumme;3;;\n",
     "id_job,time_submit,time_start,time_end,timelimit,state,gres_used,tres_alloc\n1,1767600000000,0,5,4294967295,3,gpu:a:2,\"1=4,4=1,1001=2\"\n2,5,6,9,1,3,,1=2\n",
     "# submit  runtime (h)  nodes procs\n2026/01/05 8:00 PM  1:30 2 \"4\"\n",
@@ -125,7 +128,7 @@ pub(crate) const TARGETS: [Target; 14] = [
     Target { name: "swf", run: |bytes| jobs(bytes, Format::Swf), seeds: SWF },
     Target { name: "sacct", run: |bytes| jobs(bytes, Format::Sacct), seeds: SACCT },
     Target { name: "batsim", run: |bytes| jobs(bytes, Format::Batsim), seeds: BATSIM },
-    Target { name: "csv", run: |bytes| jobs(bytes, Format::Csv), seeds: CSV },
+    Target { name: "table", run: table, seeds: CSV },
     Target { name: "gpu_traces", run: |bytes| jobs(bytes, Format::Csv), seeds: GPU_TRACES },
     Target { name: "kubernetes", run: kubernetes, seeds: KUBERNETES },
     Target { name: "json", run: |bytes| jobs(bytes, Format::Json), seeds: JSON },

@@ -38,6 +38,13 @@ pub(crate) fn jobs(bytes: &[u8], format: Format) {
     let _ = LoadScale::Percent(90.0).apply(&mut workload.clone(), 4);
 }
 
+/// A table of jobs, also with a mapping that makes nearly any table one.
+pub(crate) fn table(bytes: &[u8]) {
+    jobs(bytes, Format::Csv);
+    let columns = Some(vec!["submit=0".to_owned(), "procs=1".to_owned()]);
+    drop(read("f", bytes, &ReadOptions { columns, skip_damaged: true, ..ReadOptions::default() }));
+}
+
 /// A cluster's configuration.
 pub(crate) fn slurm_conf(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);

@@ -6,6 +6,7 @@ mod units;
 use super::date::{self, Order};
 use super::evidence::{Days, SERIALS, Seen, Thousands};
 use super::heading::{self, Unit};
+use super::year::Months;
 use super::{Cells, Layout, Split, number};
 
 /// What a column holds.
@@ -92,6 +93,9 @@ pub(super) struct Notation {
     /// Whether dates are digits alone, as `20260105`.
     is_compact: bool,
     looks_compact: bool,
+    /// Those of the dates without a year, in each [`Order`].
+    months: [Months; 2],
+    declared_year: Option<u32>,
     pub(super) has_seen_all: bool,
 }
 
@@ -148,6 +152,8 @@ impl Notation {
             ]),
             is_serial: (is_serial || layout.declares("dates=seconds")).then_some(is_serial),
             moments: Days::default(),
+            months: Default::default(),
+            declared_year: layout.declared_year(),
             has_seen_all: false,
             columns,
             witnesses,
@@ -180,22 +186,44 @@ impl Notation {
                 text.ends_with('0') && !readings.contains(&None) && readings[0] != readings[1];
             column.marks.learn(readings);
             self.marks.learn(readings);
-            if is_moment
-                && readings == [None; 2]
-                && let Some(date) = date::parse(text)
-            {
+            if !is_moment || readings != [None; 2] {
+                continue;
+            }
+            if let Some(date) = date::parse(text) {
                 self.orders.learn(date.readings);
                 column.has_dates = true;
+            } else if let Some(date) = date::without_year(text) {
+                self.orders.learn(date.readings);
+                for (months, at) in self.months.iter_mut().zip(date.readings) {
+                    at.into_iter().for_each(|at| months.learn(at));
+                }
             }
         }
     }
 
     /// Whether all moments so far could be serial numbers, so that only the whole file tells.
-    pub(super) fn may_be_serial(&self) -> bool {
+    fn may_be_serial(&self) -> bool {
         self.is_serial.is_none() && self.moments.range.is_some()
     }
 
+    /// Whether no row can be read before the last one has been seen.
+    pub(super) fn needs_all_rows(&self) -> bool {
+        self.may_be_serial() || self.has_dates_without_year() && !self.has_full_dates()
+    }
+
+    pub(super) fn lacks_year(&self) -> bool {
+        self.has_dates_without_year() && !self.has_full_dates() && self.declared_year.is_none()
+    }
+
     pub(super) fn has_dates(&self) -> bool {
+        self.has_full_dates() || self.has_dates_without_year()
+    }
+
+    fn has_dates_without_year(&self) -> bool {
+        self.months.iter().any(|months| !months.is_empty())
+    }
+
+    fn has_full_dates(&self) -> bool {
         self.is_compact || self.is_serial == Some(true) || self.columns.iter().any(|column| column.has_dates)
     }
 }

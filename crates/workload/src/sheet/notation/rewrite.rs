@@ -21,6 +21,9 @@ const POINT_IS_DECIMAL: &str = "a period before three digits; read as a decimal 
 const AMONG_DATES: &str =
     "has no date, unlike the other values in its column; write it as 2026-01-31 08:00:00";
 
+const WHICH_YEAR: &str = "has no year, and the dates cover all twelve months; add the years, or if they are all in one \
+     calendar year, add a line such as year=2026 at the top of the file";
+
 /// What a cell is worth, if it is understood; or why that can't be told.
 type Value = Result<Option<f64>, &'static str>;
 /// Takes a sentence for the report.
@@ -180,9 +183,31 @@ impl Notation {
         if let Some(date) = date::parse(text) {
             return self.date(date, tell);
         }
-        let time = date::time_of_day(text).filter(|_| !self.has_dates());
-        Ok(time
-            .inspect(|_| tell("a time of day without a date; all times are assumed to be on the same day")))
+        if let Some(date) = date::without_year(text).filter(|_| !self.has_full_dates()) {
+            return self.date_without_year(date, tell);
+        }
+        if self.has_dates() {
+            return Ok(None);
+        }
+        let time = date::time_of_day(text)
+            .inspect(|_| tell("a time of day without a date; all times are assumed to be on the same day"));
+        // Or the time since the trace began, such as `90 min`.
+        Ok(time.or_else(|| duration::unambiguous(text)))
+    }
+
+    fn date_without_year(&self, date: Date, tell: Tell<'_>) -> Value {
+        if !self.has_seen_all {
+            return Err(WHICH_YEAR);
+        }
+        let Some(at) = self.date(date, tell)? else { return Ok(None) };
+        if self.declared_year.is_none() {
+            tell(
+                "dates without a year; they are assumed to span less than one, and the year is made up unless the \
+                 file starts with a line such as year=2026 for the earliest date",
+            );
+        }
+        let months = self.months[usize::from(self.orders == Seen([false, true]))];
+        months.with_year(at, self.declared_year).map(Some).ok_or(WHICH_YEAR)
     }
 
     fn numbered_moment(&self, number: f64, column: &Column, tell: Tell<'_>) -> Value {

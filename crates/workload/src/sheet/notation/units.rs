@@ -12,6 +12,9 @@ const MAY_BE_DATES: &str = "The submit times look like dates but are read as sec
 /// Seconds since 1970 from 2001 to 2049.
 pub(super) const UNIX_TIMES: std::ops::Range<f64> = 1e9..2.5e9;
 
+/// How many seconds a time may be off, because it was rounded or because a job took a while to stop.
+const GRACE: f64 = 60.0;
+
 /// A duration as it is written, the seconds between its two moments, and the first of them.
 type Run = (String, f64, f64);
 
@@ -60,6 +63,8 @@ impl Notation {
             let is_far_smaller = column.role != Role::Wait && 10.0 * largest(column) < longest_run;
             largest(column) > 0.0 && !(is_fine && is_far_smaller)
         };
+        let open_limit =
+            self.column(Role::OtherDuration).filter(|column| is_open(column)).map(|column| column.place);
         for column in self.columns.iter_mut().filter(|column| is_open(column)) {
             column.unit = match (column.role, measured, of_wait) {
                 (Role::Wait, _, Some(unit))
@@ -71,6 +76,10 @@ impl Notation {
             };
         }
         self.follow_submit_unit(sample, measured.is_some());
+        if let Some(place) = open_limit.filter(|_| self.dialect == Dialect::Any) {
+            self.fit_limits_to_runtimes(sample, place);
+        }
+        self.compare_with_turnaround(sample);
         // The reader compares each row with a start and an end that it uses.
         if !self.witnesses.is_empty()
             && let Some((length, runs)) = self.runs(sample, [Role::Start, Role::End], Role::Runtime)
@@ -109,6 +118,65 @@ impl Notation {
                     .push((column.place, "is read as seconds, although the submit times have a finer unit"));
             }
         }
+    }
+
+    /// Schedulers stop jobs at their limits, so limits that many jobs far exceed are in a larger unit.
+    fn fit_limits_to_runtimes(&mut self, sample: &[&Cells], place: usize) {
+        let Some(index) = self.columns.iter().position(|column| column.place == place) else { return };
+        let limits = self.columns[index];
+        let runtime = |row: &Cells| match self.column(Role::Runtime) {
+            Some(column) => self.seconds(row, column),
+            None => self.between(row, [Role::Start, Role::End]),
+        };
+        let runs: Vec<_> = sample.iter().filter_map(|row| Some((*row, runtime(row)?))).collect();
+        let overruns = |unit, factor: f64| {
+            let limit = |row| self.seconds(row, &Column { unit, ..limits }).filter(|secs| *secs > 0.0);
+            runs.iter()
+                .filter(|(row, ran)| limit(row).is_some_and(|secs| *ran > factor * secs + GRACE))
+                .count()
+        };
+        if 4 * overruns(limits.unit, 2.0) <= runs.len() {
+            return;
+        }
+        let units = [Unit::HoursMinutes, Unit::Seconds(60.0), Unit::Seconds(3600.0), Unit::Seconds(DAY)];
+        if let Some(unit) = units.into_iter().find(|&unit| 20 * overruns(unit, 1.1) <= runs.len()) {
+            self.columns[index].unit = unit;
+            self.doubts.push((
+                place,
+                "has no unit, so it is read in the smallest one in which the jobs fit their limits",
+            ));
+        }
+    }
+
+    /// Without a start, the time from submission to end still shows runtimes that are far too short.
+    fn compare_with_turnaround(&mut self, sample: &[&Cells]) {
+        let Some((length, runs)) = self.runs(sample, [Role::Submit, Role::End], Role::Runtime) else {
+            return;
+        };
+        let fits_minutes =
+            |(text, secs, _): &Run| number::any(text).is_some_and(|number| 60.0 * number <= secs + GRACE);
+        if self.column(Role::Start).is_none()
+            && length.unit == Unit::None
+            && !runs.is_empty()
+            && runs.iter().all(fits_minutes)
+        {
+            self.doubts.push((
+                length.place,
+                "is read as seconds, but the submit and end times suggest a larger unit",
+            ));
+        }
+    }
+
+    fn seconds(&self, row: &Cells, column: &Column) -> Option<f64> {
+        self.duration(row.get(column.place), column, &mut |_| {}).ok()?
+    }
+
+    fn between(&self, row: &Cells, roles: [Role; 2]) -> Option<f64> {
+        let [from, to] = roles.map(|role| {
+            let column = self.column(role)?;
+            self.moment(row.get(column.place), column, &mut |_| {}).ok()?
+        });
+        Some(to? - from.filter(|at| *at > 0.0)?)
     }
 
     fn column(&self, role: Role) -> Option<&Column> {
@@ -174,7 +242,7 @@ impl Notation {
         let doubt = |(place, why): &(usize, &str)| {
             let name = shown(layout.name(*place));
             format!(
-                "Warning: the column {name} {why}. To state its unit, add (s), (ms) or (min) to its name."
+                "Warning: the column {name} {why}. To state its unit, add (s), (ms), (min) or (h) to its name."
             )
         };
         self.columns.iter().filter_map(sentence).chain(compact).chain(self.doubts.iter().map(doubt)).collect()

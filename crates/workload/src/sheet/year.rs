@@ -1,0 +1,54 @@
+//! Gives a year to dates that have none, as LSF and HTCondor print them.
+
+use crate::sacct::values::stamp;
+
+/// Dates without a year are first parsed in this one, because it has every day.
+pub(super) const LEAP_YEAR: u32 = 2024;
+const DAY: f64 = super::duration::DAY;
+/// The days before each month of a leap year.
+const DAYS_BEFORE: [u16; 12] = [0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335];
+/// The Unix time at which [`LEAP_YEAR`] begins.
+const NEW_YEAR: f64 = 1_704_067_200.0;
+const FEBRUARY: usize = 1;
+
+/// The months in which a file has dates without a year.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Months {
+    seen: [bool; 12],
+    has_leap_day: bool,
+}
+
+/// The month, from 0, and the seconds into it, of a Unix time in [`LEAP_YEAR`].
+fn month_of(at: f64) -> (usize, f64) {
+    let start = |month: usize| NEW_YEAR + f64::from(DAYS_BEFORE[month]) * DAY;
+    let month = (0..12).rfind(|&month| start(month) <= at).unwrap_or(0);
+    (month, at - start(month))
+}
+
+impl Months {
+    pub(super) fn learn(&mut self, at: f64) {
+        let (month, secs) = month_of(at);
+        self.seen[month] = true;
+        self.has_leap_day |= month == FEBRUARY && secs >= 28.0 * DAY;
+    }
+
+    pub(super) fn is_empty(self) -> bool {
+        !self.seen.contains(&true)
+    }
+
+    /// The month after the longest gap, so that December comes before January. There is none if every month has dates.
+    fn first(self) -> Option<usize> {
+        let gap = |month: usize| (1..12).take_while(|back| !self.seen[(month + 12 - back) % 12]).count();
+        (0..12).rev().filter(|&month| self.seen[month] && gap(month) > 0).max_by_key(|&month| gap(month))
+    }
+
+    /// Moves a time from [`LEAP_YEAR`] to its own year. `first_year` is that of the earliest date, if the file states it.
+    pub(super) fn with_year(self, at: f64, first_year: Option<u32>) -> Option<f64> {
+        let first = self.first().or(first_year.map(|_| 0))?;
+        let years_later = |month: usize| u32::from(month < first);
+        let of_february = if self.has_leap_day { LEAP_YEAR } else { LEAP_YEAR - 1 };
+        let (month, secs) = month_of(at);
+        let year = first_year.unwrap_or(of_february - years_later(FEBRUARY)) + years_later(month);
+        Some(stamp(&format!("{year}-{}-1T0:0:0", month + 1))?.as_secs_f64() + secs)
+    }
+}

@@ -1,0 +1,120 @@
+//! Whether a column of CPUs, GPUs or memory counts them for each node or for the whole job.
+
+use super::columns::Columns;
+use super::names::{Fit, Meaning, meaning_of};
+use super::values;
+use crate::error::shown;
+use crate::sheet::Dialect;
+use crate::sheet::heading::{self, is_among};
+
+pub(super) const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
+/// Columns that only a scheduler's own records have. Schedulers record totals.
+const EXPORTED: &str = "nodelist hostlist exechost execvnode exitstatus exitcode";
+/// Hardly any node has more.
+const GPUS_PER_NODE_MAX: u64 = 16;
+
+/// What an amount is meant for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Scope {
+    /// Each node; each task where there are no nodes; else the job.
+    Part,
+    Task,
+    Job,
+}
+
+impl Columns<'_> {
+    pub(super) fn scope(&self, meaning: Meaning) -> Scope {
+        let is_usual = |meaning| matches!(meaning_of(self.column_name(meaning)), Some((_, Fit::Usual(_))));
+        let parts = if self.has(Meaning::Nodes) { Meaning::Nodes } else { Meaning::Tasks };
+        let key = heading::parse(self.column_name(meaning)).0;
+        let (is_named, are_parts_named) = (self.is_named(meaning), self.is_named(parts));
+        match meaning {
+            _ if key.contains("pertask") => Scope::Task,
+            _ if key.contains("pernode") || key == "ppn" => Scope::Part,
+            _ if self.has(Meaning::Procs) && self.column_name(meaning) != meaning.name() => Scope::Job,
+            _ if is_named && are_parts_named => Scope::Part,
+            _ if is_usual(meaning) || !are_parts_named && (is_usual(parts) || is_named) => Scope::Job,
+            _ if self.is_export() && self.dialect() == Dialect::Any && self.may_be_totals(meaning) => {
+                Scope::Job
+            }
+            _ => Scope::Part,
+        }
+    }
+
+    fn is_export(&self) -> bool {
+        self.has(Meaning::Nodes)
+            && self.layout.names.iter().any(|name| is_among(&heading::key(name), EXPORTED))
+    }
+
+    /// The node count and the amount in each of the first rows that has both.
+    fn amounts(&self, meaning: Meaning) -> impl Iterator<Item = (u64, u64)> {
+        let places = self.place(Meaning::Nodes).zip(self.place(meaning));
+        self.layout.sample.iter().filter_map(move |row| {
+            let (nodes, amount) = places?;
+            let (nodes, amount) = (values::count(row.get(nodes))?, values::count(row.get(amount))?);
+            (nodes > 0 && amount > 0).then_some((nodes, amount))
+        })
+    }
+
+    /// Whether every node of a job gets at least one, and most jobs divide evenly among their nodes.
+    fn may_be_totals(&self, meaning: Meaning) -> bool {
+        let spread = || self.amounts(meaning).filter(|(nodes, _)| *nodes > 1);
+        let uneven = spread().filter(|(nodes, amount)| amount % nodes > 0).count();
+        spread().all(|(nodes, amount)| amount >= nodes)
+            && (meaning == Meaning::MemoryMib || 2 * uneven <= spread().count())
+    }
+
+    /// Whether the values suggest totals, in a column that is read per node.
+    fn look_like_totals(&self, meaning: Meaning) -> bool {
+        let spread = || self.amounts(meaning).filter(|(nodes, _)| *nodes > 1);
+        let Some(largest) = spread().map(|(_, amount)| amount).max() else { return false };
+        let on_one_node =
+            self.amounts(meaning).filter(|(nodes, _)| *nodes == 1).map(|(_, amount)| amount).max();
+        let grows_with_nodes = on_one_node
+            .is_some_and(|most| largest > most && spread().all(|(nodes, amount)| amount / nodes <= most));
+        spread().all(|(nodes, amount)| amount % nodes == 0)
+            && (grows_with_nodes
+                || self.is_export()
+                || self.dialect() == Dialect::Any
+                || meaning == Meaning::Gpus && largest > GPUS_PER_NODE_MAX)
+    }
+
+    /// How each amount is read, unless its name says so.
+    pub(super) fn scope_notes(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        if !self.has(Meaning::Nodes) || self.dialect() == Dialect::Seconds {
+            return notes;
+        }
+        let is_below_nodes = |meaning| self.amounts(meaning).any(|(nodes, amount)| amount < nodes);
+        for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
+            let name = shown(self.column_name(meaning));
+            if name.is_empty() || name == "ppn" || heading::parse(&name).0.contains("per") {
+                continue;
+            }
+            let is_memory = meaning == Meaning::MemoryMib;
+            let (of, other, doubt) = if scope == Scope::Job {
+                let doubt = is_below_nodes(meaning).then_some("some jobs have fewer than they have nodes");
+                ("for the whole job", "_per_node", doubt)
+            } else {
+                ("per node", "_total", self.look_like_totals(meaning).then_some("its values could be totals"))
+            };
+            let (amount, unit) =
+                if is_memory { ("memory", " and include the unit") } else { (meaning.name(), "") };
+            let remedy = format!("to change that, rename it to {amount}{other}{unit}.");
+            notes.push(match doubt.filter(|_| !is_memory) {
+                Some(doubt) => {
+                    format!("Warning: the column {name} is read as the amount {of}, but {doubt}; {remedy}")
+                }
+                None => format!("The column {name} is read as the amount {of}; {remedy}"),
+            });
+        }
+        if is_below_nodes(Meaning::Procs) {
+            notes.push(format!(
+                "Warning: the column {} is read as the amount for the whole job, but some jobs have fewer than they have \
+                 nodes; to change that, rename it to cpus_per_node.",
+                shown(self.column_name(Meaning::Procs))
+            ));
+        }
+        notes
+    }
+}
