@@ -15,6 +15,7 @@ use switchyard_scheduler::{
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
+use switchyard_workload::memory;
 
 use crate::attempts;
 use crate::overload::OverloadWatch;
@@ -28,6 +29,8 @@ pub enum Error {
     Jobs(#[from] ReplayError),
     #[error(transparent)]
     Pods(#[from] KubernetesError),
+    #[error(transparent)]
+    Memory(#[from] memory::OutOfMemory),
     #[error(
         "policy \"{policy}\" runs this workload pod by pod, so it supports node failures but not faults of individual parts"
     )]
@@ -141,6 +144,8 @@ pub fn replay_unless(
         Under::Queues(..) => None,
         Under::Conditions(conditions) => Some(conditions),
     };
+    let bytes_each = if is_by_pod(source, policy) { memory::POD_REPLAY_BYTES } else { memory::REPLAY_BYTES };
+    let _memory = memory::Claim::new(workload.jobs.len(), bytes_each)?;
     let by_pod = if is_by_pod(source, policy) {
         let conditions = conditions.filter(|conditions| !conditions.is_off());
         replay_pods(fleet, workload, source, policy, options.overrun, conditions, should_stop)?
@@ -461,6 +466,7 @@ impl From<Error> for crate::Error {
         match error {
             Error::Jobs(error) => error.into(),
             Error::Pods(error) => error.into(),
+            Error::Memory(error) => error.into(),
             Error::Interrupted => crate::Error::Interrupted,
             Error::PartFaultsOfPods { .. } | Error::ServicesOfPods { .. } => {
                 crate::Error::Usage(error.to_string())

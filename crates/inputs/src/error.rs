@@ -8,6 +8,7 @@ use switchyard_model::{FleetError, ReliabilityError};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_settings::{Setting, table};
 use switchyard_workload::generate::TooManyJobs;
+use switchyard_workload::memory::OutOfMemory;
 use switchyard_workload::slurm_conf::SlurmConfError;
 use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
 
@@ -45,6 +46,8 @@ pub enum Error {
     Hardware(#[from] HardwareError),
     #[error(transparent)]
     Jobs(#[from] TooManyJobs),
+    #[error(transparent)]
+    Memory(#[from] OutOfMemory),
     #[error(transparent)]
     Transform(#[from] TransformError),
     #[error(transparent)]
@@ -132,6 +135,7 @@ impl Error {
             Error::At { source, .. } => source.cause(),
             Error::Open { .. }
             | Error::TooLarge { .. }
+            | Error::Memory(_)
             | Error::Trace(_)
             | Error::Row { .. }
             | Error::MostRows { .. }

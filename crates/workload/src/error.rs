@@ -4,6 +4,8 @@ use switchyard_site::parse::entries::EntriesError;
 pub(crate) use switchyard_site::parse::shown;
 use thiserror::Error;
 
+use crate::memory::describe_limit;
+
 /// The first error in a file. Each message is one sentence that gives the location and a remedy.
 ///
 /// In every variant, `file` is the file's name, lines and columns count from 1, and `found` is what the file had
@@ -63,8 +65,8 @@ pub enum ReadError {
         /// The maximum size, in MiB.
         mebibytes: u64,
     },
-    /// The file has more jobs than fit in the memory of a typical computer.
-    #[error("{file}, line {line}: more than {limit} jobs; split the file, for example by month")]
+    /// The file has more jobs than a trace may have, or than the available memory holds.
+    #[error("{file}, line {line}: more than {limit} jobs, {}; split the file, for example by month", describe_limit(.limit))]
     TooManyJobs {
         file: String,
         line: u64,

@@ -8,13 +8,18 @@ use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTi
 use crate::batsim::{SECONDS, parse_json};
 use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble_with_profiles, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
 
+/// The memory for a [`JsonJob`], in a list that grows by doubling.
+const PARSED_JOB_BYTES: u64 = 2 * size_of::<JsonJob<'_>>() as u64;
+
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
+    memory::admit_document(&file, &text, "\"submit_s\"", PARSED_JOB_BYTES)?;
     let document: JsonFile = parse_json(&file, &text)?;
     if document.format != JSON_FORMAT {
         return Err(wrong(&file, "format", JSON_FORMAT, &document.format));

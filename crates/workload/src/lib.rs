@@ -63,6 +63,8 @@ mod json;
 mod kind;
 pub mod kubernetes;
 mod limits;
+#[doc(hidden)]
+pub mod memory;
 pub mod openb;
 mod plain_json;
 mod plausible;

@@ -11,6 +11,7 @@ use switchyard_site::parse::json::{self, at, has_member, is_json, list, text};
 use switchyard_site::{QueueListing, Skipped};
 
 use crate::error::{ReadError, shown};
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Tally};
 use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble};
@@ -40,7 +41,14 @@ pub(crate) fn read(
     let (mut rows, mut lines) = (String::new(), Vec::new());
     let mut queue = QueueListing::default();
     let mut failure = None;
+    let mut admitted = Ok(());
     entries::each(&file, source.reader(), &mut |entry, line| {
+        if admitted.is_ok() {
+            admitted = memory::admit_one(&file, line, lines.len() + queue.rows());
+        }
+        if admitted.is_err() {
+            return Ok(());
+        }
         if entry["time"].is_object() || entry["state"].is_object() {
             rows += &row(entry);
             lines.push(line);
@@ -50,6 +58,7 @@ pub(crate) fn read(
         }
         Ok(())
     })?;
+    admitted?;
     let failure = failure.map(|said| format!("Slurm reported \"{}\"", shown(&said)));
     report.notes.extend(failure.iter().map(|said| format!("{said}; jobs may be missing.")));
     if rows.is_empty() {
@@ -76,6 +85,9 @@ pub(crate) fn read(
         ReadError::Field { file, line, name, expected, found, .. } => {
             let member = format!("line {}, {name} of jobs[{}]", line_of(line), line.saturating_sub(1));
             ReadError::Member { file, member, expected, found }
+        }
+        ReadError::TooManyJobs { file, line, limit } => {
+            ReadError::TooManyJobs { file, line: line_of(line), limit }
         }
         other => other,
     })

@@ -94,3 +94,15 @@ fn a_script_for_slurm_takes_odd_names_and_gives_the_merge_the_account() {
         $sweep jobs.csv --submit slurm --shards 1001 2>&1 | grep -c MaxArraySize"#;
     assert_eq!(shell("slurm", script), "--account=a b\n2\n2\n1\n");
 }
+
+/// An array range and a recipe stand for many jobs, so nothing large has to be parsed.
+#[cfg(target_os = "linux")]
+#[test]
+fn jobs_that_exceed_the_memory_limit_are_refused() {
+    let script = "echo 'JobID|Submit|Elapsed|NCPUS' > many.txt
+        seq 10 | sed 's/$/_[1-1000000]|2026-01-05T08:00:00|00:01:00|1/' >> many.txt; ulimit -v 2000000
+        switchyard inspect many.txt 2>&1; echo $?; switchyard generate poisson:5000000:1 2>&1; echo $?";
+    let said = shell("memory", script);
+    assert!(said.contains("the limit of 10000000 jobs needs about 6 GB of memory to read"), "{said}");
+    assert!(said.contains("by month\n3\n") && said.contains("need about 3 GB of memory"), "{said}");
+}

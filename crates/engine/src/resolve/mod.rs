@@ -21,7 +21,7 @@ use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Defaults, Group, OF_CONF, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_workload::{Recipe, SlurmConf, Workload};
+use switchyard_workload::{Recipe, SlurmConf, Workload, memory};
 
 use crate::cluster::Cluster;
 use crate::replay::has_teams;
@@ -109,6 +109,8 @@ impl ResolvedRun {
             .map(|recipe| request.generate(&recipe, None))
             .transpose()?;
         let jobs = trace.as_ref().map(|trace| &*trace.workload).or(generated.as_ref());
+        // The jobs are copied and fitted before a replay makes its own claim.
+        drop(memory::Claim::new(jobs.map_or(0, |workload| workload.jobs.len()), memory::REPLAY_BYTES)?);
         let pods = trace.as_ref().and_then(|trace| trace.pods.as_ref());
         let is_guess = pods.is_none()
             && described.is_none()

@@ -1,5 +1,7 @@
 //! Collects rows of any width as CSV, within a limit on its size.
 
+use switchyard_workload::memory::has_room;
+
 use super::Problem;
 use super::unpack::{FREE_BYTES, RATIO_MAX};
 
@@ -7,6 +9,7 @@ use super::unpack::{FREE_BYTES, RATIO_MAX};
 const COLUMNS_MAX: usize = 16_384;
 /// As many jobs as any trace may have.
 const ROWS_MAX: u64 = 10_000_000;
+const ROWS_PER_CHECK: usize = 1 << 14;
 const BYTES_MAX: u64 = 2 << 30;
 
 /// How many bytes a file may expand to.
@@ -89,6 +92,15 @@ impl Grid {
         self.writer.write_record(None::<&str>).map_err(|error| error.to_string())?;
         let end = self.bytes_written()?;
         self.rows.push((end, std::mem::take(&mut self.cells)));
+        // The text may double as it grows, and is copied once at the end.
+        if self.rows.len().is_multiple_of(ROWS_PER_CHECK)
+            && !has_room(3 * end as u64 + 32 * self.rows.len() as u64)
+        {
+            let rows = self.rows.len();
+            return Err(format!(
+                "the available memory holds only about {rows} of its rows; split it, or save it as CSV, which needs less"
+            ));
+        }
         self.budget.check_shape(self.rows.len() as u64, self.width)
     }
 

@@ -52,7 +52,7 @@ pub(crate) fn decompressed(path: &Path, input: Input) -> Result<Input, Error> {
 /// The file as CSV if it is a table in another format, and otherwise as it is.
 pub(crate) fn as_text(path: &Path, input: Input, session: &mut Session) -> Result<Input, Error> {
     let (head, input) = open::peek(path, input)?;
-    let (table, input) = match unpack::gzip_head(&head) {
+    let (table, input) = match gzip_head(&head) {
         Some(inner) => match Table::of(&inner) {
             Some(table) => (table, unpack::gzip(path, input)),
             None => return Ok(input),

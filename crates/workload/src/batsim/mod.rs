@@ -18,14 +18,18 @@ use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
-use crate::{foreign, plain_json};
+use crate::{foreign, memory, plain_json};
 
 /// What is used of a job.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
 
+/// The memory for a job and a profile of its own, as JSON values.
+const PARSED_JOB_BYTES: u64 = 2_000;
+
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
     let file = &*file;
+    memory::admit_document(file, &text, "\"subtime\"", PARSED_JOB_BYTES)?;
     let document: Value = parse_json(file, &text)?;
     if ["profiles", "nb_res"].iter().all(|member| document.get(member).is_none()) {
         return Err(foreign::refusal(file, foreign::OTHER_JSON));

@@ -18,6 +18,8 @@ use std::str::FromStr;
 use switchyard_model::FleetSpec;
 use thiserror::Error;
 
+use crate::memory;
+
 pub use k8s_lab::{K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, K8sJob, k8s_jobs, k8s_lab};
 pub use lublin::{LublinJobs, lublin};
 pub use mersenne::PythonRandom;
@@ -54,12 +56,20 @@ pub enum Generator {
 /// The maximum number of jobs to generate. More wouldn't fit in a laptop's memory.
 pub const JOBS_MAX: u32 = 5_000_000;
 
-/// More jobs than [`JOBS_MAX`].
+/// More jobs than [`JOBS_MAX`], or than the available memory holds.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("can't generate {jobs} jobs; the maximum is {JOBS_MAX}")]
+#[error("can't generate {jobs} jobs; {}", why_too_many(*.jobs))]
 pub struct TooManyJobs {
     /// The requested number of jobs.
     pub jobs: u32,
+}
+
+fn why_too_many(jobs: u32) -> String {
+    if jobs > JOBS_MAX {
+        return format!("the maximum is {JOBS_MAX}");
+    }
+    let needed = memory::size(u64::from(jobs) * memory::READ_BYTES);
+    format!("they need about {needed} of memory, which is more than is available")
 }
 
 /// The error for an unknown generator name.

@@ -11,6 +11,7 @@ use super::{
     Generator, JOBS_MAX, K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, LublinJobs, Poisson, SEED_LAB_GAP_SECS,
     TooManyJobs, UnknownGenerator, k8s_lab, lublin, seed_lab, yard,
 };
+use crate::memory;
 use crate::workload::{Recorded, Workload};
 
 /// Which workload to generate. It is written and read as `NAME:JOBS:SEED` or `NAME:JOBS:SEED:PACE`: `seed-lab:4000:0:11.25`,
@@ -107,9 +108,9 @@ impl Recipe {
     /// [`Poisson::PROCS`]. `lublin` uses it for job sizes, and defaults to 128. The other generators ignore it.
     ///
     /// # Errors
-    /// When the recipe has more than [`JOBS_MAX`] jobs.
+    /// When the recipe has more than [`JOBS_MAX`] jobs, or more than the available memory holds.
     pub fn generate(&self, procs: Option<u32>) -> Result<Workload, TooManyJobs> {
-        if self.jobs > JOBS_MAX {
+        if self.jobs > JOBS_MAX || memory::shortfall(self.jobs.into(), memory::READ_BYTES, 0).is_some() {
             return Err(TooManyJobs { jobs: self.jobs });
         }
         let usual = self.generator.usual_procs();

@@ -9,10 +9,11 @@ use switchyard_model::{JobId, JobSpec, Shape, SimDuration, SimTime};
 
 use crate::error::ReadError;
 use crate::limits::LEAST_LIMIT;
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sheet::Notes;
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
+use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
 use crate::{ReadOptions, table};
 
 /// Whether a text that begins like this is one of these traces.
@@ -80,10 +81,10 @@ impl Jobs<'_> {
             Err(error) => return self.report.damaged(error, self.skip_damaged),
             Ok(Err(reason)) => self.report.skip(reason, line),
             Ok(Ok(entry)) if takes_nothing(&entry.shape) => self.report.skip(SkipReason::NoProcessors, line),
-            Ok(Ok(_)) if self.rows.len() as u64 >= JOBS_MAX => {
-                return Err(ReadError::TooManyJobs { file: self.file.to_owned(), line, limit: JOBS_MAX });
+            Ok(Ok(entry)) => {
+                memory::admit_one(self.file, line, self.rows.len())?;
+                self.push(line, &entry);
             }
-            Ok(Ok(entry)) => self.push(line, &entry),
         }
         Ok(())
     }

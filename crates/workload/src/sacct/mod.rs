@@ -25,10 +25,11 @@ use switchyard_site::parse::constraints;
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::Notes;
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble};
+use crate::workload::{Names, Row, Workload, assemble};
 
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
@@ -201,10 +202,8 @@ impl<'c> Dump<'c> {
         if job.tasks > TASKS_MAX {
             return Err(ReadError::TooManyTasks { file: file.to_owned(), line, limit: TASKS_MAX });
         }
+        memory::admit(file, line, self.tasks..self.tasks + job.tasks, self.found.len() as u64)?;
         self.tasks += job.tasks;
-        if self.tasks > JOBS_MAX {
-            return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
-        }
         let mut row = row(&job, line, &mut self.names);
         if let Some(command) = row::topology_command(&fields, columns) {
             submit_line::set_topology_options(command, &mut Arc::make_mut(&mut row.spec).terms);

@@ -25,9 +25,9 @@ pub(crate) use notes::Notes;
 pub(crate) use rows::is_no_data;
 
 use crate::error::{ReadError, shown, wrong_field};
+use crate::memory;
 use crate::report::Report;
 use crate::source::Source;
-use crate::workload::JOBS_MAX;
 use notation::Notation;
 use rows::Rows;
 
@@ -74,9 +74,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
             self.notation.has_seen_all = true;
             return Ok(false);
         }
-        if self.ahead.len() as u64 > JOBS_MAX {
-            return Err(ReadError::TooManyJobs { file: self.file.clone(), line: row.line, limit: JOBS_MAX });
-        }
+        memory::admit_one(&self.file, row.line, self.ahead.len())?;
         if row.len() == self.layout.names.len() {
             self.notation.learn(&row);
         }

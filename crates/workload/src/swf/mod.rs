@@ -18,10 +18,11 @@ use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Resources, Shap
 use crate::ReadOptions;
 use crate::error::{ReadError, wrong_field};
 use crate::limits::LEAST_LIMIT;
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::{Notes, is_no_data};
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Status, SwfFields, SwfRest, Workload, assemble};
+use crate::workload::{Names, Row, Status, SwfFields, SwfRest, Workload, assemble};
 
 use header::{Header, Numbered};
 
@@ -156,9 +157,7 @@ impl Reader {
         let Some(mut row) = values.row(&self.header, &mut self.names, report)? else {
             return Ok(());
         };
-        if self.rows.len() as u64 >= JOBS_MAX {
-            return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
-        }
+        memory::admit_one(file, line, self.rows.len())?;
         if let Some(queue) = queue {
             Arc::make_mut(&mut row.spec).terms.partition = Some(self.names.get(queue));
         }

@@ -14,10 +14,11 @@ use std::collections::BTreeMap;
 use switchyard_model::{Profile, ProfileError};
 
 use crate::error::{ReadError, shown};
+use crate::memory;
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble_with_profiles, number_above_all};
+use crate::workload::{Names, Row, Workload, assemble_with_profiles, number_above_all};
 use crate::{ReadOptions, plausible};
 
 use columns::Columns;
@@ -145,9 +146,7 @@ impl Table {
                 report.skipped.add_many(reason, 1, Place::Line(line), row.culprit(reason));
             }
             Ok((job, has_number)) => {
-                if self.rows.len() as u64 >= JOBS_MAX {
-                    return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
-                }
+                memory::admit_one(file, line, self.rows.len())?;
                 if columns.has(Meaning::Profile) {
                     self.profiles.extend(row.profile()?.map(|profile| (line, profile)));
                 }

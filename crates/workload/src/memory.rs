@@ -1,0 +1,144 @@
+//! Refuses jobs that don't fit in memory. A failed allocation aborts the process, so these checks ask for the memory first.
+//!
+//! They notice a limit on the address space (`ulimit -v`), but not one that the kernel enforces by killing the process.
+
+use std::ops::Range;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use thiserror::Error;
+
+use crate::error::ReadError;
+use crate::workload::JOBS_MAX;
+
+/// Roughly what one job occupies, in bytes.
+pub(crate) const JOB_BYTES: u64 = 400;
+/// What sorting, summarizing and writing add for each job.
+const FINISH_BYTES: u64 = 200;
+/// What reading takes for each job, in all.
+pub(crate) const READ_BYTES: u64 = JOB_BYTES + FINISH_BYTES;
+/// What a replay adds for each job.
+pub const REPLAY_BYTES: u64 = 800;
+/// The same if the policy schedules single pods.
+pub const POD_REPLAY_BYTES: u64 = 3_000;
+/// Readers check once in this many jobs, and smaller workloads aren't checked at all.
+const STEP: u64 = 1 << 14;
+/// Enough to reach the next check, and to report the error.
+const SPARE_BYTES: u64 = 64 << 20;
+
+/// The bytes of all [`Claim`]s.
+static CLAIMED: AtomicU64 = AtomicU64::new(0);
+
+/// Whether this many more bytes can be allocated.
+pub fn has_room(bytes: u64) -> bool {
+    // A WebAssembly module never gives memory back, so asking would use it up.
+    if cfg!(target_family = "wasm") {
+        return true;
+    }
+    let mut probe = Vec::<u8>::new();
+    let bytes = usize::try_from(bytes.saturating_add(SPARE_BYTES));
+    let fits = bytes.is_ok_and(|bytes| probe.try_reserve_exact(bytes).is_ok());
+    // The compiler may remove an allocation that is never used.
+    std::hint::black_box(&probe);
+    fits
+}
+
+/// How many jobs of this size fit, or `None` if all of them do.
+pub(crate) fn shortfall(jobs: u64, bytes_each: u64, other_bytes: u64) -> Option<u64> {
+    let fit = |jobs: u64| has_room(jobs.saturating_mul(bytes_each).saturating_add(other_bytes));
+    if jobs < STEP || fit(jobs) {
+        return None;
+    }
+    let (mut low, mut high) = (0, jobs);
+    while high - low > 1 {
+        let middle = low.midpoint(high);
+        (low, high) = if fit(middle) { (middle, high) } else { (low, middle) };
+    }
+    Some(low)
+}
+
+/// Checks that a reader that has `jobs` can add one.
+pub(crate) fn admit_one(file: &str, line: u64, jobs: usize) -> Result<(), ReadError> {
+    let jobs = jobs as u64;
+    admit(file, line, jobs..jobs + 1, jobs)
+}
+
+/// Checks that a reader can add the jobs with these indices. Only `built` jobs are in memory so far.
+pub(crate) fn admit(file: &str, line: u64, jobs: Range<u64>, built: u64) -> Result<(), ReadError> {
+    let needed = || jobs.end * FINISH_BYTES + jobs.end.saturating_sub(built) * JOB_BYTES;
+    let limit = if jobs.end > JOBS_MAX {
+        JOBS_MAX
+    } else if jobs.start / STEP < jobs.end / STEP && !has_room(needed()) {
+        shortfall(jobs.end, READ_BYTES, 0).unwrap_or(0).max(jobs.start)
+    } else {
+        return Ok(());
+    };
+    Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit })
+}
+
+/// Checks that a JSON document can be parsed. Each job has this key, and takes `bytes_each` until the document is dropped.
+pub(crate) fn admit_document(file: &str, text: &str, key: &str, bytes_each: u64) -> Result<(), ReadError> {
+    let jobs = text.matches(key).count() as u64;
+    let Some(limit) = shortfall(jobs, bytes_each + READ_BYTES, 0) else { return Ok(()) };
+    let end = text.match_indices(key).nth(limit as usize).map_or(0, |(at, _)| at);
+    let line = 1 + text[..end].matches('\n').count() as u64;
+    Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit })
+}
+
+/// Why a file is limited to `limit` jobs, as a clause of its error.
+pub(crate) fn describe_limit(limit: &u64) -> String {
+    let (read, replay) = (size(JOBS_MAX * READ_BYTES), size(JOBS_MAX * (READ_BYTES + REPLAY_BYTES)));
+    let needs = format!("needs about {read} of memory to read and {replay} to replay");
+    match *limit {
+        JOBS_MAX => format!("the limit for a trace, which {needs}"),
+        _ => format!("which is all that the available memory holds (the limit of {JOBS_MAX} jobs {needs})"),
+    }
+}
+
+/// `350 MB` or `1.4 GB`.
+pub(crate) fn size(bytes: u64) -> String {
+    match bytes.div_ceil(1_000_000) {
+        megabytes @ ..1000 => format!("{megabytes} MB"),
+        megabytes => format!("{} GB", megabytes.div_ceil(100) as f64 / 10.0),
+    }
+}
+
+/// The error for a replay that doesn't fit in memory.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[error(
+    "replaying {jobs} jobs needs about {} more memory, but what is available holds only {limit} jobs; {}use fewer \
+     jobs, for example with --slice, or raise the memory limit",
+    size(*.bytes),
+    if *.is_shared { "run one replay at a time with --jobs 1, " } else { "" }
+)]
+pub struct OutOfMemory {
+    jobs: u64,
+    bytes: u64,
+    limit: u64,
+    is_shared: bool,
+}
+
+/// Memory that a running replay may still allocate, so that replays on other threads don't count on it.
+#[derive(Debug)]
+pub struct Claim(u64);
+
+impl Claim {
+    /// Claims memory for a replay, until the claim is dropped.
+    ///
+    /// # Errors
+    /// When the memory isn't available.
+    pub fn new(jobs: usize, bytes_each: u64) -> Result<Claim, OutOfMemory> {
+        let jobs = jobs as u64;
+        let claim = Claim(jobs * bytes_each);
+        let others = CLAIMED.fetch_add(claim.0, Ordering::Relaxed);
+        match shortfall(jobs, bytes_each, others) {
+            None => Ok(claim),
+            Some(limit) => Err(OutOfMemory { jobs, bytes: claim.0, limit, is_shared: others > 0 }),
+        }
+    }
+}
+
+impl Drop for Claim {
+    fn drop(&mut self) {
+        CLAIMED.fetch_sub(self.0, Ordering::Relaxed);
+    }
+}
