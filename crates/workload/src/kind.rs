@@ -6,8 +6,9 @@ use switchyard_site::{is_slurm_conf, is_topology_yaml};
 
 use crate::error::ReadError;
 use crate::foreign::Foreign;
+use crate::sheet::Layout;
 use crate::source::Source;
-use crate::{Format, detect};
+use crate::{Format, detect, table};
 
 /// A kind of file that this crate recognizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +57,8 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
     match part_of(head)? {
         Part::Configuration => None,
         Part::Partitions if !is_json(head) => None,
+        // A table of jobs may have NODELIST and CPUS columns too.
+        Part::Nodes if !is_json(head) && Layout::find(head, None, &table::recognises).is_some() => None,
         part @ Part::Kubernetes => {
             Some((part.describe(), "pass it to `switchyard now` for a forecast, or to `switchyard compare`"))
         }

@@ -204,8 +204,9 @@ fn header(
     let first_row = || lines.iter().skip(at + height).find(|line| line.contains(char::is_alphanumeric));
     if *split == Split::Blanks
         && let Some(names) = first_row().and_then(|row| phrases(first, upper.len(), split.cells(row).len()))
+        && wanted(&names)
     {
-        return wanted(&names).then_some((names, height));
+        return Some((names, height));
     }
     let mut names = Some(owned(&upper)).filter(|names| wanted(names))?;
     let groups = split.cells(at.checked_sub(1).map_or("", line));

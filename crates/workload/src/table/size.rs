@@ -72,7 +72,8 @@ pub(super) fn shape(
     if parts == 0 {
         return Ok(None);
     }
-    if cpus.is_none() && gpus > 0 {
+    let has_cpu_column = row.columns.has(Meaning::Cpus) || row.columns.has(Meaning::Procs);
+    if cpus.is_none() && (gpus > 0 || nodes.is_some() && has_cpu_column) {
         remarks.push(ChangeKind::ProcessorsUnknown);
     }
     let cpus = cpus.filter(|cpus| *cpus > 0 || given.is_some()).unwrap_or(parts);

@@ -29,6 +29,7 @@ impl Textbook {
         let headings: Vec<(String, Unit)> = names.iter().map(|name| heading::parse(name)).collect();
         let find =
             |keys| headings.iter().position(|(key, unit)| is_among(key, keys) && *unit != Unit::Unknown);
+        find(BURSTS).or_else(|| find(ARRIVALS))?;
         let meanings: Vec<_> = names.iter().map(|name| Some(meaning_of(name)?.0)).collect();
         let with_meaning = |wanted| meanings.iter().position(|meaning| *meaning == Some(wanted));
         let is_familiar = |((key, _), meaning): (&(String, Unit), &Option<Meaning>)| {

@@ -70,6 +70,8 @@ fn a_schedulers_export_has_total_cpus() {
         format!("job_id,cpus,nodes,nodelist,submit_time,start_time,end_time\n1,{cpus},\"n1,n2\",{TIMES}\n")
     };
     assert_eq!(jobs(&export("32,2")), ["1 0 5400 2x16+0"]);
+    assert_eq!(jobs(&export("32,2").to_uppercase()), ["1 0 5400 2x16+0"]);
+    assert_reports(&export(",2"), "no processor count");
     assert_eq!(jobs(&export("1,2")), ["1 0 5400 2x1+0"], "fewer CPUs than nodes can't be a total");
     assert_eq!(jobs(&export("32,2").replace("cpus", "cpus_per_node")), ["1 0 5400 2x32+0"]);
 
