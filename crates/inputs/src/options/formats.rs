@@ -20,7 +20,8 @@ pub struct FormatArgs {
     /// For example: submit=timestamp,runtime=duration,gpus=num_gpus. The fields are submit, runtime, start, end, limit,
     /// limit_minutes, id, nodes, tasks, procs, cpus, gpus, memory_mib, tres, gang, priority, user, account, partition,
     /// qos, qos_factor, status and wait. Other columns are still matched by name. Leave COLUMN empty, as in nodes=, to
-    /// ignore a field. A number, as in procs=1 or submit=0, applies to every job. If a tres column has numeric IDs, gpu_tres=1001+1002 says which of them are GPUs.
+    /// ignore a field. A number, as in procs=1 or submit=0, applies to every job. If a tres column has numeric IDs,
+    /// gpu_tres=1001+1002 says which of them are GPUs.
     #[cfg_attr(feature = "clap", arg(long, value_name = "NAMES", value_delimiter = ','))]
     pub columns: Option<Vec<String>>,
 
