@@ -13,7 +13,7 @@ pub(super) fn message(error: &Error) -> String {
         ),
         ReadError::NoMeaning { file, line, meaning, found } => format!(
             "{file}, line {line}: no column was recognized as {meaning}; rename the matching column in the file's \
-             header; found \"{found}\""
+             header, or add such a column; found \"{found}\""
         ),
         ReadError::NoHeader { file, found } => format!(
             "{file}, line 1: there is no header, and the order of the {found} columns is unknown; add a header line \

@@ -8,7 +8,7 @@ use super::textbook::Textbook;
 use super::{pbs, values};
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
-use crate::sheet::{Dialect, Layout, Role, number};
+use crate::sheet::{Dialect, Layout, Role, date, number};
 
 const SIMULATOR: &str = "submit=dt id=job_id runtime=wall_time limit_minutes=wall_limit tasks=n_tasks user=user account=account partition=partition";
 
@@ -245,6 +245,12 @@ impl<'l> Columns<'l> {
             && self.layout.values(place).filter_map(number::any).any(|number| number > 1024.0)
     }
 
+    fn has_bursts_in_milliseconds(&self) -> bool {
+        let mut bursts = self.place(Meaning::Runtime).into_iter().flat_map(|place| self.layout.values(place));
+        matches!(heading::parse(self.column_name(Meaning::Runtime)).1, Unit::Seconds(secs) if secs < 1.0)
+            || bursts.any(|text| text.ends_with("ms"))
+    }
+
     fn take_known(&mut self, pairs: &str) {
         for item in pairs.split(' ') {
             if let Ok((meaning, Some(place))) = self.look_up(item)
@@ -283,6 +289,10 @@ impl<'l> Columns<'l> {
             Meaning::Switches => values::switches(text).is_some(),
             Meaning::Gpus if text.starts_with("gpu:") => true,
             Meaning::Tres => key.contains("tres") || pbs::is_request(text) || text.contains("cpu="),
+            // It may also be the time that a job spent in the queue.
+            Meaning::Submit if key == "queued" => {
+                date::parse(text).is_some() || number::any(text).is_some_and(|secs| secs > 1e8)
+            }
             // PBS's `stime` is a start, but elsewhere it is the system CPU time.
             Meaning::Start if key == "stime" => number::any(text).is_none_or(|secs| secs > 1e8),
             Meaning::Start | Meaning::End => {
@@ -402,12 +412,10 @@ impl<'l> Columns<'l> {
                 }
             });
         }
-        if self.is_textbook
-            && matches!(heading::parse(self.column_name(Meaning::Runtime)).1, Unit::Seconds(secs) if secs < 1.0)
-        {
+        if self.is_textbook && self.has_bursts_in_milliseconds() {
             notes.push(
                 "Warning: text output rounds times to tenths of a second. For exact results, use --json, or remove the \
-                 units from the header and read each second as one unit."
+                 units from the table and read each second as one unit."
                     .to_owned(),
             );
         }

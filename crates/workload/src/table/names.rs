@@ -42,7 +42,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 26] = [
     (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
     (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
         "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
-         arrival arrivaltime queuedtimestamp queuedat qtime createdat created creationtime createtime qsubtime qdate ctime"),
+         arrival arrivaltime queuedtimestamp queuedat qtime createdat created creationtime createtime qsubtime qdate ctime queued"),
     (Meaning::Runtime, Role::Runtime, "runtime duration duration_s run_time runtime_s",
         "elapsed elapsedtime elapsedraw executiontime exectime runningtime jobduration wallclockused walltimeused usedwalltime \
          resourcesusedwalltime ruwallclock remotewallclocktime elap"),
@@ -168,11 +168,21 @@ pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
     })
 }
 
-/// The meaning of a known name with a word added, as in `Job Submit` or `start_ts`.
+/// The meaning of a known name with a word added, as in `Job Submit`, `start_ts` or `Used CPUs`.
 fn with_affix(key: &str) -> Option<Meaning> {
     let known = |rest: &str| Some(meaning_of(KEYS.iter().find(|known| *known == rest)?)?.0);
     let of_job = key.strip_prefix("job").and_then(known).filter(|meaning| meaning.role().is_numeric());
-    of_job.or_else(|| {
+    let count = || {
+        let mut words = "used alloc allocated req requested".split(' ');
+        let rest = words.find_map(|word| key.strip_prefix(word).or_else(|| key.strip_suffix(word)))?;
+        match rest {
+            "nodes" => Some(Meaning::Nodes),
+            "cpus" | "ncpus" | "cores" | "procs" | "processors" => Some(Meaning::Procs),
+            "gpus" | "ngpus" => Some(Meaning::Gpus),
+            _ => None,
+        }
+    };
+    of_job.or_else(count).or_else(|| {
         let endings = "time date datetime timestamp ts dt epoch unix at on".split(' ');
         endings
             .filter_map(|ending| known(key.strip_suffix(ending)?))

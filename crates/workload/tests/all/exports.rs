@@ -47,6 +47,9 @@ fn qhist_has_hours_and_select_statements() {
         assert_eq!(jobs_with(&text, "submit=Job Submit"), ["1 0 5400 2x64+4"]);
         assert_eq!(limits(&text), [43_200]);
     }
+    let verbose =
+        format!("Job ID,Queued,Started at,Ended at,Used nodes,Used CPUs,GPUs allocated\n7,{TIMES},2,128,8\n");
+    assert_eq!(jobs(&verbose), ["7 0 5400 2x64+4"]);
     let like_sacct = format!("JobID,Queue,Submit,Start,End,Nodes,NCPUS,NGPUs\n7,gpu,{TIMES},2,128,8\n");
     assert_eq!(jobs(&like_sacct), ["7 0 5400 2x64+4"]);
 }
@@ -206,6 +209,7 @@ fn a_textbooks_processes_share_one_cpu() {
     }
     assert_eq!(jobs("Process,Burst Time\nP1,24\nP2,3\n"), ["1 0 24 1x1+0", "2 0 3 1x1+0"]);
     assert_eq!(jobs("pid,arrival (ms),burst (ms),cores\n1,0,24,2\n"), ["1 0 0.024 2x1+0"]);
+    assert_reports("pid,arrival,burst\n1,0 ms,24 ms\n", "text output rounds times");
     for (text, advice) in [
         ("P1 0 5\nP2 1 3\n", "pid,arrival,burst"),
         ("Process P1 P2\nArrival 0 1\nBurst 5 3\n", "transpose it"),
