@@ -79,7 +79,8 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("ssh", "", Remote(remote::ssh)),
     program("pdsh", "", Remote(remote::pdsh)),
     program("ping", "-c=COUNT", Source(remote::ping)).with_operands(),
-    program("curl", "-s --silent", Source(metrics::curl)).with_operands(),
+    program("curl", "-f --fail, -m --max-time=SECONDS, -S --show-error, -s --silent", Source(metrics::curl))
+        .with_operands(),
     program("inject", "", Source(inject::inject)).with_operands(),
     program("repair", "", Source(inject::repair)).with_operands(),
     program("daemon", "", Source(inject::daemon)).with_operands(),

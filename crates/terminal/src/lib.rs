@@ -38,6 +38,7 @@ mod sprio;
 mod squeue;
 mod sreport;
 mod sshare;
+pub mod syntax;
 mod table;
 mod times;
 

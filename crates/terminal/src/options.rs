@@ -92,6 +92,10 @@ impl<'a> Options<'a> {
         Ok(options)
     }
 
+    pub(super) fn keys(&self) -> impl Iterator<Item = &'static str> {
+        self.given.iter().map(|(key, _)| *key)
+    }
+
     pub(super) fn has(&self, key: &str) -> bool {
         self.value(key).is_some()
     }

@@ -45,6 +45,8 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
                 letters = after.chars();
             }
             (None, '#') if word.is_none() => break,
+            // Errors already appear with the output.
+            (None, '2') if word.is_none() && rest.starts_with(">&1") => letters = rest[">&1".len()..].chars(),
             (None, ';' | '&' | '<' | '>') => {
                 return refuse!(
                     "bash: '{letter}' is not supported in this terminal. Enter one command or pipeline at a time."

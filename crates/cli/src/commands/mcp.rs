@@ -32,8 +32,13 @@ pub(crate) struct McpArgs {
     pub(crate) folder: FolderArgs,
 }
 
-const INSTRUCTIONS: &str = "This is a simulated, read-only Slurm cluster with no real hardware behind it. Start with the overview tool. \
-    The hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is also evidence.";
+fn instructions() -> String {
+    format!(
+        "This is a simulated, read-only Slurm cluster with no real hardware behind it. Start with the overview tool. \
+         The hosts are {}. A command that times out is also evidence.",
+        incident::HOSTS
+    )
+}
 
 struct Server {
     /// One command runs at a time.
@@ -46,7 +51,7 @@ impl ServerHandler for Server {
     fn get_info(&self) -> ServerConfig {
         ServerConfig::new(ServerCapabilities::builder().enable_tools().build())
             .with_server_info(Implementation::new("switchyard", switchyard_engine::VERSION))
-            .with_instructions(INSTRUCTIONS)
+            .with_instructions(instructions())
     }
 
     async fn list_tools(

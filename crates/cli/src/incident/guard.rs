@@ -1,205 +1,222 @@
-//! Which command lines a program may give: a list of allowed shapes, with exact options. All else is refused, with the cause.
+//! Decides which command lines an agent may run: the terminal's read-only commands, in any spelling that it understands.
+//!
+//! The terminal's own parser splits each line, so the guard and the terminal can't read one differently.
 
+use switchyard_terminal::syntax::{self, Place};
 use thiserror::Error;
 
-const MOST_CHARS: usize = 512;
+const MAX_CHARS: usize = 512;
 
-/// A word in capitals is a value of that kind. Behind ` ; ` come the options, each with the kind of its value, if it has one.
-const LOCAL: [&str; 16] = [
-    "squeue ; -a -h -l --start -j=JOBS -u=NAMES -A=NAMES -p=NAMES -t=NAMES -w=NODES -o=FORMAT",
-    "sinfo ; -N -R -h -l -s -n=NODES -p=NAMES -t=NAMES -o=FORMAT",
-    "sacct ; -a -b -n -P -X -j=JOBS -u=NAMES -A=NAMES -s=NAMES -N=NODES -S=TIME -E=TIME -o=NAMES --format=NAMES",
-    "sprio ; -l -w -j=JOBS -u=NAMES",
-    "sshare ; -a -l -A=NAMES -u=NAMES",
-    "sdiag",
-    "scontrol ping",
-    "scontrol show config",
-    "scontrol show job JOBS",
-    "scontrol show node NODES",
-    "scontrol show partition",
-    "sacctmgr show assoc",
-    "ping HOST",
-    "curl METRICS",
-    "cat OUTPUT",
-    "tail -n COUNT OUTPUT",
+/// A command with its operands, and a line that uses it. `a|b` offers a choice, `...` stands for any further operands, and
+/// a word in capitals is a value.
+type Pattern = (&'static str, &'static str);
+
+const LOCAL: [Pattern; 16] = [
+    ("squeue", "squeue -t pending -o '%i %u %r'"),
+    ("sinfo", "sinfo -Nl"),
+    ("sacct", "sacct -X --starttime now-1hour --format JobID,State,NodeList"),
+    ("sprio", "sprio -l"),
+    ("sshare", "sshare -a"),
+    ("sdiag", "sdiag"),
+    ("scontrol ping", "scontrol ping"),
+    ("scontrol show ...", "scontrol show node n14"),
+    ("sacctmgr show|list ...", "sacctmgr show assoc"),
+    ("date", "date"),
+    ("ping HOST", "ping -c 3 n14"),
+    ("curl METRICS", "curl http://n14:9400/metrics"),
+    ("cat OUTPUT", "cat slurm-7.out"),
+    ("head OUTPUT", "head slurm-7.out"),
+    ("tail OUTPUT", "tail -n 20 slurm-7.out"),
+    ("grep PATTERN OUTPUT", "grep -i error slurm-7.out"),
 ];
-/// What may stand before a command of another host.
-const HOPS: [&str; 3] = ["ssh HOST", "pdsh -a", "pdsh -w NODES"];
-const REMOTE: [&str; 14] = [
-    "nvidia-smi ; -q -L -d=NAMES -i=COUNT --query-gpu=NAMES --format=NAMES",
-    "journalctl ; -k --list-boots -u=NAMES -n=COUNT -p=NAMES -S=TIME",
-    "dmesg ; -T",
-    "df ; -h",
-    "ps",
-    "uptime",
-    "perfquery",
-    "ibstat",
-    "systemctl status UNIT",
-    "systemctl is-active UNIT",
-    "mysqladmin ping",
-    "mysqladmin processlist",
-    "sha256sum /etc/slurm/slurm.key",
-    "ls -ld /var/spool/slurmctld",
+const SSH: Pattern = ("ssh HOST", "ssh n14 uptime");
+const PDSH: Pattern = ("pdsh -a|-w NODES", "pdsh -w n[01-04] uptime");
+/// What may follow `ssh` or `pdsh`.
+const REMOTE: [Pattern; 15] = [
+    ("nvidia-smi", "ssh n14 nvidia-smi -q -d ECC"),
+    ("journalctl ...", "ssh n14 journalctl -u slurmd -n 20"),
+    ("dmesg", "ssh n14 dmesg -T"),
+    ("df ...", "ssh ctl df -h"),
+    ("ps ...", "ssh dbd ps aux"),
+    ("uptime", "pdsh -a uptime"),
+    ("date", "pdsh -w n[01-04] date"),
+    ("hostname", "ssh ctl hostname"),
+    ("last ...", "ssh n14 last reboot"),
+    ("perfquery", "ssh n14 perfquery"),
+    ("ibstat ...", "ssh n14 ibstat"),
+    ("systemctl status|is-active UNIT", "ssh n14 systemctl status slurmd"),
+    ("mysqladmin ping|processlist", "ssh dbd mysqladmin processlist"),
+    ("sha256sum /etc/slurm/slurm.key", "ssh n14 sha256sum /etc/slurm/slurm.key"),
+    ("ls /var/spool/slurmctld", "ssh ctl ls -ld /var/spool/slurmctld"),
 ];
-/// What may follow one pipe.
-const FILTERS: [&str; 5] =
-    ["grep WORD", "grep -i WORD", "grep -v WORD", "head ; -n=COUNT", "tail ; -n=COUNT"];
+/// What may follow a pipe.
+const FILTERS: [Pattern; 8] = [
+    ("grep ...", "sinfo -N | grep -iE 'down|drain'"),
+    ("head", "squeue | head -5"),
+    ("tail", "ssh ctl journalctl | tail -n 20"),
+    ("wc", "squeue -h | wc -l"),
+    ("sort", "squeue -h -o %u | sort -u"),
+    ("uniq", "squeue -h -o %r | sort | uniq -c"),
+    ("cut", "sacct -P | cut -d '|' -f 1"),
+    ("awk PROGRAM", "sinfo | awk '{print $1}'"),
+];
+/// The only option of these commands that changes anything.
+const GPU_RESET: (&str, &str) = ("nvidia-smi", "-r");
 
 #[derive(Debug, PartialEq, Eq, Error)]
-pub(crate) enum Refusal {
+pub(crate) enum Cause {
     #[error("the command is empty")]
     Empty,
-    #[error("a command can have at most {MOST_CHARS} characters")]
+    #[error("a command can have at most {MAX_CHARS} characters")]
     TooLong,
-    #[error("the character {0:?} is not allowed, because shell syntax and quoting are not supported")]
+    #[error("the character {0:?} is not allowed")]
     Character(char),
-    #[error("only one pipe is allowed")]
-    Pipes,
+    /// The first line of the terminal's message.
+    #[error("{0}")]
+    Syntax(String),
     #[error("\"{0}\" is not an allowed command here")]
     Command(String),
-    #[error("\"{word}\" can't follow \"{before}\"")]
-    Word { before: String, word: String },
-    #[error("missing argument after \"{0}\"")]
-    Incomplete(String),
-    #[error("the option {option} is not allowed for {command}; spell out each option separately")]
-    Option { command: String, option: String },
-    #[error("the option {0} is given twice")]
-    Repeated(String),
-    #[error("the option {0} needs a value")]
-    NoValue(String),
-    #[error("the option {0} takes no value")]
-    Valued(String),
-    #[error("\"{value}\" is not a valid {kind} value")]
-    Value { kind: &'static str, value: String },
+    #[error("\"{0}\" only runs on another host")]
+    OnlyRemote(String),
+    #[error("resetting a GPU is not allowed")]
+    Reset,
+    #[error("the allowed form is \"{0}\"")]
+    Operands(String),
 }
 
-/// All shapes, for whoever has to keep to them.
-pub(crate) fn shapes() -> Vec<String> {
-    let shown = |shape: &str| match shape.split_once(" ; ") {
-        Some((head, options)) => options
-            .split(' ')
-            .fold(head.to_owned(), |line, option| format!("{line} [{}]", option.replace('=', " "))),
-        None => shape.to_owned(),
-    };
-    let remote = REMOTE.map(|shape| format!("{{{}}} {}", HOPS.join(" | "), shown(shape)));
-    LOCAL
-        .map(shown)
-        .into_iter()
-        .chain(remote)
-        .chain(FILTERS.map(|filter| format!("... | {}", shown(filter))))
-        .collect()
+#[derive(Debug, PartialEq, Eq, Error)]
+#[error("{cause}. A valid example is: {example}")]
+pub(crate) struct Refusal {
+    pub(super) cause: Cause,
+    pub(super) example: &'static str,
+}
+
+/// Refuses a line that names no command to take an example from.
+fn refuse<T>(cause: Cause) -> Result<T, Refusal> {
+    Err(Refusal { cause, example: "sinfo -R" })
+}
+
+fn syntax_error(message: &str) -> Cause {
+    Cause::Syntax(message.lines().next().unwrap_or_default().trim_end_matches('.').to_owned())
+}
+
+fn name_of(pattern: &Pattern) -> &'static str {
+    pattern.0.split(' ').next().unwrap_or_default()
+}
+
+/// Every allowed command with its options, and an example.
+pub(crate) fn allowed() -> Vec<(String, &'static str)> {
+    let groups = [
+        ("", Place::LoginHost, &LOCAL[..]),
+        ("{ssh HOST | pdsh -a | pdsh -w NODES} ", Place::OtherHost, &REMOTE),
+        ("... | ", Place::LoginHost, &FILTERS),
+    ];
+    let mut all = Vec::new();
+    for (prefix, place, patterns) in groups {
+        for pattern in patterns {
+            let name = name_of(pattern);
+            let mut usage = format!("{prefix}{name}");
+            for entry in syntax::options_of(name, place) {
+                let key = entry.split([' ', '=']).next().unwrap_or_default();
+                let value = entry.split_once('=').map(|(_, value)| format!(" {value}")).unwrap_or_default();
+                if (name, key) != GPU_RESET {
+                    usage += &format!(" [{key}{value}]");
+                }
+            }
+            all.push((usage + &pattern.0[name.len()..], pattern.1));
+        }
+    }
+    all
 }
 
 pub(crate) fn check(line: &str) -> Result<(), Refusal> {
-    if line.len() > MOST_CHARS {
-        return Err(Refusal::TooLong);
+    if line.len() > MAX_CHARS {
+        return refuse(Cause::TooLong);
     }
-    if let Some(odd) = line.chars().find(|c| !c.is_ascii_alphanumeric() && !" -_.,:=/%[]+|".contains(*c)) {
-        return Err(Refusal::Character(odd));
+    match line.trim().chars().find(|letter| !matches!(letter, ' '..='~')) {
+        Some(letter) => refuse(Cause::Character(letter)),
+        None => check_pipeline(line, Place::LoginHost),
     }
-    let stages: Vec<Vec<&str>> = line.split('|').map(|stage| stage.split_whitespace().collect()).collect();
-    let (command, filter) = match &*stages {
-        [command] => (command, None),
-        [command, filter] => (command, Some(filter)),
-        _ => return Err(Refusal::Pipes),
-    };
-    if matches!(command.first(), Some(&("ssh" | "pdsh"))) {
-        let (_, rest) = head(&HOPS, command)?;
-        if rest.is_empty() {
-            return Err(Refusal::Incomplete(command.join(" ")));
-        }
-        whole(&REMOTE, rest)?;
-    } else {
-        whole(&LOCAL, command)?;
-    }
-    filter.map_or(Ok(()), |filter| whole(&FILTERS, filter))
 }
 
-fn is_kind(word: &str) -> bool {
-    word.bytes().all(|c| c.is_ascii_uppercase())
-}
-
-fn check_value(kind: &'static str, value: &str) -> Result<(), Refusal> {
-    let made_of = |others: &str| {
-        value.starts_with(|c: char| c.is_ascii_alphanumeric())
-            && value.chars().all(|c| c.is_ascii_alphanumeric() || others.contains(c))
-    };
-    let is_number = |text: &str| (1..=9).contains(&text.len()) && text.bytes().all(|c| c.is_ascii_digit());
-    let fits = match kind {
-        "COUNT" => is_number(value),
-        "JOBS" => value.split(',').all(is_number),
-        "HOST" => made_of("-_"),
-        "NODES" => made_of("-_,[]"),
-        "TIME" => made_of("-:"),
-        "WORD" => made_of("-_.:="),
-        "FORMAT" => {
-            value.starts_with('%') && value.chars().all(|c| c.is_ascii_alphanumeric() || "%.,:".contains(c))
-        }
-        "METRICS" => value.strip_suffix("/metrics").is_some_and(|host| check_value("HOST", host).is_ok()),
-        "OUTPUT" => {
-            value.strip_prefix("slurm-").and_then(|rest| rest.strip_suffix(".out")).is_some_and(is_number)
-        }
-        _ => made_of("-_.,"),
-    };
-    if fits { Ok(()) } else { Err(Refusal::Value { kind, value: value.to_owned() }) }
-}
-
-/// The options of the shape whose fixed words these begin with, and the words that are left. A refusal is that of the shape that fits longest.
-fn head<'a, 'b>(
-    shapes: &[&'static str],
-    words: &'a [&'b str],
-) -> Result<(&'static str, &'a [&'b str]), Refusal> {
-    let mut best = (0, words.first().map_or(Refusal::Empty, |word| Refusal::Command((*word).to_owned())));
-    for shape in shapes {
-        let (fixed, options) = shape.split_once(" ; ").unwrap_or((shape, ""));
-        let misfit = fixed.split(' ').enumerate().find_map(|(place, wanted)| {
-            let before = || words[..place].join(" ");
-            let refusal = match words.get(place) {
-                None => Refusal::Incomplete(before()),
-                Some(word) if is_kind(wanted) => check_value(wanted, word).err()?,
-                Some(word) if *word == wanted => return None,
-                Some(word) => Refusal::Word { before: before(), word: (*word).to_owned() },
-            };
-            Some((place, refusal))
-        });
-        match misfit {
-            None => return Ok((options, &words[fixed.split(' ').count()..])),
-            Some(misfit) if misfit.0 > best.0 => best = misfit,
-            Some(_) => {}
-        }
+fn check_pipeline(line: &str, place: Place) -> Result<(), Refusal> {
+    let commands = syntax::pipeline(line).or_else(|message| refuse(syntax_error(&message)))?;
+    if commands.is_empty() {
+        return refuse(Cause::Empty);
     }
-    Err(best.1)
-}
-
-fn whole(shapes: &[&'static str], words: &[&str]) -> Result<(), Refusal> {
-    let (options, rest) = head(shapes, words)?;
-    let command = words[..words.len() - rest.len()].join(" ");
-    let (mut rest, mut seen) = (rest.iter(), Vec::new());
-    while let Some(word) = rest.next() {
-        if !word.starts_with('-') {
-            return Err(Refusal::Word { before: command, word: (*word).to_owned() });
-        }
-        let (name, glued) = word
-            .split_once('=')
-            .filter(|_| word.starts_with("--"))
-            .map_or((*word, None), |(name, value)| (name, Some(value)));
-        let known = options
-            .split(' ')
-            .map(|option| option.split_once('=').unwrap_or((option, "")))
-            .find(|option| option.0 == name);
-        let Some((_, kind)) = known else { return Err(Refusal::Option { command, option: name.to_owned() }) };
-        if seen.contains(&name) {
-            return Err(Refusal::Repeated(name.to_owned()));
-        }
-        seen.push(name);
-        match (kind, glued) {
-            ("", None) => {}
-            ("", Some(_)) => return Err(Refusal::Valued(name.to_owned())),
-            _ => check_value(
-                kind,
-                glued.or_else(|| rest.next().copied()).ok_or_else(|| Refusal::NoValue(name.to_owned()))?,
-            )?,
+    for (index, words) in commands.iter().enumerate() {
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        match (words.strip_prefix(&["sudo"]).unwrap_or(&words), place) {
+            (words, _) if index > 0 => check_command(&FILTERS, words, Place::LoginHost)?,
+            (words, Place::OtherHost) => check_command(&REMOTE, words, place)?,
+            (["ssh", host, rest @ ..], _)
+                if is_host(host.trim_start_matches("root@")) && !rest.is_empty() =>
+            {
+                check_pipeline(&rest.join(" "), Place::OtherHost)?;
+            }
+            (["pdsh", "-a", rest @ ..] | ["pdsh", "-w", _, rest @ ..], _) if !rest.is_empty() => {
+                check_pipeline(&rest.join(" "), Place::OtherHost)?;
+            }
+            ([name @ ("ssh" | "pdsh"), ..], _) => {
+                let (form, example) = if *name == "ssh" { SSH } else { PDSH };
+                return Err(Refusal { cause: Cause::Operands(format!("{form} COMMAND")), example });
+            }
+            (words, _) => check_command(&LOCAL, words, place)?,
         }
     }
     Ok(())
+}
+
+fn check_command(patterns: &[Pattern], words: &[&str], place: Place) -> Result<(), Refusal> {
+    let Some((&typed, rest)) = words.split_first() else { return refuse(Cause::Empty) };
+    let name = if typed == "egrep" { "grep" } else { typed };
+    let own: Vec<&Pattern> = patterns.iter().filter(|pattern| name_of(pattern) == name).collect();
+    let Some(&&(_, example)) = own.last() else {
+        return Err(match REMOTE.iter().find(|pattern| name_of(pattern) == name) {
+            Some(&(_, example)) => Refusal { cause: Cause::OnlyRemote(name.to_owned()), example },
+            None => Refusal { cause: Cause::Command(name.to_owned()), example: patterns[0].1 },
+        });
+    };
+    let cause = match syntax::arguments(name, rest, place) {
+        _ if rest == ["--help"] && place == Place::LoginHost => return Ok(()),
+        Err(message) => syntax_error(&message),
+        Ok(given) if given.options.iter().any(|key| (name, *key) == GPU_RESET) => Cause::Reset,
+        Ok(given) if own.iter().any(|pattern| fits(pattern, &given.operands)) => return Ok(()),
+        Ok(_) => Cause::Operands(own.iter().map(|pattern| pattern.0).collect::<Vec<_>>().join("\" or \"")),
+    };
+    Err(Refusal { cause, example })
+}
+
+fn fits(pattern: &Pattern, operands: &[&str]) -> bool {
+    let mut operands = operands.iter();
+    for wanted in pattern.0.split(' ').skip(1) {
+        if wanted == "..." {
+            return true;
+        }
+        if !operands.next().is_some_and(|operand| is_value(wanted, operand)) {
+            return false;
+        }
+    }
+    operands.next().is_none()
+}
+
+fn is_value(wanted: &str, operand: &str) -> bool {
+    let is_number = |text: &str| text.parse::<u32>().is_ok();
+    match wanted {
+        "HOST" => is_host(operand),
+        "METRICS" => operand.trim_start_matches("http://").strip_suffix("/metrics").is_some_and(|address| {
+            let (host, port) = address.split_once(':').unwrap_or((address, "9400"));
+            is_host(host) && is_number(port)
+        }),
+        "OUTPUT" => {
+            operand.strip_prefix("slurm-").and_then(|rest| rest.strip_suffix(".out")).is_some_and(is_number)
+        }
+        "PATTERN" | "PROGRAM" | "UNIT" => true,
+        choices => choices.split('|').any(|choice| choice == operand),
+    }
+}
+
+fn is_host(name: &str) -> bool {
+    name.starts_with(|letter: char| letter.is_ascii_alphanumeric())
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter))
 }

@@ -20,6 +20,10 @@ use crate::commands::incident::{FolderArgs, SetArgs};
 use crate::failure::{Failure, refuse};
 use crate::{open, paths};
 
+/// What an agent is told about the hosts of every incident.
+pub(crate) const HOSTS: &str = "ctl (slurmctld), dbd (slurmdbd and its database), and the nodes n01 to n32. slurmctld has five \
+    replicas, which scontrol ping calls A to E, and ctl is the one that is primary";
+
 /// An incident with a seed.
 pub(crate) type Task<'a> = (&'a Incident, u64);
 

@@ -145,6 +145,7 @@ fn threshold(args: &RunArgs) -> Option<f64> {
 }
 
 fn task(args: &RunArgs, case: &Case) -> Value {
+    let (allowed, examples): (Vec<_>, Vec<_>) = guard::allowed().into_iter().unzip();
     let mut task = json!({
         "simulated": true,
         "task": case.incident.task(),
@@ -153,8 +154,9 @@ fn task(args: &RunArgs, case: &Case) -> Value {
         "symptom": case.incident.symptom,
         "reported": case.incident.reported,
         "components": Component::all(),
-        "hosts": "ctl (slurmctld), dbd (slurmdbd and its database), and the nodes n01 to n32",
-        "shell": guard::shapes(),
+        "hosts": super::HOSTS,
+        "shell": allowed,
+        "examples": examples,
         "calls": MOST_CALLS,
     });
     if args.config >= Config::B {

@@ -147,13 +147,13 @@ fn keys_and_terminal_commands() {
 }
 
 #[test]
-fn silent_faults_and_the_guard_s_shapes() {
+fn silent_faults_and_the_guard_s_examples() {
     let row =
         |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
     assert_current(
         "models/automation.md",
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
-    let shapes = crate::incident::guard::shapes().into_iter().map(|shape| [format!("`{shape}`")]);
-    assert_current("reference/agents.md", &[("shapes", table(["allowed"], shapes))]);
+    let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);
+    assert_current("reference/agents.md", &[("examples", table(["example"], examples))]);
 }

@@ -48,7 +48,7 @@ pub(super) const COMMANDS: [(&str, &str, Run); 16] = [
     ("perfquery", "-x --extended", system::perfquery),
     ("ps", "-e, -f, -l", system::ps),
     ("sha256sum", "", system::sha256sum),
-    ("systemctl", "", system::systemctl),
+    ("systemctl", "-l --full, --no-pager", system::systemctl),
     ("uptime", "", system::uptime),
 ];
 
