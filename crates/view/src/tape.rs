@@ -172,8 +172,7 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
         Some((record.at, mark, sentence(world, &record.event)))
     });
     let broke = world.violations().iter();
-    let broke = broke
-        .map(|broke| (broke.at, Mark::Broken, format!("Invariant violated: {}.", broke.invariant.name())));
+    let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{}.", broke.invariant.violation())));
     let mut all: Vec<_> = happened.chain(broke).collect();
     // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
     all.sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));

@@ -208,7 +208,7 @@ fn baseline(
 /// Says what broke since the last time.
 fn tell(world: &World, told: &mut usize) {
     for broke in world.violations().iter().skip(*told) {
-        show::say(&format!("{}: {}: {}", broke.at, broke.invariant.name(), broke.seen));
+        show::say(&format!("{}: {}: {}", broke.at, broke.invariant.violation(), broke.seen));
     }
     *told = world.violations().len();
 }

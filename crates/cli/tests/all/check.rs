@@ -21,7 +21,7 @@ fn a_broken_rule_becomes_a_scenario_that_run_repeats() {
     let path = folder.join(format!("{rule}.json"));
     let run = switchyard(&["run", path.to_str().unwrap()]);
     assert_eq!(run.code, 0, "{}", run.err);
-    assert!(run.err.contains("A job runs once") && run.out.contains("as expected (1 of 1)"), "{}", run.out);
+    assert!(run.err.contains("A job ran twice") && run.out.contains("as expected (1 of 1)"), "{}", run.out);
     // The same without the broken rule: nothing breaks, and that was not expected.
     let text = std::fs::read_to_string(&path).unwrap().replace(&format!("[\"{rule}\"]"), "[]");
     let run = switchyard(&["run", &file("kept.json", &text)]);

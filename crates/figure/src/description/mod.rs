@@ -117,8 +117,8 @@ impl Description {
         let replicas = optional(attributes, "replicas", &|text| {
             text.parse()
                 .ok()
-                .filter(|count| [1, 3, 5, 7].contains(count))
-                .ok_or_else(|| "expected 1, 3, 5 or 7".to_owned())
+                .filter(|count| (1..=7).contains(count))
+                .ok_or_else(|| "expected a number from 1 to 7".to_owned())
         })?;
         let time = |name| optional(attributes, name, &|text| Ok(SimTime::ZERO + fields::duration(text)?));
         let mut description = Description {

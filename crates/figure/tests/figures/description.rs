@@ -12,7 +12,7 @@ fn a_mistake_names_its_field() {
         (r#"figure="gantt""#, "jobs", "at least one job"),
         (r#"figure="gantt" plot="pending""#, "plot", "only figure=\"chart\""),
         (r#"figure="gantt" nodes="65""#, "nodes", "64"),
-        (r#"figure="raft" replicas="4""#, "replicas", "1, 3, 5 or 7"),
+        (r#"figure="raft" replicas="8""#, "replicas", "from 1 to 7"),
         (r#"figure="raft" until="1h""#, "until", "at most 5min"),
         (r#"figure="raft" from="9s" until="5s""#, "until", "later than from"),
         (r#"figure="raft" until="5s" t="6""#, "t", "between"),

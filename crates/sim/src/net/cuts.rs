@@ -17,20 +17,40 @@ pub(super) struct Cuts {
     /// Those whom nobody on the other side hears.
     muted: Vec<BTreeSet<Endpoint>>,
     links: BTreeSet<(Endpoint, Endpoint)>,
+    /// Links that were healed although a partition or a muted set stands on them.
+    gaps: BTreeSet<(Endpoint, Endpoint)>,
     /// Leaf switches that don't work.
     leaves: BTreeSet<RackId>,
 }
 
+fn crosses(side: &BTreeSet<Endpoint>, one: Endpoint, other: Endpoint) -> bool {
+    side.contains(&one) != side.contains(&other)
+}
+
+fn leaves(side: &BTreeSet<Endpoint>, from: Endpoint, to: Endpoint) -> bool {
+    side.contains(&from) && !side.contains(&to)
+}
+
 impl Cuts {
     fn separate(&self, one: Endpoint, other: Endpoint) -> bool {
-        self.partitions.iter().any(|side| side.contains(&one) != side.contains(&other))
+        self.partitions.iter().any(|side| crosses(side, one, other))
+    }
+
+    fn has_wall(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.separate(from, to) || self.muted.iter().any(|side| leaves(side, from, to))
+    }
+
+    /// Forgets the gaps in walls that are gone.
+    fn drop_idle_gaps(&mut self) {
+        let mut gaps = std::mem::take(&mut self.gaps);
+        gaps.retain(|(from, to)| self.has_wall(*from, *to));
+        self.gaps = gaps;
     }
 
     fn stand(&self, from: Endpoint, to: Endpoint, hosts: &Hosts) -> bool {
         let unplugged = |end| hosts.rack(end).is_some_and(|rack| self.leaves.contains(&rack));
         self.links.contains(&(from, to))
-            || self.separate(from, to)
-            || self.muted.iter().any(|side| side.contains(&from) && !side.contains(&to))
+            || (self.has_wall(from, to) && !self.gaps.contains(&(from, to)))
             || (!self.leaves.is_empty() && (unplugged(from) || unplugged(to)))
     }
 }
@@ -90,11 +110,17 @@ impl Network {
     }
 
     pub(crate) fn partition(&mut self, side: BTreeSet<Endpoint>) {
-        self.change_cuts(|cuts| cuts.partitions.push(side));
+        self.change_cuts(|cuts| {
+            cuts.gaps.retain(|(from, to)| !crosses(&side, *from, *to));
+            cuts.partitions.push(side);
+        });
     }
 
     pub(crate) fn mute(&mut self, side: BTreeSet<Endpoint>) {
-        self.change_cuts(|cuts| cuts.muted.push(side));
+        self.change_cuts(|cuts| {
+            cuts.gaps.retain(|(from, to)| !leaves(&side, *from, *to));
+            cuts.muted.push(side);
+        });
     }
 
     pub(crate) fn cut(&mut self, link: Link) {
@@ -118,16 +144,39 @@ impl Network {
             let before = cuts.partitions.len() + cuts.muted.len();
             cuts.partitions.retain(|cut| cut != side);
             cuts.muted.retain(|cut| cut != side);
+            cuts.drop_idle_gaps();
             cuts.partitions.len() + cuts.muted.len() < before
         })
     }
 
-    /// Takes back cuts of single links; tells whether there was one.
+    /// Restores links that were cut one by one, or else lets them through partitions. Returns whether anything changed.
     pub(crate) fn heal_link(&mut self, link: Link) -> bool {
+        let hosts: Vec<Endpoint> = self.links.endpoints().collect();
         self.change_cuts(|cuts| {
-            let before = cuts.links.len();
+            let (links, gaps) = (cuts.links.len(), cuts.gaps.len());
             cuts.links.retain(|(from, to)| !link.covers(*from, *to));
-            cuts.links.len() < before
+            if cuts.links.len() < links {
+                return true;
+            }
+            let walled: Vec<_> = link.pairs(&hosts).filter(|(from, to)| cuts.has_wall(*from, *to)).collect();
+            cuts.gaps.extend(walled);
+            let is_changed = cuts.gaps.len() > gaps;
+
+            // A wall that blocks nothing is gone, so the scene stops drawing it.
+            let open = &cuts.gaps;
+            let blocks = |side: &BTreeSet<Endpoint>, is_two_way: bool| {
+                let is_closed = |from: &Endpoint, to: &Endpoint| {
+                    !open.contains(&(*from, *to)) || is_two_way && !open.contains(&(*to, *from))
+                };
+                hosts
+                    .iter()
+                    .filter(|to| !side.contains(to))
+                    .any(|to| side.iter().any(|from| is_closed(from, to)))
+            };
+            cuts.partitions.retain(|side| blocks(side, true));
+            cuts.muted.retain(|side| blocks(side, false));
+            cuts.drop_idle_gaps();
+            is_changed
         })
     }
 

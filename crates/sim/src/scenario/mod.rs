@@ -127,7 +127,7 @@ pub enum ScenarioError {
     #[error("scenario: {0}")]
     Fleet(#[from] FleetError),
     /// Too few or too many replicas.
-    #[error("scenario: replicas is {found}; it must be 1, 3, 5 or 7")]
+    #[error("scenario: replicas is {found}; it must be from 1 to 7")]
     Replicas {
         /// The value in the scenario.
         found: u32,
@@ -292,7 +292,7 @@ impl Scenario {
 
     /// Validates the scenario and returns its policies.
     pub(crate) fn check(&self) -> Result<Policies, ScenarioError> {
-        if !matches!(self.replicas, 1 | 3 | 5 | 7) {
+        if !matches!(self.replicas, 1..=7) {
             return Err(ScenarioError::Replicas { found: self.replicas });
         }
         if self.spares > SPARES_MAX {

@@ -62,7 +62,7 @@ impl Failure {
     /// What broke, and when, in one line.
     pub fn line(&self) -> String {
         match self {
-            Failure::Broke(broke) => format!("{}: {}: {}", broke.at, broke.invariant.name(), broke.seen),
+            Failure::Broke(broke) => format!("{}: {}: {}", broke.at, broke.invariant.violation(), broke.seen),
             Failure::Stuck(unmet) => {
                 format!("{}: expected that {}; {}", unmet.at, unmet.expected, unmet.seen)
             }

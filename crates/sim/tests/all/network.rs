@@ -210,3 +210,43 @@ fn the_control_plane_outlives_swizzled_clogs_and_random_cuts() {
     assert!(world.is_done());
     assert_sound(&world);
 }
+
+#[test]
+fn one_link_of_a_partition_can_be_healed() {
+    let mut world = world(3, 1, 1, jobs());
+    let [a, b, c] = [0, 1, 2].map(|id| Endpoint::Replica(ReplicaId(id)));
+    let cuts = |world: &World| [(c, a), (a, c), (c, b)].map(|(from, to)| world.network().is_cut(from, to));
+    let side = BTreeSet::from([c]);
+    world.apply(Command::Partition(side.clone())).unwrap();
+    world.apply(Command::HealLink(link("C > A"))).unwrap();
+    assert_eq!(cuts(&world), [false, true, true]);
+    assert!(world.apply(Command::HealLink(link("C > A"))).is_err());
+
+    world.apply(Command::HealSide(side.clone())).unwrap();
+    assert!(!world.network().is_cut_anywhere());
+    world.apply(Command::Partition(side)).unwrap();
+    assert_eq!(cuts(&world), [true; 3], "a new partition has no gap");
+
+    world.apply(Command::HealLink(link("C > *"))).unwrap();
+    assert_eq!((cuts(&world), world.network().partitions().len()), ([false, true, false], 1));
+    world.apply(Command::HealLink(link("* > C"))).unwrap();
+    assert!(!world.network().is_cut_anywhere());
+}
+
+/// A quorum is more than half, so neither half of an even group has one.
+#[test]
+fn half_of_an_even_group_elects_no_leader() {
+    for replicas in [2, 4, 6] {
+        let mut world = world(replicas, 1, 1, jobs());
+        pass(&mut world, 10);
+        assert!(leader(&world).is_some());
+        let half = (0..replicas / 2).map(|id| Endpoint::Replica(ReplicaId(id))).collect();
+        world.apply(Command::Partition(half)).unwrap();
+        pass(&mut world, 30);
+        assert_eq!(leader(&world), None, "{replicas}");
+        world.apply(Command::Heal).unwrap();
+        pass(&mut world, 30);
+        assert!(leader(&world).is_some());
+        assert_sound(&world);
+    }
+}

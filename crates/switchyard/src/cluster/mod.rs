@@ -119,7 +119,7 @@ impl Cluster {
             served_share: world.serving().map(|serving| serving.served_share()),
             done: world.is_done(),
             violations: violations
-                .map(|one| format!("{}: {}: {}", one.at, one.invariant.name(), one.seen))
+                .map(|one| format!("{}: {}: {}", one.at, one.invariant.violation(), one.seen))
                 .collect(),
             digest: world.digest().to_string(),
         }

@@ -32,7 +32,10 @@ impl Seen {
             news.push((Topic::Leader, "There is no leader now, so no job can start.".to_owned()));
         }
         if let Some(violation) = world.violations().get(self.violations) {
-            news.push((Topic::Safety, format!("An invariant was violated: {}.", violation.invariant.name())));
+            news.push((
+                Topic::Safety,
+                format!("An invariant was violated. {}.", violation.invariant.violation()),
+            ));
         }
         let fresh = usize::try_from(now.events.saturating_sub(self.events)).unwrap_or(usize::MAX);
         for record in world.events().iter().rev().take(fresh) {

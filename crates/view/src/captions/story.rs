@@ -133,7 +133,7 @@ fn violation(world: &World) -> Option<Caption> {
     let runs_twice = world.violations().iter().any(|violation| violation.invariant == Invariant::RunsOnce);
     let caption = runs_twice.then(|| nodes::runs_twice(world)).flatten().unwrap_or_else(|| {
         let seen = capitalised(latest.seen.trim_end_matches('.'));
-        Caption::new(Topic::Violation, "An invariant was violated.", format!("{seen}."))
+        Caption::new(Topic::Violation, format!("{}.", latest.invariant.violation()), format!("{seen}."))
     });
     Some(Caption { offers: vec![Offer::new("Show invariants", Intent::OpenTab(Tab::Invariants))], ..caption })
 }
