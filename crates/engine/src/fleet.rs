@@ -7,7 +7,7 @@ pub use switchyard_format::described;
 use switchyard_inputs::{Error, Session, open, refuse};
 use switchyard_model::{FleetSpec, Shape};
 pub use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
-use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
+use switchyard_workload::{Workload, guess_fleet, read_fleet_yaml};
 
 /// The name of the page's built-in cluster.
 pub const YARD: &str = "yard";
@@ -15,7 +15,7 @@ pub const YARD: &str = "yard";
 /// The cluster that is sized to fit the workload, with `spares` more nodes.
 pub fn sized_for(workload: &Workload, hardware: Option<&Hardware>, spares: u32) -> Result<FleetSpec, Error> {
     let Some(hardware) = hardware else {
-        let mut spec = fleet_for(workload);
+        let mut spec = guess_fleet(workload);
         if let Some(class) = spec.classes.last_mut() {
             class.count = class.count.saturating_add(spares);
         }
@@ -55,12 +55,12 @@ pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
 
 /// How many processors the workload's machine has: those that it declares, else those that are derived from its jobs.
 pub fn procs_of(workload: &Workload) -> u32 {
-    workload.declared_procs.unwrap_or_else(|| processors(&fleet_for(workload)))
+    workload.declared_procs.unwrap_or_else(|| processors(&guess_fleet(workload)))
 }
 
 /// The number of GPUs in the cluster that is sized to fit the workload.
 pub fn gpus_of(workload: &Workload) -> u32 {
-    let classes = fleet_for(workload).classes;
+    let classes = guess_fleet(workload).classes;
     classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).gpus))
 }
 

@@ -40,6 +40,8 @@ pub struct RunSource {
     pub site_import: Option<Arc<SiteImport>>,
     /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
     pub instant: bool,
+    /// Whether the scenario's cluster was guessed from the trace.
+    pub is_guessed: bool,
     /// For a snapshot that does not tell its own date or time zone.
     pub clock: Option<BrowserClock>,
     /// Faults that the page must not show.
@@ -98,6 +100,7 @@ impl RunSource {
             site: Vec::new(),
             site_import: None,
             instant: false,
+            is_guessed: false,
             clock: None,
             hidden: Vec::new(),
             planned: None,
@@ -139,6 +142,28 @@ impl RunSource {
         source
     }
 
+    /// A dropped trace on these nodes, with its jobs at their own size.
+    pub(crate) fn imported_as_is(file: InputFile, fleet: FleetSpec, seed: u64) -> Self {
+        let workload = WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: true };
+        let mut source = Self::imported(file, FleetChoice::Derived, None, seed);
+        source.scenario.fleet = Some(fleet);
+        *source.scenario.jobs_mut() = workload;
+        source
+    }
+
+    /// A dropped trace on its guessed cluster. `fleet` is only needed if a scenario wouldn't imply it.
+    pub(crate) fn guessed(file: InputFile, fleet: Option<FleetSpec>, seed: u64) -> Self {
+        match fleet {
+            Some(fleet) => RunSource { is_guessed: true, ..Self::imported_as_is(file, fleet, seed) },
+            None => Self::imported(file, FleetChoice::Derived, None, seed),
+        }
+    }
+
+    /// Whether its cluster comes from its jobs alone.
+    pub(crate) const fn has_guessed_fleet(&self) -> bool {
+        self.is_guessed || self.scenario.fleet.is_none()
+    }
+
     /// A cluster as it stands. Its scenario gets name, machines and policy when the files are read.
     pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
         let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
@@ -175,7 +200,7 @@ impl RunSource {
 
     /// What `trace`, the contents of its file, has recorded.
     pub fn history(&self, trace: &Workload, fleet: &Fleet, site: &Site) -> Option<History> {
-        let is_guess = self.scenario.fleet.is_none() && recorded::is_guess(trace);
+        let is_guess = self.has_guessed_fleet() && recorded::is_guess(trace);
         History::of(trace, fleet, site, is_guess).filter(|_| !self.is_scaled())
     }
 

@@ -61,7 +61,7 @@ impl RunSource {
         spec.queues = scenario.queues().map(|_| vec![QUEUES_FILE.to_owned()]);
         if let Some(site) = &self.site_import {
             site.flags().into_iter().for_each(|(flag, file)| request.set_file(flag, &file.name));
-        } else if scenario.fleet.is_some() || input.generate.is_none() && self.trace_file().is_none() {
+        } else if !self.has_guessed_fleet() || input.generate.is_none() && self.trace_file().is_none() {
             let name = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == scenario.fleet);
             spec.fleet = Some(name.unwrap_or(FLEET_FILE).to_owned());
         }

@@ -90,7 +90,10 @@ impl Default for Base {
 /// What a trace runs on; a number is the checksum of the file that says so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Machines {
+    /// What a scenario without a cluster gets.
     Derived,
+    /// The guessed cluster, where it differs from that.
+    Guessed,
     /// The guessed cluster, with this many nodes.
     Sized(u32),
     Yard,
@@ -180,6 +183,10 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         });
     Ok(with_defaults(match machines {
         Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
+        Machines::Guessed => {
+            let file = file?;
+            files.import.and_then(|import| import.guessed_source(file, SEED)).ok_or("Reading the trace…")?
+        }
         Machines::Sized(nodes) => {
             let file = file?;
             let sized = files.import.and_then(|import| import.sized_source(file, nodes, SEED));
@@ -317,7 +324,7 @@ impl Origin {
         if let Some(checksum) = snapshot_checksum(source) {
             bases.push(Base::Trace(checksum, Machines::Snapshot));
         } else if let Some(trace) = trace {
-            let mut all = vec![Machines::Derived, Machines::Yard];
+            let mut all = vec![Machines::Derived, Machines::Guessed, Machines::Yard];
             let class = source.scenario.fleet.as_ref().and_then(|fleet| fleet.classes.first());
             all.extend(class.map(|class| Machines::Sized(class.count)));
             all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
@@ -344,7 +351,14 @@ impl Origin {
         let has_manifests = source.scenario.queues().is_some()
             && matches!(
                 base,
-                Base::Trace(_, Machines::Derived | Machines::Sized(_) | Machines::Yard | Machines::Site(_))
+                Base::Trace(
+                    _,
+                    Machines::Derived
+                        | Machines::Guessed
+                        | Machines::Sized(_)
+                        | Machines::Yard
+                        | Machines::Site(_)
+                )
             );
         let queues = files.import.and_then(Import::queues).filter(|_| has_manifests);
         let (mut origin, own) = (

@@ -126,6 +126,7 @@ impl Keys {
                 (None, Some(file)) if self.flag("trace_instant")? == Some(true) => Machines::Site(file),
                 (None, Some(file)) => Machines::SlurmConf(file),
                 _ if self.flag("trace_yard")? == Some(true) => Machines::Yard,
+                _ if self.flag("trace_guess")? == Some(true) => Machines::Guessed,
                 _ if self.flag("trace_now")? == Some(true) => Machines::Snapshot,
                 _ => match self.get("trace_nodes", WHOLE, whole)? {
                     Some(nodes) => Machines::Sized(u32::try_from(nodes).unwrap_or(u32::MAX)),

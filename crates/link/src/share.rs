@@ -30,7 +30,7 @@ impl Origin {
                 "Your files stay private. The link contains only their checksums, the names and quotas of your teams, \
                  and your changes, including any drain reasons you typed. The recipient needs the same files."
             }
-            Base::Trace(_, Machines::Derived | Machines::Sized(_) | Machines::Yard)
+            Base::Trace(_, Machines::Derived | Machines::Guessed | Machines::Sized(_) | Machines::Yard)
                 if self.queues.is_none() =>
             {
                 "Your trace stays private. The link contains only its checksum and your changes, including any drain \

@@ -63,6 +63,7 @@ impl Parts {
                 match machines {
                     Machines::Derived => {}
                     Machines::Sized(nodes) => self.number("trace_nodes", Some((*nodes).into())),
+                    Machines::Guessed => self.number("trace_guess", Some(1)),
                     Machines::Yard => self.number("trace_yard", Some(1)),
                     Machines::SlurmConf(file) | Machines::Site(file) => self.put("trace_conf", hex(file)),
                     Machines::Snapshot => self.number("trace_now", Some(1)),

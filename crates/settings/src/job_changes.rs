@@ -5,7 +5,8 @@ use std::sync::Arc;
 use switchyard_format::{described, grouped};
 use switchyard_model::{Fleet, Job, Oracle, SimDuration, Site, Truth};
 use switchyard_workload::{
-    LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition, scale_to,
+    LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition,
+    pack_on_fewest_nodes, scale_to,
 };
 
 use crate::pool::Pool;
@@ -50,7 +51,8 @@ impl JobChanges {
         notes.extend(self.load.and_then(|load| gpu_load_note(load, &workload, fleet)));
         let mut unknown = Report::default();
         fit_terms(&mut workload, fleet, site, &mut unknown);
-        notes.extend(unknown.changes());
+        pack_on_fewest_nodes(&mut workload, fleet, site, &mut unknown);
+        notes.extend(unknown.notes.iter().cloned().chain(unknown.changes()));
         match limit_by_partition(&mut workload, site) {
             0 => {}
             1 => notes.push("1 job has no time limit, so it gets its partition's limit.".to_owned()),

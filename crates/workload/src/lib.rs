@@ -2,7 +2,7 @@
 //!
 //! - [`read`] parses a trace into a [`Workload`], and returns a [`Report`] of what was skipped or changed.
 //! - A [`Recipe`] generates a synthetic workload.
-//! - [`fleet_for`] infers the cluster that a trace ran on, and [`scale_to`] fits a trace to another cluster.
+//! - [`guess_fleet`] infers the cluster that a trace ran on, and [`scale_to`] fits a trace to another cluster.
 //! - [`write`](fn@write) exports a workload.
 //!
 //! ```
@@ -54,6 +54,7 @@ mod batsim;
 mod detect;
 pub mod downtime;
 mod error;
+mod fewest_nodes;
 mod fleet;
 mod foreign;
 pub mod generate;
@@ -94,7 +95,8 @@ use thiserror::Error;
 
 pub use assumed_cpus::drop_assumed_cpus;
 pub use error::ReadError;
-pub use fleet::{RecordedUse, fleet_for};
+pub use fewest_nodes::pack_on_fewest_nodes;
+pub use fleet::{RecordedUse, fleet_for, guess_fleet};
 pub use generate::{Generator, Pace, Recipe, RecipeError, UnknownGenerator};
 pub use inflate::{DEMAND_MAX, InflateError, inflate, shuffled};
 pub use kind::{FileKind, kind_of};

@@ -68,6 +68,8 @@ impl Workload {
 pub struct SwfRest {
     /// The comments at the head of the file, without their `;`.
     pub(crate) comments: Vec<String>,
+    /// The header's `MaxNodes`.
+    pub(crate) nodes: Option<u32>,
     /// For each job the fields that it has no place for; -1 is unknown. Counts only while there are as many as jobs.
     pub(crate) fields: Vec<SwfFields>,
 }

@@ -8,6 +8,7 @@ mod compare_page;
 #[path = "../../../../tests/compatibility/mod.rs"]
 mod compatibility;
 mod convert;
+mod defaults;
 mod docs;
 mod documented;
 mod downtime;

@@ -3,12 +3,10 @@
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources, Shape};
-use switchyard_sim::WorkloadSource;
 use switchyard_workload::{Format, Report, Workload};
 
 use super::kind::Kind;
 use super::{Import, TraceReport};
-use crate::import::FleetChoice;
 use crate::run_source::{JobSource, RunSource};
 
 const MOST_NODES: u32 = 16_384;
@@ -77,6 +75,9 @@ impl Import {
         let guess = self.size_question().filter(|_| self.traces.last() == Some(file))?.guess;
         let answer =
             source.scenario.fleet.as_ref().map(|fleet| fleet.classes.first().map_or(0, |class| class.count));
+        if source.has_guessed_fleet() {
+            return source.site.is_empty().then_some(SizeQuestion { guess, answer: None });
+        }
         let is_guessed = source.scenario.fleet == answer.map(|nodes| guess.cluster(nodes));
         (is_guessed && source.site.is_empty()).then_some(SizeQuestion { guess, answer })
     }
@@ -84,10 +85,12 @@ impl Import {
     /// The run of a trace on this many nodes of its guessed cluster.
     pub fn sized_source(&self, file: InputFile, nodes: u32, seed: u64) -> Option<RunSource> {
         let cluster = self.report_of(&file)?.guess?.cluster(nodes);
-        let workload = WorkloadSource::Trace { file: file.name.clone(), as_is: true };
-        let mut source = RunSource::imported(file, FleetChoice::Derived, None, seed);
-        source.scenario.fleet = Some(cluster);
-        *source.scenario.jobs_mut() = workload;
-        Some(source)
+        Some(RunSource::imported_as_is(file, cluster, seed))
+    }
+
+    /// The run of a trace on the cluster that the command would guess for it.
+    pub fn guessed_source(&self, file: InputFile, seed: u64) -> Option<RunSource> {
+        let report = self.report_of(&file)?;
+        Some(RunSource::guessed(file, (!report.is_implied).then(|| report.cluster.clone()), seed))
     }
 }

@@ -7,7 +7,7 @@ use switchyard_format::grouped;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, checksums};
 use switchyard_inputs::slurm_conf::SiteImport;
-use switchyard_workload::{Report, Workload, read_from};
+use switchyard_workload::{Report, Workload, guess_fleet, read_from};
 
 use super::kind::{Kind, other_than_trace};
 use super::transfer::{Receiver, send_jobs};
@@ -151,9 +151,11 @@ impl Reader {
         }
         let (trace, report) = self.read(file, out)?;
         let offer = |choice| {
-            let prepared =
-                Prepared::of_trace(&RunSource::imported(file.clone(), choice, None, 0), trace.clone());
-            Some(FleetOffer::of(choice, &prepared.ok()?))
+            let source = match choice {
+                FleetChoice::Derived => RunSource::guessed(file.clone(), Some(guess_fleet(trace)), 0),
+                _ => RunSource::imported(file.clone(), choice, None, 0),
+            };
+            Some(FleetOffer::of(choice, &Prepared::of_trace(&source, trace.clone()).ok()?))
         };
         let fleets = [FleetChoice::Derived, FleetChoice::Yard].into_iter().filter_map(offer).collect();
         Ok(Kind::Trace(TraceReport::of(&file.name, trace, report, fleets)))

@@ -8,7 +8,7 @@ use switchyard_format::{count, cut_off_share, grouped, listed_up_to, span};
 use switchyard_inputs::slurm_conf::about;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Resource};
-use switchyard_workload::{Entry, Format, Report, SkipReason, Workload, fleet_for};
+use switchyard_workload::{Entry, Format, Report, SkipReason, Workload, fleet_for, guess_fleet};
 
 use super::Guess;
 use crate::import::FleetChoice;
@@ -63,6 +63,8 @@ pub struct TraceReport {
     pub has_waits: bool,
     /// The cluster that fits it.
     pub cluster: FleetSpec,
+    /// Whether a scenario that names no cluster gets that one.
+    pub is_implied: bool,
     /// None if the trace itself describes that cluster.
     pub guess: Option<Guess>,
     /// In alphabetical order.
@@ -77,7 +79,7 @@ impl TraceReport {
         });
         let unused: Vec<String> = report.unmodelled.iter().map(|field| field.field.clone()).collect();
         let accounts: BTreeSet<&Arc<str>> = workload.jobs.iter().map(|job| &job.spec.account).collect();
-        let cluster = fleet_for(workload);
+        let cluster = guess_fleet(workload);
         TraceReport {
             file: file.to_owned(),
             headline: headline(workload, report),
@@ -92,6 +94,7 @@ impl TraceReport {
             notes: report.notes.clone(),
             fleets,
             guess: Guess::of(workload, report, &cluster),
+            is_implied: cluster == fleet_for(workload),
             cluster,
             accounts: accounts.into_iter().cloned().collect(),
             has_waits: recorded::has_waits(workload),

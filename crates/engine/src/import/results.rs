@@ -70,6 +70,7 @@ impl Import {
                     fleet == FleetChoice::Derived || fleet == FleetChoice::Described && self.site().is_none();
                 let source = match self.size_question().and_then(|size| size.answer).filter(|_| is_derived) {
                     Some(nodes) => self.sized_source(file, nodes, seed)?,
+                    None if is_derived => self.guessed_source(file, seed)?,
                     None => RunSource::imported(file, fleet, self.site(), seed),
                 };
                 Some(self.queues().into_iter().fold(source, |source, queues| queues.applied_to(source)))

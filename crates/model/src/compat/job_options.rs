@@ -49,6 +49,8 @@ impl JobOption<bool> {
     pub const EXCLUSIVE_TOPOLOGY: Self = Self::new("exclusive_topology");
     /// The job shares its nodes only with jobs of the same user (Slurm: `--exclusive=user`).
     pub const EXCLUSIVE_USER: Self = Self::new("exclusive_user");
+    /// The job's tasks only stand for its GPUs. Fitting the job to a cluster replaces them with the fewest nodes that hold them.
+    pub const FEWEST_NODES: Self = Self::new("fewest_nodes");
 }
 
 impl JobOption<String> {
@@ -74,6 +76,7 @@ pub(super) const KEYS: &[OptionKey] = &[
     JobOption::MAGNETIC_RESERVATION.key,
     JobOption::MORE_PARTITIONS.key,
     JobOption::BILLING.key,
+    JobOption::FEWEST_NODES.key,
 ];
 
 impl<T: OptionValue> JobOption<T> {

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, FleetError, FleetSpec, SimTime};
 use switchyard_scheduler::{Policy, Preempt};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
-use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
+use switchyard_workload::{Report, Workload, check_site, fit_terms, pack_on_fewest_nodes, scale_to};
 use thiserror::Error;
 
 pub use self::job::DetailedJob;
@@ -243,6 +243,7 @@ impl Scenario {
             // An exported cluster must run exactly as it did, even if its real configuration has oddities.
             (Some(_), WorkloadSource::Trace { as_is: true, .. }) if self.has_environment() => {
                 report.jobs = workload.jobs.len() as u64;
+                pack_on_fewest_nodes(&mut workload, fleet, &self.environment().site, &mut report);
                 report.notes.extend(self.check_site(fleet).err().map(|error| format!("Warning: {error}.")));
                 return Ok((workload, report));
             }
@@ -253,6 +254,7 @@ impl Scenario {
         }
         self.check_site(fleet)?;
         fit_terms(&mut workload, fleet, &self.environment().site, &mut report);
+        pack_on_fewest_nodes(&mut workload, fleet, &self.environment().site, &mut report);
         Ok((workload, report))
     }
 

@@ -148,6 +148,7 @@ impl Row<'_> {
             submit: start,
             start: None,
             runtime: end.since(start),
+            wants_fewest_nodes: false,
             shape: Shape::Tasks { tasks: self.number("inst_num")?.unwrap_or(1.0) as u32, per_task },
             user: self.text("user").to_owned(),
             account: String::new(),
@@ -174,6 +175,7 @@ impl Row<'_> {
             submit,
             start: None,
             runtime,
+            wants_fewest_nodes: false,
             shape: Shape::Tasks {
                 tasks: self.number("worker_num")?.unwrap_or(1.0) as u32,
                 per_task: Resources { cpus, gpus, memory_mib: 0 },

@@ -5,8 +5,9 @@ mod philly;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, JobOption, JobSpec, Shape, SimDuration, SimTime};
 
+use crate::ReadOptions;
 use crate::error::ReadError;
 use crate::limits::LEAST_LIMIT;
 use crate::memory;
@@ -14,7 +15,6 @@ use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sheet::Notes;
 use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
-use crate::{ReadOptions, table};
 
 /// Whether a text that begins like this is one of these traces.
 pub(crate) fn recognizes(head: &str) -> bool {
@@ -43,7 +43,7 @@ pub(crate) fn read(
     let Jobs { mut rows, unnumbered, notes, .. } = jobs;
     number_above_all(&mut rows, unnumbered.into_iter());
     notes.tell(report);
-    let made_for = table::fleet_for_gpu_jobs(&rows, &file);
+    let made_for = crate::fleet::for_gpu_tasks(&rows, &file);
     Ok(Workload { made_for, unix_start: has_dates.then_some(0), ..assemble(&file, rows, report) })
 }
 
@@ -59,6 +59,8 @@ struct Entry {
     qos: Option<String>,
     gpu_model: Option<String>,
     status: Status,
+    /// Whether the tasks only stand for the GPUs.
+    wants_fewest_nodes: bool,
 }
 
 /// An entry, why it is no job, or what is wrong with it.
@@ -96,6 +98,7 @@ impl Jobs<'_> {
         (spec.user, spec.account) = (name(&entry.user), name(&entry.account));
         spec.terms.qos = entry.qos.as_deref().map(&mut name);
         spec.terms.gpu_models.extend(entry.gpu_model.as_deref().map(&mut name));
+        spec.terms.set_option(JobOption::FEWEST_NODES, entry.wants_fewest_nodes);
         self.report.change(ChangeKind::NoLimit, line);
         self.unnumbered.extend(entry.number.is_none().then_some(self.rows.len()));
         let Entry { start, runtime, status, .. } = *entry;

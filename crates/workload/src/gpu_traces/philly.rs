@@ -88,6 +88,7 @@ fn entry(job: &Value, line: u64, jobs: &mut Jobs<'_>) -> Outcome {
         shape: Shape::Tasks { tasks: u32::try_from(gpus).unwrap_or(u32::MAX), per_task },
         user: text(job, "user"),
         account: text(job, "vc"),
+        wants_fewest_nodes: true,
         qos: None,
         gpu_model: None,
         status: match job["status"].as_str() {

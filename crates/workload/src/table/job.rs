@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, JobConstraints, JobId, JobOption, JobSpec, PerMille, Profile, Resources, Shape, SimDuration,
-    SimTime,
+    FleetSpec, JobConstraints, JobId, JobOption, JobSpec, PerMille, Profile, SimDuration, SimTime,
 };
 
 use super::columns::Columns;
 use super::names::Meaning;
 use super::{size, textbook, values};
 use crate::error::{ReadError, wrong_field};
+use crate::fleet;
 use crate::generate::K8sJob;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
@@ -18,11 +18,6 @@ use crate::sacct::UNLIMITED;
 use crate::sheet::heading::is_among;
 use crate::sheet::{Cells, Notes, duration, number, unguarded};
 use crate::workload::{Names, Row, Status, takes_nothing};
-
-/// A fleet that is derived from GPU jobs has nodes of so many GPUs, as most GPU clusters do.
-const GPUS_PER_NODE: u32 = 8;
-/// It is used to this part, in the mean over the trace.
-const USED_PART: f64 = 0.8;
 
 /// A spreadsheet may have dropped the seconds of a time.
 const ROUNDING: SimDuration = SimDuration::from_secs(60);
@@ -329,6 +324,7 @@ impl JobReader {
             qos: optional(Meaning::Qos, names),
             ..JobConstraints::default()
         };
+        terms.set_option(JobOption::FEWEST_NODES, size::wants_fewest_nodes(row, &spec.shape));
         terms.set_option(JobOption::SEGMENT, row.count(Meaning::Segment)?);
         let expected = "a number of switches, optionally with a time, as in 2@10:00";
         if let Some((count, wait)) = row.read(Meaning::Switches, expected, values::switches)? {
@@ -344,34 +340,12 @@ impl JobReader {
         })
     }
 
-    /// The machines for jobs that say nothing of nodes: those of the k8s lab for gangs; for GPUs anywhere nodes of 8, as many
-    /// as the largest job needs, and as are used to 80 % by all of them in the mean.
+    /// The cluster for jobs without node counts. Gangs get that of the k8s lab.
     pub(super) fn fleet(&self, rows: &[Row], file: &str) -> Option<FleetSpec> {
         if self.any_gang {
             return Some(FleetSpec::k8s_lab()).filter(|fleet| fits(fleet, rows));
         }
-        let gpu_secs: f64 =
-            rows.iter().map(|row| f64::from(row.spec.shape.total().gpus) * row.runtime.as_secs_f64()).sum();
-        if gpu_secs <= 0.0 || rows.iter().any(|row| matches!(row.spec.shape, Shape::Nodes { .. })) {
-            return None;
-        }
-        let tasks = || rows.iter().map(|row| row.spec.shape.parts());
-        let gpus = tasks().map(|(_, each)| each.gpus).fold(GPUS_PER_NODE, u32::max);
-        let widest = tasks().map(|(_, each)| each.cpus.max(1)).max().unwrap_or(1);
-        let memory = tasks().map(|(_, each)| each.memory_mib).max().unwrap_or(0);
-        let first = rows.iter().map(|row| row.spec.submit).min().unwrap_or_default();
-        let last = rows.iter().map(|row| row.spec.submit + row.runtime).max().unwrap_or_default();
-        let span = last.since(first).as_secs_f64().max(1.0);
-        let mean = (gpu_secs / span / USED_PART).min(1e6) as u32;
-        let node = Resources {
-            cpus: widest.saturating_mul(GPUS_PER_NODE),
-            gpus,
-            memory_mib: memory.saturating_mul(GPUS_PER_NODE.into()),
-        };
-        let nodes = tasks()
-            .map(|(tasks, each)| tasks.div_ceil(node.times(each).max(1)))
-            .fold(mean.div_ceil(gpus), u32::max);
-        Some(FleetSpec::uniform(file, nodes, node))
+        fleet::for_gpu_tasks(rows, file)
     }
 }
 

@@ -30,11 +30,6 @@ pub(crate) use names::{is_standard, recognises, resembles};
 /// The note for a request like 0.25 GPUs.
 pub(crate) const FRACTIONS: &str = "fractional GPUs and CPUs are rounded up to whole ones";
 
-/// The cluster for GPU jobs that say nothing about nodes.
-pub(crate) fn fleet_for_gpu_jobs(rows: &[Row], file: &str) -> Option<switchyard_model::FleetSpec> {
-    JobReader::default().fleet(rows, file)
-}
-
 pub(crate) fn read(
     source: &mut Source<'_>,
     options: &ReadOptions,

@@ -34,11 +34,12 @@ pub(super) enum Meaning {
     Profile,
     Segment,
     Switches,
+    FewestNodes,
 }
 
 /// Each meaning with its standard names, of which the first is its own, and the keys of other usual names. Earlier ones are preferred.
 #[rustfmt::skip]
-pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 26] = [
+pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 27] = [
     (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
     (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
         "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
@@ -83,6 +84,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 26] = [
     (Meaning::Profile, Role::Text, "profile", ""),
     (Meaning::Segment, Role::Text, "segment segment_size", ""),
     (Meaning::Switches, Role::Text, "switches", ""),
+    (Meaning::FewestNodes, Role::Text, "fewest_nodes", ""),
 ];
 
 /// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.

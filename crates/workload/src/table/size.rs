@@ -10,6 +10,7 @@ use crate::error::ReadError;
 use crate::report::ChangeKind;
 use crate::sacct::values::gres_gpus;
 use crate::sheet::Notes;
+use crate::sheet::heading::is_among;
 
 /// `None` for a job of no nodes or tasks.
 pub(super) fn shape(
@@ -90,6 +91,12 @@ pub(super) fn shape(
         Some(_) => Shape::Nodes { nodes: small(parts), per_node: each },
         None => Shape::Tasks { tasks: small(parts), per_task: each },
     }))
+}
+
+/// Whether the row gives GPUs but no layout. A converted table has such a job's GPUs as tasks, and marks the job.
+pub(super) fn wants_fewest_nodes(row: &TableRow<'_>, shape: &Shape) -> bool {
+    matches!(shape, Shape::Tasks { per_task, .. } if per_task.gpus > 0)
+        && (row.text(Meaning::Tasks).is_empty() || is_among(row.text(Meaning::FewestNodes), "true yes 1"))
 }
 
 /// `1.024` may as well be a thousand and twenty-four.

@@ -9,6 +9,7 @@ use switchyard_model::{
 };
 
 use super::WriteReport;
+use crate::fleet::declared_nodes;
 use crate::workload::{Status, Workload};
 
 /// What the member `format` says.
@@ -93,12 +94,13 @@ fn is_default(terms: &JobConstraints) -> bool {
 }
 
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
+    let declared = declared_nodes(workload);
     let head = Head {
         format: FORMAT,
         name: &workload.name,
         unix_start_s: workload.unix_start,
         processors: workload.declared_procs,
-        fleet: workload.made_for.as_ref(),
+        fleet: workload.made_for.as_ref().or(declared.as_ref()),
     };
     let head = serde_json::to_string(&head)?;
     write!(out, "{},\"jobs\":[", head.strip_suffix('}').unwrap_or(&head))?;

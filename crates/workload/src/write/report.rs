@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{Job, JobConstraints, JobId, Oracle, PerMille, Shape};
+use switchyard_model::{Job, JobConstraints, JobId, JobOption, Oracle, PerMille, Shape};
 
 use crate::report::jobs;
 
@@ -51,11 +51,12 @@ impl Lost {
 
 fn has_other_terms(terms: &JobConstraints) -> bool {
     // Names cost a reference each, and most jobs have nothing else.
-    let named = JobConstraints {
+    let mut named = JobConstraints {
         partition: terms.partition.clone(),
         qos: terms.qos.clone(),
         ..JobConstraints::default()
     };
+    named.set_option(JobOption::FEWEST_NODES, terms.flag(JobOption::FEWEST_NODES));
     *terms != named
 }
 

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use switchyard_model::{Oracle, Resources, Shape, SimDuration};
+use switchyard_model::{JobOption, Oracle, Resources, Shape, SimDuration};
 
 use super::{Lost, WriteReport, given_limit, seconds, text_cell};
 use crate::workload::{Status, Workload};
@@ -21,7 +21,9 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
     let mut table = csv::Writer::from_writer(out);
     let oracle = Oracle::new();
     let has_profiles = workload.jobs.iter().any(|job| oracle.profile(&job.truth).is_some());
-    table.write_record(HEADER.split(',').chain(has_profiles.then_some("profile"))).map_err(plain)?;
+    let has_fewest_nodes = workload.jobs.iter().any(|job| job.spec.terms.flag(JobOption::FEWEST_NODES));
+    let optional = [has_profiles.then_some("profile"), has_fewest_nodes.then_some("fewest_nodes")];
+    table.write_record(HEADER.split(',').chain(optional.into_iter().flatten())).map_err(plain)?;
     let mut report = WriteReport::default();
     let origin = SimDuration::from_micros(workload.origin.as_micros());
     for (index, job) in workload.jobs.iter().enumerate() {
@@ -37,6 +39,7 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
         let runtime = oracle.runtime(&job.truth);
         let limit = given_limit(spec, recorded, runtime).unwrap_or_default();
         let profile = has_profiles.then(|| oracle.profile(&job.truth).map(String::from).unwrap_or_default());
+        let fewest_nodes = has_fewest_nodes.then(|| spec.terms.flag(JobOption::FEWEST_NODES).to_string());
         let cells = [
             spec.id.0.to_string(),
             seconds((spec.submit + origin).as_micros()),
@@ -55,7 +58,7 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
             named(recorded.status).to_owned(),
             recorded.wait.map(|wait| seconds(wait.as_micros())).unwrap_or_default(),
         ];
-        table.write_record(cells.into_iter().chain(profile)).map_err(plain)?;
+        table.write_record(cells.into_iter().chain(profile).chain(fewest_nodes)).map_err(plain)?;
         report.count(job, &[Lost::OtherTerms]);
     }
     table.flush()?;

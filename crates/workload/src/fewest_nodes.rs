@@ -1,0 +1,64 @@
+//! Gives a node count to jobs whose trace only says how many GPUs they need.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, JobOption, Resources, Shape, Site};
+
+use crate::report::{ChangeKind, Place, Report};
+use crate::workload::Workload;
+
+/// Each size of node with how many there are.
+type NodeSizes = Vec<(Resources, u32)>;
+
+/// Puts each job that has [`JobOption::FEWEST_NODES`] on as few nodes as its partition allows, and removes the option.
+///
+/// A job's nodes all get the same share, so a request that doesn't divide evenly is rounded up. A job that is too large for
+/// the cluster keeps its tasks.
+pub fn pack_on_fewest_nodes(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &mut Report) {
+    let mut sizes: BTreeMap<Option<Arc<str>>, NodeSizes> = BTreeMap::new();
+    let mut has_packed = false;
+    for job in workload.jobs.iter_mut().filter(|job| job.spec.terms.flag(JobOption::FEWEST_NODES)) {
+        let spec = Arc::make_mut(&mut job.spec);
+        spec.terms.set_option(JobOption::FEWEST_NODES, false);
+        let Shape::Tasks { tasks, per_task } = spec.shape else { continue };
+        let partition = &spec.terms.partition;
+        let sizes =
+            sizes.entry(partition.clone()).or_insert_with(|| node_sizes(fleet, site, partition.as_deref()));
+        let Some(nodes) = fewest_nodes(sizes, tasks, &per_task) else { continue };
+        spec.shape = Shape::Nodes { nodes, per_node: per_task.scaled(tasks.div_ceil(nodes)) };
+        has_packed |= tasks > 1;
+        if !tasks.is_multiple_of(nodes) {
+            report.changed.add(ChangeKind::UnevenNodes, Place::Job(spec.id));
+        }
+    }
+    if has_packed {
+        let note = "The trace has no node counts, so each job's GPUs go on the fewest nodes that hold them.";
+        report.notes.push(note.to_owned());
+    }
+}
+
+fn node_sizes(fleet: &Fleet, site: &Site, partition: Option<&str>) -> NodeSizes {
+    let named = site.partitions.iter().find(|one| Some(&*one.name) == partition);
+    let partition = named.or(site.partitions.iter().find(|one| one.default)).or(site.partitions.first());
+    let capacities: Vec<Resources> = match partition.and_then(|partition| partition.nodes.as_ref()) {
+        Some(nodes) => nodes.iter().filter_map(|id| fleet.node(*id)).map(|node| node.capacity).collect(),
+        None => fleet.nodes().iter().map(|node| node.capacity).collect(),
+    };
+    let mut sizes = NodeSizes::new();
+    for capacity in capacities {
+        match sizes.iter_mut().find(|(size, _)| *size == capacity) {
+            Some((_, count)) => *count += 1,
+            None => sizes.push((capacity, 1)),
+        }
+    }
+    sizes
+}
+
+fn fewest_nodes(sizes: &NodeSizes, tasks: u32, per_task: &Resources) -> Option<u32> {
+    let rooms = || sizes.iter().map(|(size, count)| (size.times(per_task), *count));
+    let nodes_with =
+        |room: u32| rooms().filter(|(other, _)| *other >= room).map(|(_, count)| count).sum::<u32>();
+    let possible = rooms().filter(|&(room, _)| room > 0 && tasks.div_ceil(room) <= nodes_with(room));
+    possible.map(|(room, _)| tasks.div_ceil(room).max(1)).min()
+}
