@@ -65,7 +65,9 @@ fn an_swf_trace_gets_the_nodes_of_its_header_except_in_a_scenario() {
         [100, 100, 0]
     );
 
-    let scenario =
-        file("declared-scenario.json", r#"{"version": 1, "workload": {"trace": {"file": "declared.swf"}}}"#);
+    let scenario = file(
+        "declared-scenario.json",
+        r#"{"version": 1, "name": "x", "workload": {"trace": {"file": "declared.swf"}}}"#,
+    );
     assert_eq!(figures(&["run", &scenario])["nodes"], 13);
 }
