@@ -90,8 +90,10 @@ impl Comparison<'_> {
         });
         let unranked = |policy: usize| {
             let (name, jobs) = (&titles[policy], count(unstarted(&trials[policy]), "job"));
+            let runs = trials[policy].len();
+            let over = if runs > 1 { format!(" over {}", counted(runs, "run")) } else { String::new() };
             format!(
-                "Under {name}, {jobs} didn't start, so its results can't be compared with those of {}.",
+                "Under {name}, {jobs} didn't start{over}, so its results can't be compared with those of {}.",
                 titles[fullest]
             )
         };

@@ -68,7 +68,10 @@ pub(crate) fn what_if(answer: &Answer) -> String {
         [&answer.headline, &answer.detail].into_iter().chain(&answer.bottleneck).cloned().collect();
     let bars = |title: &str, answer: &Answer| -> Rows {
         let headings = (!answer.bars.is_empty()).then(|| [&[title.to_owned()][..], &answer.labels].concat());
-        let rows = answer.bars.iter().map(|bar| {
+        // An answer only has the CPUs' utilization if that of the GPUs says little.
+        let is_cpu_bound = answer.bars.iter().any(|bar| bar.metric == Metric::CpuUtilization);
+        let shown = answer.bars.iter().filter(|bar| !is_cpu_bound || bar.metric != Metric::Utilization);
+        let rows = shown.map(|bar| {
             let noise = (bar.is_noise && bar.differs()).then(|| "within the noise".to_owned());
             [bar.title()].into_iter().chain(bar.texts()).chain(noise).collect()
         });

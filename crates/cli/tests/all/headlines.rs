@@ -75,14 +75,19 @@ fn a_scheduler_that_drops_jobs_never_wins() {
     );
     let run = "compare --generate yard:60:1 --fleet yard --seeds 0..4 --policies easy";
     let json = figures(&args(run, &["--script", &script]));
-    assert!(json["headline"].as_str().unwrap().contains("didn't start, so its results can't be compared"));
+    assert!(
+        json["headline"]
+            .as_str()
+            .unwrap()
+            .contains("didn't start over 5 runs, so its results can't be compared")
+    );
     let own = &json["figures"][0]["policies"][1];
     assert_eq!((&own["is_comparable"], &own["difference"]["better"]), (&Value::Bool(false), &Value::Null));
 
     let answer = figures(&args(run, &["--what-if", &format!("script={script}")]));
     assert!(answer["headline"].as_str().unwrap().contains("can never start"));
     assert!(answer["bars"].as_array().unwrap().iter().all(|bar| bar["is_clear"] == false));
-    assert_eq!(answer["labels"][1], script);
+    assert_eq!(answer["labels"][1], "small-only.rhai");
 }
 
 #[test]

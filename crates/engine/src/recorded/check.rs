@@ -1,5 +1,7 @@
 //! Recorded waits next to replayed ones: overall, over time and by job size.
 
+use std::ops::RangeInclusive;
+
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_format::csv::quoted_line;
@@ -14,6 +16,8 @@ use super::history::{History, PastJob, Waits};
 pub const TOLERANCE: f64 = 0.2;
 /// Means that differ by less than this match in practice, whatever their ratio.
 const NEGLIGIBLE_SECS: f64 = 60.0;
+/// The relative errors of a mean wait that is within a factor of two.
+const PARTIAL: RangeInclusive<f64> = -0.5..=1.0;
 /// A replay that is this close needs no calibration.
 const CLOSE: f64 = 0.05;
 /// Even an exact replay may lack a rule that only matters after a change.
@@ -156,6 +160,11 @@ impl Check {
         };
         let jobs: Vec<(&PastJob, Option<f64>)> = history.jobs.iter().map(|job| (job, wait_of(job))).collect();
         let overall = Row::of("All jobs".to_owned(), SimTime::ZERO, &jobs);
+        let mut ceilings = ceilings::exceeded(&history.ceilings, &jobs);
+        // A replay that is far off goes above the recorded peaks for other reasons.
+        if overall.error().is_some_and(|error| PARTIAL.contains(&error)) {
+            ceilings.extend(ceilings::revealed(&ceilings, &jobs));
+        }
         let weeks = periods(&jobs, 7, history.unix_start);
         let is_short =
             weeks.last().is_some_and(|last| last.from < SimTime::from_secs((FEW_WEEKS - 1) * 7 * DAY_SECS));
@@ -169,7 +178,7 @@ impl Check {
             not_started: jobs.iter().filter(|(_, wait)| wait.is_none()).count() as u64,
             fit: Fit::Poor,
             missing: None,
-            ceilings: ceilings::exceeded(&history.ceilings, &jobs),
+            ceilings,
             calibrated: calibrated.map_or(Calibrated::Off, |(calibration, uncalibrated_s)| {
                 Calibrated::Used {
                     held_jobs: calibration.holds.len() as u64,
@@ -197,7 +206,7 @@ impl Check {
             && self.ceilings.is_empty()
         {
             Fit::Good
-        } else if ((-0.5..=1.0).contains(&error) || self.overall.matches()) && not_started <= 0.1 {
+        } else if (PARTIAL.contains(&error) || self.overall.matches()) && not_started <= 0.1 {
             Fit::Partial
         } else {
             Fit::Poor

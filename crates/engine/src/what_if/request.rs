@@ -66,7 +66,7 @@ impl WhatIf {
         // The value is either a file's name or the script itself.
         let script =
             typed.find(|(key, value)| Setting::named(key) == Some(&table::SCRIPT) && !value.contains('{'));
-        study.script_name = script.map(|(_, path)| path.to_owned());
+        study.script_name = script.and_then(|(_, path)| path.rsplit(['/', '\\']).next()).map(str::to_owned);
 
         if let Some(mut second) = change.and_then(|change| with_files_of(change, &request)) {
             if second.input.slurm.slurm_conf != request.input.slurm.slurm_conf {

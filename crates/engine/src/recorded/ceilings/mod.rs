@@ -1,6 +1,7 @@
 //! Limits that a trace doesn't list but shows, such as 64 GPUs per account. docs/evidence/fidelity.md describes the method.
 
 mod enforce;
+mod overshoot;
 mod search;
 mod usage;
 
@@ -8,12 +9,13 @@ use std::fmt;
 use std::sync::Arc;
 
 pub(crate) use enforce::enforce;
-pub(super) use search::{exceeded, find};
+pub(super) use overshoot::{exceeded, revealed};
+pub(super) use search::find;
 use serde::{Deserialize, Serialize};
 use switchyard_format::{amount, count, listed_up_to};
 use switchyard_model::JobSpec;
 
-/// An amount that some jobs never exceeded together, and at which more of them kept waiting although the cluster had room.
+/// An amount that some jobs never exceeded together, although more of them were waiting and could have run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ceiling {
     pub resource: Capped,
@@ -61,6 +63,10 @@ impl Scope {
             Scope::Qos => job.terms.qos.as_deref().unwrap_or_default(),
             Scope::Partition => job.terms.partition.as_deref().unwrap_or_default(),
         }
+    }
+
+    fn varies_among(self, jobs: &[&JobSpec]) -> bool {
+        jobs.iter().any(|job| self.of(job) != self.of(jobs[0]))
     }
 
     const fn noun(self) -> &'static str {

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobSpec, SimDuration};
+use switchyard_model::SimDuration;
 
-use super::usage::{Timeline, Usage};
+use super::usage::{Grouping, Timeline};
 use super::{Capped, Ceiling, Scope};
 use crate::recorded::history::PastJob;
 
@@ -30,28 +30,7 @@ const MIN_WAIT_SHARE: f64 = 0.01;
 /// A possible ceiling, and the jobs that it would explain.
 type Candidate = (Ceiling, Vec<usize>);
 
-/// Jobs that are grouped by name.
-struct Grouping<'a> {
-    /// For each group, the QOS or partition to which it is confined, and its own name.
-    names: Vec<(&'a str, &'a str)>,
-    group_of: Vec<usize>,
-    usage: Usage,
-}
-
-impl<'a> Grouping<'a> {
-    fn of(specs: &[&'a JobSpec], timeline: &Timeline, per: Option<Scope>, within: Option<Scope>) -> Self {
-        let (mut numbers, mut names) = (BTreeMap::new(), Vec::new());
-        let number = |job: &&'a JobSpec| {
-            let name = [within, per].map(|scope| scope.map_or("", |scope| scope.of(job))).into();
-            *numbers.entry(name).or_insert_with(|| {
-                names.push(name);
-                names.len() - 1
-            })
-        };
-        let group_of: Vec<usize> = specs.iter().map(number).collect();
-        Grouping { names, usage: timeline.usage(&group_of), group_of }
-    }
-
+impl Grouping<'_> {
     /// Whether the group of the job that `ended` could have run the `next` one too.
     fn had_room(&self, timeline: &Timeline, (ended, next): (usize, usize)) -> bool {
         let (held, peak) = (self.usage.before_end[ended], self.usage.peaks[self.group_of[ended]]);
@@ -66,7 +45,7 @@ impl<'a> Grouping<'a> {
 pub(in crate::recorded) fn find(jobs: &[PastJob]) -> Vec<Ceiling> {
     let runs: Vec<_> = jobs.iter().map(|job| (&*job.spec, job.run.start, job.run.end)).collect();
     let (specs, timeline): (Vec<_>, _) = (runs.iter().map(|run| run.0).collect(), Timeline::of(&runs));
-    let varies = |scope: Scope| specs.iter().any(|job| scope.of(job) != scope.of(specs[0]));
+    let varies = |scope: Scope| scope.varies_among(&specs);
     let cluster = Grouping::of(&specs, &timeline, None, None);
     let partitions =
         varies(Scope::Partition).then(|| Grouping::of(&specs, &timeline, Some(Scope::Partition), None));
@@ -158,21 +137,4 @@ fn choose(mut candidates: Vec<Candidate>, jobs: &[PastJob]) -> Vec<Ceiling> {
         }
         chosen.push(ceiling);
     }
-}
-
-/// The ceilings that a replay with these waits goes above. Its inputs already explain the others.
-pub(in crate::recorded) fn exceeded(ceilings: &[Ceiling], waits: &[(&PastJob, Option<f64>)]) -> Vec<Ceiling> {
-    let is_exceeded = |ceiling: &&Ceiling| {
-        let covered = waits.iter().filter(|(job, _)| ceiling.covers(&job.spec));
-        let runs = covered.filter_map(|&(job, wait)| {
-            let start = job.spec.submit + SimDuration::from_secs_f64(wait?)?;
-            let (runtime, limit) = (job.run.end.since(job.run.start), job.spec.limit);
-            Some((&*job.spec, start, start + if limit.is_zero() { runtime } else { runtime.min(limit) }))
-        });
-        let runs: Vec<_> = runs.collect();
-        let specs: Vec<_> = runs.iter().map(|run| run.0).collect();
-        let peaks = Grouping::of(&specs, &Timeline::of(&runs), Some(ceiling.per), None).usage.peaks;
-        peaks.iter().any(|peak| peak[ceiling.resource as usize] > ceiling.max)
-    };
-    ceilings.iter().filter(is_exceeded).cloned().collect()
 }

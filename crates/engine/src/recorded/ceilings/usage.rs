@@ -1,8 +1,10 @@
 //! Follows what groups of jobs held over time.
 
+use std::collections::BTreeMap;
+
 use switchyard_model::{JobSpec, Shape, SimDuration, SimTime};
 
-use super::Capped;
+use super::{Capped, Scope};
 
 /// A real scheduler may take this long to notice that a job has ended.
 const SCHEDULING_DELAY: SimDuration = SimDuration::from_secs(120);
@@ -27,6 +29,34 @@ pub(super) struct Usage {
     pub(super) before_end: Vec<Amounts>,
     /// Pairs of a job that ended and the first job of its group that started right afterward.
     pub(super) handovers: Vec<(usize, usize)>,
+}
+
+/// Jobs that are grouped by name.
+pub(super) struct Grouping<'a> {
+    /// For each group, the QOS or partition to which it is confined, and its own name.
+    pub(super) names: Vec<(&'a str, &'a str)>,
+    pub(super) group_of: Vec<usize>,
+    pub(super) usage: Usage,
+}
+
+impl<'a> Grouping<'a> {
+    pub(super) fn of(
+        specs: &[&'a JobSpec],
+        timeline: &Timeline,
+        per: Option<Scope>,
+        within: Option<Scope>,
+    ) -> Self {
+        let (mut numbers, mut names) = (BTreeMap::new(), Vec::new());
+        let number = |job: &&'a JobSpec| {
+            let name = [within, per].map(|scope| scope.map_or("", |scope| scope.of(job))).into();
+            *numbers.entry(name).or_insert_with(|| {
+                names.push(name);
+                names.len() - 1
+            })
+        };
+        let group_of: Vec<usize> = specs.iter().map(number).collect();
+        Grouping { names, usage: timeline.usage(&group_of), group_of }
+    }
 }
 
 #[derive(Clone, Copy, Default)]
@@ -89,6 +119,23 @@ impl Timeline {
             }
         }
         usage
+    }
+
+    /// How many times each group goes above its entry in `peaks`.
+    pub(super) fn times_above(&self, group_of: &[usize], peaks: &[Amounts]) -> Vec<Amounts> {
+        let (mut held, mut times) =
+            (vec![Amounts::default(); peaks.len()], vec![Amounts::default(); peaks.len()]);
+        for &(_, event) in &self.events {
+            let job = event.checked_sub(self.requests.len()).unwrap_or(event);
+            let group = group_of[job];
+            for (resource, own) in self.requests[job].into_iter().enumerate() {
+                let (before, peak) = (held[group][resource], peaks[group][resource]);
+                let after = if event == job { before - own } else { before + own };
+                times[group][resource] += u64::from(before <= peak && after > peak);
+                held[group][resource] = after;
+            }
+        }
+        times
     }
 }
 
