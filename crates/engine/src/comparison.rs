@@ -195,11 +195,6 @@ impl<'a> Comparison<'a> {
         rows
     }
 
-    /// Any metric under all policies, if it applies.
-    pub fn of_metric(&self, metric: Metric) -> Option<Compared> {
-        compared(Quantity::of_metric(metric), self.trials)
-    }
-
     /// What a GPU-hour costs, if the runs have a price.
     pub fn price(&self) -> Option<Price> {
         self.trials.iter().flatten().find_map(|trial| trial.price)

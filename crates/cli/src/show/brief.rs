@@ -67,7 +67,8 @@ pub(crate) fn what_if(answer: &Answer) -> String {
     let above: Vec<String> =
         [&answer.headline, &answer.detail].into_iter().chain(&answer.bottleneck).cloned().collect();
     let bars = |title: &str, answer: &Answer| -> Rows {
-        let headings = (!answer.bars.is_empty()).then(|| [&[title.to_owned()][..], &answer.labels].concat());
+        let headings =
+            (!answer.bars.is_empty()).then(|| [&[title.to_owned()][..], &answer.titles()].concat());
         // An answer only has the CPUs' utilization if that of the GPUs says little.
         let is_cpu_bound = answer.bars.iter().any(|bar| bar.metric == Metric::CpuUtilization);
         let shown = answer.bars.iter().filter(|bar| !is_cpu_bound || bar.metric != Metric::Utilization);

@@ -42,21 +42,16 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
 /// The usual figures, a block for each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
-    let (mut released, mut renamed) = (Vec::new(), Vec::new());
-    for quantity in comparison.figures.iter().map(|compared| &compared.quantity) {
-        let Some(metric) = quantity.metric() else { continue };
-        let key = ReleasedKey::of(metric);
-        released.push(comparison.of_metric(key.in_text(metric)).filter(|_| key.in_text(metric) != metric));
-        renamed.extend(comparison.of_metric(metric).filter(|_| metric != key.usual));
-    }
-    let released = comparison
-        .figures
-        .iter()
-        .zip(&released)
-        .map(|(own, other)| (&own.quantity.name, other.as_ref().unwrap_or(own)));
-    let added =
-        comparison.additional.iter().chain(&renamed).map(|compared| (&compared.quantity.name, compared));
-    let blocks: Vec<(&String, &Compared)> = released.chain(added).collect();
+    let released = comparison.figures.iter().map(|compared| (&*compared.quantity.name, compared));
+    let added = comparison.additional.iter().map(|compared| {
+        (compared.quantity.metric().map_or(&*compared.quantity.name, ReleasedKey::distinct_label), compared)
+    });
+    // A released row that doesn't show its usual metric is repeated under that metric's own name.
+    let renamed = comparison.figures.iter().filter_map(|compared| {
+        let metric = compared.quantity.metric().filter(|metric| ReleasedKey::of(*metric).usual != *metric)?;
+        Some((metric.name(), compared))
+    });
+    let blocks: Vec<(&str, &Compared)> = released.chain(added).chain(renamed).collect();
     let rows = |compared: &Compared| -> Vec<Vec<String>> {
         let cells = |(name, row): (&str, &Row)| {
             [vec![format!("{:INDENT$}{name}", "")], row.cells(compared.unit, several)].concat()

@@ -31,19 +31,17 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         ("95th percentile wait", length(summary.p95_wait_secs)),
         ("maximum wait", length(summary.max_wait_secs)),
         ("bounded slowdown", format!("{:.2} ({})", summary.mean_bounded_slowdown, slowdown.definition())),
-        (
-            "utilisation",
-            format!("{:.2} % ({})", results.trial.allocated.cpus * 100.0, utilisation.definition()),
-        ),
+        ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
         ("makespan", length(summary.makespan_secs)),
     ];
-    if let Some(share) = results.trial.allocated.gpus {
+    if let Some(share) = results.trial.gpu_utilisation {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
     let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&results.trial)));
     for metric in Metric::shown_in(Place::ReplayTable) {
         if released.iter().all(|(_, shown)| *shown != metric) {
-            rows.extend(metric.of(&results.trial).map(|value| (metric.name(), metric_cell(metric, value))));
+            let label = ReleasedKey::distinct_label(metric);
+            rows.extend(metric.of(&results.trial).map(|value| (label, metric_cell(metric, value))));
         }
     }
     for (_, metric) in released.into_iter().filter(|(key, metric)| key.usual != *metric) {
@@ -81,7 +79,6 @@ fn metric_cell(metric: Metric, value: f64) -> String {
         unit => format!("{} {}", unit.shown(value), unit.name()),
     };
     match metric {
-        Metric::CpuUtilization | Metric::GpuUtilization => format!("{text} (including lost work)"),
         Metric::EffectiveCpuUtilization | Metric::EffectiveGpuUtilization => {
             format!("{text} (without lost work)")
         }

@@ -53,17 +53,18 @@ fn a_summary_fits_one_screen() {
 }
 
 #[test]
-fn both_spellings_of_utilization_agree() {
+fn no_two_labels_differ_only_in_spelling() {
     let number = |text: &str, label: &str| -> f64 {
         let rest = text.split_once(&format!("\n{label}")).unwrap().1;
         rest.split_whitespace().find_map(|word| word.parse().ok()).unwrap()
     };
     for command in ["replay --policy kai", "compare --policies kai,easy"] {
         let text = printed(command, &["--generate", "k8s-lab:120:0"]);
-        let [british, american, effective] =
-            ["GPU utilisation", "GPU utilization", "effective GPU utilization"]
+        let [released, allocated, effective] =
+            ["GPU utilisation", "GPU utilization with lost work", "effective GPU utilization"]
                 .map(|label| number(&text, label));
-        assert!(british.total_cmp(&american).is_eq() && effective < american, "{text}");
+        assert!(released.total_cmp(&effective).is_eq() && effective < allocated, "{text}");
+        assert_eq!(text.matches("\nGPU utilization").count(), 1, "{text}");
     }
 }
 

@@ -99,7 +99,7 @@ fn a_scenario_has_the_same_digest_however_it_is_stepped() {
 #[test]
 fn the_library_knows_every_flag_that_changes_a_result() {
     // The library returns tables instead of writing output, and has no what-if questions or backtests.
-    let left_out = "help json metrics horizon starts curves gantt html jobs all job user example script backtest moments what-if resize";
+    let left_out = "help json full brief metrics horizon starts curves gantt html jobs all job user example script backtest moments what-if resize";
     type Call = fn(&Simulation) -> Option<switchyard::Error>;
     let calls: [(&str, Call); 3] = [
         ("replay", |simulation| simulation.replay().err()),

@@ -96,10 +96,14 @@ impl ReleasedKey {
         }
     }
 
-    /// What the key's row in a text table shows if the key holds `metric`. Those tables also have rows that are spelled
-    /// "utilization", and the two spellings must agree.
-    pub fn in_text(&self, metric: Metric) -> Metric {
-        if [Self::CPUS, Self::GPUS].contains(self) { self.usual } else { metric }
+    /// The label of a metric's own row in a text table whose released rows show something else. Their labels are spelled
+    /// "utilisation", and two labels that differ only in spelling must not have different numbers.
+    pub fn distinct_label(metric: Metric) -> &'static str {
+        match metric {
+            CpuUtilization => "CPU utilization with lost work",
+            GpuUtilization => "GPU utilization with lost work",
+            _ => metric.name(),
+        }
     }
 
     /// The metric that it holds in replays with the same settings. One without interruptions fits either definition.

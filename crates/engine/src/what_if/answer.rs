@@ -97,6 +97,11 @@ impl Curve {
 }
 
 impl Answer {
+    /// The labels for people. Scripts get a parameter with its `param=`.
+    pub fn titles(&self) -> [String; 2] {
+        self.labels.each_ref().map(|label| label.trim_start_matches("param=").to_owned())
+    }
+
     /// Whether the change is one of the queues, so that the table of teams matters more than the bars.
     pub fn is_about_teams(&self) -> bool {
         let change = self.change.as_deref().unwrap_or_default();

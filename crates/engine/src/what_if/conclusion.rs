@@ -126,7 +126,8 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
 
     let mut labels = sides.map(|cluster| label(cluster, change));
     match change {
-        Change::Setting(_) | Change::File(..) => labels[1] = study.name_of(change),
+        Change::Setting(spec) if spec.script.is_some() => labels[1] = study.name_of(change),
+        Change::Setting(_) | Change::File(..) => labels[1] = change.to_string(),
         Change::Several(all) => labels[1] = format!("{} changes", all.len()),
         Change::Policy(policy) => labels[1] = policy.to_string(),
         _ => {}

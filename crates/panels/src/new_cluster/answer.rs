@@ -111,7 +111,7 @@ fn chart_ui(ui: &mut Ui, answer: &Answer, width: f32) {
         None if answer.is_about_teams() => {}
         None => {
             let per_row = if width < SIDE_BY_SIDE { 1 } else { bars_per_row(answer) };
-            answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
+            answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.titles(), bars));
         }
     }
 }

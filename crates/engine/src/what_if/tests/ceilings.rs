@@ -142,7 +142,6 @@ fn nine_in_ten_answers_name_a_planted_limit_or_are_within_their_margin() {
             missed.push(seed);
         }
     }
-    println!("NAMED {named} {within_margin} {missed:?}");
     assert!(
         named + within_margin >= 63,
         "{named} named, {within_margin} within the margin, missed {missed:?}"
@@ -158,7 +157,6 @@ fn at_most_one_in_ten_clean_logs_has_a_ceiling() {
         !ask(&study, "nodes=+8").check.unwrap().ceilings.is_empty()
     };
     let alarms: Vec<u64> = (0..70).filter(has_ceilings).collect();
-    println!("ALARMS {alarms:?}");
     assert!(alarms.len() <= 7, "{alarms:?}");
 }
 
