@@ -8,17 +8,13 @@ The cluster lives in private namespaces that end with the script, so several see
 """
 
 import json
-import os
 import random
-import subprocess
 import sys
 import time
 from dataclasses import dataclass
-from pathlib import Path
 
-CONF = Path(__file__).resolve().parent.parent / "tests/data/slurm/slurm.conf"
-# The folder that slurm.conf names.
-STATE = Path("/var/tmp/switchyard-slurm")
+from private_slurm import DATA, STATE, isolate, run, start_cluster
+
 JOBS = 28
 
 
@@ -40,31 +36,6 @@ def generate(seed: int, whole_nodes: bool) -> list[Job]:
         jobs.append(Job(submit, runtime, draw([1, 2, 3]), draw([1, 1, 1, 2, 2, 3, 3, 4]), cpus))
         submit += draw([0, 1, 2, 3, 5, 8])
     return jobs
-
-
-def run(command: str, *more: str) -> str:
-    return subprocess.check_output([*command.split(), *more], text=True)
-
-
-def start_cluster() -> None:
-    run("ip link set lo up")
-    # Slurm resolves no names on a host whose only address is 127.0.0.1.
-    run("ip address add 127.0.0.2/8 dev lo")
-    run("mount -t tmpfs -o mode=755 tmpfs /run")
-    run("mount -t tmpfs tmpfs /var/tmp")
-    for folder in [Path("/run/munge"), STATE / "state", STATE / "spool", STATE / "log"]:
-        folder.mkdir(parents=True)
-    run(f"mungekey --create --keyfile {STATE}/key")
-    files = f"--key-file {STATE}/key --log-file {STATE}/log/munged --seed-file {STATE}/seed"
-    run(f"munged --force {files}")
-    run("slurmctld")
-    for node in range(4):
-        run(f"slurmd -N n{node}")
-    for _ in range(60):
-        if run("sinfo -h -o %t").split() == ["idle"]:
-            return
-        time.sleep(1)
-    sys.exit("The nodes did not become idle within a minute.")
 
 
 def record(seed: int) -> dict[str, object]:
@@ -105,11 +76,8 @@ def record(seed: int) -> dict[str, object]:
 def main() -> None:
     if len(sys.argv) != 2 or not sys.argv[1].isdigit():
         sys.exit(__doc__)
-    if os.environ.get("SWITCHYARD_RECORDER_ISOLATED") is None:
-        unshare = ["unshare", "--net", "--mount", "--pid", "--kill-child", "--mount-proc"]
-        variables = {**os.environ, "SWITCHYARD_RECORDER_ISOLATED": "1", "SLURM_CONF": str(CONF)}
-        os.execvpe("unshare", [*unshare, sys.executable, *sys.argv], variables)
-    start_cluster()
+    isolate(DATA / "slurm.conf")
+    start_cluster(4)
     print(json.dumps(record(int(sys.argv[1])), separators=(",", ":")))
 
 
