@@ -37,12 +37,13 @@ fn the_published_sweep() {
     assert_eq!(row(&lab(&["--limits", "exact"])), "93.4 / 768.5 / 2049.2 / 83.31");
 }
 
-/// The lab's row for preemption by quality of service with requeue and five minutes of grace.
+/// The lab's row for preemption by quality of service with requeue and five minutes of grace. Its backfill doesn't preempt.
 #[test]
 fn the_published_preemption() {
-    let figures = lab(&["--preempt", "qos", "--param", "GraceTime=300", "--metrics"]);
+    let figures =
+        lab(&["--preempt", "qos", "--param", "GraceTime=300", "--param", "bf_preempt=0", "--metrics"]);
     assert_eq!(row(&figures), "89.4 / 467.4 / 1702.3 / 59.06");
-    assert_eq!(figures["policy"], "seed-lab+PreemptType=preempt/qos+GraceTime=300");
+    assert_eq!(figures["policy"], "seed-lab+PreemptType=preempt/qos+GraceTime=300+bf_preempt=0");
     let metric = |key: &str| &figures["metrics"][key]["value"];
     assert_eq!((metric("backfilled"), metric("backfill_starts")), (&225.0.into(), &259.0.into()));
     assert_eq!(

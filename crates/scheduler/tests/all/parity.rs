@@ -8,9 +8,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Site, Truth};
+use switchyard_model::{
+    FleetSpec, Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Site, Truth,
+};
 use switchyard_scheduler::{
-    Discipline, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams, replay,
+    Discipline, Multifactor, Order, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams,
+    replay,
 };
 use switchyard_test_data::recording;
 
@@ -191,6 +194,74 @@ fn what_a_log_of_whole_seconds_cannot_tell() {
         let (rows, clock) = own_rows(name);
         assert!(!deviations(&rows, Some(clock)).0.is_empty(), "{name} is as it was: move it to the others");
     }
+}
+
+/// Grace periods end, and backfill cycles run, on Slurm's own timers of 30 s, whose phases a trace doesn't record.
+const PREEMPTION_TOLERANCE_SECS: f64 = 60.0;
+
+/// The recorded and the replayed wait of each job that may preempt, in a line of `slurm/preemption/random.jsonl`.
+fn waits_of_preemptors(trace: &Value, bf_preempt: &str) -> Vec<(f64, f64)> {
+    let site = r#"{"qos": [{"name": "normal"}, {"name": "high", "priority": 100, "preempt": ["normal"]}]}"#;
+    let rules = Preempt {
+        grace: SimDuration::from_secs(integer(&trace["grace"])),
+        repeat_after: SimDuration::from_secs(11),
+        ..Preempt::default()
+    };
+    let mut by_qos = Multifactor::slurm();
+    by_qos.weights.qos = 1000;
+    let mut policy =
+        Policy { preempt: Some(rules), order: Order::Multifactor(by_qos), ..Policy::named("slurm").unwrap() };
+    policy.set("bf_preempt", bf_preempt).unwrap();
+    let rows = trace["jobs"].as_array().unwrap();
+    let job = |row: &Value| {
+        let per_node = Resources::cpus(integer(&row[6]) as u32);
+        let shape = Shape::Nodes { nodes: integer(&row[5]) as u32, per_node };
+        let (submit, limit) =
+            (SimTime::from_secs(integer(&row[1])), SimDuration::from_secs(60 * integer(&row[4])));
+        let mut spec = JobSpec::new(JobId(integer(&row[0])), submit, limit, shape);
+        spec.terms.qos = row[2].as_str().map(Arc::from);
+        spec.qos = PerMille(if row[2] == "high" { 1000 } else { 0 });
+        Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(integer(&row[3]))) }
+    };
+    let fleet = Arc::new(FleetSpec::uniform("preemption", 8, Resources::cpus(2)).build().unwrap());
+    let options = ReplayOptions { site: serde_json::from_str(site).unwrap(), ..ReplayOptions::default() };
+    let run = replay(fleet, &rows.iter().map(job).collect::<Vec<_>>(), &policy, options).unwrap();
+    let waits = |row: &Value| {
+        let start = run.spans.iter().find(|span| span.job.0 == integer(&row[0])).unwrap().start;
+        (number(&row[7]) - number(&row[1]), start.as_secs_f64() - number(&row[1]))
+    };
+    rows.iter().filter(|row| row[2] == "high").map(waits).collect()
+}
+
+/// The figures of docs/evidence/validation.md. These are all the traces that were recorded.
+#[test]
+fn random_traces_with_preemption() {
+    let text = recording("slurm/preemption/random.jsonl");
+    let traces: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let is_close = |(theirs, ours): &(f64, f64)| (theirs - ours).abs() <= PREEMPTION_TOLERANCE_SECS;
+    let score = |bf_preempt: &str| {
+        let traces: Vec<_> = traces.iter().map(|trace| waits_of_preemptors(trace, bf_preempt)).collect();
+        let waits = traces.concat();
+        let mean = |wait: fn(&(f64, f64)) -> f64| waits.iter().map(wait).sum::<f64>() / waits.len() as f64;
+        format!(
+            "{} of {} traces, {} of {} starts; mean wait {:.0} s, replayed {:.0} s; mean error {:.0} s",
+            traces.iter().filter(|waits| waits.iter().all(is_close)).count(),
+            traces.len(),
+            waits.iter().filter(|wait| is_close(wait)).count(),
+            waits.len(),
+            mean(|wait| wait.0),
+            mean(|wait| wait.1),
+            mean(|wait| (wait.0 - wait.1).abs()),
+        )
+    };
+    assert_eq!(
+        score("1"),
+        "31 of 40 traces, 249 of 265 starts; mean wait 146 s, replayed 141 s; mean error 15 s"
+    );
+    assert_eq!(
+        score("0"),
+        "14 of 40 traces, 166 of 265 starts; mean wait 146 s, replayed 202 s; mean error 67 s"
+    );
 }
 
 /// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.

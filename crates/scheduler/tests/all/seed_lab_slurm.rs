@@ -169,7 +169,10 @@ mod preemption {
 
     fn policy() -> Policy {
         let rules = Preempt { grace: SimDuration::from_secs(300), ..Preempt::default() };
-        Policy { preempt: Some(rules), ..seed_lab_policy() }
+        let mut policy = Policy { preempt: Some(rules), ..seed_lab_policy() };
+        // Unlike Slurm's, the lab's backfill doesn't preempt.
+        policy.set("bf_preempt", "0").unwrap();
+        policy
     }
 
     fn ladder() -> Site {

@@ -115,10 +115,19 @@ fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
 
 /// The head of a queue stays there until its victims are gone, so the second eviction only begins after the first.
 #[test]
-fn kueue_and_slurm_evict_for_one_replica_at_a_time() {
-    for serving in ["kueue", "slurm"].into_iter().flat_map(|policy| both(&step(policy, "0"))) {
+fn kueue_evicts_for_one_replica_at_a_time() {
+    for serving in both(&step("kueue", "0")) {
         assert_near(minutes(serving.time_short), 65.0, 0.05, "time short");
         assert_near(serving.services[0].unserved_gpu_hours(), 8.0 * (45.0 + 65.0) / 60.0, 0.02, "shortfall");
+    }
+}
+
+/// The main pass preempts for the first replica, and a backfill cycle within 30 s for the second.
+#[test]
+fn slurms_grace_periods_overlap() {
+    for serving in both(&step("slurm", "0")) {
+        assert_near(minutes(serving.time_short), 45.25, 0.3, "time short");
+        assert_eq!(serving.evictions, 2);
     }
 }
 

@@ -14,6 +14,7 @@ use super::caps::Caps;
 use super::licences::Licences;
 use super::memo::{Found, Memo};
 use super::partitions::Partitions;
+use super::preemptive_plan::PreemptivePlan;
 use super::timeline::{Slot, Timeline, stay};
 use super::together::{Components, Ready, siblings};
 use crate::cluster::Pending;
@@ -56,6 +57,7 @@ pub(super) fn cycle<'a>(
     params: &SlurmParams,
     timeline: &mut impl Timeline,
     memo: &mut Memo,
+    preemption: &mut PreemptivePlan<'_>,
 ) -> Outcome {
     timeline.begin(pass);
     let mut outcome = Outcome::default();
@@ -68,7 +70,8 @@ pub(super) fn cycle<'a>(
     let mut last = queue.entries.len();
     for (place, entry) in queue.entries.iter().enumerate() {
         if queue.hasty && timeline.tightened() {
-            last = last_hope(pass, queue.entries, place..last, timeline, &mut too_large);
+            last =
+                last_hope(pass, queue.entries, place..last, timeline, &mut too_large).max(preemption.reach);
         }
         if place >= last || tested >= params.bf_max_job_test {
             break;
@@ -93,7 +96,16 @@ pub(super) fn cycle<'a>(
             let per_array = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
             let mut reserves =
                 params.reserves(&pass.policy.order, entry.key) && (entry.array.is_none() || per_array > 0);
-            let mut slot = match test(pass, shortest, reserves, params, timeline, memo, &outcome) {
+            let mut verdict = test(pass, shortest, reserves, params, timeline, memo, &outcome);
+            if !matches!(verdict, Verdict::Fits(_))
+                && let Some(slot) = preemption.plan(pass, (shortest, entry.key), &outcome.promises)
+                && slot.at <= pass.now + params.window()
+                && !matches!(&verdict, Verdict::Waits(without) if without.at < slot.at)
+            {
+                memo.limit(slot.at);
+                verdict = Verdict::Waits(slot);
+            }
+            let mut slot = match verdict {
                 Verdict::Fits(placement) => {
                     let nodes = placement.nodes().collect();
                     let ready = components.complete(pass, Ready { entry: *entry, job, placement });
@@ -195,8 +207,8 @@ fn test(
     let search = || {
         let mut stands = SimTime::MAX;
         let slot = earliest(pass, job, params, timeline, outcome, &mut stands);
-        let is_detailed = pass.room.bookings.is_some() || asks_for_more(pass, job);
-        let per_node = if is_detailed { Work::NODE_IN_DETAILED_SEARCH } else { Work::NODE_IN_SEARCH };
+        let per_node =
+            if is_detailed(pass, job) { Work::NODE_IN_DETAILED_SEARCH } else { Work::NODE_IN_SEARCH };
         Found { slot, stands, work: Work::SEARCH + per_node * pass.room.nodes().len() as u64 }
     };
     let Some(slot) = memo.slot((job.spec.id, reserves), pass.now, search) else { return Verdict::PassedOver };
@@ -304,6 +316,11 @@ fn earliest(
             return Some(slot);
         }
     }
+}
+
+/// Whether the free amounts alone don't say where the job fits.
+pub(super) fn is_detailed(pass: &Pass<'_>, job: &Pending) -> bool {
+    pass.room.bookings.is_some() || asks_for_more(pass, job)
 }
 
 /// Whether it matters to the job how its parts are spread: it may have few nodes only, or wants a single NVSwitch domain.

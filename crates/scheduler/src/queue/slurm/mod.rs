@@ -5,6 +5,8 @@
 //! - A *backfill cycle* runs every `bf_interval` while jobs are pending. It plans each job at the earliest time that
 //!   doesn't delay those before it, and starts the ones that can start now.
 //!
+//! Both preempt: a main pass for the job at which it stops, and a cycle for every job that it plans.
+//!
 //! If the timers fire about every second, events don't trigger a pass. See [`SlurmParams::ticks`].
 //!
 //! Timers are aligned to the first submission. Within one instant, the order is job ends, submissions, the main pass
@@ -41,6 +43,7 @@ mod partitions;
 mod plain;
 #[cfg(test)]
 mod plain_cons_tres;
+mod preemptive_plan;
 mod preemptor;
 mod segments;
 mod settings;
@@ -72,6 +75,7 @@ use holdings::NeededByAll;
 use indexed_timeline::IndexedTimeline;
 use main_pass::Turn;
 use memo::Memo;
+use preemptive_plan::PreemptivePlan;
 use preemptor::Preemptor;
 use timeline::Slot;
 use timer::{Loops, Timer};
@@ -244,7 +248,10 @@ impl Slurm {
         let by_value = self.params.bf_min_prio_reserve > 0 || pass.policy.preempt.is_some();
         // This rule places by what the whole queue asks for.
         let by_queue = pass.room.mix().is_some() && !changes.arrived.is_empty();
-        if changes.concern_capacity() || left || woke || freed || by_queue || pass.explains {
+        // Priorities can decide which jobs may be preempted, and so what a cycle reserves.
+        let by_rights = changes.reordered
+            && pass.policy.preempt.as_ref().is_some_and(|rules| rules.within || rules.priority);
+        if changes.concern_capacity() || left || woke || freed || by_queue || by_rights || pass.explains {
             self.unsettle();
         } else if eventful || changes.overtaken || changes.reordered && by_value {
             (self.main_settled, self.cycle_settled) = (SimTime::ZERO, SimTime::ZERO);
@@ -303,7 +310,7 @@ impl Slurm {
     }
 
     fn cycle(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>) {
-        let may_settle = self.may_settle(pass);
+        let may_settle = self.may_settle(pass) && !self.preemptor.waits_for_time(pass);
         if !may_settle {
             self.memo.forget();
         } else if pass.now < self.cycle_settled {
@@ -312,7 +319,11 @@ impl Slurm {
         let common = self.common();
         self.indexed_timeline.expect(common, self.completing.held());
         let hasty = !pass.explains && common != NeededByAll::Nothing;
-        if hasty && !common.is_in(&pass.room.free()) && !self.is_plain_cycle() {
+        if hasty
+            && !common.is_in(&pass.room.free())
+            && !self.is_plain_cycle()
+            && pass.policy.preempt.is_none()
+        {
             self.cycle_settled = SimTime::MAX;
             return;
         }
@@ -345,20 +356,21 @@ impl Slurm {
 
     fn plan(&mut self, pass: &mut Pass<'_>, entries: &[Entry], hasty: bool) -> Outcome {
         let queue = Queue { entries, hasty: hasty && !self.is_plain_cycle() };
+        let preemption = &mut PreemptivePlan::new(&mut self.preemptor, pass, entries);
         if self.params.plan_on == PlanOn::WillRun {
             #[cfg(test)]
             if self.plain {
                 self.will_run.plain.get_or_insert_default();
             }
             self.will_run.expect(self.completing.held());
-            return cycle::cycle(pass, &queue, &self.params, &mut self.will_run, &mut self.memo);
+            return cycle::cycle(pass, &queue, &self.params, &mut self.will_run, &mut self.memo, preemption);
         }
         #[cfg(test)]
         if self.plain {
             let mut plain = plain::Plain::expecting(self.completing.held());
-            return cycle::cycle(pass, &queue, &self.params, &mut plain, &mut self.memo);
+            return cycle::cycle(pass, &queue, &self.params, &mut plain, &mut self.memo, preemption);
         }
-        cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline, &mut self.memo)
+        cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline, &mut self.memo, preemption)
     }
 
     /// The jobs in order, as far as a cycle could get.

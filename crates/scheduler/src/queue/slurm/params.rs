@@ -58,6 +58,14 @@ pub struct SlurmOptions {
     /// The longest that a job waits for its `--switches`, in seconds, and how long it waits if it gives no time. Default 300.
     #[serde(skip_serializing_if = "is_default_switch_wait")]
     pub max_switch_wait: u32,
+    /// Switchyard's own key: 1 if backfill cycles preempt, as in Slurm, and 0 if only main passes do, as in slurm-scheduler-lab.
+    /// Default 1.
+    #[serde(skip_serializing_if = "is_default_bf_preempt")]
+    pub bf_preempt: u32,
+}
+
+fn is_default_bf_preempt(value: &u32) -> bool {
+    *value == SlurmOptions::default().bf_preempt
 }
 
 fn is_default_switch_wait(seconds: &u32) -> bool {
@@ -66,7 +74,7 @@ fn is_default_switch_wait(seconds: &u32) -> bool {
 
 impl Default for SlurmOptions {
     fn default() -> Self {
-        SlurmOptions { bf_max_job_array_resv: 20, max_switch_wait: 300 }
+        SlurmOptions { bf_max_job_array_resv: 20, max_switch_wait: 300, bf_preempt: 1 }
     }
 }
 

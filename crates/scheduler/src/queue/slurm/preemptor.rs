@@ -1,6 +1,6 @@
-//! A job that is next and finds no room asks others to go.
+//! Preempts running jobs for a pending one that finds no room.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SimTime};
 
@@ -19,8 +19,8 @@ const LAST_ATTEMPT: u32 = 1000;
 pub(super) struct Preemptor {
     /// How the running jobs ranked when they started.
     values: BTreeMap<JobId, u64>,
-    /// When a waiting job last asked others to go.
-    asked: BTreeMap<JobId, SimTime>,
+    /// When a pending job last preempted others, and their nodes.
+    asked: BTreeMap<JobId, (SimTime, Vec<NodeId>)>,
     /// The running jobs that were asked to go, and until when they may take to do so.
     leaving: BTreeMap<JobId, SimTime>,
 }
@@ -53,7 +53,7 @@ impl Preemptor {
             !rights.is_exposed(&job.spec, job.start, pass.now)
                 && rights.is_exposed(&job.spec, job.start, SimTime::MAX)
         };
-        self.asked.values().any(|asked| pass.now.since(*asked) <= rules.repeat_after)
+        self.asked.values().any(|(asked, _)| pass.now.since(*asked) <= rules.repeat_after)
             || pass.cluster.running().any(is_exempt)
     }
 
@@ -73,11 +73,15 @@ impl Preemptor {
     ) {
         let Some(rules) = &pass.policy.preempt else { return };
         // What it asked for may still be under way.
-        if self.asked.get(&job.spec.id).is_some_and(|asked| pass.now.since(*asked) < rules.repeat_after) {
+        if self.asked.get(&job.spec.id).is_some_and(|(asked, _)| pass.now.since(*asked) < rules.repeat_after)
+        {
             return;
         }
         let rights = Rights::new(rules, pass.cluster);
-        let candidates = self.candidates(pass, rights, job, key);
+        let mut candidates = self.candidates(pass, rights, job, key);
+        candidates.sort_by_key(|live| {
+            (rights.order(live.spec, live.start, live.placement), live.spec.id, live.submitted)
+        });
         let places: Vec<Candidate<'_>> = candidates
             .iter()
             .map(|live| Candidate { job: live.spec.id, placement: live.placement })
@@ -99,10 +103,11 @@ impl Preemptor {
         };
         let victims = select(need, &free, idle.as_deref(), &places, rules, placement);
         let victims = victims.unwrap_or_default();
-        let mut asked = Vec::new();
+        let (mut asked, mut nodes) = (Vec::new(), BTreeSet::new());
         for live in victims.iter().filter_map(|victim| candidates.iter().find(|live| live.spec.id == *victim))
         {
             let victim = live.spec.id;
+            nodes.extend(live.placement.nodes());
             if self.leaving.get(&victim).is_some_and(|until| pass.now < *until) {
                 continue;
             }
@@ -111,13 +116,32 @@ impl Preemptor {
             asked.push(Preemption { victim, by: job.spec.id, mode: rights.mode(live.spec), grace });
         }
         if !victims.is_empty() {
-            self.asked.insert(job.spec.id, pass.now);
+            self.asked.insert(job.spec.id, (pass.now, nodes.into_iter().collect()));
         }
         drop((places, candidates));
         pass.preemptions.extend(asked);
     }
 
-    /// Who may have to go, in the order in which they do.
+    /// The nodes of the jobs that are being preempted for `job`, if it has asked recently.
+    pub(super) fn claimed_nodes(&self, pass: &Pass<'_>, job: JobId) -> Option<&[NodeId]> {
+        let (asked, nodes) = self.asked.get(&job)?;
+        let is_recent =
+            *asked == pass.now || pass.now.since(*asked) < pass.policy.preempt.as_ref()?.repeat_after;
+        is_recent.then_some(nodes)
+    }
+
+    /// The jobs that `job` may preempt now, and what they hold.
+    pub(super) fn preemptable<'a>(
+        &self,
+        pass: &'a Pass<'_>,
+        job: &Pending,
+        key: Key,
+    ) -> Vec<(JobId, &'a Placement)> {
+        let Some(rules) = &pass.policy.preempt else { return Vec::new() };
+        let candidates = self.candidates(pass, Rights::new(rules, pass.cluster), job, key);
+        candidates.into_iter().map(|live| (live.spec.id, live.placement)).collect()
+    }
+
     fn candidates<'a>(
         &self,
         pass: &'a Pass<'_>,
@@ -148,16 +172,12 @@ impl Preemptor {
                 && rights.has_right(by, Claim { spec: live.spec, value })
                 && rights.is_exposed(live.spec, live.start, pass.now)
         };
-        let mut candidates: Vec<Live<'a>> = running.chain(started).filter(may_go).collect();
-        candidates.sort_by_key(|live| {
-            (rights.order(live.spec, live.start, live.placement), live.spec.id, live.submitted)
-        });
-        candidates
+        running.chain(started).filter(may_go).collect()
     }
 }
 
 /// What the job may use of each node now; `None` where it may use nothing whoever goes.
-fn usable(pass: &Pass<'_>, job: &Pending, cap: Option<&[Resources]>) -> Vec<Option<Resources>> {
+pub(super) fn usable(pass: &Pass<'_>, job: &Pending, cap: Option<&[Resources]>) -> Vec<Option<Resources>> {
     let open =
         |node: usize| cap.is_none_or(|cap| cap.get(node).is_some_and(|cap| *cap != Resources::default()));
     let usable = |(node, state): (NodeId, &crate::NodeState)| {

@@ -192,8 +192,11 @@ const NUMBERS: [Number<SlurmParams>; 13] = [
     number!(bf_min_prio_reserve, 0, u32::MAX as i64),
 ];
 
-const OPTIONS: [Number<SlurmOptions>; 2] =
-    [number!(bf_max_job_array_resv, 0, 1_000), number!(max_switch_wait, 0, INT_MAX)];
+const OPTIONS: [Number<SlurmOptions>; 3] = [
+    number!(bf_max_job_array_resv, 0, 1_000),
+    number!(max_switch_wait, 0, INT_MAX),
+    number!(bf_preempt, 0, 1),
+];
 
 /// The former name of a parameter, and its present one, which counts if both are given.
 const RENAMED: (&str, &str) = ("max_job_bf", "bf_max_job_test");

@@ -1,0 +1,194 @@
+//! How a backfill cycle plans a job that may preempt others.
+//!
+//! Slurm asks when the job could start if every job that it may preempt were gone (`_will_run_test`). If the answer is now, it
+//! preempts as a main pass does, but only on nodes that no earlier job has reserved. Either way it reserves nodes and moves on, so
+//! the next job looks for victims elsewhere and their grace periods overlap.
+//!
+//! The reserved nodes are the first busy ones that would do, which need not be those of the victims.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{JobId, NodeId, Placement, Resources, SimTime};
+
+use super::cycle;
+use super::preemptor::{Preemptor, usable};
+use super::timeline::{Slot, stay};
+use crate::cluster::Pending;
+use crate::pass::Pass;
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::{Entry, Key};
+use crate::queue::easy::earliest_start::ReservedNodes;
+use crate::request::parts_on;
+
+/// Jobs with the same QOS and partition have the same rights, unless their priorities matter too.
+type Class = (Option<Arc<str>>, Option<Arc<str>>, Option<u64>);
+
+/// The jobs that one class may preempt, as the cycle begins.
+#[derive(Default)]
+struct Preemptable {
+    jobs: BTreeSet<JobId>,
+    /// What they hold of each node.
+    held: BTreeMap<NodeId, Resources>,
+    total: Resources,
+}
+
+pub(super) struct PreemptivePlan<'p> {
+    preemptor: &'p mut Preemptor,
+    /// Only the classes that may preempt any job.
+    classes: BTreeMap<Class, Preemptable>,
+    /// How many of the cycle's entries it takes to include every job that might preempt now.
+    pub(super) reach: usize,
+}
+
+fn class_of(pass: &Pass<'_>, job: &Pending, key: Key) -> Class {
+    let by_priority = pass.policy.preempt.as_ref().is_some_and(|rules| rules.within || rules.priority);
+    (job.spec.terms.qos.clone(), job.spec.terms.partition.clone(), by_priority.then(|| key.value()))
+}
+
+impl<'p> PreemptivePlan<'p> {
+    pub(super) fn new(preemptor: &'p mut Preemptor, pass: &Pass<'_>, entries: &[Entry]) -> Self {
+        let preempts = pass.policy.preempt.is_some() && pass.policy.discipline.slurm_options().bf_preempt > 0;
+        let (mut classes, mut reach) = (BTreeMap::new(), 0);
+        for (index, entry) in entries.iter().enumerate().take_while(|_| preempts) {
+            for job in pass.job_of(entry).into_iter().flat_map(Pending::alternatives) {
+                let others = classes.entry(class_of(pass, job, entry.key)).or_insert_with(|| {
+                    let mut others = Preemptable::default();
+                    for (other, placement) in preemptor.preemptable(pass, job, entry.key) {
+                        others.jobs.insert(other);
+                        others.total = others.total.plus(&placement.total());
+                        for share in &placement.0 {
+                            let held = others.held.entry(share.node).or_default();
+                            *held = held.plus(&share.resources());
+                        }
+                    }
+                    others
+                });
+                if !others.jobs.is_empty()
+                    && pass.room.free().plus(&others.total).covers(&job.request.shape.total())
+                {
+                    reach = index + 1;
+                }
+            }
+        }
+        classes.retain(|_, others: &mut Preemptable| !others.jobs.is_empty());
+        PreemptivePlan { preemptor, classes, reach }
+    }
+
+    /// Plans a job that can't start now, and preempts for it if that makes room. `None` if preemption is of no use to it.
+    pub(super) fn plan(
+        &mut self,
+        pass: &mut Pass<'_>,
+        (job, key): (&Pending, Key),
+        promises: &[ReservedNodes],
+    ) -> Option<Slot> {
+        if self.classes.is_empty() || job.options().heterogeneous.is_some() {
+            return None;
+        }
+        let others = self.classes.get(&class_of(pass, job, key))?;
+        let unlimited = Resources { cpus: u32::MAX, gpus: u32::MAX, memory_mib: u64::MAX };
+        let mut cap = vec![unlimited; pass.room.nodes().len()];
+        let mut close = |before: SimTime| {
+            for node in
+                promises.iter().filter(|promise| promise.from <= before).flat_map(|promise| &promise.nodes)
+            {
+                if let Some(cap) = cap.get_mut(node.index()) {
+                    *cap = Resources::default();
+                }
+            }
+            cap.clone()
+        };
+        let (open_now, never_reserved) = (close(pass.now + stay(job)), close(SimTime::MAX));
+        if !pass.licences().covers(job.licences())
+            || matches!(pass.attempt(job, Some(&open_now)), Ok(_) | Err(PassOutcome::Held(_)))
+        {
+            return None;
+        }
+        // If amounts alone don't say where the job fits, it is only planned for now, and on its victims' nodes.
+        let is_detailed = cycle::is_detailed(pass, job) || pass.room.topology.layout().is_some();
+        let Some(nodes) = Room::new(pass, job, &open_now, others).choose(pass, job) else {
+            return if is_detailed { None } else { later_slot(pass, job, &never_reserved, others) };
+        };
+        pass.with_topology(|pass| self.preemptor.make_room(pass, job, key, Some(&open_now)));
+        let of_victims = self.preemptor.claimed_nodes(pass, job.spec.id)?;
+        Some(Slot { at: pass.now, nodes: if is_detailed { of_victims.to_vec() } else { nodes } })
+    }
+}
+
+/// The first end of a job that it can't preempt after which the job fits.
+fn later_slot(pass: &Pass<'_>, job: &Pending, cap: &[Resources], others: &Preemptable) -> Option<Slot> {
+    let mut room = Room::new(pass, job, cap, others);
+    for running in pass.cluster.running().filter(|running| !others.jobs.contains(&running.spec.id)) {
+        room.release(pass, job, &running.placement);
+        if let Some(nodes) = room.choose(pass, job) {
+            return Some(Slot { at: running.expected_end, nodes }).filter(|slot| slot.at > pass.now);
+        }
+    }
+    None
+}
+
+/// What a job could use if some others were gone.
+struct Room {
+    /// `None` for the nodes that it may not use.
+    free: Vec<Option<Resources>>,
+    /// How many of its parts fit in all.
+    parts: u64,
+}
+
+impl Room {
+    fn new(pass: &Pass<'_>, job: &Pending, cap: &[Resources], others: &Preemptable) -> Room {
+        let mut room = Room { free: usable(pass, job, Some(cap)), parts: 0 };
+        for (node, held) in &others.held {
+            if let Some(Some(free)) = room.free.get_mut(node.index()) {
+                *free = free.plus(held);
+            }
+        }
+        room.parts = room.nodes().map(|node| u64::from(room.parts_on(pass, job, node))).sum();
+        room
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..).map(NodeId).take(self.free.len())
+    }
+
+    fn parts_on(&self, pass: &Pass<'_>, job: &Pending, node: NodeId) -> u32 {
+        match self.free.get(node.index()) {
+            Some(Some(free)) if !job.is_exclusive() || *free == pass.cluster.capacity_of(node) => {
+                parts_on(&job.request.shape, free)
+            }
+            _ => 0,
+        }
+    }
+
+    fn release(&mut self, pass: &Pass<'_>, job: &Pending, placement: &Placement) {
+        for share in &placement.0 {
+            self.parts -= u64::from(self.parts_on(pass, job, share.node));
+            if let Some(Some(free)) = self.free.get_mut(share.node.index()) {
+                *free = free.plus(&share.resources());
+            }
+            self.parts += u64::from(self.parts_on(pass, job, share.node));
+        }
+    }
+
+    /// The first nodes that hold the job, with busy ones before idle ones (`_eval_nodes_busy`).
+    fn choose(&self, pass: &Pass<'_>, job: &Pending) -> Option<Vec<NodeId>> {
+        let mut missing = job.request.parts();
+        if self.parts < missing.into() {
+            return None;
+        }
+        let is_idle = |node: &NodeId| {
+            pass.room
+                .nodes()
+                .get(node.index())
+                .is_some_and(|state| state.free == pass.cluster.capacity_of(*node))
+        };
+        let mut nodes = Vec::new();
+        for node in self.nodes().filter(|node| !is_idle(node)).chain(self.nodes().filter(is_idle)) {
+            let parts = self.parts_on(pass, job, node).min(missing);
+            nodes.extend((parts > 0).then_some(node));
+            missing -= parts;
+        }
+        nodes.sort_unstable();
+        Some(nodes)
+    }
+}
