@@ -59,7 +59,8 @@ impl Table {
                 "sacctmgr --parsable2 show event Start=DATE format=NodeName,Start,End,State,Reason,TRES"
             }
             Table::Reservations => {
-                "sacctmgr --parsable2 show reservation Start=DATE format=Name,Start,End,NodeNames,TRES,Flags"
+                "sacctmgr --parsable2 show reservation Clusters=NAME Start=DATE \
+                 format=Cluster,Name,Start,End,NodeNames,TRES,Flags"
             }
         }
     }
@@ -101,6 +102,8 @@ pub struct Downtime {
     pub file: String,
     /// Which command printed it.
     pub table: Table,
+    /// The cluster that its rows are of. It is empty without that column, and ends in `+` if sacctmgr truncated it.
+    pub cluster: String,
     /// The periods, in the order of the file. A reservation has one for each time that it was changed or repeated.
     pub periods: Vec<Period>,
     /// The most nodes that the whole cluster registered, or 0 if no row says.
@@ -244,6 +247,7 @@ impl Downtime {
         Ok(Downtime {
             file: name.to_owned(),
             table,
+            cluster: cluster.unwrap_or_default(),
             periods,
             cluster_nodes,
             cluster_cpus,

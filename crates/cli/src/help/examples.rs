@@ -13,8 +13,8 @@ Examples:
   TZ=UTC sacct --allusers --duplicates --parsable2 --format=ALL \\
       --starttime 2026-01-01 > jobs.txt
   TZ=UTC sacctmgr -P show event Start=2026-01-01 > events.txt
-  TZ=UTC sacctmgr -P show reservation Start=2026-01-01 \\
-      format=Name,Start,End,NodeNames,TRES,Flags > reservations.txt
+  TZ=UTC sacctmgr -P show reservation Clusters=NAME Start=2026-01-01 \\
+      format=Cluster,Name,Start,End,NodeNames,TRES,Flags > reservations.txt
   switchyard inspect jobs.txt
   switchyard replay jobs.txt events.txt reservations.txt \\
       --slurm-conf /etc/slurm/slurm.conf

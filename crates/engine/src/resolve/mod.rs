@@ -143,6 +143,7 @@ impl ResolvedRun {
                 &trace.workload,
                 &fleet,
                 has_made_up_names || is_unnamed,
+                inputs.conf().and_then(|conf| conf.cluster_name()),
             )?);
         }
 

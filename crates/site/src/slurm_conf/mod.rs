@@ -144,6 +144,11 @@ impl SlurmConf {
         read::read(name, text, include)
     }
 
+    /// Its `ClusterName`.
+    pub fn cluster_name(&self) -> Option<&str> {
+        self.cluster.as_deref()
+    }
+
     /// The scheduler's setting with this name.
     pub fn setting(&self, key: &str) -> Option<&Setting> {
         self.settings.iter().find(|setting| setting.key.eq_ignore_ascii_case(key))

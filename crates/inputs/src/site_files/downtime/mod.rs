@@ -21,7 +21,8 @@ use super::SiteError;
 
 /// Adds the periods of `files` that overlap the trace to `site`, and returns sentences about what was used and skipped.
 ///
-/// If the fleet `is_derived` from jobs or options, its node names are made up and can't be matched.
+/// If the fleet `is_derived` from jobs or options, its node names are made up and can't be matched. `cluster` is the
+/// `ClusterName` of the site's `slurm.conf`.
 ///
 /// # Errors
 /// When the trace has no dates.
@@ -31,6 +32,7 @@ pub fn add_downtime(
     trace: &Workload,
     fleet: &Fleet,
     is_derived: bool,
+    cluster: Option<&str>,
 ) -> Result<Vec<String>, SiteError> {
     let Some(first) = files.first() else { return Ok(Vec::new()) };
     let clock = Clock::of(trace).ok_or_else(|| {
@@ -38,7 +40,19 @@ pub fn add_downtime(
             format!("its times can't be matched, because {} has no dates; use sacct output", trace.name);
         SiteError::new(&first.file, &problem)
     })?;
-    let (mut nodes, mut notes) = (NodeMap::new(files, fleet, is_derived), Vec::new());
+    let (files, foreign): (Vec<&Downtime>, Vec<_>) =
+        files.iter().partition(|file| cluster.is_none_or(|name| may_be_of(file, name)));
+    let skipped = |file: &Downtime| {
+        format!(
+            "{}: skipped, because it is from cluster \"{}\", and slurm.conf is from \"{}\". Export it with {}.",
+            file.file,
+            file.cluster,
+            cluster.unwrap_or_default(),
+            file.table.command()
+        )
+    };
+    let mut notes: Vec<String> = foreign.into_iter().map(skipped).collect();
+    let mut nodes = NodeMap::new(&files, fleet, is_derived);
     for file in files {
         let mut skipped = Skipped::default();
         let mut periods: BTreeMap<(SimTime, u64), (SimTime, &Period)> = BTreeMap::new();
@@ -72,7 +86,19 @@ pub fn add_downtime(
         }
         let added = &site.reservations[before..];
         let mut sentences = vec![summary(file.table, used, added, fleet, clock.end)];
+        if periods.is_empty() {
+            let command = file.table.command();
+            sentences[0] +=
+                &format!(" Without Start=, sacctmgr only goes back one day; export the file with {command}.");
+        }
         sentences.extend(file.notes.iter().cloned().chain(skipped.sentences()));
+        if file.table == Table::Reservations && file.cluster.is_empty() && !periods.is_empty() {
+            sentences.push(format!(
+                "Without Clusters=, sacctmgr lists the reservations of every cluster in its database, and this file has \
+                 no Cluster column to tell them apart. If you have several clusters, export it with {}.",
+                file.table.command()
+            ));
+        }
         if file.table == Table::Reservations && used > 0 && !jobs::can_be_matched(added, trace) {
             sentences.push(
                 "No job names a reservation, so all jobs run outside them. If any ran inside, export the jobs \
@@ -84,6 +110,12 @@ pub fn add_downtime(
     }
     notes.extend(nodes.note());
     Ok(notes)
+}
+
+/// Whether a file names this cluster, or none.
+fn may_be_of(file: &Downtime, cluster: &str) -> bool {
+    let (own, cluster) = (file.cluster.to_ascii_lowercase(), cluster.to_ascii_lowercase());
+    own.is_empty() || own == cluster || own.strip_suffix('+').is_some_and(|start| cluster.starts_with(start))
 }
 
 /// Moves a site's recorded downtime to the clock of a slice that begins `by` later than its trace.
@@ -150,11 +182,7 @@ fn reserve(
 
 fn summary(table: Table, rows: usize, added: &[AdvanceReservation], fleet: &Fleet, end: SimTime) -> String {
     if rows == 0 {
-        let (noun, command) = (table.noun(), table.command());
-        return format!(
-            "No {noun} applies to this trace. Without Start=, sacctmgr only goes back one day; export the file \
-             with {command}."
-        );
+        return format!("No {} applies to this trace.", table.noun());
     }
     let node_secs =
         |one: &AdvanceReservation| one.nodes.len() as f64 * one.end.min(end).since(one.start).as_secs_f64();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_format::counted;
 use switchyard_model::{Fleet, NodeId, SimTime};
-use switchyard_workload::downtime::{Downtime, Period};
+use switchyard_workload::downtime::{Downtime, Period, Table};
 
 use super::Skipped;
 
@@ -13,6 +13,8 @@ pub(super) struct NodeMap<'a> {
     by_name: BTreeMap<&'a str, NodeId>,
     /// If the names are matched to stand-ins, how many nodes the real cluster had at least.
     real_nodes: Option<usize>,
+    /// Whether the simulated nodes' names are made up.
+    is_derived: bool,
     /// The CPUs of the real cluster, or 0 if that is unknown.
     real_cpus: u32,
     /// For each node, when the last reservation that was given it without a name ends.
@@ -20,13 +22,17 @@ pub(super) struct NodeMap<'a> {
 }
 
 impl<'a> NodeMap<'a> {
-    pub(super) fn new(files: &'a [Downtime], fleet: &'a Fleet, is_derived: bool) -> Self {
+    pub(super) fn new(files: &[&'a Downtime], fleet: &'a Fleet, is_derived: bool) -> Self {
         let names = || files.iter().flat_map(|file| &file.periods).flat_map(|period| &period.nodes);
         let mut by_name = BTreeMap::new();
         by_name.extend(fleet.nodes().iter().map(|node| (&*node.name, node.id)));
         let is_matched = !is_derived && names().any(|name| by_name.contains_key(name.as_str()));
+        // Reservations alone don't show that the real nodes had other names, because they may be another cluster's.
+        let is_local = |file: &&Downtime| {
+            (file.table == Table::Events || !file.cluster.is_empty()) && !file.periods.is_empty()
+        };
         let mut real_nodes = None;
-        if !is_matched && names().next().is_some() {
+        if !is_matched && names().next().is_some() && (is_derived || files.iter().any(is_local)) {
             by_name.clear();
             by_name.extend(names().map(|name| (name.as_str(), NodeId(0))));
             let registered = files.iter().map(|file| file.cluster_nodes as usize).max().unwrap_or(0);
@@ -46,6 +52,7 @@ impl<'a> NodeMap<'a> {
             fleet,
             by_name,
             real_nodes,
+            is_derived,
             real_cpus,
             reserved_until: vec![SimTime::ZERO; fleet.nodes().len()],
         }
@@ -105,9 +112,14 @@ impl<'a> NodeMap<'a> {
         } else {
             "the same number of nodes".to_owned()
         };
+        let remedy = if self.is_derived {
+            "For the exact nodes, use the site's slurm.conf."
+        } else {
+            "Check that the files are from this cluster."
+        };
         Some(format!(
             "The node names in the events and reservations don't match the simulated cluster, so it loses {amount}. \
-             For the exact nodes, use the site's slurm.conf."
+             {remedy}"
         ))
     }
 }

@@ -39,7 +39,7 @@ fn fleet(nodes: u32) -> Fleet {
 
 fn site(table: &str, trace: &Workload, nodes: u32) -> (Site, String) {
     let (mut site, file) = (Site::default(), Downtime::read("t.txt", dated(table).as_bytes()).unwrap());
-    let notes = add_downtime(&mut site, &[file], trace, &fleet(nodes), false).unwrap();
+    let notes = add_downtime(&mut site, &[file], trace, &fleet(nodes), false, Some("C")).unwrap();
     (site, notes.join("\n"))
 }
 
@@ -151,6 +151,24 @@ fn a_reservation_without_node_names_takes_its_cpus() {
 }
 
 #[test]
+fn the_reservations_of_another_cluster_are_skipped() {
+    let trace = trace(&["@10:00|@10:00|240|240|1|"]);
+    for (rows, note) in [
+        (
+            "Name|Start|End|NodeName\ncourse|@09:00|@13:00|b[1-4]\n",
+            "export it with sacctmgr --parsable2 show reservation Clusters=NAME",
+        ),
+        (
+            "Cluster|Name|Start|End|NodeName\nbeta|course|@09:00|@13:00|n[1-4]\n",
+            "it is from cluster \"beta\"",
+        ),
+    ] {
+        let (site, notes) = site(rows, &trace, 4);
+        assert!(site.reservations.is_empty() && notes.contains(note), "{notes}");
+    }
+}
+
+#[test]
 fn a_slice_has_the_downtime_of_its_own_period() {
     let trace = trace(&["@10:00|@10:00|10|10|1|", "@12:00|@13:00|10|10|1|"]);
     let (site, _) = site("NodeName|Start|End\nn1|@10:30|@11:00\nn1|@11:50|@13:00\n", &trace, 1);
@@ -161,6 +179,6 @@ fn a_slice_has_the_downtime_of_its_own_period() {
 fn a_trace_without_dates_is_refused() {
     let trace = read("jobs.csv", b"submit,runtime,procs\n0,5,1\n", &ReadOptions::default()).unwrap().0;
     let file = Downtime::read("events.txt", b"NodeName|Start|End\n").unwrap();
-    let error = add_downtime(&mut Site::default(), &[file], &trace, &fleet(1), true).unwrap_err();
+    let error = add_downtime(&mut Site::default(), &[file], &trace, &fleet(1), true, None).unwrap_err();
     assert!(error.to_string().starts_with("events.txt: its times can't be matched"), "{error}");
 }
