@@ -11,8 +11,7 @@ use super::forecaster::Queued;
 use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_warnings};
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
-use super::runtimes::UNLIMITED;
-use super::words::{pending_reason, size, span};
+use super::words::{pending_reason, request};
 use super::{Change, LiveCluster, Question, Range, Unknown, UnknownKind, evidence, sentences, starved};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -169,7 +168,16 @@ impl<'a> Findings<'a> {
     fn range_in(&self, runs: &[Played], job: JobId) -> Range {
         let mut range = Range::of(&starts(runs, job));
         range.latest = self.live.evidence.with_kill_delay(range.latest);
-        if self.is_unexplained(job) { range.or_later() } else { range }
+        let (evidence, is_never) = (&self.live.evidence, range.about == super::Start::Never);
+        match self.unknowns_of(job).first().map(|unknown| unknown.kind) {
+            Some(UnknownKind::Incomplete) => Range::UNKNOWN,
+            // The job was only held because nothing says when its obstacle goes away.
+            Some(UnknownKind::Reason) if is_never && !evidence.is_kubernetes => Range::UNKNOWN,
+            // A what-if has freed a job that was stuck.
+            None if !is_never && evidence.is_incomplete(job) => Range::UNKNOWN,
+            _ if self.is_unexplained(job) => range.or_later(),
+            _ => range,
+        }
     }
 
     /// From when one of these runs skipped backfill cycles, if that can affect the job in focus or else a job that was found.
@@ -191,9 +199,9 @@ impl<'a> Findings<'a> {
         self.unknowns.get(&job).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether the real scheduler sees an obstacle that the simulation doesn't.
+    /// Whether the real scheduler sees an obstacle that the simulation doesn't, or the files show too little to tell.
     pub(super) fn is_unexplained(&self, job: JobId) -> bool {
-        self.unknowns_of(job).iter().any(|unknown| unknown.kind == UnknownKind::Reason)
+        self.unknowns_of(job).iter().any(Unknown::rules_out_a_start_time)
     }
 
     /// Those of the job in focus, or else of all jobs that were found, each once.
@@ -221,10 +229,9 @@ impl<'a> Findings<'a> {
             job: spec.id,
             place,
             user: spec.user.to_string(),
-            asks: cluster.and_then(|cluster| cluster.request(spec)).unwrap_or_else(|| {
-                let limit = if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() };
-                format!("{}, {limit}", size(spec))
-            }),
+            asks: cluster
+                .and_then(|cluster| cluster.request(spec))
+                .unwrap_or_else(|| request(self.live, spec, self.live.evidence.is_incomplete(spec.id))),
             why: {
                 let (reason, evidence) = pending_reason(self.live, queued, self.unknowns_of(spec.id));
                 format!("{reason} {evidence}").trim_end().to_owned()

@@ -145,11 +145,14 @@ impl LiveCluster {
             0 => String::new(),
             out => format!(" ({} out of service)", grouped(out)),
         };
+        let nodes = match self.fleet.nodes().len() {
+            _ if self.evidence.lacks_nodes => "no list of nodes".to_owned(),
+            nodes => counted(if self.evidence.has_no_nodes { 0 } else { nodes }, "node") + &out,
+        };
         format!(
-            "{}: {}{out}, {} running, {} pending",
+            "{}: {nodes}, {} running, {} pending",
             self.clock.long(self.initial.at),
-            counted(if self.evidence.has_no_nodes { 0 } else { self.fleet.nodes().len() }, "node"),
-            counted(self.initial.running.len(), "job"),
+            counted(self.initial.running.len().saturating_sub(self.evidence.placeholders), "job"),
             grouped(self.jobs.len().saturating_sub(self.initial.running.len()))
         )
     }
@@ -226,7 +229,7 @@ impl LiveCluster {
     /// Whether a job that counts as held has a hold that `scontrol release` lifts.
     pub(super) fn is_releasable(&self, job: JobId) -> bool {
         let reason = self.reported_reason(job).to_ascii_lowercase();
-        self.evidence.partition_limit(job).is_none()
+        self.evidence.refusal(job).is_none()
             && (reason.is_empty() || reason.contains("held") || reason.contains("hold"))
     }
 

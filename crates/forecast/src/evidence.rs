@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, JobSpec, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_workload::snapshot::{ClusterSnapshot, GapKind, PartitionAccess};
+use switchyard_workload::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, PartitionAccess, ReportedJob};
 
 use super::cluster::partition_of;
 use super::forecaster::Queued;
@@ -36,6 +36,8 @@ pub struct Unknown {
 pub enum UnknownKind {
     /// The simulation doesn't find the obstacle that the real scheduler reported, so its times are only a lower bound.
     Reason,
+    /// The files show so little of the cluster that the job gets no times at all.
+    Incomplete,
     /// The running jobs don't add up to what the nodes report.
     Allocation,
     /// A request or setting is in the files, but the simulation doesn't follow it.
@@ -50,11 +52,34 @@ impl Unknown {
         Unknown { kind, sentence, command: (!command.is_empty()).then(|| command.to_owned()) }
     }
 
+    pub(super) const fn rules_out_a_start_time(&self) -> bool {
+        matches!(self.kind, UnknownKind::Reason | UnknownKind::Incomplete)
+    }
+
     /// The sentence, followed by what to do about it.
     pub fn words(&self) -> String {
         match &self.command {
             Some(command) => format!("{} Add the output of `{command}`.", self.sentence),
             None => self.sentence.clone(),
+        }
+    }
+}
+
+/// The limit that blocks a Slurm job.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct NamedLimit {
+    pub(super) sentence: Arc<str>,
+    /// The command whose output has its value, if the files don't.
+    command: Option<Arc<str>>,
+    pub(super) is_permanent: bool,
+}
+
+impl NamedLimit {
+    /// The sentence, followed by how to find the value.
+    pub(super) fn words(&self) -> String {
+        match &self.command {
+            Some(command) => format!("{} To see that limit, add the output of `{command}`.", self.sentence),
+            None => self.sentence.to_string(),
         }
     }
 }
@@ -71,8 +96,19 @@ pub(super) struct Evidence {
     pub(super) has_completing_jobs: bool,
     pub(super) access: Vec<PartitionAccess>,
     pub(super) has_no_nodes: bool,
-    /// The jobs that their partition never starts, sorted, each with the reason.
-    partition_limits: Vec<(JobId, Arc<str>)>,
+    /// Whether the nodes are made up from the jobs.
+    pub(super) lacks_nodes: bool,
+    pub(super) lacks_submit_times: bool,
+    /// How many running jobs only stand for what unlisted jobs are using.
+    pub(super) placeholders: usize,
+    /// The pending jobs whose CPUs and GPUs are assumed, sorted.
+    pub(super) assumed_sizes: Vec<JobId>,
+    /// The same for time limits.
+    pub(super) assumed_limits: Vec<JobId>,
+    /// The jobs that a limit never lets start, sorted, each with the reason.
+    refusals: Vec<(JobId, Arc<str>)>,
+    /// The jobs that Slurm holds back for a limit, sorted.
+    limits: Vec<(JobId, NamedLimit)>,
     /// How long after its time limit a job may still hold its nodes.
     kill_delay: SimDuration,
     /// When the first running job ends in the run by the limits.
@@ -83,6 +119,15 @@ impl Evidence {
     pub(super) fn of(snapshot: &ClusterSnapshot) -> Self {
         let limits: BTreeMap<_, _> = snapshot.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
         let ends = snapshot.initial.running.iter().filter_map(|one| Some(one.start + *limits.get(&one.job)?));
+        let jobs_where = |test: fn(&ReportedJob) -> bool| -> Vec<JobId> {
+            let jobs = snapshot.reported.iter().filter(|(_, job)| !snapshot.kubernetes && test(job));
+            jobs.map(|(job, _)| *job).collect()
+        };
+        let named = |limit: &BlockingLimit| NamedLimit {
+            sentence: Arc::clone(&limit.sentence),
+            command: limit.command.map(Arc::from),
+            is_permanent: limit.is_permanent,
+        };
         let mut evidence = Evidence {
             unknowns: Vec::new(),
             is_kubernetes: snapshot.kubernetes,
@@ -92,7 +137,15 @@ impl Evidence {
             has_completing_jobs: snapshot.has_completing_jobs,
             access: snapshot.partition_access(),
             has_no_nodes: snapshot.has_no_nodes,
-            partition_limits: (snapshot.reported.iter())
+            lacks_nodes: !snapshot.lists_nodes,
+            lacks_submit_times: !snapshot.lists_submit_times,
+            placeholders: jobs_where(|job| job.hidden).len(),
+            assumed_sizes: jobs_where(|job| !job.size_given),
+            assumed_limits: jobs_where(|job| !job.limit_given),
+            limits: (snapshot.reported.iter())
+                .filter_map(|(job, reported)| Some((*job, named(reported.blocking_limit.as_ref()?))))
+                .collect(),
+            refusals: (snapshot.reported.iter())
                 .filter_map(|(job, reported)| Some((*job, reported.partition_limit.clone()?)))
                 .collect(),
             kill_delay: snapshot.kill_wait.map_or(SimDuration::ZERO, |wait| LIMIT_CHECK_PERIOD + wait),
@@ -102,6 +155,7 @@ impl Evidence {
             let kind = match gap.kind {
                 GapKind::Allocation => UnknownKind::Allocation,
                 GapKind::Unmodeled => UnknownKind::Unmodeled,
+                GapKind::Incomplete => UnknownKind::Incomplete,
                 _ => UnknownKind::Missing,
             };
             let unknown = Unknown { kind, sentence: gap.sentence.clone(), command: gap.command.clone() };
@@ -118,14 +172,34 @@ impl Evidence {
         }
     }
 
-    /// Why the job's partition never starts it, if that is so.
-    pub(super) fn partition_limit(&self, job: JobId) -> Option<&str> {
-        let index = self.partition_limits.binary_search_by_key(&job, |(job, _)| *job).ok()?;
-        Some(&self.partition_limits[index].1)
+    /// The limit that never lets the job start, if the simulation doesn't find it.
+    pub(super) fn refusal(&self, job: JobId) -> Option<&str> {
+        let index = self.refusals.binary_search_by_key(&job, |(job, _)| *job).ok()?;
+        Some(&self.refusals[index].1)
+    }
+
+    /// Notes that their limits never let these jobs start.
+    pub(super) fn refuse(&mut self, jobs: &[JobId]) {
+        let refusals: Vec<_> =
+            jobs.iter().filter_map(|job| Some((*job, self.limit(*job)?.words().into()))).collect();
+        self.refusals.extend(refusals);
+        self.refusals.sort_by_key(|(job, _)| *job);
+    }
+
+    /// The limit that Slurm holds the job back for.
+    pub(super) fn limit(&self, job: JobId) -> Option<&NamedLimit> {
+        let index = self.limits.binary_search_by_key(&job, |(job, _)| *job).ok()?;
+        Some(&self.limits[index].1)
+    }
+
+    /// Whether the files show too little of what decides when the job starts.
+    pub(super) fn is_incomplete(&self, job: JobId) -> bool {
+        let affects = |jobs: &[JobId]| jobs.binary_search(&job).is_ok();
+        self.unknowns.iter().any(|(unknown, jobs)| unknown.kind == UnknownKind::Incomplete && affects(jobs))
     }
 
     pub(super) fn clear(&mut self) {
-        self.partition_limits.clear();
+        self.refusals.clear();
         self.unknowns.clear();
     }
 
@@ -206,6 +280,24 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
     let affects = |jobs: &[JobId]| jobs.binary_search(&queued.spec.id).is_ok();
     let known = live.evidence.unknowns.iter().filter(|(_, jobs)| affects(jobs));
     let mut all: Vec<Unknown> = known.map(|(unknown, _)| unknown.clone()).collect();
+    let is_incomplete = all.iter().any(|unknown| unknown.kind == UnknownKind::Incomplete);
+    // Nothing else matters to a job that breaks a limit by itself.
+    if (is_incomplete || live.evidence.limit(queued.spec.id).is_some()) && is_stuck(live, queued) {
+        return Vec::new();
+    }
+    if is_incomplete {
+        // A new job that fits on nodes that are known to be free doesn't depend on the rest.
+        let is_new = live.reported_reason(queued.spec.id).is_empty() && queued.reason.is_none();
+        let is_settled = is_new && !live.evidence.lacks_nodes && starts_at_once(live, by_limits);
+        for unknown in all.iter_mut().filter(|one| is_settled && one.kind == UnknownKind::Incomplete) {
+            unknown.kind = UnknownKind::Missing;
+        }
+        if !is_settled {
+            // Anything else would be about made-up nodes and jobs.
+            all.retain(|unknown| unknown.kind == UnknownKind::Incomplete);
+            return all;
+        }
+    }
     // Pods were checked when their dump was read.
     if !live.evidence.is_kubernetes && all.iter().all(|unknown| unknown.kind != UnknownKind::Reason) {
         all.extend(check(live, queued, starts_at_once(live, by_limits)));
@@ -224,6 +316,15 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
         first.command = None;
     }
     all
+}
+
+/// Whether a Slurm job won't start unless somebody acts, whatever the rest of the cluster is like.
+fn is_stuck(live: &LiveCluster, Queued { spec, reason }: &Queued) -> bool {
+    let is_over_limit = |reason: &Reason| matches!(reason, Reason::Limit { .. }) && is_permanent(reason);
+    matches!(Obstacle::of(live.reported_reason(spec.id)), Obstacle::Held | Obstacle::Invalid)
+        || live.evidence.refusal(spec.id).is_some()
+        || live.evidence.limit(spec.id).is_some_and(|limit| limit.is_permanent)
+        || reason.as_ref().is_some_and(is_over_limit) && live.reported_reason(spec.id).is_empty()
 }
 
 /// Whether a job starts in the scheduler's first passes, before anything has ended.
@@ -248,7 +349,7 @@ fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) ->
     let is_early = at_once && !live.evidence.has_completing_jobs;
     let is_unexplained = match obstacle {
         Obstacle::Held => false,
-        _ if live.evidence.partition_limit(spec.id).is_some() => false,
+        _ if live.evidence.refusal(spec.id).is_some() => false,
         // The reader has held the job, and has said why.
         _ if simulated == Obstacle::Held => false,
         Obstacle::Priority | Obstacle::Resources if reason.as_ref().is_some_and(is_permanent) => {
@@ -257,7 +358,8 @@ fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) ->
             );
             return Some(Unknown::new(UnknownKind::Reason, sentence, "scontrol -d show node"));
         }
-        Obstacle::None | Obstacle::Priority => is_early && is_examined,
+        Obstacle::None => is_early && is_examined,
+        Obstacle::Priority => is_early && (is_examined || live.evidence.lacks_submit_times),
         Obstacle::Licenses => spec.terms.licences.is_empty() || is_early,
         Obstacle::Limit => simulated != Obstacle::Limit && is_early,
         Obstacle::Nodes if reported.contains("maintenance") || names_unavailable_nodes(reported) => {
@@ -272,7 +374,7 @@ fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) ->
         Obstacle::Other => true,
         _ => is_early,
     };
-    is_unexplained.then(|| unexplained(live, reported))
+    is_unexplained.then(|| unexplained(live, spec.id))
 }
 
 /// Slurm also prints `UnavailableNodes:` without any names, for a job that only waits for busy nodes.
@@ -281,7 +383,7 @@ fn names_unavailable_nodes(reported: &str) -> bool {
 }
 
 /// Whether no change in the cluster's load could let the job start.
-fn is_permanent(reason: &Reason) -> bool {
+pub(super) fn is_permanent(reason: &Reason) -> bool {
     match reason {
         Reason::Limit { excess, .. } => excess.asked > excess.most,
         _ => matches!(reason.slurm_code(), "BadConstraints" | "PartitionNodeLimit"),
@@ -289,7 +391,18 @@ fn is_permanent(reason: &Reason) -> bool {
 }
 
 /// For a reported reason that the simulation doesn't find.
-pub(super) fn unexplained(live: &LiveCluster, reported: &str) -> Unknown {
+pub(super) fn unexplained(live: &LiveCluster, job: JobId) -> Unknown {
+    let reported = live.reported_reason(job);
+    if let Some(NamedLimit { sentence, command, .. }) = live.evidence.limit(job) {
+        let (rest, command) = match command {
+            Some(command) => ("These files don't have that limit's value.", &**command),
+            None => (
+                "The jobs in these files don't explain when that will change.",
+                live.evidence.command_for(reported),
+            ),
+        };
+        return Unknown::new(UnknownKind::Reason, format!("{sentence} {rest}"), command);
+    }
     let sentence = match reported.trim_end_matches('.') {
         "" => "Slurm hasn't started the job, although these files show nothing blocking it.".to_owned(),
         // scontrol prints underscores in place of spaces.

@@ -34,6 +34,8 @@ mod tests_recorded;
 mod tests_slurm;
 #[cfg(test)]
 mod tests_slurm_partitions;
+#[cfg(test)]
+mod tests_slurm_pastes;
 mod unseen_limits;
 mod words;
 

@@ -15,6 +15,8 @@ pub enum Start {
     After(SimTime),
     /// Not unless somebody acts.
     Never,
+    /// The files don't show enough to tell.
+    Unknown,
 }
 
 impl Start {
@@ -22,7 +24,7 @@ impl Start {
     pub const fn bound(self) -> SimTime {
         match self {
             Start::At(at) | Start::After(at) => at,
-            Start::Never => SimTime::MAX,
+            Start::Never | Start::Unknown => SimTime::MAX,
         }
     }
 
@@ -36,6 +38,7 @@ impl Start {
             Start::At(at) => live.time(at),
             Start::After(at) => format!("after {}", live.time(at)),
             Start::Never => "never".to_owned(),
+            Start::Unknown => "unknown".to_owned(),
         }
     }
 }
@@ -52,6 +55,13 @@ pub struct Range {
 }
 
 impl Range {
+    pub(super) const UNKNOWN: Range = Range {
+        earliest: Start::Unknown,
+        about: Start::Unknown,
+        latest: Start::Unknown,
+        by_limits: Start::Unknown,
+    };
+
     /// The first start is that by the limits, the others are draws.
     pub(super) fn of(starts: &[Start]) -> Range {
         let drawn = draws(starts);
@@ -77,6 +87,7 @@ impl Range {
         let about = self.about.words(live);
         match (self.about, self.latest) {
             (Start::Never, _) => "will not start unless something changes".to_owned(),
+            (Start::Unknown, _) | (_, Start::Unknown) => "has no reliable start time".to_owned(),
             (Start::After(_), _) => format!("should start {about}, but this forecast can't say exactly when"),
             (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "should start immediately".to_owned(),
             (_, Start::At(_)) => {

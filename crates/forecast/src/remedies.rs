@@ -47,6 +47,10 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     if focus.is_some_and(|one| findings.is_unexplained(one.spec.id)) {
         return Vec::new();
     }
+    let is_incomplete = |one: &Queued| live.evidence.is_incomplete(one.spec.id);
+    if focus.map_or_else(|| found.iter().all(|(_, one)| is_incomplete(one)), is_incomplete) {
+        return Vec::new();
+    }
     let mut all = focus.map(|one| for_job(findings, one)).unwrap_or_default();
     let out = &live.initial.unavailable;
     if !out.is_empty() {

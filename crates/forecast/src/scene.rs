@@ -13,7 +13,7 @@ use super::forecaster::pending_jobs;
 use super::kubernetes::QueuedCluster;
 use super::play::play;
 use super::words::pending_reason;
-use super::{LiveCluster, NowError, Start, UnknownKind, evidence};
+use super::{LiveCluster, NowError, Start, Unknown, evidence};
 
 impl LiveCluster {
     /// The policy that the cluster runs: its queue manager if it has one, and otherwise [`policy`](Self::policy).
@@ -42,7 +42,7 @@ impl LiveCluster {
             let job = queued.spec.id;
             let start = starts.get(&job).copied();
             let unknowns = evidence::unknowns(self, &queued, start.map_or(Start::Never, Start::At));
-            let is_unexplained = unknowns.iter().any(|unknown| unknown.kind == UnknownKind::Reason);
+            let is_unexplained = unknowns.iter().any(Unknown::rules_out_a_start_time);
             if self.pods.is_some() || is_unexplained || matches!(queued.reason, None | Some(Reason::Held)) {
                 let (reason, evidence) = pending_reason(self, &queued, &unknowns);
                 let mut assessment = Assessment::default();

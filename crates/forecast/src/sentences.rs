@@ -14,8 +14,10 @@ use super::kubernetes::QueuedCluster;
 use super::play::Played;
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
-use super::words::{LIMIT_BASED_START, NO_NEW_JOBS, counted, grouped, shift, span, why};
-use super::{Change, ChangeKind, Line, LiveCluster, Range, Start, Unknown, evidence};
+use super::words::{
+    LIMIT_BASED_START, NO_NEW_JOBS, counted, grouped, pending_reason, reported_reason, shift, span, why,
+};
+use super::{Change, ChangeKind, Line, LiveCluster, Range, Start, Unknown, UnknownKind, evidence};
 
 /// The headline names this many of a job's unknowns, and the others follow as cautions.
 const IN_HEADLINE: usize = 3;
@@ -75,7 +77,22 @@ fn times(findings: &Findings<'_>) -> String {
             format!("The forecasts are uncertain for {}, such as {}", counted(jobs, "job"), live.label(job))
         }
     };
-    format!("{} {which}. {}", of_queue(findings), worst.words())
+    let (reported, estimate) = (reported_first(live, job, worst), estimate(live, job));
+    format!("{} {which}.{estimate} {reported}{}", of_queue(findings), worst.words())
+}
+
+/// Slurm's own estimate of a job's start, after a space.
+fn estimate(live: &LiveCluster, job: JobId) -> String {
+    let start = live.reported(job).and_then(|said| said.expected_start);
+    start.map(|at| format!(" Slurm's own estimate is {}.", live.time(at))).unwrap_or_default()
+}
+
+/// Slurm's reason and a space, if what is unknown about the job doesn't mention it.
+fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> String {
+    let is_missing = unknown.kind == UnknownKind::Incomplete
+        && !live.reported_reason(job).is_empty()
+        && !unknown.sentence.starts_with("Slurm reports");
+    if is_missing { reported_reason(live, job) + " " } else { String::new() }
 }
 
 /// When a job starts, or why that is unknown.
@@ -101,7 +118,7 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
         }
         None => range.sentence(live),
     };
-    if let Some(limit) = live.evidence.partition_limit(spec.id).filter(|_| range.about == Start::Never) {
+    if let Some(limit) = live.evidence.refusal(spec.id).filter(|_| range.about == Start::Never) {
         return format!("{subject} {start}. {limit}");
     }
     if unknowns.is_empty() {
@@ -114,7 +131,7 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
         return format!("{subject} {start}, but this is uncertain. {unknowns}");
     }
     let bound = match range.earliest {
-        Start::Never => None,
+        Start::Never | Start::Unknown => None,
         earliest if earliest.bound() > live.initial.at + AT_ONCE => {
             Some(format!(" It is not expected to start before {}.", live.time(earliest.bound())))
         }
@@ -122,7 +139,9 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
             format!(" The jobs currently running on its eligible nodes will end by {}.", live.time(end))
         }),
     };
-    format!("{subject} has no reliable start time. {unknowns}{}", bound.unwrap_or_default())
+    let reported = all.first().map(|first| reported_first(live, spec.id, first)).unwrap_or_default();
+    let (estimate, bound) = (estimate(live, spec.id), bound.unwrap_or_default());
+    format!("{subject} has no reliable start time.{estimate} {reported}{unknowns}{bound}")
 }
 
 fn of_queue(findings: &Findings<'_>) -> String {
@@ -184,19 +203,34 @@ pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: Jo
 }
 
 pub(super) fn reason(findings: &Findings<'_>) -> String {
-    let Some(Queued { spec, reason }) = findings.focus else { return String::new() };
+    let Some(queued @ Queued { spec, reason }) = findings.focus else { return String::new() };
     let live = findings.live;
     if let Some(comparison) = QueuedCluster::of(live).and_then(|cluster| cluster.comparison(spec)) {
         return comparison;
     }
+    let unknowns = findings.unknowns_of(spec.id);
+    if live.evidence.is_incomplete(spec.id) {
+        // Its place in the queue isn't known either.
+        return pending_reason(live, queued, unknowns).0;
+    }
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
-    let is_at_odds = findings.is_unexplained(spec.id) && *reason != Some(Reason::Held);
-    let prefix = if is_at_odds { "The simulation can't reproduce the reported reason. " } else { "" };
+    let simulated = why(live, spec.id, reason.as_ref(), true);
+    let cause = match reason {
+        _ if !findings.is_unexplained(spec.id) => simulated,
+        Some(Reason::Held) => simulated,
+        _ if !live.evidence.is_kubernetes && (reason.is_none() || live.evidence.limit(spec.id).is_some()) => {
+            reported_reason(live, spec.id)
+        }
+        _ => format!("The simulation can't reproduce the reported reason. {simulated}"),
+    };
+    let pending = if live.evidence.lacks_submit_times {
+        String::new()
+    } else {
+        format!("has been pending for {} and ", span(live.initial.at.since(spec.submit)))
+    };
     let mut text = format!(
-        "{prefix}{} It has been pending for {} and is number {} in {}.",
-        why(live, spec.id, reason.as_ref(), true),
-        span(live.initial.at.since(spec.submit)),
+        "{cause} It {pending}is number {} in {}.",
         grouped(ahead + 1),
         spec.terms
             .partition
@@ -211,8 +245,17 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     text
 }
 
+/// Whether the files show too little to give a time to the job in focus, or else to any pending job.
+fn has_no_times(Findings { live, queue, focus, .. }: &Findings<'_>) -> bool {
+    let is_incomplete = |one: &Queued| live.evidence.is_incomplete(one.spec.id);
+    focus.map_or_else(|| !queue.is_empty() && queue.iter().all(is_incomplete), is_incomplete)
+}
+
 /// Where the range of times comes from, and the limit-based start of the job in focus, which the scene shows too.
 pub(super) fn spread(findings: &Findings<'_>) -> String {
+    if has_no_times(findings) {
+        return String::new();
+    }
     let by_limits = findings.focus.and_then(|one| findings.range(one.spec.id).by_limits.at());
     let source = source_of_spread(findings);
     match by_limits.filter(|_| findings.runs.len() > 1) {
@@ -288,7 +331,8 @@ pub(super) fn cautions(
             live.time(at)
         )
     }));
-    let of_files = live.assumptions.iter().filter(|said| is_caution(said)).cloned();
+    let of_files =
+        live.assumptions.iter().filter(|said| is_caution(said) && !has_no_times(findings)).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()
 }
 
@@ -317,7 +361,7 @@ impl Effect {
                     effect.shifts.push(shift);
                     effect.worst = effect.worst.max(Some((shift, job)));
                 }
-                (_, Start::Never, Start::Never) => {}
+                (_, Start::Never, Start::Never) | (_, Start::Unknown, _) => {}
                 (_, Start::Never, _) => effect.freed += 1,
                 (_, _, Start::Never) => effect.stuck.push(job),
                 _ if range.latest == Start::Never && findings.range(job).latest != Start::Never => {

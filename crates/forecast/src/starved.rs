@@ -21,6 +21,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
     let (mut by_user, mut stuck) = (BTreeMap::<&str, Vec<usize>>::new(), BTreeMap::<&str, Vec<usize>>::new());
     for (place, (Queued { spec, reason }, about)) in abouts.iter().enumerate() {
         match reason {
+            _ if *about == Start::Unknown => {}
             Some(Reason::Held) => stuck.entry(live.reported_reason(spec.id)).or_default().push(place),
             Some(reason) if *about == Start::Never => {
                 stuck.entry(reason.slurm_code()).or_default().push(place);

@@ -174,7 +174,7 @@ fn a_limit_that_only_the_reason_tells_of_still_holds() {
     }
     for (user, reason) in [("bob", "QOSMaxCpuPerUserLimit"), ("ann", "AssocGrpCPUMinutesLimit")] {
         let live = with(user, reason);
-        assert_eq!(starts(&live, &[]), "2 never");
+        assert_eq!(starts(&live, &[]), "2 unknown");
         assert!(live.assumptions.iter().any(|said| said.contains(reason)));
     }
     let told = answer(&with("ann", "QOSMaxJobsPerUserLimit"), "2", &[]).headline;
@@ -248,11 +248,10 @@ fn a_damaged_row_of_the_history_is_told() {
 #[test]
 fn a_barred_job_is_starved_and_only_a_held_one_is_released() {
     let waits = |id, reason| job(id, "bob", 1, 1, &format!("Priority=5 Reason={reason}"));
-    let live =
-        cluster(&[waits(2, "JobHeldUser"), waits(3, "PartitionTimeLimit"), waits(4, "Priority")], None);
+    let live = cluster(&[waits(2, "JobHeldUser"), waits(3, "PartitionTimeLimit"), waits(4, "None")], None);
     assert_eq!(answer(&live, "2", &[]).remedies[0].change, Some(Change(ChangeKind::Release, "2".into())));
     let told = answer(&live, "3", &[]);
-    assert!(told.remedies.is_empty() && told.why.contains("limit is not in the files"));
+    assert!(told.remedies.is_empty() && told.why.contains("To see that limit, add the output"));
     insta::assert_snapshot!(told.starved[0].words, @"Not expected to start: job 3 (user bob). It has been pending for 2 h 57 min.");
     insta::assert_snapshot!(told.starved.last().unwrap().words, @"Not expected to start: job 2 (user bob).");
 }

@@ -179,7 +179,7 @@ fn no_limit_is_invented_when_the_files_list_the_limits() {
     let (live, answer) = forecast(&lines, &[("qos", "Name|MaxJobsPU\nnormal|4\n")], false);
     assert_eq!(live.site.qos[0].limits.jobs_per_user, Some(4));
     assert!(
-        answer.headline.contains("don't explain. Add the output of `scontrol show partition`"),
+        answer.headline.contains("has MaxJobsPU=4. The jobs in these files don't explain"),
         "{}",
         answer.headline
     );
@@ -295,9 +295,11 @@ fn what_is_not_modeled_or_not_in_the_files_is_in_the_headline() {
     ] {
         warns(&[cluster, pending(9, &format!("{wants} SubmitTime=2026-01-05T11:59:50"))], words);
     }
-    let sinfo = r#"{"sinfo": [{"node": {}, "nodes": {"nodes": ["n1", "n2"]}, "cpus": {"minimum": 4, "maximum": 64}}]}"#;
+    let sinfo = r#"{"sinfo": [{"node": {"state": ["IDLE"]}, "nodes": {"nodes": ["n1", "n2"]}, "cpus": {"minimum": 4, "maximum": 64}}]}"#;
     let headline =
-        forecast(&[pending(9, "Reason=Priority MinCPUsNode=32")], &[("sinfo.json", sinfo)], false).1.headline;
+        forecast(&[pending(9, "Reason=Resources MinCPUsNode=32")], &[("sinfo.json", sinfo)], false)
+            .1
+            .headline;
     assert!(
         headline.contains("no reliable start time") && headline.contains("different sizes"),
         "{headline}"

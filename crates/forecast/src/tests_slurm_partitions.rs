@@ -165,7 +165,7 @@ fn an_inactive_partition_and_nodes_that_are_too_small_explain_their_reasons() {
         let expected = format!("Your job 9 will not start unless something changes. {cause}");
         assert!(headline.starts_with(&expected), "{headline}");
     }
-    says(&cluster("", &[], "Reason=PartitionNodeLimit"), &[], "which these files don't explain");
+    says(&cluster("", &[], "Reason=PartitionNodeLimit"), &[], "Slurm reports PartitionNodeLimit, so the job");
 }
 
 #[test]

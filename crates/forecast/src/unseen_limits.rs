@@ -1,7 +1,7 @@
 //! Limits that only show in a job's reported reason, such as `QOSMaxJobsPerUserLimit`.
 //!
 //! They live in Slurm's database. If its tables aren't among the files, such jobs would start at once, so a limit on running
-//! jobs is taken to be what is in use now, and a job behind any other limit stays held. Either way, its headline says so.
+//! jobs is taken to be what is in use now, and a job behind any other limit stays held. Either way, its headline names the limit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
 
-use super::evidence::{Obstacle, unexplained};
+use super::evidence::{Obstacle, is_permanent, unexplained};
 use super::words::counted;
 use super::{LiveCluster, NowError, Unknown, UnknownKind};
 
@@ -102,7 +102,8 @@ impl Kind {
 pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     // As far as the model knows, no end of a job removes these.
     let is_barred = |job: &JobId| {
-        live.evidence.partition_limit(*job).is_some()
+        live.evidence.refusal(*job).is_some()
+            || live.evidence.limit(*job).is_some()
             || matches!(
                 Obstacle::of(live.reported_reason(*job)),
                 Obstacle::Limit | Obstacle::Partition | Obstacle::Invalid
@@ -113,7 +114,10 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
         return Ok(());
     }
     let refused = remove_explained(live, &mut barred)?;
-    Arc::make_mut(&mut live.initial).held.extend(refused);
+    let is_final = |job: &JobId| live.evidence.limit(*job).is_some_and(|limit| limit.is_permanent);
+    let over_limit: Vec<JobId> = barred.extract_if(.., is_final).collect();
+    live.evidence.refuse(&over_limit);
+    Arc::make_mut(&mut live.initial).held.extend(refused.into_iter().chain(over_limit));
     let mut guessed: BTreeMap<String, Vec<JobId>> = BTreeMap::new();
     let mut unexplained_jobs = Vec::new();
     let (mut site, mut notes) = (Site::clone(&live.site), Vec::new());
@@ -168,9 +172,7 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
         let unknown = Unknown::new(UnknownKind::Missing, sentence, live.evidence.command_for(&reason));
         live.evidence.add(unknown, jobs);
     }
-    if !live.evidence.has_completing_jobs {
-        report(live, unexplained_jobs);
-    }
+    report(live, unexplained_jobs);
     hold(live, barred);
     Ok(())
 }
@@ -200,12 +202,12 @@ fn usage<'a>(
 /// have to be held, because the model would start them.
 fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<BTreeSet<JobId>, NowError> {
     let mut refused: BTreeSet<JobId> =
-        barred.extract_if(.., |job| live.evidence.partition_limit(*job).is_some()).collect();
+        barred.extract_if(.., |job| live.evidence.refusal(*job).is_some()).collect();
     for waiting in live.resume(&live.jobs, &live.policy.backfill_off(), &live.initial)?.explain().waiting {
         // Slurm doesn't update the reason of a job that waits for a dependency or begin time.
         let is_known = matches!(
             waiting.reason,
-            Reason::Held | Reason::Limit { .. } | Reason::Dependency { .. } | Reason::BeginTime { .. }
+            Reason::Limit { .. } | Reason::Dependency { .. } | Reason::BeginTime { .. }
         );
         let (code, reported) = (waiting.reason.slurm_code(), live.reported_reason(waiting.job));
         let is_same = match reported {
@@ -214,7 +216,14 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
             "PartitionConfig" => code == "BadConstraints",
             reported => code == reported,
         };
-        if is_known || is_same {
+        // Another obstacle may go away, but a limit that the job alone breaks stays.
+        let is_final = live.evidence.limit(waiting.job).is_some_and(|limit| limit.is_permanent);
+        let is_explained = match waiting.reason {
+            Reason::Limit { .. } if is_final => is_permanent(&waiting.reason) && reported.contains("Max"),
+            Reason::Held => true,
+            _ => is_same || is_known && !is_final,
+        };
+        if is_explained {
             barred.remove(&waiting.job);
         }
         if matches!(code, "BadConstraints" | "PartitionNodeLimit") || waiting.reason == Reason::Held {
@@ -226,12 +235,12 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
 
 /// Notes that the files don't explain the reasons of these jobs.
 fn report(live: &mut LiveCluster, jobs: impl IntoIterator<Item = JobId>) {
-    let mut by_reason: BTreeMap<String, Vec<JobId>> = BTreeMap::new();
+    let mut by_sentence: BTreeMap<String, (Unknown, Vec<JobId>)> = BTreeMap::new();
     for job in jobs {
-        by_reason.entry(live.reported_reason(job).to_owned()).or_default().push(job);
+        let unknown = unexplained(live, job);
+        by_sentence.entry(unknown.sentence.clone()).or_insert((unknown, Vec::new())).1.push(job);
     }
-    for (reason, jobs) in by_reason {
-        let unknown = unexplained(live, &reason);
+    for (unknown, jobs) in by_sentence.into_values() {
         live.evidence.add(unknown, jobs);
     }
 }

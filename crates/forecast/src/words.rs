@@ -6,6 +6,7 @@ use switchyard_scheduler::{Reason, Wording};
 
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
+use super::runtimes::UNLIMITED;
 use super::{LiveCluster, Unknown, UnknownKind};
 
 /// What every view calls a job's start if all jobs run to their time limits. The median of the sampled runs is "expected".
@@ -63,11 +64,30 @@ pub(super) fn size(spec: &JobSpec) -> String {
     nodes + &amount
 }
 
+/// A pending job's size and time limit. With `only_listed`, what the reader had to assume is left out.
+pub(super) fn request(live: &LiveCluster, spec: &JobSpec, only_listed: bool) -> String {
+    let is_assumed = |jobs: &[JobId]| only_listed && jobs.binary_search(&spec.id).is_ok();
+    let size = match spec.shape {
+        Shape::Nodes { nodes, .. } if is_assumed(&live.evidence.assumed_sizes) => {
+            counted(nodes as usize, "node")
+        }
+        _ => size(spec),
+    };
+    match spec.limit {
+        limit if limit >= UNLIMITED => format!("{size}, no limit"),
+        _ if is_assumed(&live.evidence.assumed_limits) => size,
+        limit => format!("{size}, {}", span(limit)),
+    }
+}
+
 /// The reason that all views give for a pending job, and a second sentence with the numbers if a queue manager has one.
 pub(super) fn pending_reason(live: &LiveCluster, queued: &Queued, unknowns: &[Unknown]) -> (String, String) {
     let job = queued.spec.id;
     match (unknowns, QueuedCluster::of(live).and_then(|cluster| cluster.pending_reason(job))) {
         ([first, ..], _) if first.kind == UnknownKind::Reason => (first.sentence.clone(), String::new()),
+        ([first, ..], _) if first.kind == UnknownKind::Incomplete => {
+            (reported_reason(live, job), String::new())
+        }
         (_, Some(sentences)) => sentences,
         _ => (why(live, job, queued.reason.as_ref(), false), String::new()),
     }
@@ -81,23 +101,31 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if let Some(text) = super::kubernetes::why(live, job, reason, with_evidence) {
         return text;
     }
-    if let Some(limit) = live.evidence.partition_limit(job) {
+    if let Some(limit) = live.evidence.refusal(job) {
         return limit.to_owned();
     }
     if *reason == Reason::Held {
-        return match live.reported_reason(job) {
-            "" => "Held.".to_owned(),
-            said @ ("PartitionTimeLimit" | "PartitionNodeLimit") => format!(
-                "Blocked: {said}. The partition's limit is not in the files, so changes to the request can't \
-                 be tested. Add slurm.conf or the output of scontrol show partition."
-            ),
-            said if ["QOS", "Assoc", "Max"].iter().any(|word| said.starts_with(word)) => {
-                format!("Blocked: {said}. That limit is either missing from the files or not modeled.")
-            }
-            said => format!("Blocked: {said}."),
+        return match (live.evidence.limit(job), live.reported_reason(job)) {
+            (Some(limit), _) => limit.words(),
+            (None, "") => "Held.".to_owned(),
+            (None, said) => format!("Blocked: {said}."),
         };
     }
     let wording = Wording::new(&live.initial.names, live.initial.at);
     let sentence = wording.sentence(reason);
     if with_evidence { format!("{sentence} {}", wording.evidence(reason)) } else { sentence }
+}
+
+/// What Slurm's own reason means, for a job whose simulated reason would be about made-up nodes and jobs.
+pub(super) fn reported_reason(live: &LiveCluster, job: JobId) -> String {
+    if let Some(limit) = live.evidence.limit(job) {
+        return limit.words();
+    }
+    match live.reported_reason(job).trim_end_matches('.') {
+        "" => "These files give no reason why it is pending.".to_owned(),
+        "Priority" => "Slurm reports Priority, so other jobs are ahead of it.".to_owned(),
+        "Resources" => "Slurm reports Resources, so it is waiting for nodes to become free.".to_owned(),
+        // scontrol prints underscores in place of spaces.
+        reason => format!("Slurm reports {}.", reason.replace('_', " ")),
+    }
 }

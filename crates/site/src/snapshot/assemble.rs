@@ -9,7 +9,9 @@ use switchyard_model::{
 };
 
 use super::assumptions::Assumptions;
+use super::blocking_limits::BlockingLimits;
 use super::clock::Clock;
+use super::coverage::{self, Coverage};
 use super::dependencies::{self, Planned};
 use super::gres::Ledger;
 use super::input::{Input, Kind};
@@ -18,7 +20,7 @@ use super::limits::LimitReader;
 use super::nodes::{Load, Node, Nodes, Service};
 use super::options::{self, Options};
 use super::queue::{Queue, Row, State};
-use super::request::{Amounts, CPUS, amounts};
+use super::request::{Amounts, CPUS, GPUS, amounts};
 use super::running::{self, Allocation};
 use super::topology::Topologies;
 use super::values::AMPLE_MIB;
@@ -59,7 +61,7 @@ pub(super) fn snapshot(
         .collect();
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
     let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
-    if built.is_none() && input.all(Kind::Node).is_empty() && input.all(Kind::Partition).is_empty() {
+    if built.is_none() && !input.names_nodes() {
         assume_nodes(&queue, &mut nodes, assumptions)?;
     }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
@@ -101,6 +103,20 @@ pub(super) fn snapshot(
     }
 
     let site = &site::laid_over(&seen, &partitions, configured_site);
+    let is_configured = built.is_some();
+    if !input.kubernetes && !nodes.is_placeholder {
+        let (input, queue, partitions) = (&input, &queue, &partitions[..]);
+        Coverage {
+            input,
+            queue,
+            nodes: &nodes.all,
+            allocations: &allocations,
+            site,
+            partitions,
+            is_configured,
+        }
+        .check(assumptions);
+    }
     let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
     let placements: Vec<Placement> = allocations.iter().map(Allocation::placement).collect();
     let gres = Ledger::of(&queue, placements.iter(), &mut nodes.all, assumptions);
@@ -136,6 +152,12 @@ pub(super) fn snapshot(
         pods,
         assumptions: Vec::new(),
         gaps: Vec::new(),
+        lists_nodes: is_configured
+            || input.kubernetes
+            || nodes.is_placeholder
+            || coverage::lists_nodes(&input),
+        lists_submit_times: input.kubernetes
+            || queue.rows.iter().all(|row| row.state != State::Waiting || row.record.has("SubmitTime")),
         lists_qos: !input.all(Kind::Qos).is_empty(),
         lists_associations: !input.all(Kind::Association).is_empty(),
         lists_partitions: input
@@ -147,9 +169,10 @@ pub(super) fn snapshot(
             .rows
             .iter()
             .any(|row| row.record.says("JobState", "COMPLETING") || row.state_name == "COMPLETING"),
-        partitions,
+        partitions: Vec::new(),
     };
-    add_jobs(&mut snapshot, jobs, &queue, &clock)?;
+    add_jobs(&mut snapshot, jobs, &queue, &clock, BlockingLimits::new(&input, site, &partitions, name))?;
+    snapshot.partitions = partitions;
     input.exact.apply_to_jobs(&mut snapshot, &own, assumptions);
     snapshot.gaps = assumptions.gaps.resolve(&snapshot, &queue, (&own, site));
     snapshot.assumptions = assumptions.sentences();
@@ -319,11 +342,12 @@ fn unavailable(nodes: &Nodes, assumptions: &mut Assumptions) -> Vec<UnavailableN
     (0..).zip(&nodes.all).filter(|(_, node)| node.service != Service::Up).map(entry).collect()
 }
 
-fn add_jobs(
+fn add_jobs<'a>(
     snapshot: &mut ClusterSnapshot,
     jobs: Vec<Planned>,
-    queue: &Queue<'_>,
+    queue: &Queue<'a>,
     clock: &Clock,
+    mut limits: BlockingLimits<'a>,
 ) -> Result<()> {
     for (place, Planned { spec, limit_given, partition_limit, .. }) in
         jobs.into_iter().enumerate().filter(|(_, job)| !job.left_out)
@@ -332,7 +356,10 @@ fn add_jobs(
             ReportedJob { position: place as u32, limit_given, partition_limit, ..ReportedJob::default() };
         if let Some(entry) = queue.entries.get(place) {
             let row = &queue.rows[entry.row];
-            let expected = clock.moment(row.record, "StartTime")?.filter(|_| row.state == State::Waiting);
+            if row.state == State::Waiting && !snapshot.kubernetes {
+                reported.blocking_limit = limits.of(row);
+            }
+            reported.size_given = row.request.total[CPUS].or(row.request.total[GPUS]).is_some();
             reported.id = Arc::clone(&entry.label);
             reported.name = row.record.get("JobName").into();
             reported.state = row.state_name.into();
@@ -342,7 +369,7 @@ fn add_jobs(
             // Of a range of tasks, Slurm's estimate is that of the first.
             let first = place == 0 || queue.entries[place - 1].row != entry.row;
             reported.expected_start =
-                expected.filter(|_| first).map(|start| clock.simulated(start.max(clock.now)));
+                clock.expected_start(row)?.filter(|_| first).map(|start| clock.simulated(start));
         } else {
             reported.id = format!("hidden{}", spec.id.0 - queue.last).into();
             reported.name = "(hidden)".into();

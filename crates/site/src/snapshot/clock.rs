@@ -175,7 +175,9 @@ impl Clock {
         }
         let mut earliest = clock.now;
         for entry in &queue.entries {
-            earliest = earliest.min(clock.submit_and_start(&queue.rows[entry.row])?.0);
+            let row = &queue.rows[entry.row];
+            earliest = earliest.min(clock.submit_and_start(row)?.0);
+            earliest = earliest.min(clock.expected_start(row)?.unwrap_or(earliest));
         }
         let local = earliest.saturating_add_signed(clock.offset.unwrap_or(0).into());
         clock.zero = earliest.saturating_sub(local % DAY);
@@ -192,6 +194,16 @@ impl Clock {
 
     pub(super) fn simulated(&self, moment: u64) -> SimTime {
         SimTime::from_secs(moment.saturating_sub(self.zero))
+    }
+
+    /// When Slurm expects a pending job to start. An overdue estimate becomes now, unless the job has no submit time: then the
+    /// files may be older than the clock says.
+    pub(super) fn expected_start(&self, row: &super::queue::Row<'_>) -> Result<Option<u64>> {
+        if row.state != State::Waiting {
+            return Ok(None);
+        }
+        let earliest = if row.record.has("SubmitTime") { self.now } else { 0 };
+        Ok(self.moment(row.record, "StartTime")?.map(|start| start.max(earliest)))
     }
 
     /// Neither is later than now; a waiting job's start is now.

@@ -32,6 +32,8 @@ pub enum GapKind {
     Unmodeled,
     /// The files lack something that the forecast needs.
     Missing,
+    /// The files show so little that any start time would come from made-up nodes, jobs or time limits.
+    Incomplete,
 }
 
 /// Which pending jobs a gap affects.

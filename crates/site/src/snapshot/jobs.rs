@@ -330,7 +330,12 @@ impl Planner<'_> {
                 || reason == "begintime" && !has_begin =>
             {
                 let sentence = "Slurm reports a dependency or begin time that these files don't list";
-                self.assumptions.missing(Affects::Job(&row.label), sentence, "scontrol show job");
+                self.assumptions.gap(
+                    GapKind::Incomplete,
+                    Affects::Job(&row.label),
+                    sentence,
+                    "scontrol show job",
+                );
                 "Jobs whose dependency or begin time isn't listed are treated as held"
             }
             () if self.offers.refuses_all(spec) => {

@@ -40,6 +40,12 @@ const JOB_COLUMNS: [(&[&str], QuotaScope); 3] = [
     (&["MaxJobsPU", "MaxJobsPerUser", "MaxJobs"], QuotaScope::User),
 ];
 
+/// Whether Slurm enforces the limits. That is assumed unless the files have its configuration.
+pub(super) fn is_enforced(input: &Input) -> bool {
+    let enforces = |word| input.settings.says("AccountingStorageEnforce", word);
+    input.settings.len() == 0 || ["limits", "safe", "all"].into_iter().any(enforces)
+}
+
 /// Reads the tables into a site.
 pub(super) struct LimitReader<'a> {
     input: &'a Input,
@@ -50,9 +56,7 @@ pub(super) struct LimitReader<'a> {
 
 impl<'a> LimitReader<'a> {
     pub(super) fn new(input: &'a Input, assumptions: &'a mut Assumptions) -> Self {
-        let enforces = |word| input.settings.says("AccountingStorageEnforce", word);
-        let is_enforced = input.settings.len() == 0 || ["limits", "safe", "all"].into_iter().any(enforces);
-        LimitReader { input, is_enforced, quotas: Quotas::default(), assumptions }
+        LimitReader { input, is_enforced: is_enforced(input), quotas: Quotas::default(), assumptions }
     }
 
     pub(super) fn add_qos(

@@ -6,8 +6,10 @@
 mod access;
 mod assemble;
 mod assumptions;
+mod blocking_limits;
 mod clock;
 mod configuration;
+mod coverage;
 mod dependencies;
 mod exact;
 mod fleet;
@@ -15,8 +17,10 @@ mod gaps;
 mod gres;
 mod input;
 mod jobs;
+mod limit_reasons;
 mod limits;
 pub(crate) mod listing;
+mod node_counts;
 mod node_needs;
 mod nodes;
 mod options;
@@ -40,6 +44,7 @@ use thiserror::Error;
 
 pub use access::PartitionAccess;
 pub use assumptions::is_caution;
+pub use blocking_limits::BlockingLimit;
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
 
@@ -147,6 +152,10 @@ pub struct ReportedJob {
     pub hidden: bool,
     /// Why the rules or the size of its partition keep it from ever starting, if they do.
     pub partition_limit: Option<Arc<str>>,
+    /// The limit behind its pending reason, or a minimum that it doesn't meet.
+    pub blocking_limit: Option<BlockingLimit>,
+    /// Whether the files say how many CPUs or GPUs it requests; otherwise that is assumed.
+    pub size_given: bool,
 }
 
 /// A cluster's state at one time, from which a simulation can start.
@@ -185,6 +194,10 @@ pub struct ClusterSnapshot {
     pub assumptions: Vec<String>,
     /// What may make the forecast wrong for particular pending jobs.
     pub gaps: Vec<Gap>,
+    /// Whether the files or the configuration list the nodes; otherwise they are made up from the jobs.
+    pub lists_nodes: bool,
+    /// Whether the files have the submit time of every pending job.
+    pub lists_submit_times: bool,
     /// Whether the output of `sacctmgr show qos` was among the files.
     pub lists_qos: bool,
     /// Whether the output of `sacctmgr show assoc` was among the files.

@@ -10,6 +10,7 @@ use super::Result;
 use super::assumptions::Assumptions;
 use super::gaps::Affects;
 use super::input::{Input, Kind};
+use super::node_counts;
 use super::record::Record;
 use super::request::{Amounts, CPUS, GPUS, Known, MEMORY, amounts};
 use super::values::{AMPLE_MIB, Hosts, NODES_MAX};
@@ -242,6 +243,7 @@ impl Nodes {
                 seen.add(node, record)?;
             }
         }
+        node_counts::apply(input, in_use, &mut seen, assumptions)?;
         let mut nodes = Nodes::default();
         if let Some(fleet) = configured {
             for node in fleet.nodes() {
@@ -263,8 +265,7 @@ impl Nodes {
                 }
             }
         }
-        let is_listed = !input.all(Kind::Node).is_empty() || !input.all(Kind::Partition).is_empty();
-        if no_list && seen.all.is_empty() && is_listed && input.has_queue && !input.kubernetes {
+        if no_list && seen.all.is_empty() && input.names_nodes() && input.has_queue && !input.kubernetes {
             assumptions.say("The cluster has no nodes at the moment, and is assumed to stay that way");
             let size = [Some(1), Some(0), Some(AMPLE_MIB)];
             nodes.add(

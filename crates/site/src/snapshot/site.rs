@@ -115,7 +115,9 @@ pub(super) fn partitions(
     for record in input.all(Kind::Partition).iter().filter(|record| record.has("PartitionName")) {
         let members = ids(&nodes.named(record.get("Nodes"), record)?);
         let partition = entry(&mut seen, record.get("PartitionName"), record)?;
-        partition.nodes.get_or_insert_default().extend(members);
+        if !record.has("OmitsNodes") {
+            partition.nodes.get_or_insert_default().extend(members);
+        }
         partition.record.complete(record);
     }
     let source = input.all(Kind::Node).first().unwrap_or(&input.settings);

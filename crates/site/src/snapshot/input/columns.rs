@@ -1,6 +1,7 @@
 //! The tables of `squeue`, `sinfo` and `sacctmgr`, by their headers.
 
-use super::{Input, Kind};
+use super::text::IGNORED;
+use super::{Input, Kind, paste};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
@@ -21,7 +22,8 @@ const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PAR
     TIMELIMIT=MaxTime DEFAULTTIME=DefaultTime PRIO_TIER=PriorityTier PRIO_JOB_FACTOR=PriorityJobFactor \
     OVERSUBSCRIBE=OverSubscribe STATE=State STATECOMPLETE=State CPUS=CPUTot CPUS(A/I/O/T)=CPUStates MEMORY=RealMemory \
     ALLOCMEM=AllocMem GRES=Gres GRES_USED=GresUsed AVAIL_FEATURES=AvailableFeatures FEATURES=AvailableFeatures \
-    ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime";
+    ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime NODES(A/I/O/T)=NodeCounts NODES(A/I)=NodeCounts";
+const COUNTS: &str = "CPUS(A/I/O/T) NODES(A/I/O/T) NODES(A/I)";
 /// Headings of which one shows that a table lists associations, or QOS.
 const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpSubmit MaxJobs MaxSubmit MaxTRES MaxTRESMins \
     MaxTRESPerNode MaxWall ParentName";
@@ -54,7 +56,10 @@ impl Column {
     fn allows(&self, value: &str) -> bool {
         let numeric = value.starts_with(|letter: char| letter.is_ascii_digit());
         match self.key.as_str() {
-            "JobId" => numeric,
+            "JobId" | "NodeCounts" => numeric,
+            "Available" => {
+                ["up", "down", "drain", "inact", "n/a"].iter().any(|state| value.starts_with(state))
+            }
             "JobState" => queue::state(value).is_some(),
             _ if matches!(value, "N/A" | "INVALID" | "NOT_SET" | "Unknown") => true,
             "NumNodes" | "NumCPUs" | "CPUTot" | "RealMemory" | "Priority" | "MinMemory" => numeric,
@@ -109,10 +114,14 @@ impl Header {
         let (kind, keys) = match () {
             () if has("JobID JobIDRaw SUBMIT ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
             () if has("JOBID") && of_queue => (Kind::Job, SQUEUE),
+            () if has("JOBID") && has("PRIORITY") && has("SITE AGE FAIRSHARE JOBSIZE") => {
+                (Kind::Priority, SQUEUE)
+            }
             () if has("JOBID") => return None,
-            () if has("NODELIST HOSTNAMES") && has("STATE PARTITION CPUS CPUS(A/I/O/T) GRES REASON") => {
+            () if has("NODELIST HOSTNAMES") && (has("STATE PARTITION CPUS GRES REASON") || has(COUNTS)) => {
                 (Kind::Node, SINFO)
             }
+            () if has("PARTITION") && (has("AVAIL") || has(COUNTS)) => (Kind::Partition, SINFO),
             () if has("Account") && has("User") && has(OF_ASSOCIATIONS) => (Kind::Association, ""),
             () if has("Name") && has(OF_QOS) => (Kind::Qos, ""),
             () => return None,
@@ -145,7 +154,7 @@ impl Header {
         Ok(())
     }
 
-    fn is_ruled(&self) -> bool {
+    pub(super) fn is_ruled(&self) -> bool {
         self.separator == ' ' && matches!(self.kind, Kind::Qos | Kind::Association)
     }
 
@@ -180,6 +189,25 @@ impl Header {
         self.columns.iter().map(|column| field(column).to_owned()).collect()
     }
 
+    /// Whether the line can be a row of this table. Any line can be cut into the columns of `sacctmgr`, so none counts there.
+    pub(super) fn fits(&self, line: &str) -> bool {
+        !self.is_ruled() && self.fields(line).is_some()
+    }
+
+    /// Keeps only the job's ID, partition and user. The other columns are factors, one of which is also called `PARTITION`.
+    fn add_priority(&self, line: &str, mut record: Record, input: &mut Input) {
+        let values = line.split([' ', self.separator]).filter(|value| !value.is_empty());
+        let names = |(column, _): &(&Column, &str)| ["JobId", "Partition", "UserId"].contains(&&*column.key);
+        self.columns
+            .iter()
+            .zip(values)
+            .take_while(names)
+            .for_each(|(column, value)| record.add(&column.key, value));
+        if record.get("JobId").parse::<u32>().is_ok() {
+            input.add(Kind::Priority, record);
+        }
+    }
+
     pub(super) fn add_row(
         &self,
         line: &str,
@@ -187,12 +215,20 @@ impl Header {
         input: &mut Input,
         assumptions: &mut Assumptions,
     ) -> Result<()> {
+        if self.kind == Kind::Priority {
+            self.add_priority(line, record, input);
+            return Ok(());
+        }
         let fields = match self.is_ruled() {
             true if is_ruler(line) => return Ok(()),
             true => Some(self.ruled_fields(line, assumptions)),
             false => self.fields(line),
         };
         let Some(fields) = fields else {
+            if self.separator == ' ' && paste::is_remark(line.trim()) {
+                assumptions.about(IGNORED, &format!("{}:{}", record.file, record.line));
+                return Ok(());
+            }
             let found = crate::parse::shown(line.trim());
             let problem = format!(
                 "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
@@ -211,8 +247,9 @@ impl Header {
             }
             add_field(&column.key, value.trim().trim_matches('"'), &mut record);
         }
-        if self.kind == Kind::Node && record.has("Partitions") {
+        if matches!(self.kind, Kind::Node | Kind::Partition) && record.has("Partitions") {
             let mut partition = Record::new(&record.file, record.line);
+            partition.add("OmitsNodes", if self.kind == Kind::Partition { "1" } else { "" });
             partition.add("PartitionName", record.get("Partitions"));
             partition.add("State", record.get("Available"));
             for key in
@@ -222,7 +259,9 @@ impl Header {
             }
             input.add(Kind::Partition, partition);
         }
-        input.add(self.kind, record);
+        if self.kind != Kind::Partition {
+            input.add(self.kind, record);
+        }
         Ok(())
     }
 
@@ -323,7 +362,7 @@ impl Header {
 
     fn checked(&self, fields: Vec<String>) -> Option<Vec<String>> {
         let allowed = |(column, value): (&Column, &String)| column.allows(value.trim().trim_matches('"'));
-        let typed = matches!(self.kind, Kind::Job | Kind::Node);
+        let typed = matches!(self.kind, Kind::Job | Kind::Node | Kind::Partition);
         (!typed || self.columns.iter().zip(&fields).all(allowed)).then_some(fields)
     }
 }
@@ -358,6 +397,7 @@ fn add_field(key: &str, value: &str, record: &mut Record) {
         }
         "CPUStates" => {
             record.add("CPUAllocSum", value.split('/').next().unwrap_or_default());
+            record.add("CPUOtherSum", value.split('/').nth(2).unwrap_or_default());
             record.add("CPUTotSum", value.split('/').nth(3).unwrap_or_default());
         }
         "Reason" if value == "none" => {}

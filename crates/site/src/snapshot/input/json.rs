@@ -42,7 +42,8 @@ const PARTITION: &str = "PartitionName=name Nodes=nodes.configured Nodes=nodes S
     AllowAccounts=accounts.allowed DenyAccounts=accounts.deny AllowGroups=groups.allowed AllowQos=qos.allowed \
     DenyQos=qos.deny AllowAccounts=allowed_accounts DenyAccounts=denied_accounts AllowGroups=allowed_groups \
     AllowQos=allowed_qos DenyQos=denied_qos Topology=topology MinNodes=minimums.nodes \
-    MinNodes=minimum_nodes_per_job TotalNodes=nodes.total TotalCPUs=cpus.total";
+    MinNodes=minimum_nodes_per_job TotalNodes=nodes.total TotalCPUs=cpus.total \
+    MaxMemPerNode=maximums.partition_memory_per_node MaxMemPerCPU=maximums.partition_memory_per_cpu";
 const RESERVATION: &str = "ReservationName=name StartTime=start_time EndTime=end_time Nodes=node_list Flags=flags \
     Users=users Accounts=accounts Groups=groups";
 const LICENSE: &str =
@@ -112,8 +113,15 @@ fn partition(entry: &Value, mut record: Record) -> Record {
         record.add("OverSubscribe", &format!("{}:{jobs}", if is_forced { "FORCE" } else { "YES" }));
     }
     let mut record = filled(record, entry, PARTITION);
-    if record.says("Flags", "default") {
-        record.add("Default", "YES");
+    for (flag, key) in [("default", "Default"), ("REQ_RESV", "ReqResv"), ("ROOT_ONLY", "RootOnly")] {
+        if record.says("Flags", flag) {
+            record.add(key, "YES");
+        }
+    }
+    // For a QOS, `DISABLED` means the cluster's mode instead. Both modes at once can only be the bits of "not set".
+    let mode = text(entry, "preempt_mode").replace("DISABLED", "OFF");
+    if !(mode.contains("REQUEUE") && mode.contains("CANCEL")) {
+        record.add("PreemptMode", &mode);
     }
     record
 }

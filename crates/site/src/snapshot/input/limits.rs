@@ -20,8 +20,8 @@ const ASSOCIATION_RESOURCES: &str = "GrpTRES=total GrpTRESMins=group.minutes Grp
     MaxTRESMins=minutes.per.job MaxTRES=per.job MaxTRESPerNode=per.node";
 
 pub(super) fn qos(entry: &Value, record: Record) -> Record {
-    let mut record =
-        with_resources(filled(record, entry, QOS), &entry["limits"]["max"]["tres"], QOS_RESOURCES);
+    let record = with_resources(filled(record, entry, QOS), &entry["limits"]["max"]["tres"], QOS_RESOURCES);
+    let mut record = with_resources(record, &entry["limits"]["min"]["tres"], "MinTRES=per.job");
     for (key, path) in [("GraceTime", "limits.grace_time"), ("PreemptExemptTime", "preempt.exempt_time")] {
         if let Ok(secs) = text(entry, path).parse::<u32>() {
             record.add(key, &format!("{}:{}", secs / 60, secs % 60));

@@ -6,6 +6,7 @@ mod json;
 mod kubernetes;
 mod limits;
 mod pairs;
+mod paste;
 mod text;
 
 use std::collections::BTreeSet;
@@ -35,6 +36,8 @@ pub(super) enum Kind {
     Switch,
     Qos,
     Association,
+    /// A row of `sprio`.
+    Priority,
     /// When a file was written: `Time` with `Zone`, or `NotBefore`.
     Moment,
 }
@@ -42,7 +45,7 @@ pub(super) enum Kind {
 impl Kind {
     fn part(self) -> Part {
         match self {
-            Kind::Job => Part::Queue,
+            Kind::Job | Kind::Priority => Part::Queue,
             Kind::Node => Part::Nodes,
             Kind::Partition => Part::Partitions,
             Kind::Reservation => Part::Reservations,
@@ -132,6 +135,7 @@ impl Input {
             }
         }
         objects.finish(&mut input, assumptions)?;
+        input.add_jobs_of_sprio();
         input.interpret_over_subscribe();
         Ok(input)
     }
@@ -158,6 +162,29 @@ impl Input {
             }
             self.add(Kind::Partition, record);
         }
+    }
+
+    /// `sprio` doesn't say what a job requests, but it may list pending jobs that the queue leaves out.
+    fn add_jobs_of_sprio(&mut self) {
+        let mut rows = std::mem::take(&mut self.records[Kind::Priority as usize]);
+        let jobs = self.all(Kind::Job).iter().filter(|_| !rows.is_empty());
+        let listed: BTreeSet<&str> =
+            jobs.flat_map(|job| ["JobId", "ArrayJobId", "HetJobId"].map(|key| job.get(key))).collect();
+        rows.retain(|row| !listed.contains(row.get("JobId")));
+        for mut row in rows {
+            row.add("OnlyInSprio", "1");
+            self.add(Kind::Job, row);
+        }
+    }
+
+    /// Whether any list has a place for the names of nodes, even if it is empty.
+    pub(super) fn names_nodes(&self) -> bool {
+        !self.all(Kind::Node).is_empty() || self.all(Kind::Partition).iter().any(|one| !one.has("OmitsNodes"))
+    }
+
+    /// Whether the snapshot script wrote the files.
+    pub(super) const fn is_bundle(&self) -> bool {
+        self.bundle.is_some()
     }
 
     /// In squeue's column, `NO` meant exclusive while ordinary jobs had `OK`. Since 26.05, ordinary jobs have `NO` too.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::calendar;
 
 use super::columns::Header;
-use super::{Input, Kind, pairs};
+use super::{Input, Kind, pairs, paste};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
@@ -20,8 +20,23 @@ const EMPTY: [(&str, Part); 4] = [
     ("No licenses configured", Part::Licences),
 ];
 
+pub(super) const IGNORED: &str = "Lines that are not part of any list are ignored";
+/// A file's first list begins within this many lines.
+const FIRST_LINES: usize = 6;
+/// In a paste, it may follow a script or the output of other commands.
+const FIRST_LINES_OF_PASTE: usize = 500;
+
 pub(super) fn part_of(head: &str) -> Option<Part> {
-    head.lines().map(str::trim).filter(|line| !line.is_empty()).take(6).find_map(|line| {
+    let lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
+    let lines: Vec<&str> = lines.take(FIRST_LINES_OF_PASTE).collect();
+    let command = |line: &str| paste::command(line).filter(|_| !line.starts_with('#'));
+    let reach = if lines.iter().any(|line| command(line).is_some()) { lines.len() } else { FIRST_LINES };
+    let is_queue = |(index, line): (usize, &&str)| {
+        let next = lines.get(index + 1).copied().unwrap_or_default();
+        Header::of(line).or_else(|| implied_header(line, next)).is_some_and(|header| header.kind == Kind::Job)
+            || line.starts_with("JobId=") && pairs::printed(line, head).is_some()
+    };
+    let first = lines.iter().take(reach).find_map(|line| {
         if line.starts_with(BUNDLE) {
             return Some(Part::Bundle);
         }
@@ -30,7 +45,19 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
         }
         let kind = pairs::printed(line, head).or_else(|| Some(Header::of(line)?.kind));
         kind.map(Kind::part).or_else(|| empty(line))
-    })
+    });
+    // A queue further down makes the text usable on its own.
+    let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len(), |part| {
+        !part.stands_alone() && part != Part::Configuration
+    });
+    let has_queue = may_have_queue && lines.iter().enumerate().any(is_queue);
+    if has_queue { Some(Part::Queue) } else { first }
+}
+
+/// The default header of `squeue`, if `line` runs that command and `next` is a row without a header.
+fn implied_header(line: &str, next: &str) -> Option<Header> {
+    paste::command(line).filter(|name| *name == "squeue")?;
+    Header::of(paste::DEFAULT_SQUEUE).filter(|header| header.fits(next.trim()))
 }
 
 fn empty(line: &str) -> Option<Part> {
@@ -60,6 +87,7 @@ pub(super) fn read(
     while let Some((number, whole)) = lines.next() {
         let line = whole.trim();
         let mut record = Record::new(file, number);
+        let following = lines.peek().map_or("", |(_, next)| next);
         let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
             unfinished = Some(record.error("this snapshot is missing its last line, [end]; copy it again"));
             begin_bundle(rest, record, input)?;
@@ -87,6 +115,8 @@ pub(super) fn read(
         } else if let Open::TopologyYaml = open {
             input.topology_yaml.extend([whole, "\n"]);
             continue;
+        } else if paste::command(line).is_some() {
+            implied_header(line, following).map_or(Open::Nothing, Open::Table)
         } else if empty(line) == Some(Part::Nodes) {
             // Like a row of `sinfo` for a partition without nodes.
             input.add(Kind::Node, record);
@@ -99,7 +129,7 @@ pub(super) fn read(
             pairs::add(kind, line, &mut record)?;
             Open::Pairs(kind, record)
         } else if let Some(mut header) = Header::of(whole) {
-            header.measure(whole, lines.peek().map_or("", |(_, next)| next), &record)?;
+            header.measure(whole, following, &record)?;
             input.has_queue |= header.kind == Kind::Job;
             Open::Table(header)
         } else if let Some(stamp) = date(line) {
@@ -111,14 +141,19 @@ pub(super) fn read(
                 return Err(record.error("a second cluster starts here; select one with --clusters"));
             }
             continue;
+        } else if let Open::Table(header) = &open
+            && (paste::is_prompt(line) || paste::is_header(line, following) && !header.is_ruled())
+            && !header.fits(whole)
+        {
+            Open::Nothing
         } else {
             match &mut open {
                 Open::Pairs(kind, record) => pairs::add(*kind, line, record)?,
-                _ if is_prompt(line) || empty(line).is_some() => {}
+                _ if empty(line).is_some() => {}
                 Open::Table(header) => header.add_row(whole, record, input, assumptions)?,
+                _ if paste::is_prompt(line) => {}
                 Open::Settings => add_setting(line, record, &mut input.settings),
-                _ => assumptions
-                    .about("Lines that are not part of any list are ignored", &format!("{file}:{number}")),
+                _ => assumptions.about(IGNORED, &format!("{file}:{number}")),
             }
             continue;
         };
@@ -158,14 +193,6 @@ fn add_setting(line: &str, place: Record, settings: &mut Record) {
     if let Some((key, value)) = line.split_once('=') {
         settings.add(key.trim(), value.trim_end_matches(" sec").trim_end_matches(" min"));
     }
-}
-
-/// Whether the line is a shell's, in text that was copied from a terminal.
-fn is_prompt(line: &str) -> bool {
-    let prompt = line.split_once(['$', '#', '%', '>']).map(|(prompt, _)| prompt);
-    let short = |prompt: &str| prompt.split(' ').count() <= 3 && !prompt.contains(['|', '=', ',']);
-    line.starts_with("```")
-        || prompt.is_some_and(|prompt| prompt.is_empty() || prompt.contains('@') && short(prompt))
 }
 
 /// The line `Mon Jan  5 14:02:11 2026` of `squeue -l` or `date`, as a stamp.

@@ -1,0 +1,167 @@
+//! Decodes Slurm's pending reasons about limits, such as `QOSMaxGRESPerUser`, into the setting that they refer to.
+
+/// Where a limit is set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Holder {
+    Qos,
+    Association,
+    Partition,
+}
+
+/// The limit behind a reason.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct LimitReason {
+    pub(super) holder: Holder,
+    /// The names of the setting, with the one that Slurm prints first. There are none if the reason is too general.
+    pub(super) keys: Vec<String>,
+    /// How the items of a list of TRES that it refers to begin, such as `gres/`.
+    pub(super) tres: Option<&'static str>,
+    /// What the reason means, as a clause.
+    pub(super) meaning: String,
+    /// Whether the job alone breaks the limit, so that waiting doesn't help.
+    pub(super) is_permanent: bool,
+}
+
+/// How a reason spells a resource, how a list of TRES does, and how we do.
+const RESOURCES: [(&str, &str, &str); 9] = [
+    ("cpu", "cpu=", "CPUs"),
+    ("gres", "gres/", "GPUs or other GRES"),
+    ("mem", "mem=", "memory"),
+    ("node", "node=", "nodes"),
+    ("billing", "billing=", "billing units"),
+    ("license", "license/", "licenses"),
+    ("energy", "energy=", "energy"),
+    ("bb", "bb/", "burst buffers"),
+    ("unknown", "", "a resource"),
+];
+
+const OF_PARTITIONS: [(&str, &str, &str); 6] = [
+    ("PartitionTimeLimit", "MaxTime", "the job's time limit is longer than its partition allows"),
+    (
+        "PartitionNodeLimit",
+        "MinNodes MaxNodes",
+        "the job requests more or fewer nodes than its partition allows or has in service",
+    ),
+    ("PartitionDown", "State", "the job's partition is down"),
+    ("PartitionInactive", "State", "the job's partition is inactive"),
+    ("PartitionConfig", "", "the job requests something that its partition doesn't have or allow"),
+    (
+        "MaxMemPerLimit",
+        "MaxMemPerNode MaxMemPerCPU",
+        "the job requests more memory than its partition allows",
+    ),
+];
+
+impl LimitReason {
+    /// `None` if the reason isn't about a limit.
+    pub(super) fn of(reason: &str) -> Option<LimitReason> {
+        if let Some((_, keys, meaning)) = OF_PARTITIONS.iter().find(|(name, ..)| *name == reason) {
+            let (keys, meaning) =
+                (keys.split_whitespace().map(String::from).collect(), (*meaning).to_owned());
+            return Some(LimitReason {
+                holder: Holder::Partition,
+                keys,
+                tres: None,
+                meaning,
+                is_permanent: true,
+            });
+        }
+        let (holder, owner, rest) = match (reason.strip_prefix("QOS"), reason.strip_prefix("Assoc")) {
+            (Some(rest), _) if rest != "NotAllowed" && !rest.starts_with([' ', '_']) => {
+                (Holder::Qos, "QOS", rest)
+            }
+            (_, Some(rest)) => (Holder::Association, "account or user", rest),
+            _ if reason.starts_with("Max") && reason.contains("Per") => (Holder::Qos, "QOS", reason),
+            _ => return None,
+        };
+        let mut limit = LimitReason {
+            holder,
+            keys: Vec::new(),
+            tres: None,
+            meaning: format!("a limit of its {owner} blocks the job"),
+            is_permanent: false,
+        };
+        limit.decode(&rest.to_ascii_lowercase(), owner);
+        Some(limit)
+    }
+
+    /// Fills in what a name such as `maxgresperuser` says. Leaves it as it is if the name is unknown or truncated.
+    fn decode(&mut self, name: &str, owner: &str) -> Option<()> {
+        let (prefix, rest) = name.split_at_checked(3)?;
+        let has = |word: &str| rest.contains(word);
+        let resource = RESOURCES.into_iter().find(|(word, ..)| rest.starts_with(word));
+        if prefix == "min" {
+            let (_, tres, noun) = resource?;
+            (self.keys, self.tres) = (vec!["MinTRES".to_owned(), "MinTRESPerJob".to_owned()], Some(tres));
+            self.meaning = format!("the job is below its QOS's minimum request for {noun} (MinTRES)");
+            self.is_permanent = true;
+            return Some(());
+        }
+        // The setting's suffix as Slurm prints it and as one sets it, and our words for it.
+        let (short, long, scope) = match prefix {
+            "grp" => ("", "", "for all jobs together"),
+            "max" if has("peruser") => ("PU", "PerUser", "per user"),
+            "max" if has("peraccount") => ("PA", "PerAccount", "per account"),
+            "max" if has("pernode") => ("PerNode", "PerNode", "per node"),
+            "max" if has("perjob") => ("", "PerJob", "per job"),
+            "max" if self.holder == Holder::Association && resource.is_none() => ("", "", "per user"),
+            _ => return None,
+        };
+        let (setting, what) = match resource {
+            Some((.., noun)) if has("runmin") => ("TRESRunMins", format!("the run-minutes of {noun}")),
+            Some((.., noun)) if has("minutes") => ("TRESMins", format!("the minutes of {noun}")),
+            Some((.., noun)) => ("TRES", noun.to_owned()),
+            None if has("submit") => ("Submit", "submitted jobs".to_owned()),
+            None if has("wall") => ("Wall", "wall time".to_owned()),
+            None if rest.starts_with("jobs") => ("Jobs", "running jobs".to_owned()),
+            None => return None,
+        };
+        let prefix = if prefix == "grp" { "Grp" } else { "Max" };
+        self.keys = vec![format!("{prefix}{setting}{short}"), format!("{prefix}{setting}{long}")];
+        self.tres = resource.map(|(_, tres, _)| tres);
+        self.meaning =
+            format!("the job would exceed its {owner}'s limit on {what} {scope} ({})", self.keys[0]);
+        self.is_permanent = matches!(long, "PerJob" | "PerNode");
+        Some(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn a_reason_names_its_setting() {
+        for (reason, key, tres, is_permanent) in [
+            ("QOSMinGRES", "MinTRES", Some("gres/"), true),
+            ("QOSMinCpuNotSatisfied", "MinTRES", Some("cpu="), true),
+            ("QOSMaxNodePerJobLimit", "MaxTRES", Some("node="), true),
+            ("QOSMaxMemoryPerNode", "MaxTRESPerNode", Some("mem="), true),
+            ("QOSMaxCpuMinutesPerJobLimit", "MaxTRESMins", Some("cpu="), true),
+            ("AssocMaxWallDurationPerJobLimit", "MaxWall", None, true),
+            ("QOSMaxGRESPerUser", "MaxTRESPU", Some("gres/"), false),
+            ("QOSMaxJobsPerUserLimit", "MaxJobsPU", None, false),
+            ("QOSMaxSubmitJobPerUserLimit", "MaxSubmitPU", None, false),
+            ("MaxCpuRunMinsPerAccount", "MaxTRESRunMinsPA", Some("cpu="), false),
+            ("AssocMaxJobsLimit", "MaxJobs", None, false),
+            ("AssocGrpBillingMinutes", "GrpTRESMins", Some("billing="), false),
+            ("AssocGrpCPURunMinutesLimit", "GrpTRESRunMins", Some("cpu="), false),
+            ("QOSGrpWallLimit", "GrpWall", None, false),
+            ("PartitionTimeLimit", "MaxTime", None, true),
+        ] {
+            let limit = LimitReason::of(reason).unwrap();
+            assert_eq!(
+                (&*limit.keys[0], limit.tres, limit.is_permanent),
+                (key, tres, is_permanent),
+                "{reason}"
+            );
+        }
+        for vague in ["QOSMaxCpuPe", "QOSUsageThreshold", "AssociationJobLimit", "QOS"] {
+            assert!(LimitReason::of(vague).is_some_and(|limit| limit.keys.is_empty() && !limit.is_permanent));
+        }
+        for other in ["Priority", "QOSNotAllowed", "MaxPoweredUpNodes", ""] {
+            assert_eq!(LimitReason::of(other), None);
+        }
+    }
+}
