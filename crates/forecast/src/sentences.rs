@@ -331,8 +331,9 @@ pub(super) fn cautions(
             live.time(at)
         )
     }));
-    let of_files =
-        live.assumptions.iter().filter(|said| is_caution(said) && !has_no_times(findings)).cloned();
+    // The headline of a job without times has already said what the files lack.
+    let is_relevant = findings.focus.is_none() || !has_no_times(findings);
+    let of_files = live.assumptions.iter().filter(|said| is_relevant && is_caution(said)).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()
 }
 

@@ -220,6 +220,8 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
         let is_final = live.evidence.limit(waiting.job).is_some_and(|limit| limit.is_permanent);
         let is_explained = match waiting.reason {
             Reason::Limit { .. } if is_final => is_permanent(&waiting.reason) && reported.contains("Max"),
+            // Slurm would have reported that instead, so it comes from an assumed size or time limit.
+            Reason::Limit { .. } if is_permanent(&waiting.reason) => is_same,
             Reason::Held => true,
             _ => is_same || is_known && !is_final,
         };

@@ -7,12 +7,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use switchyard_model::{
     FleetSpec, Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Site, Truth,
 };
 use switchyard_scheduler::{
-    Discipline, Multifactor, Order, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams,
+    Discipline, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams, SlurmSettings,
     replay,
 };
 use switchyard_test_data::recording;
@@ -202,16 +202,18 @@ const PREEMPTION_TOLERANCE_SECS: f64 = 60.0;
 /// The recorded and the replayed wait of each job that may preempt, in a line of `slurm/preemption/random.jsonl`.
 fn waits_of_preemptors(trace: &Value, bf_preempt: &str) -> Vec<(f64, f64)> {
     let site = r#"{"qos": [{"name": "normal"}, {"name": "high", "priority": 100, "preempt": ["normal"]}]}"#;
-    let rules = Preempt {
-        grace: SimDuration::from_secs(integer(&trace["grace"])),
-        repeat_after: SimDuration::from_secs(11),
-        ..Preempt::default()
-    };
-    let mut by_qos = Multifactor::slurm();
-    by_qos.weights.qos = 1000;
-    let mut policy =
-        Policy { preempt: Some(rules), order: Order::Multifactor(by_qos), ..Policy::named("slurm").unwrap() };
-    policy.set("bf_preempt", bf_preempt).unwrap();
+    let mut settings = SlurmSettings::default();
+    for (key, value) in [
+        ("PriorityWeightQOS", "1000"),
+        ("PreemptType", "preempt/qos"),
+        ("PreemptMode", "REQUEUE"),
+        ("KillWait", "1"),
+        ("GraceTime", &trace["grace"].to_string()),
+        ("SchedulerParameters", &format!("bf_preempt={bf_preempt}")),
+    ] {
+        settings.set(key, value).unwrap();
+    }
+    let policy = settings.policy().unwrap();
     let rows = trace["jobs"].as_array().unwrap();
     let job = |row: &Value| {
         let per_node = Resources::cpus(integer(&row[6]) as u32);
@@ -262,6 +264,21 @@ fn random_traces_with_preemption() {
         score("0"),
         "14 of 40 traces, 166 of 265 starts; mean wait 146 s, replayed 202 s; mean error 67 s"
     );
+}
+
+/// Eight jobs fill the nodes, and three preemptors arrive together. Slurm reserves the lowest nodes but preempts the lowest job IDs,
+/// so if those jobs are on the highest nodes, all three pick the same victim. With `sbatch --nodelist`, Slurm 22.05.8 was put in
+/// that state, and started them after 102, 193 and 313 s.
+#[test]
+fn grace_periods_add_up_only_if_the_victims_are_not_on_the_reserved_nodes() {
+    let waits = |id_on: fn(u64) -> u64| {
+        let running = (0..8).map(|node| json!([id_on(node), node, "normal", 3000, 60, 1, 2]));
+        let burst = (9..12).map(|id| json!([id, 30, "high", 600, 20, 1, 2, 0]));
+        let trace = json!({"grace": 90, "jobs": running.chain(burst).collect::<Value>()});
+        waits_of_preemptors(&trace, "1").into_iter().map(|(_, ours)| ours).collect::<Vec<_>>()
+    };
+    assert_eq!(waits(|node| node + 1), [90.0, 90.0, 90.0]);
+    assert_eq!(waits(|node| 8 - node), [90.0, 180.0, 270.0]);
 }
 
 /// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.
