@@ -308,6 +308,7 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
         |unknown: &Unknown| unknown.command.as_ref().is_some_and(|command| command.contains("pvc,pv"));
     if let [first, others @ ..] = &mut all[..]
         && first.kind == UnknownKind::Reason
+        && live.evidence.limit(queued.spec.id).is_none()
         && others.iter().any(|other| {
             other.kind == UnknownKind::Unmodeled
                 || other.command.is_some() && (asks_for_volumes(other) || !asks_for_volumes(first))

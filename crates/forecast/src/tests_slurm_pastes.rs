@@ -82,6 +82,10 @@ fn nothing_that_is_made_up_gives_a_start_time() {
             ),
             "don't list the cluster's nodes",
         ),
+        (
+            format!("{SQUEUE}{}PARTITION NODELIST CPUS(A/I/O/T)\ngpu g[1-2] 64/0/0/64\n", my_job("None")),
+            "running jobs that",
+        ),
         (format!("{SQUEUE}{first}{SINFO}"), "running jobs that these files don't list"),
         (format!("{SQUEUE}{first}{own_job}{}", SINFO.replace("g[1-2]", "g[1-3]")), "running jobs that"),
         (format!("{SQUEUE}{behind}{BOBS_JOB}{SINFO}"), "the jobs ahead of it"),

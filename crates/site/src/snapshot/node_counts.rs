@@ -1,4 +1,5 @@
-//! Gives states to the nodes of `sinfo -s`, which only counts how many are allocated, idle and out of service.
+//! Gives states to the nodes of a table like `sinfo -s`, which only counts the nodes or CPUs that are allocated, idle and out of
+//! service.
 
 use std::collections::BTreeSet;
 
@@ -26,8 +27,16 @@ pub(super) fn apply(
         let list = record.get(record.first(&["NodeName", "NodeHostName"]));
         if record.has("NodeCounts") {
             rows.push((nodes.named(list, record)?, record));
-        } else if record.count("CPUOtherSum")? > Some(0) {
-            name_ambiguity(record, assumptions);
+        } else if let Some(allocated) = record.count("CPUAllocSum")? {
+            let is_full = Some(allocated) == record.count("CPUTotSum")?;
+            for index in nodes.named(list, record)?.into_iter().filter(|_| allocated > 0) {
+                if nodes.all[index].load == Load::Unknown {
+                    nodes.all[index].load = if is_full { Load::Full } else { Load::Mixed };
+                }
+            }
+            if record.count("CPUOtherSum")? > Some(0) {
+                name_ambiguity(record, assumptions);
+            }
         }
     }
     let mut busy = BTreeSet::new();
