@@ -11,15 +11,15 @@ use crate::forecasts::dumps::{dump, gpus, node, pending, running, with};
 const KUEUE: &str = "kueue.x-k8s.io/v1beta2";
 const VOLCANO: &str = "scheduling.volcano.sh/v1beta1";
 const KAI: &str = "kai-scheduler";
-const AT_ONCE: &str = "should start immediately";
-const NEVER: &str = "will not start unless something changes";
+pub(crate) const AT_ONCE: &str = "should start immediately";
+pub(crate) const NEVER: &str = "will not start unless something changes";
 
 pub(crate) fn object(api_version: &str, kind: &str, name: &str, spec: Value) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec})
 }
 
 /// An object named `ml/new`.
-fn new(api_version: &str, kind: &str, spec: Value) -> Value {
+pub(crate) fn new(api_version: &str, kind: &str, spec: Value) -> Value {
     with(object(api_version, kind, "new", spec), json!({"metadata": {"namespace": "ml"}}))
 }
 
@@ -27,7 +27,7 @@ pub(crate) fn labeled(object: Value, labels: Value) -> Value {
     with(object, json!({"metadata": {"labels": labels}}))
 }
 
-fn annotated(object: Value, annotations: Value) -> Value {
+pub(crate) fn annotated(object: Value, annotations: Value) -> Value {
     with(object, json!({"metadata": {"annotations": annotations}}))
 }
 
@@ -58,7 +58,7 @@ fn gangs(pods: u32, template: &Value) -> [Value; 6] {
         new("jobset.x-k8s.io/v1alpha2", "JobSet", json!({"replicatedJobs": replicated})),
         new("kubeflow.org/v1", "PyTorchJob", json!({"pytorchReplicaSpecs": roles})),
         new("kubeflow.org/v2beta1", "MPIJob", json!({"mpiReplicaSpecs": mpi})),
-        new("ray.io/v1", "RayJob", json!({"rayClusterSpec": ray})),
+        new("ray.io/v1", "RayJob", json!({"rayClusterSpec": ray, "shutdownAfterJobFinishes": true})),
         new("ray.io/v1", "RayCluster", ray),
         new("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", group),
     ]
@@ -178,7 +178,7 @@ pub(crate) fn headline(name: &str, cluster: &[Value], jobs: &[Value]) -> String 
 
 /// The headline of `ml/new` has all of these words, and no caveat unless they mention one.
 #[track_caller]
-fn assert_says(cluster: &[Value], jobs: &[Value], words: &[&str]) {
+pub(crate) fn assert_says(cluster: &[Value], jobs: &[Value], words: &[&str]) {
     let headline = headline("new", cluster, jobs);
     assert!(words.iter().all(|word| headline.contains(word)), "{headline}\n{}", jobs[0]);
     assert_eq!(headline.contains("doesn't model"), words.concat().contains("doesn't model"), "{headline}");

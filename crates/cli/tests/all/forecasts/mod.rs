@@ -7,6 +7,7 @@ mod gpu_traces;
 mod kubernetes;
 mod manifests;
 mod misconfigured;
+mod operators;
 mod pod_templates;
 mod queues;
 mod simulated;

@@ -14,6 +14,7 @@ use crate::kubernetes::object::{gang_of, label};
 use crate::kubernetes::queue_objects::{SCHEDULERS, scheduler_of};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod, spec};
 use crate::parse::json::{at, list, text};
+use crate::parse::shown;
 
 /// Stands in for a scheduling gate on the pods of a suspended job, which don't exist yet.
 pub const SUSPENDED: &str = "spec.suspend";
@@ -231,6 +232,14 @@ impl Groups {
     ) -> Result<(), KubernetesError> {
         let ((sets, groups), (namespace, name)) = (job.workload_sets(), job.key());
         notes.caveats.clone_from(&job.caveats);
+        notes.caveats.extend(job.suspended_sets.first().map(|set| {
+            Caveat::ignored(format!(
+                "the suspended worker group {}, which Kueue still counts against quota. The forecast also looks for room for \
+                 its pods",
+                shown(&set.name)
+            ))
+        }));
+        notes.blocked = notes.blocked.or_else(|| job.webhook_rejection().map(str::to_owned));
         if label(&job.object, KUEUE_QUEUE) == Some("") {
             notes.blocked = Some(format!(
                 "It has no {KUEUE_QUEUE} label, and Kueue holds such jobs because manageJobsWithoutQueueName is on."

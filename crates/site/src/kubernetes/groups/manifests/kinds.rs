@@ -50,6 +50,7 @@ pub(super) fn read(operator: Operator, object: &Value, all: &Manifests) -> Resul
         operator,
         object: object.clone(),
         sets: Vec::new(),
+        suspended_sets: Vec::new(),
         groups: 1,
         caveats: Vec::new(),
         ordered_by: None,
@@ -196,13 +197,17 @@ fn default_scheduler(sets: &mut [PodSet], name: &str) {
     }
 }
 
-fn ray(job: &mut Manifest) -> Result<(), KubernetesError> {
-    let object = &job.object;
-    let path = match object["kind"].as_str() {
+fn ray_cluster_path(object: &Value) -> &'static str {
+    match object["kind"].as_str() {
         Some("RayJob") => "spec.rayClusterSpec",
         Some("RayService") => "spec.rayClusterConfig",
         _ => "spec",
-    };
+    }
+}
+
+fn ray(job: &mut Manifest) -> Result<(), KubernetesError> {
+    let object = &job.object;
+    let path = ray_cluster_path(object);
     let cluster = at(object, path);
     if cluster.is_null() {
         return Err(in_field(
@@ -212,14 +217,18 @@ fn ray(job: &mut Manifest) -> Result<(), KubernetesError> {
         ));
     }
     job.sets.push(pod_set(object, "head", 1, cluster, "headGroupSpec.template")?);
-    for group in list(cluster, "workerGroupSpecs").iter().filter(|group| group["suspend"] != true) {
+    for group in list(cluster, "workerGroupSpecs") {
         let field = |name| number(object, group, name);
         let (hosts, least) = (field("numOfHosts")?.unwrap_or(1).max(1), field("minReplicas")?.unwrap_or(0));
         let replicas =
             field("replicas")?.unwrap_or(0).max(least).min(field("maxReplicas")?.unwrap_or(u64::MAX));
         let mut pods = pod_set(object, &text(group, "groupName"), replicas * hosts, group, "template")?;
         pods.least = Some(least.min(replicas) * hosts);
-        job.sets.push(pods);
+        if group["suspend"] != true {
+            job.sets.push(pods);
+        } else if pods.total() > 0 {
+            job.suspended_sets.push(pods);
+        }
     }
     if cluster["enableInTreeAutoscaling"] == true {
         set(&mut job.object, &["spec", "enableInTreeAutoscaling"], json!(true));
@@ -235,7 +244,7 @@ fn ray(job: &mut Manifest) -> Result<(), KubernetesError> {
     Ok(())
 }
 
-/// The pod that submits a RayJob once its cluster is up. Only Kueue sets room aside for it.
+/// The pod that submits a RayJob once its cluster is up. Kueue and Volcano set room aside for it.
 pub(super) fn ray_submitter(object: &Value) -> Option<PodSet> {
     if object["kind"] != "RayJob"
         || given(at(object, "spec.submissionMode")).is_some_and(|mode| mode != "K8sJobMode")
@@ -277,7 +286,11 @@ fn volcano_job(job: &mut Manifest) -> Result<(), KubernetesError> {
 fn app_wrapper(job: &mut Manifest, all: &Manifests) -> Result<(), KubernetesError> {
     for (place, component) in list(&job.object, "spec.components").iter().enumerate() {
         let template = &component["template"];
-        let sets = match operator_of(template).filter(|operator| *operator != Operator::AppWrapper) {
+        let operator = operator_of(template).filter(|operator| *operator != Operator::AppWrapper);
+        let is_declared = !list(component, "podSets").is_empty();
+        let sets = match operator {
+            None | Some(Operator::Ray) if is_declared => declared_sets(&job.object, component, place)?,
+            Some(Operator::Ray) => wrapped_ray_sets(&job.object, template)?,
             Some(operator) => {
                 let inner = read(operator, template, all)?;
                 job.caveats.extend(inner.caveats);
@@ -285,13 +298,45 @@ fn app_wrapper(job: &mut Manifest, all: &Manifests) -> Result<(), KubernetesErro
                 inner.sets.into_iter().map(repeated).collect()
             }
             None if template["kind"] == "Pod" => vec![PodSet::new("pod", 1, template)],
-            None if list(component, "podSets").is_empty() => Vec::new(),
-            None => {
-                let field = format!("spec.components[{place}].template.kind");
-                return Err(in_field(&job.object, &field, "the pods of this kind of object are unknown"));
-            }
+            None => Vec::new(),
         };
+        let groups = list(at(template, ray_cluster_path(template)), "workerGroupSpecs");
+        if groups.iter().any(|group| group["numOfHosts"].as_u64() > Some(1)) {
+            let what = "a Ray worker group with numOfHosts, which an AppWrapper leaves out of its quota. The additional \
+                pods still need room on the nodes, and the forecast doesn't check that";
+            job.caveats.push(Caveat::ignored(what.to_owned()));
+        }
         job.sets.extend(sets.into_iter().map(|set| PodSet { name: format!("{place}-{}", set.name), ..set }));
     }
     Ok(())
+}
+
+/// The `podSets` of an AppWrapper's component, whose paths look like `template.spec.workerGroupSpecs[0].template`.
+fn declared_sets(owner: &Value, component: &Value, place: usize) -> Result<Vec<PodSet>, KubernetesError> {
+    let declared = |(index, set): (usize, &Value)| {
+        let pointer = format!("/{}", text(set, "path").replace(['.', '['], "/").replace(']', ""));
+        let Some(template) =
+            component.pointer(&pointer).filter(|found| at(found, "spec.containers").is_array())
+        else {
+            let field = format!("spec.components[{place}].podSets[{index}].path");
+            return Err(in_field(
+                owner,
+                &field,
+                "expected the path of a pod template, such as template.spec.template",
+            ));
+        };
+        Ok(PodSet::new(&index.to_string(), number(owner, set, "replicas")?.unwrap_or(1), template))
+    };
+    list(component, "podSets").iter().enumerate().map(declared).collect()
+}
+
+/// The pod sets that an AppWrapper infers for Ray. It only reads each worker group's `replicas`.
+fn wrapped_ray_sets(owner: &Value, ray: &Value) -> Result<Vec<PodSet>, KubernetesError> {
+    let cluster = at(ray, ray_cluster_path(ray));
+    let mut sets = vec![pod_set(owner, "head", 1, cluster, "headGroupSpec.template")?];
+    for group in list(cluster, "workerGroupSpecs") {
+        let replicas = number(owner, group, "replicas")?.unwrap_or(1);
+        sets.push(pod_set(owner, &text(group, "groupName"), replicas, group, "template")?);
+    }
+    Ok(sets)
 }

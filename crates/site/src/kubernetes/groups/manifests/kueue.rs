@@ -80,8 +80,28 @@ impl Manifest {
             sets.iter_mut().for_each(|set| set.count = 1);
             return (sets, self.total());
         }
+        sets.extend(self.suspended_sets.iter().cloned());
         sets.extend(super::kinds::ray_submitter(&self.object));
         (sets, self.groups)
+    }
+
+    /// Why Kueue's webhook refuses to create it, if it does.
+    pub(super) fn webhook_rejection(&self) -> Option<&'static str> {
+        let object = &self.object;
+        if self.operator != Operator::Ray || is_from_cluster(object) {
+            None
+        } else if object["kind"] == "RayJob" && at(object, "spec.shutdownAfterJobFinishes") != true {
+            Some("Kueue rejects a RayJob that keeps its cluster. Set spec.shutdownAfterJobFinishes to true.")
+        } else if at(object, "spec.enableInTreeAutoscaling") == true
+            && annotation(object, "kueue.x-k8s.io/elastic-job") != "true"
+        {
+            Some(
+                "Kueue rejects Ray's autoscaler unless the job is elastic. Turn off enableInTreeAutoscaling, or add the \
+                 annotation kueue.x-k8s.io/elastic-job: \"true\".",
+            )
+        } else {
+            None
+        }
     }
 }
 

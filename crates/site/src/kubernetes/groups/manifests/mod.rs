@@ -87,6 +87,8 @@ struct Manifest {
     /// The object itself, or the Job or JobSet that it stands for under its own kind and name.
     object: Value,
     sets: Vec<PodSet>,
+    /// Ray's suspended worker groups. They have no pods, but Kueue reserves quota for them.
+    suspended_sets: Vec<PodSet>,
     /// How many times the sets are repeated: the `replicas` of a LeaderWorkerSet, and otherwise 1.
     groups: u64,
     caveats: Vec<Caveat>,

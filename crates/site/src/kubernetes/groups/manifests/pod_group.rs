@@ -1,13 +1,15 @@
 //! The PodGroups that KAI's pod grouper, Volcano's controller or a job's operator would create.
 
 use serde_json::{Value, json};
+use switchyard_model::NamedResources;
 use switchyard_queues::Kind;
 
 use super::super::count;
-use super::kinds::number;
+use super::super::pod_sets::requests_of;
+use super::kinds::{number, ray_submitter};
 use super::{
     KAI_QUEUE, Manifest, Operator, PodSet, RAY_VOLCANO_QUEUE, VOLCANO_QUEUE, annotation, given, metadata,
-    only_label, set,
+    only_label, set, template_pod,
 };
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError};
@@ -245,6 +247,21 @@ impl Manifest {
         }
         if policy["minResources"].is_object() {
             gang.object["spec"]["minResources"] = policy["minResources"].clone();
+        }
+        // KubeRay adds a RayJob's submitter to `minResources`, but not to `minMember`.
+        if let Some(submitter) = ray_submitter(object) {
+            let mut total = NamedResources::new();
+            for set in gang.sets.iter().chain([&submitter]) {
+                let (pod, _) = template_pod(object, &set.template)?;
+                for (name, amount) in requests_of(&pod).iter() {
+                    total.add(name, amount.saturating_mul(set.least.unwrap_or(set.total())));
+                }
+            }
+            gang.object["spec"]["minResources"] = json!({
+                "cpu": format!("{}m", total.get("cpu")),
+                "memory": total.get("memory"),
+                "nvidia.com/gpu": total.get("nvidia.com/gpu"),
+            });
         }
         Ok(gang)
     }

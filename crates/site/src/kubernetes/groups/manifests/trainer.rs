@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::super::{Key, in_field};
 use super::kinds::number;
-use super::{Manifest, merge, metadata, only_label, set};
+use super::{Manifest, VOLCANO_QUEUE, annotation, merge, metadata, only_label, set};
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
@@ -17,6 +17,11 @@ const RUNTIMES: &str = "clustertrainingruntimes,trainingruntimes";
 const NODE: &str = "node";
 /// The fields of a pod that a TrainJob can override, and that affect its placement.
 const OVERRIDDEN: [&str; 3] = ["tolerations", "affinity", "schedulingGates"];
+/// The fields that `runtimePatches` replaced in Trainer 2.2.
+const OLD_OVERRIDES: [&str; 2] = ["spec.podTemplateOverrides", "spec.podSpecOverrides"];
+/// The lists that a strategic merge patch merges by name. It replaces all others.
+const MERGED_BY_NAME: [&str; 5] =
+    ["replicatedJobs", "containers", "initContainers", "volumes", "schedulingGates"];
 
 /// Gives the job the `spec` of its JobSet, along with the runtime's `podGroupPolicy`.
 pub(super) fn apply_runtime(
@@ -50,10 +55,14 @@ pub(super) fn apply_runtime(
     let nodes = nodes.or(number(runtime, runtime, "spec.mlPolicy.numNodes")?).unwrap_or(1);
     let is_mpi = at(runtime, "spec.mlPolicy.mpi").is_object();
     let is_launcher_a_node = at(runtime, "spec.mlPolicy.mpi.runLauncherAsNode") == true;
-    let mut replicated = list(runtime, "spec.template.spec.replicatedJobs").to_vec();
+    let mut template = at(runtime, "spec.template").clone();
+    for patch in list(&train, "spec.runtimePatches") {
+        apply_patch(&mut template, at(patch, "trainingRuntimeSpec.template"));
+    }
+    let mut replicated = list(&template, "spec.replicatedJobs").to_vec();
+    let has_step = replicated.iter().any(is_trainer_step);
     for one in &mut replicated {
-        let is_step =
-            only_label(&one["template"], "trainer.kubeflow.org/trainjob-ancestor-step") == Some("trainer");
+        let is_step = is_trainer_step(one);
         let is_node = one["name"] == NODE || (is_step && !is_mpi);
         let mut pod = at(one, "template.spec.template").clone();
         if is_node {
@@ -62,10 +71,13 @@ pub(super) fn apply_runtime(
                 set(one, &["template", "spec", field], json!(pods));
             }
         }
-        if resources.is_object() && (is_node || (is_step && is_launcher_a_node)) {
+        // In an MPI runtime, the trainer step is the launcher, and the workers only follow it with `runLauncherAsNode`.
+        if is_step || (is_node && (is_launcher_a_node || !has_step)) {
             let containers = pod.pointer_mut("/spec/containers").and_then(Value::as_array_mut);
             for container in containers.into_iter().flatten().filter(|container| container["name"] == NODE) {
-                container["resources"] = resources.clone();
+                for map in ["requests", "limits"] {
+                    merge(container, ["resources", map], &resources[map]);
+                }
             }
         }
         apply_overrides(&train, &one["name"], &mut pod);
@@ -85,21 +97,59 @@ pub(super) fn apply_runtime(
         "activeDeadlineSeconds": at(&train, "spec.activeDeadlineSeconds"),
     });
     for map in ["labels", "annotations"] {
-        merge(object, ["metadata", map], &metadata(at(runtime, "spec.template"))[map]);
+        merge(object, ["metadata", map], &metadata(&template)[map]);
         merge(object, ["metadata", map], &train["spec"][map]);
         merge(object, ["metadata", map], &train["metadata"][map]);
+    }
+    if at(runtime, "spec.podGroupPolicy.volcano").is_object() {
+        // `spec.annotations` is from before Trainer 2.2.
+        let queue =
+            at(&train, "spec.annotations").get(VOLCANO_QUEUE).unwrap_or(annotation(&template, VOLCANO_QUEUE));
+        set(object, &["metadata", "annotations", VOLCANO_QUEUE], queue.clone());
+        let own = annotation(&train, VOLCANO_QUEUE);
+        if !own.is_null() && own != queue {
+            job.caveats.push(Caveat::ignored(format!(
+                "{VOLCANO_QUEUE} as its own annotation, but Trainer only reads it from the runtime's template and from \
+                 spec.runtimePatches"
+            )));
+        }
     }
     if at(runtime, "spec.podGroupPolicy.coscheduling").is_object() {
         job.caveats.push(Caveat::unmodeled("gang scheduling by the coscheduling plugin"));
     }
-    if !list(&train, "spec.runtimePatches").is_empty() {
-        job.caveats.push(Caveat::unmodeled("the field spec.runtimePatches"));
+    for field in OLD_OVERRIDES.into_iter().filter(|field| !list(&train, field).is_empty()) {
+        let what =
+            format!("{field}, which only works before Trainer 2.2. Later releases use spec.runtimePatches");
+        job.caveats.push(Caveat::ignored(what));
     }
     Ok(())
 }
 
+fn is_trainer_step(job: &Value) -> bool {
+    only_label(&job["template"], "trainer.kubeflow.org/trainjob-ancestor-step") == Some("trainer")
+}
+
+/// Applies a strategic merge patch. Trainer ignores a patch for a replicated job that the runtime doesn't have.
+fn apply_patch(target: &mut Value, patch: &Value) {
+    for (key, value) in patch.as_object().into_iter().flatten() {
+        match (target.get_mut(key), value) {
+            (Some(own @ Value::Object(_)), Value::Object(_)) => apply_patch(own, value),
+            (Some(Value::Array(own)), Value::Array(items)) if MERGED_BY_NAME.contains(&key.as_str()) => {
+                for item in items {
+                    match own.iter_mut().find(|one| one["name"] == item["name"]) {
+                        Some(one) => apply_patch(one, item),
+                        None if key == "replicatedJobs" => {}
+                        None => own.push(item.clone()),
+                    }
+                }
+            }
+            _ => set(target, &[key], value.clone()),
+        }
+    }
+}
+
 fn apply_overrides(train: &Value, job_name: &Value, pod: &mut Value) {
-    let all = list(train, "spec.podTemplateOverrides").iter().chain(list(train, "spec.podSpecOverrides"));
+    let all = OLD_OVERRIDES.into_iter().flat_map(|field| list(train, field));
     for one in all.filter(|one| list(one, "targetJobs").iter().any(|target| target["name"] == *job_name)) {
         // The older `podSpecOverrides` have the pod's fields at the top.
         let spec = one.get("spec").unwrap_or(one);
