@@ -171,6 +171,7 @@ impl<'a> Findings<'a> {
         let (evidence, is_never) = (&self.live.evidence, range.about == super::Start::Never);
         match self.unknowns_of(job).first().map(|unknown| unknown.kind) {
             Some(UnknownKind::Incomplete) => Range::UNKNOWN,
+            _ if evidence.is_dump_without_nodes() => Range::UNKNOWN,
             // The job was only held because nothing says when its obstacle goes away.
             Some(UnknownKind::Reason) if is_never && !evidence.is_kubernetes => Range::UNKNOWN,
             // A what-if has freed a job that was stuck.

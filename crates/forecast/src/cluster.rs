@@ -107,6 +107,16 @@ impl LiveCluster {
         found
     }
 
+    /// What happened to a pod of this name that has failed, or is stuck without being a job of its own.
+    pub fn stuck_pod(&self, name: &str) -> Option<String> {
+        self.evidence.stuck_pods.about(name)
+    }
+
+    /// Whether a job has its nodes, but one of its pods hasn't started.
+    pub fn is_starting(&self, job: JobId) -> bool {
+        self.evidence.stuck_pods.is_starting(job)
+    }
+
     /// Kueue, Volcano or KAI, if the files have its queues and jobs.
     pub fn queue_manager(&self) -> Option<Kind> {
         QueuedCluster::of(self).map(QueuedCluster::kind)
@@ -149,10 +159,13 @@ impl LiveCluster {
             _ if self.evidence.lacks_nodes => "no list of nodes".to_owned(),
             nodes => counted(if self.evidence.has_no_nodes { 0 } else { nodes }, "node") + &out,
         };
+        let starting = self.evidence.stuck_pods.count_starting();
+        let not_started =
+            if starting > 0 { format!(", {} not yet started", grouped(starting)) } else { String::new() };
         format!(
-            "{}: {nodes}, {} running, {} pending",
+            "{}: {nodes}, {} running{not_started}, {} pending",
             self.clock.long(self.initial.at),
-            counted(self.initial.running.len().saturating_sub(self.evidence.placeholders), "job"),
+            counted(self.initial.running.len().saturating_sub(self.evidence.placeholders + starting), "job"),
             grouped(self.jobs.len().saturating_sub(self.initial.running.len()))
         )
     }

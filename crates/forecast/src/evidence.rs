@@ -10,6 +10,7 @@ use switchyard_workload::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, Par
 
 use super::cluster::partition_of;
 use super::forecaster::Queued;
+use super::kubernetes::StuckPods;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::{LiveCluster, Start};
@@ -99,6 +100,7 @@ pub(super) struct Evidence {
     /// Whether the nodes are made up from the jobs.
     pub(super) lacks_nodes: bool,
     pub(super) lacks_submit_times: bool,
+    pub(super) stuck_pods: StuckPods,
     /// How many running jobs only stand for what unlisted jobs are using.
     pub(super) placeholders: usize,
     /// The pending jobs whose CPUs and GPUs are assumed, sorted.
@@ -137,9 +139,10 @@ impl Evidence {
             has_completing_jobs: snapshot.has_completing_jobs,
             access: snapshot.partition_access(),
             has_no_nodes: snapshot.has_no_nodes,
-            lacks_nodes: !snapshot.lists_nodes,
+            lacks_nodes: snapshot.pods.as_ref().map_or(!snapshot.lists_nodes, |state| state.nodes.is_empty()),
+            stuck_pods: StuckPods::default(),
             lacks_submit_times: !snapshot.lists_submit_times,
-            placeholders: jobs_where(|job| job.hidden).len(),
+            placeholders: snapshot.reported.values().filter(|job| job.hidden).count(),
             assumed_sizes: jobs_where(|job| !job.size_given),
             assumed_limits: jobs_where(|job| !job.limit_given),
             limits: (snapshot.reported.iter())
@@ -196,6 +199,16 @@ impl Evidence {
     pub(super) fn is_incomplete(&self, job: JobId) -> bool {
         let affects = |jobs: &[JobId]| jobs.binary_search(&job).is_ok();
         self.unknowns.iter().any(|(unknown, jobs)| unknown.kind == UnknownKind::Incomplete && affects(jobs))
+    }
+
+    pub(super) const fn is_dump_without_nodes(&self) -> bool {
+        self.is_kubernetes && self.lacks_nodes
+    }
+
+    /// Whether the files show an obstacle for the job that isn't simulated.
+    pub(super) fn has_obstacle(&self, job: JobId) -> bool {
+        let mut reasons = self.unknowns.iter().filter(|(unknown, _)| unknown.kind == UnknownKind::Reason);
+        reasons.any(|(_, jobs)| jobs.binary_search(&job).is_ok())
     }
 
     pub(super) fn clear(&mut self) {
@@ -309,6 +322,7 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
     if let [first, others @ ..] = &mut all[..]
         && first.kind == UnknownKind::Reason
         && live.evidence.limit(queued.spec.id).is_none()
+        && !live.evidence.is_dump_without_nodes()
         && others.iter().any(|other| {
             other.kind == UnknownKind::Unmodeled
                 || other.command.is_some() && (asks_for_volumes(other) || !asks_for_volumes(first))

@@ -8,6 +8,7 @@ use switchyard_model::{Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDurati
 use switchyard_scheduler::{Discipline, PlacementRule, Policy, SlurmSettings};
 use switchyard_settings::OF_CONF;
 use switchyard_settings::job_changes::JobChanges;
+use switchyard_workload::kubernetes::refusal_of_printed;
 use switchyard_workload::slurm_conf::{NodeChoice, TopologyConf};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
@@ -40,6 +41,9 @@ impl LiveCluster {
             // A history may be large. Only a compressed file has to be whole to be decoded.
             let head =
                 text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
+            if let Some(refusal) = head.as_ref().ok().and_then(|head| refusal_of_printed(name, head)) {
+                return Err(NowError(refusal));
+            }
             let is_part = head.is_ok_and(|head| part_of(&head).is_some());
             if !is_part && matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) {
                 history.add(name, bytes).map_err(NowError::of)?;

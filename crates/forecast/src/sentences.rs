@@ -34,7 +34,8 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
 fn rest_of_manifest(findings: &Findings<'_>) -> Option<String> {
     let (live, first) = (findings.live, findings.focus.filter(|_| findings.question.job.is_none())?.spec.id);
     let jobs = crate::kubernetes::jobs_of_manifest(live, findings.question.find.trim());
-    let last = jobs.iter().copied().max_by_key(|job| findings.range(*job).about.bound())?;
+    let pending = jobs.iter().copied().filter(|job| live.started(*job).is_none());
+    let last = pending.max_by_key(|job| findings.range(*job).about.bound())?;
     (last != first).then(|| {
         let (count, start) = (grouped(jobs.len()), findings.range(last).sentence(live));
         format!(
@@ -106,6 +107,9 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
         if is_repeated { one.sentence.clone() } else { one.words() }
     };
     let unknowns = named.iter().enumerate().map(words).collect::<Vec<_>>().join(" ");
+    if let Some(headline) = super::kubernetes::headline_of_pod(findings, subject, &unknowns) {
+        return headline;
+    }
     let start = match findings.calibrated(spec) {
         Some(calibrated) => {
             let is_immediate = range.about.bound() <= live.initial.at + AT_ONCE;
@@ -156,6 +160,9 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
     known.sort();
     let time = |at: &SimTime| live.time(*at);
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
+        _ if queue.is_empty() && live.evidence.stuck_pods.count_starting() > 0 => {
+            "No jobs are waiting for a node.".to_owned()
+        }
         _ if queue.is_empty() => "No jobs are pending.".to_owned(),
         (_, None) if queue.iter().any(|one| findings.is_unexplained(one.spec.id)) => {
             format!("Of {jobs}, none has a known start time.")
@@ -181,7 +188,7 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
 /// When a running job ends.
 pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
-    if let Some(problem) = super::kubernetes::container_problem(live, job) {
+    if let Some(problem) = live.evidence.stuck_pods.headline(live, job) {
         return Some(problem);
     }
     if spec.limit >= UNLIMITED {
@@ -219,6 +226,11 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let cause = match reason {
         _ if !findings.is_unexplained(spec.id) => simulated,
         Some(Reason::Held) => simulated,
+        _ if live.evidence.is_kubernetes
+            && (live.reported_reason(spec.id).is_empty() || live.pods.is_none()) =>
+        {
+            simulated
+        }
         _ if !live.evidence.is_kubernetes && (reason.is_none() || live.evidence.limit(spec.id).is_some()) => {
             reported_reason(live, spec.id)
         }

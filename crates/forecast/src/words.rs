@@ -95,7 +95,13 @@ pub(super) fn pending_reason(live: &LiveCluster, queued: &Queued, unknowns: &[Un
 
 /// Why a job waits, with local times and Slurm's own job ids.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_evidence: bool) -> String {
+    if live.evidence.is_dump_without_nodes() {
+        return "The dump has no nodes.".to_owned();
+    }
     let Some(reason) = reason else {
+        if live.evidence.has_obstacle(job) {
+            return "The nodes have room for it, so something else is holding it back.".to_owned();
+        }
         return "It fits now and will start in the next scheduling pass.".to_owned();
     };
     if let Some(text) = super::kubernetes::why(live, job, reason, with_evidence) {

@@ -54,6 +54,12 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
 
 /// Kind and remedy, for a part of a snapshot that is given as a trace. Configuration is read as a `slurm.conf` too.
 pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
+    if let Some(kind) = switchyard_site::kubernetes::printed_by_kubectl(head) {
+        return Some((
+            kind,
+            "use the output of kubectl get nodes,pods,jobs,pvc,pv,resourcequotas,events -A -o json instead",
+        ));
+    }
     match part_of(head)? {
         Part::Configuration => None,
         Part::Partitions if !is_json(head) => None,

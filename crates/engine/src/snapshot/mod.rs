@@ -107,6 +107,9 @@ fn take_conf<'a>(
 pub fn find_job(live: &LiveCluster, id: &str) -> Result<Vec<JobId>, String> {
     let found = live.find(id);
     if found.is_empty() {
+        if let Some(problem) = live.stuck_pod(id) {
+            return Err(format!("there is no start time to forecast, because {problem}"));
+        }
         return Err(format!(
             "job {id} not found in {}; use the ID that {} shows",
             live.name,

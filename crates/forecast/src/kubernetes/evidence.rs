@@ -18,9 +18,9 @@ use crate::{LiveCluster, Unknown, UnknownKind};
 const GET_NODES: &str = "kubectl get nodes -o json";
 const GET_ALL: &str = "kubectl get nodes,pods -A -o json";
 pub(super) const GET_EVENTS: &str = "kubectl get events -A -o json";
-pub(super) const GET_VOLUMES: &str = "kubectl get pvc,pv -A -o json";
+pub(super) const GET_VOLUMES: &str = "kubectl get pvc,pv,storageclasses -A -o json";
 /// A reported message is cut to this length.
-const QUOTED_CHARS: usize = 120;
+const QUOTED_CHARS: usize = 200;
 
 /// What is unknown, and for which pending pods.
 #[derive(Default)]
@@ -41,6 +41,7 @@ impl Found {
     pub(super) fn add_caveat(&mut self, subject: &str, caveat: &Caveat, job: JobId) {
         let Caveat { what, command, .. } = caveat;
         let (kind, sentence) = match command {
+            _ if caveat.is_obstacle() => (UnknownKind::Reason, what.clone()),
             _ if caveat.is_ignored() => (UnknownKind::Unmodeled, format!("The {subject} has {what}.")),
             Some(_) => {
                 (UnknownKind::Missing, format!("The {subject} uses {what} that the dump doesn't describe."))
@@ -63,7 +64,25 @@ pub(super) fn unknowns(
 ) -> Vec<(Unknown, Vec<JobId>)> {
     about_cluster(live, pods, &mut found);
     for (pod, job) in pods.pending() {
-        about_pod(pod, job, &mut found);
+        match &pod.diagnosis.blocker {
+            None => about_pod(pod, job, &mut found),
+            Some(blocker) if outcome.is_none() => {
+                found.add(UnknownKind::Reason, blocker.to_string(), "", [job])
+            }
+            Some(_) => {}
+        }
+        if let Some(quota) = pod.diagnosis.quota_wait.as_ref().filter(|_| outcome.is_none()) {
+            found.add(UnknownKind::Reason, quota.to_string(), "", [job]);
+        }
+        if outcome.is_none() && !pod.message.is_empty() {
+            let message = pod.message.split(" preemption:").next().unwrap_or_default().trim_end_matches('.');
+            found.add(
+                UnknownKind::Reason,
+                format!("The scheduler reports \"{}\".", quoted(message)),
+                "",
+                [job],
+            );
+        }
     }
     if let Some(outcome) = outcome {
         about_obstacles(live, pods, outcome, &mut found);
@@ -100,8 +119,8 @@ fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
         found.add(UnknownKind::Unmodeled, format!("In {note}"), "", all());
     }
     if state.nodes.is_empty() {
-        let sentence = "The dump has no nodes, so their number and sizes are guessed.";
-        found.add(UnknownKind::Missing, sentence.to_owned(), GET_NODES, all());
+        let sentence = "The dump has no nodes, so there is no telling where the pod would fit.";
+        found.add(UnknownKind::Reason, sentence.to_owned(), GET_NODES, all());
     } else if let Some(first) = state.unlisted_nodes.first() {
         let nodes = counted(state.unlisted_nodes.len(), "node");
         let sentence = format!("Pods are running on {nodes} that the dump doesn't list, such as {first}.");
@@ -127,7 +146,9 @@ fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
 fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mut Found) {
     let (state, messages) = (&pods.state, pods.messages(live));
     let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect();
-    for (pod, job) in pods.pending().filter(|(pod, _)| pod.gates.is_empty()) {
+    for (pod, job) in
+        pods.pending().filter(|(pod, _)| pod.gates.is_empty() && pod.diagnosis.blocker.is_none())
+    {
         let modeled = messages.get(&pod.spec).and_then(Option::as_deref);
         let reported = Message::parse(&pod.message);
         let own = Message::parse(modeled.unwrap_or_default());
@@ -136,10 +157,11 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
         // A few nodes may have changed since the scheduler's last attempt.
         let is_outdated =
             |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
-        let unexplained = reported
-            .obstacles
-            .iter()
-            .find(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes));
+        let mut unexplained: Vec<_> = (reported.obstacles.iter())
+            .filter(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes))
+            .collect();
+        // A volume rules out nodes, which makes the other obstacles look unexplained too.
+        unexplained.sort_by_key(|(_, (_, words))| !words.to_ascii_lowercase().contains("volume"));
         if let Some(nodes) =
             reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty())
         {
@@ -151,7 +173,8 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             found.add(UnknownKind::Missing, sentence, GET_NODES, [job]);
         }
         let is_dump_partial = reported.nodes > Some(state.nodes.len()) && modeled.is_some();
-        if let Some((kind, (_, words))) = unexplained.filter(|_| !is_dump_partial && pod.nominated.is_none())
+        if let Some((kind, (_, words))) =
+            unexplained.first().filter(|_| !is_dump_partial && pod.nominated.is_none())
         {
             let sentence =
                 format!("The scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
@@ -163,6 +186,8 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             found.add(UnknownKind::Reason, sentence, command, [job]);
         } else if modeled.is_none()
             && pod.nominated.is_none()
+            && !pod.is_uncreated
+            && !pod.caveats.iter().any(Caveat::is_obstacle)
             && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at)
         {
             let sentence = "The pod fits on a node, but no scheduler has placed it.";

@@ -3,9 +3,11 @@
 //! The snapshot also has each pod as a job, which gives it an ID, a time limit and a place in the scene. Where and when
 //! a pod runs is decided here, from the pod's own spec.
 
+mod causes;
 mod evidence;
 mod play;
 mod queued;
+mod quotas;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,6 +27,8 @@ use super::{LiveCluster, NowError};
 
 use play::profile_for;
 
+pub(super) use causes::{StuckPods, headline_of_pod};
+
 pub use queued::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(super) use queued::{JobRecord, QueuedCluster};
 
@@ -34,6 +38,8 @@ pub(super) struct Pods {
     state: ClusterState,
     /// The job of each pod. Small services, terminating pods and the pods of a queue manager have none.
     jobs: Vec<Option<JobId>>,
+    /// The index of each pending pod that has a job of its own.
+    pending_pods: BTreeMap<JobId, usize>,
     /// The pending pods that make room for themselves by preemption.
     preemptors: BTreeSet<JobId>,
     /// The index of each of the queue manager's jobs in `state`.
@@ -48,6 +54,10 @@ impl Pods {
 
     fn pending(&self) -> impl Iterator<Item = (&PodState, JobId)> {
         self.all().filter_map(|(pod, job)| Some((pod, job.filter(|_| pod.node.is_none())?)))
+    }
+
+    fn pending_pod(&self, job: JobId) -> Option<&PodState> {
+        self.state.pods.get(*self.pending_pods.get(&job)?)
     }
 
     fn spec(&self, pod: &PodState) -> &Arc<PodSpec> {
@@ -107,11 +117,15 @@ pub(super) fn play(
 /// Makes `live` forecast with the dump's scheduler, and checks that model against what the dump reports.
 pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<(), NowError> {
     let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect();
-    let jobs =
+    let jobs: Vec<Option<JobId>> =
         state.pods.iter().map(|pod| ids.get(&*pod.label).copied().filter(|_| pod.job.is_none())).collect();
     let queued_jobs = state.queued.as_mut().map(|queued| queued::identify(queued, &ids)).unwrap_or_default();
     let (preemptors, assessment) = Default::default();
-    let mut pods = Pods { state, jobs, preemptors, queued_jobs, assessment };
+    let pending_pods = (jobs.iter().zip(&state.pods).enumerate())
+        .filter_map(|(index, (job, pod))| Some((job.filter(|_| pod.node.is_none())?, index)))
+        .collect();
+    let mut pods = Pods { state, jobs, pending_pods, preemptors, queued_jobs, assessment };
+    live.evidence.stuck_pods = StuckPods::of(live, &pods);
     let has_nodes = !pods.state.nodes.is_empty();
 
     // The rest of the snapshot's reader has Slurm's commands in mind, and approximates what is exact here.
@@ -120,7 +134,9 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
             .iter()
             .any(|word| sentence.contains(word))
     };
-    live.assumptions.retain(|sentence| !is_for_slurm(sentence));
+    // Without nodes, it also makes some up, which no answer is based on.
+    live.assumptions
+        .retain(|sentence| !is_for_slurm(sentence) && (has_nodes || !sentence.contains("assumed-")));
     let assumptions = match QueuedCluster::with(live, &pods) {
         Some(cluster) => cluster.assumptions().to_vec(),
         None => assumptions(&pods.state).map(str::to_owned).to_vec(),
@@ -148,9 +164,7 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
 
 fn assumptions(state: &ClusterState) -> [&'static str; 2] {
     let settings = match state.profile {
-        _ if state.nodes.is_empty() => {
-            "Without a list of nodes, pods start in priority order on the nodes that running pods are bound to."
-        }
+        _ if state.nodes.is_empty() => "Without a list of nodes, no start times are forecast.",
         None => {
             "kube-scheduler is assumed to use its default settings. Add its KubeSchedulerConfiguration if it has one."
         }
@@ -167,7 +181,13 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
     pending.sort_by_key(|(pod, _)| (!pod.gates.is_empty(), std::cmp::Reverse(pods.spec(pod).priority)));
     let queued = |(pod, job): (&PodState, JobId)| {
         let reason = match messages.get(&pod.spec).cloned().flatten() {
-            _ if !pod.gates.is_empty() => Some(Reason::Held),
+            _ if !pod.gates.is_empty() || pod.diagnosis.blocker.is_some() => Some(Reason::Held),
+            _ if pod.diagnosis.quota_wait.is_some() => Some(Reason::PodsPending {
+                pods: 1,
+                bound: 0,
+                held: Resources::default(),
+                message: pod.diagnosis.quota_wait.clone(),
+            }),
             // Released output lists a pod that no node accepts as held, unless the scheduler has said why.
             Some(_) if live.reported_reason(job).is_empty() && live.initial.held.contains(&job) => {
                 Some(Reason::Held)
@@ -193,15 +213,21 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence
     if let Some(blocked) = cluster.and_then(|cluster| cluster.blocked_reason(job)) {
         return Some(blocked);
     }
+    if let Some(blocker) = pods.pending_pod(job).and_then(|pod| pod.diagnosis.blocker.as_deref()) {
+        return Some(blocker.to_owned());
+    }
     match reason {
         Reason::PodsPending { message: Some(message), .. }
             if cluster.is_none() && pods.preemptors.contains(&job) =>
         {
             Some(format!("{message} It will preempt pods of lower priority to make room."))
         }
-        Reason::PodsPending { message, .. } => message.as_deref().map(str::to_owned),
+        Reason::PodsPending { message, .. } => {
+            let misfit = pods.pending_pod(job).and_then(|pod| pod.diagnosis.misfit.as_deref());
+            misfit.or(message.as_deref()).map(str::to_owned)
+        }
         Reason::Held if with_evidence => {
-            let (pod, _) = pods.pending().find(|(_, own)| *own == job)?;
+            let pod = pods.pending_pod(job)?;
             if pod.gates.is_empty() {
                 return pods.messages(live).remove(&pod.spec)?.as_deref().map(str::to_owned);
             }
@@ -214,38 +240,35 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence
     }
 }
 
-/// The jobs or pods that were created from a manifest. Its namespace, and the dash of a `generateName`, may be left out.
+/// Whether `name` is this `namespace/name`, with or without the namespace.
+fn is_named(label: &str, name: &str) -> bool {
+    label == name || label.split_once('/').is_some_and(|(_, own)| own == name)
+}
+
+/// The jobs or pods of a manifest or a controller. Its namespace, and the dash of a `generateName`, may be left out.
 pub(super) fn jobs_of_manifest(live: &LiveCluster, name: &str) -> Vec<JobId> {
     let Some(pods) = &live.pods else { return Vec::new() };
-    let is_named = |label: &str| label == name || label.split_once('/').is_some_and(|(_, own)| own == name);
-    let is_meant = |label: &str| is_named(label) || is_named(label.trim_end_matches('-'));
+    let is_meant = |label: &String| is_named(label, name) || is_named(label.trim_end_matches('-'), name);
     let queued = |pod: &PodState| Some(pods.state.queued.as_ref()?.jobs[pod.job?].job.id);
-    let meant = pods.all().filter(|(pod, _)| pod.manifest.as_deref().is_some_and(is_meant));
+    let meant = pods.all().filter(|(pod, _)| pod.manifest.iter().chain(&pod.controller).any(is_meant));
     let jobs: BTreeSet<JobId> = meant.filter_map(|(pod, own)| queued(pod).or(own)).collect();
-    jobs.into_iter().collect()
+    let mut jobs: Vec<JobId> = jobs.into_iter().collect();
+    jobs.sort_by_key(|job| !live.evidence.stuck_pods.contains(*job));
+    jobs
 }
 
-/// What keeps the containers of a bound pod from running, as a sentence to follow the headline.
-pub(super) fn container_problem(live: &LiveCluster, job: JobId) -> Option<String> {
-    let (pod, _) = live
-        .pods
-        .as_ref()?
-        .all()
-        .find(|(pod, own)| *own == Some(job) && !pod.container_problem.is_empty())?;
-    Some(format!(
-        "Job {} is bound to a node and holds its resources, but a container is waiting with reason {}. Run `{}` for details.",
-        pod.label,
-        pod.container_problem,
-        evidence::describe_command(&pod.label)
-    ))
-}
-
-/// Makes sure that a headline names what isn't simulated and any eviction loop, even if other doubts come first or no pod
+/// Makes sure that a headline names stuck pods, what isn't simulated and any eviction loop, even if other doubts come first or no pod
 /// is pending.
 pub(super) fn with_warnings(findings: &Findings<'_>, mut headline: String) -> String {
     let of_queues = QueuedCluster::of(findings.live).map(|cluster| cluster.warnings(findings));
     let other_schedulers = findings.live.pods.as_deref().and_then(evidence::other_schedulers);
-    for sentence in of_queues.into_iter().flatten().chain(other_schedulers.map(|unknown| unknown.words())) {
+    let is_about_queue = findings.focus.is_none()
+        && findings.question.job.is_none()
+        && findings.question.find.trim().is_empty();
+    let stuck = is_about_queue.then(|| causes::of_queue(findings)).into_iter().flatten();
+    for sentence in
+        stuck.chain(of_queues.into_iter().flatten()).chain(other_schedulers.map(|unknown| unknown.words()))
+    {
         if !headline.contains(&sentence) {
             headline = format!("{headline} {sentence}");
         }

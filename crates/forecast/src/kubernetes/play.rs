@@ -10,6 +10,7 @@ use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
 
 use super::Pods;
+use super::quotas::Quotas;
 use crate::LiveCluster;
 use crate::budget::HORIZON;
 use crate::change::Case;
@@ -85,6 +86,9 @@ struct Run<'a> {
     known: BTreeMap<PodId, Known>,
     lifecycle: Lifecycle<PodId>,
     awaited: BTreeSet<JobId>,
+    quotas: Quotas,
+    /// The pods that can't be created until their quotas have room, oldest first.
+    uncreated: Vec<Known>,
     /// The pod without a deadline on whose assumed end the present moment depends.
     guess: Option<usize>,
     outcome: Played,
@@ -108,6 +112,8 @@ pub(super) fn play(
         known: BTreeMap::new(),
         lifecycle: Lifecycle::default(),
         awaited: BTreeSet::new(),
+        quotas: Quotas::new(&pods.state),
+        uncreated: Vec::new(),
         guess: None,
         outcome: Played::default(),
     };
@@ -139,6 +145,8 @@ impl Simulation for Run<'_> {
         if is_victim && self.pods.state.pods[pod.index].is_replaced {
             let replacement = self.scheduler.add_pod(Arc::clone(&pod.spec), now);
             self.known.insert(replacement, pod);
+        } else if self.quotas.release(&self.pods.state.pods[pod.index]) {
+            self.create_pods(now);
         }
     }
 
@@ -181,7 +189,11 @@ impl Run<'_> {
         pods.state.budgets.iter().for_each(|budget| self.scheduler.add_budget(budget.clone()));
         let mut queued = BTreeSet::new();
         for (index, (pod, id)) in pods.all().enumerate() {
-            if id.is_some_and(|id| case.cancelled.contains(&id) || is_held(pod, id)) {
+            let is_canceled = id.is_some_and(|id| case.cancelled.contains(&id));
+            if is_canceled && !pod.is_uncreated {
+                self.quotas.release(pod);
+            }
+            if is_canceled || pod.diagnosis.blocker.is_some() || id.is_some_and(|id| is_held(pod, id)) {
                 continue;
             }
             let job = id.and_then(|id| jobs.get(&id));
@@ -205,6 +217,10 @@ impl Run<'_> {
                     self.lifecycle.finish_at(own, end);
                 }
                 own
+            } else if pod.is_uncreated {
+                queued.extend(id);
+                self.uncreated.push(known);
+                continue;
             } else {
                 let own = self.scheduler.add_pod(spec, now);
                 pod.nominated.into_iter().for_each(|node| self.scheduler.nominate(own, node));
@@ -213,7 +229,15 @@ impl Run<'_> {
             };
             self.known.insert(own, known);
         }
+        self.create_pods(now);
         queued
+    }
+
+    fn create_pods(&mut self, now: SimTime) {
+        let (quotas, pods) = (&mut self.quotas, &self.pods.state.pods);
+        for pod in self.uncreated.extract_if(.., |pod| quotas.admit(&pods[pod.index])) {
+            self.known.insert(self.scheduler.add_pod(Arc::clone(&pod.spec), now), pod);
+        }
     }
 
     fn start(&mut self, id: PodId, now: SimTime, guess: Option<usize>) {

@@ -3,7 +3,7 @@
 use egui::{Id, Label, RichText, Ui};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_queues::Kind;
-use switchyard_view::now::{ONE_LINE, dump_command};
+use switchyard_view::now::{DUMP_COMMAND, ONE_LINE, dump_command};
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
@@ -43,9 +43,10 @@ pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
     ui.label(small(
         ui,
         "You can also use the output of squeue --json and scontrol show node, ideally with \
-         slurm.conf and a sacct dump. For Kubernetes, use kubectl get nodes,pods -A -o json. With \
-         Kueue, Volcano or KAI, use one of these commands, and add the scheduler's ConfigMap:",
+         slurm.conf and a sacct dump. For Kubernetes, use one of these commands. With \
+         Kueue, Volcano or KAI, also add the scheduler's ConfigMap:",
     ));
+    command_ui(ui, "Copy for kube-scheduler", DUMP_COMMAND);
     for kind in [Kind::Kueue, Kind::Volcano, Kind::Kai] {
         command_ui(ui, &format!("Copy for {}", kind.project()), dump_command(kind));
     }

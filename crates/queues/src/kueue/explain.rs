@@ -110,6 +110,9 @@ impl Kueue {
         } else if let Some(seat) = holder.unbound(job).next() {
             notes.add(StepKind::Check, job.id, &|| {
                 let detail = match self.timers.deadlines.get(job.id) {
+                    Some(at) if at <= now => {
+                        "Its pods haven't all started in time, so Kueue may evict it.".to_owned()
+                    }
                     Some(at) => {
                         format!("Kueue will evict it in {} unless all its pods have started.", at.since(now))
                     }

@@ -8,6 +8,8 @@ use switchyard_kube::{CLAIM_PREFIX, HOST_PORT_PREFIX, Selector};
 use switchyard_model::{NamedResources, SimTime};
 
 use super::devices::{Counted, Devices};
+use super::diagnosis::Storage;
+use super::events::{Event, EventLog};
 use super::object::KUEUE_PREFIX;
 use super::resources::{is_accelerator, is_gpu_share};
 use super::spec::{namespace, selector};
@@ -25,18 +27,14 @@ type Key = (String, String);
 #[derive(Debug, Default)]
 pub(crate) struct Inventory {
     devices: Devices,
-    /// The volume that each claim is bound to; empty if there is none.
-    volume_claims: BTreeMap<Key, String>,
-    /// The claims that only one pod may use at a time.
-    exclusive_claims: BTreeSet<Key>,
+    pub(super) storage: Storage,
     /// The node affinity of each volume.
     volumes: BTreeMap<String, Vec<Selector>>,
     /// The `activeDeadlineSeconds` of each Job that has one, and when the Job started.
     deadlines: BTreeMap<Key, (u64, Option<SimTime>)>,
     /// The value of each priority class, and whether it preempts.
     priorities: BTreeMap<String, (i32, bool)>,
-    /// The latest `FailedScheduling` event of each pod.
-    failures: BTreeMap<Key, (Option<SimTime>, String)>,
+    pub(super) events: EventLog,
     /// The pods for which an autoscaler is adding a node.
     pub(super) scaling_up: BTreeSet<Key>,
     /// Whether Kueue holds a suspended Job, which has no pods yet.
@@ -50,12 +48,8 @@ impl Inventory {
     pub(crate) fn add(&mut self, object: &Value) -> bool {
         let key = (namespace(object), text(object, "metadata.name"));
         match object["kind"].as_str() {
-            Some("PersistentVolumeClaim") => {
-                if list(object, "spec.accessModes").iter().any(|mode| mode == "ReadWriteOncePod") {
-                    self.exclusive_claims.insert(key.clone());
-                }
-                self.volume_claims.insert(key, text(object, "spec.volumeName"));
-            }
+            Some("PersistentVolumeClaim") => self.storage.add_claim(object),
+            Some("StorageClass") => self.storage.add_class(object),
             Some("PersistentVolume") => {
                 let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
                 self.volumes.insert(key.1, terms.iter().map(selector).collect());
@@ -85,21 +79,13 @@ impl Inventory {
         true
     }
 
-    /// Reads both `v1` and `events.k8s.io/v1`.
-    fn add_event(&mut self, event: &Value) {
-        let subject = event.get("involvedObject").unwrap_or(&event["regarding"]);
-        let in_namespace = subject["namespace"].as_str().map_or_else(|| namespace(event), str::to_owned);
-        let key = (in_namespace, text(subject, "name"));
-        let times = ["lastTimestamp", "eventTime", "series.lastObservedTime", "metadata.creationTimestamp"];
-        let time = times.iter().filter_map(|path| stamp(&text(event, path))).max();
-        self.latest = self.latest.max(time);
-        match event["reason"].as_str() {
-            Some("FailedScheduling") if self.failures.get(&key).is_none_or(|known| known.0 <= time) => {
-                let message = event.get("message").unwrap_or(&event["note"]);
-                self.failures.insert(key, (time, text_of(message)));
-            }
-            Some("TriggeredScaleUp" | "Nominated") => _ = self.scaling_up.insert(key),
-            _ => {}
+    fn add_event(&mut self, object: &Value) {
+        let event = Event::read(object);
+        self.latest = self.latest.max(event.time);
+        if matches!(&*event.reason, "TriggeredScaleUp" | "Nominated") {
+            self.scaling_up.insert(event.subject);
+        } else if event.is_warning || event.kind == "PersistentVolumeClaim" {
+            self.events.add(event);
         }
     }
 
@@ -124,11 +110,11 @@ impl Inventory {
                 let left = secs.saturating_sub(used).max(1);
                 pod.deadline_secs = Some(pod.deadline_secs.map_or(left, |own| own.min(left)));
             }
-            // An older event is about an earlier pod of the same name.
-            let failure =
-                self.failures.get(&key(&pod.name)).filter(|(time, _)| time.is_none() || *time >= pod.created);
-            if let Some((_, message)) = failure.filter(|_| pod.message.is_empty()) {
-                pod.message.clone_from(message);
+            let mut events = self.events.about("Pod", (&pod.namespace, &pod.name), pod.created);
+            if let Some(event) =
+                events.find(|event| pod.message.is_empty() && event.reason == "FailedScheduling")
+            {
+                pod.message.clone_from(&event.message);
             }
             if let Some(&(value, preempts)) =
                 pod.priority_class.as_ref().and_then(|class| self.priorities.get(class))
@@ -163,14 +149,18 @@ impl Inventory {
     /// A bound volume limits the pod to the nodes that can reach it.
     fn resolve_volumes(&self, pod: &mut ListedPod) {
         for claim in std::mem::take(&mut pod.volumes) {
-            let key = (pod.namespace.clone(), claim.clone());
-            if self.exclusive_claims.contains(&key) {
+            let is_explained = pod.caveats.iter().any(Caveat::is_obstacle);
+            if self.storage.is_for_one_pod(pod, &claim.name) && !is_explained {
                 pod.caveats.push(Caveat::unmodeled("a ReadWriteOncePod volume"));
             }
-            let volume = self.volume_claims.get(&key);
+            let volume = self.storage.volume(pod, &claim.name);
+            let follows_pod = self.storage.follows_pod(pod, &claim.name);
+            let terms = volume.and_then(|volume| self.volumes.get(volume));
+            pod.volume_affinity.extend(terms.map(|terms| (claim.name.clone(), terms.clone())));
             let own = &mut pod.spec.required_nodes;
-            match volume.and_then(|volume| self.volumes.get(volume)) {
-                _ if volume.is_some_and(String::is_empty) => {
+            match terms {
+                _ if volume == Some("") && (follows_pod || pod.diagnosis.blocker.is_some()) => {}
+                _ if volume == Some("") => {
                     pod.caveats.push(Caveat::unmodeled("volume claims that aren't bound yet"));
                 }
                 None => pod.volumes.push(claim),
@@ -214,10 +204,6 @@ impl Inventory {
             }
         }
     }
-}
-
-fn text_of(value: &Value) -> String {
-    value.as_str().unwrap_or_default().to_owned()
 }
 
 fn gpus_among(resources: &NamedResources) -> u64 {

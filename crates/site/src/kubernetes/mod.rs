@@ -2,11 +2,15 @@
 
 mod configuration;
 mod devices;
+mod diagnosis;
 mod dump;
+mod events;
 mod groups;
 mod inventory;
 mod object;
+mod printed;
 mod queue_objects;
+mod quotas;
 mod repair;
 mod resources;
 mod spec;
@@ -14,6 +18,7 @@ mod state;
 pub mod yaml;
 
 pub use configuration::read_scheduler_configuration;
+pub use diagnosis::Diagnosis;
 pub use dump::{Dump, History, PastJob, PastPod, PastQueues};
 pub(crate) use dump::{Source, State};
 use groups::Assembly;
@@ -24,8 +29,10 @@ pub use groups::{
 use inventory::Inventory;
 use object::Object;
 pub use object::{Caveat, ListedNode, ListedPod};
+pub use printed::{DUMP_COMMAND, printed_by_kubectl, refusal_of_printed};
 pub(crate) use queue_objects::has_tiers;
 pub use queue_objects::{has_queues, read_queues};
+pub use quotas::Quota;
 pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};
 pub use state::{ClusterState, NodeState, PodState};

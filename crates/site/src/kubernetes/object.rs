@@ -9,7 +9,9 @@ use switchyard_model::{NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
+use super::diagnosis::{Diagnosis, Startup, VolumeClaim};
 use super::groups::{JobName, Membership};
+use super::quotas::QuotaTraits;
 use super::resources::{allocatable, is_gpu_share, requests};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
@@ -59,6 +61,7 @@ enum Cause {
     Unmodeled,
     UnknownSetting,
     Ignored,
+    Obstacle,
 }
 
 impl Caveat {
@@ -72,6 +75,17 @@ impl Caveat {
 
     pub(super) const fn unknown_setting(what: String) -> Caveat {
         Caveat { what, command: None, cause: Cause::UnknownSetting }
+    }
+
+    /// `kinds` are the objects that would explain it, if any.
+    pub(super) fn obstacle(sentence: String, kinds: Option<&str>) -> Caveat {
+        let command = kinds.map(|kinds| format!("kubectl get {kinds} -A -o json"));
+        Caveat { what: sentence, command, cause: Cause::Obstacle }
+    }
+
+    /// Whether it holds the pod back for an unknown time. Then `what` is a whole sentence.
+    pub fn is_obstacle(&self) -> bool {
+        self.cause == Cause::Obstacle
     }
 
     /// Whether the real scheduler ignores it too, which its author may not expect. Then `what` also says why.
@@ -113,6 +127,8 @@ pub struct ListedNode {
     pub is_ready: bool,
     /// Whether it is cordoned.
     pub is_cordoned: bool,
+    /// The resources that it lists with an allocatable amount of zero.
+    pub(super) exhausted: Vec<String>,
 }
 
 /// A pod and what has happened to it.
@@ -152,7 +168,13 @@ pub struct ListedPod {
     pub(super) has_gpu_fraction: bool,
     /// Its resource claims and volume claims that the dump's other objects haven't resolved yet.
     pub(super) claims: Vec<Claim>,
-    pub(super) volumes: Vec<String>,
+    pub(super) volumes: Vec<VolumeClaim>,
+    /// The node affinity of its bound volumes, by the names of their claims.
+    pub(super) volume_affinity: Vec<(String, Vec<Selector>)>,
+    pub(super) quota_traits: QuotaTraits,
+    pub(super) startup: Startup,
+    /// Only a forecast fills this in.
+    pub(crate) diagnosis: Diagnosis,
     pub(super) caveats: Vec<Caveat>,
     pub(super) is_gang: bool,
     pub(super) membership: Membership,
@@ -204,6 +226,10 @@ impl Object {
                 is_ready: condition(object, "Ready")
                     .is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
                 is_cordoned: at(object, "spec.unschedulable") == true,
+                exhausted: (at(object, "status.allocatable").as_object().into_iter().flatten())
+                    .filter(|(_, amount)| **amount == "0" || **amount == 0)
+                    .map(|(name, _)| name.clone())
+                    .collect(),
             }),
             "Service" if has("spec.selector") => {
                 Object::Service(key, within(equal_to(at(object, "spec.selector"))))
@@ -313,8 +339,11 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         .map(|status| text(status, "state.waiting.reason"))
         .find(|reason| !matches!(reason.as_str(), "" | "PodInitializing" | "ContainerCreating"));
     let volume_claim = |volume: &Value| match &volume["ephemeral"] {
-        Value::Null => at(volume, "persistentVolumeClaim.claimName").as_str().map(str::to_owned),
-        _ => Some(format!("{name}-{}", text(volume, "name"))),
+        Value::Null => {
+            let name = at(volume, "persistentVolumeClaim.claimName").as_str()?.to_owned();
+            Some(VolumeClaim { name, is_ephemeral: false })
+        }
+        _ => Some(VolumeClaim { name: format!("{name}-{}", text(volume, "name")), is_ephemeral: true }),
     };
     let volumes = list(spec, "volumes").iter().filter_map(volume_claim).collect();
     Ok(ListedPod {
@@ -341,6 +370,10 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
             .any(|key| at(pod, "metadata.annotations").get(key).is_some()),
         claims: claims_of(pod),
         volumes,
+        volume_affinity: Vec::new(),
+        quota_traits: QuotaTraits::of(spec),
+        startup: Startup::of(pod),
+        diagnosis: Diagnosis::default(),
         caveats,
         is_gang: gang_of(pod).is_some(),
         membership: Membership::of(pod),

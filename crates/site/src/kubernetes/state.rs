@@ -11,7 +11,8 @@ use switchyard_queues::kai::DRA_LABEL;
 
 use super::configuration::{has_profile, profile_of};
 use super::{
-    Assembly, Caveat, DEFAULT_SCHEDULER, Inventory, KubernetesError, ListedNode, ListedPod, QueueState,
+    Assembly, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode, ListedPod,
+    QueueState, Quota,
 };
 use crate::parse::shown;
 
@@ -45,6 +46,13 @@ pub struct ClusterState {
     pub has_autoscaler: bool,
     /// The queues and jobs of Kueue, Volcano or KAI, if the files have both.
     pub queued: Option<QueueState>,
+    /// The entries of ResourceQuotas that pods which don't exist yet are charged to.
+    #[serde(default)]
+    pub quotas: Vec<Quota>,
+    /// The pods that aren't running although they were given a node, including failed ones. Each has its `namespace/name`,
+    /// that of its controller, and its [problem](Diagnosis::startup_problem).
+    #[serde(default)]
+    pub stuck_pods: Vec<(String, String, Arc<str>)>,
 }
 
 /// A node.
@@ -94,6 +102,15 @@ pub struct PodState {
     /// `namespace/name` of the manifest that it was created from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub manifest: Option<String>,
+    /// `namespace/name` of its Job, Deployment or other controller.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub controller: Option<String>,
+    /// Whether the API server has yet to create it.
+    #[serde(default)]
+    pub is_uncreated: bool,
+    /// What keeps it from starting.
+    #[serde(default)]
+    pub diagnosis: Diagnosis,
 }
 
 impl ClusterState {
@@ -116,6 +133,11 @@ impl ClusterState {
         indexes.sort_by_key(|&pod| listed[pod].created.unwrap_or(SimTime::MAX));
         let pods: Vec<&ListedPod> = indexes.iter().map(|&pod| &listed[pod]).collect();
         let mut state = ClusterState { budgets, ..ClusterState::default() };
+        let stuck = |pod: &ListedPod| {
+            let problem = pod.diagnosis.startup_problem.clone().filter(|_| !pod.is_terminating)?;
+            Some((pod.label(), controller(pod).unwrap_or_default(), problem))
+        };
+        state.stuck_pods = listed.iter().filter_map(stuck).collect();
         state.find_schedulers(&pods, inventory, configuration)?;
 
         let (mut node_keys, pod_keys) = selected_keys(&pods, &state.budgets);
@@ -196,6 +218,9 @@ impl ClusterState {
                 is_scaling_up: inventory.scaling_up.contains(&(pod.namespace.clone(), pod.name.clone())),
                 caveats,
                 manifest: pod.membership.manifest.clone(),
+                controller: controller(pod),
+                is_uncreated: pod.is_uncreated(),
+                diagnosis: pod.diagnosis.clone(),
             });
         }
         state.unlisted_nodes = unlisted.into_iter().collect();
@@ -239,6 +264,12 @@ impl ClusterState {
         self.other_schedulers = others.into_iter().collect();
         Ok(())
     }
+}
+
+fn controller(pod: &ListedPod) -> Option<String> {
+    Some(pod.controller_name())
+        .filter(|name| !name.is_empty())
+        .map(|name| format!("{}/{name}", pod.namespace))
 }
 
 /// Names the `schedulerName` of a queue's pending pod, unless it is the simulated scheduler or one of its profiles.

@@ -15,7 +15,7 @@ pub use switchyard_forecast::{
     Start, Step, TeamCost, shift,
 };
 use switchyard_model::{SimDuration, SimTime};
-pub use switchyard_workload::kubernetes::dump_command;
+pub use switchyard_workload::kubernetes::{DUMP_COMMAND, dump_command};
 pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 use crate::queues::QueuesView;

@@ -26,20 +26,26 @@ pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
     // Of the tasks of an array, this is the first to start.
     let row = answer.rows.iter().find(|row| Some(row.job) == answer.job);
     let name = live.label(row.map_or(found, |row| row.job));
-    Ok(if args.json { as_json(&live, &name, &answer, row) } else { as_text(&live, name, &answer, row) })
+    let state = if row.is_some() || live.is_starting(found) { "pending" } else { "running" };
+    Ok(if args.json {
+        as_json(&live, (&name, state), &answer, row)
+    } else {
+        as_text(&live, (name, state), &answer, row)
+    })
 }
 
-const fn state(pending: Option<&Row>) -> &'static str {
-    if pending.is_some() { "pending" } else { "running" }
-}
-
-fn as_text(live: &LiveCluster, name: String, answer: &Answer, pending: Option<&Row>) -> String {
+fn as_text(
+    live: &LiveCluster,
+    (name, state): (String, &str),
+    answer: &Answer,
+    pending: Option<&Row>,
+) -> String {
     let by_limits = LIMIT_BASED_START.to_lowercase();
     let mut rows = vec![
         ("job", name),
         ("at", live.clock.long(live.initial.at)),
         ("policy", live.policy_name().to_owned()),
-        ("state", state(pending).to_owned()),
+        ("state", state.to_owned()),
     ];
     if let Some(Row { asks, why, start, calibrated, .. }) = pending {
         let condition = start.latest.at().map(|_| format!(" {NO_NEW_JOBS}")).unwrap_or_default();
@@ -64,11 +70,16 @@ fn as_text(live: &LiveCluster, name: String, answer: &Answer, pending: Option<&R
 }
 
 /// A pending job also has the keys that it has in the JSON of `now`.
-fn as_json(live: &LiveCluster, name: &str, answer: &Answer, pending: Option<&Row>) -> String {
+fn as_json(
+    live: &LiveCluster,
+    (name, state): (&str, &str),
+    answer: &Answer,
+    pending: Option<&Row>,
+) -> String {
     let mut page = pending.map_or_else(|| json!({ "id": name }), |row| now_json::job(live, row));
     page["at"] = json!(live.clock.iso(live.initial.at));
     page["policy"] = json!(live.policy_name());
-    page["state"] = json!(state(pending));
+    page["state"] = json!(state);
     page["sentence"] = json!(answer.headline);
     page["calibration"] = now_json::calibration(answer);
     show::json(&page)

@@ -103,7 +103,7 @@ pub(crate) fn in_kueue(object: Value) -> Value {
 }
 
 /// A Workload of 8 GPUs and priority 10 that is running, and its pod.
-fn admitted() -> [Value; 2] {
+pub(crate) fn admitted() -> [Value; 2] {
     let time = "2026-03-10T10:00:00Z";
     let condition = |kind| json!({"type": kind, "status": "True", "lastTransitionTime": time});
     let assignment = json!({"name": "main", "count": 1, "flavors": {"nvidia.com/gpu": "gpu"}});

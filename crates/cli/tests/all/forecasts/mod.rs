@@ -11,4 +11,5 @@ mod operators;
 mod pod_templates;
 mod queues;
 mod simulated;
+mod stuck_pods;
 mod views;

@@ -55,9 +55,9 @@ fn resources_per_node_are_merged_into_those_of_the_runtime() {
 fn mpi_workers_only_get_resources_per_node_if_the_launcher_is_a_node() {
     let jobs = [replicated("launcher", true, 0), replicated("node", false, 0)];
     let job = in_kueue(train_job(json!({"trainer": {"resourcesPerNode": {"limits": gpus(8)}}})));
-    for (is_node, words) in [(false, "To admit 8 GPUs"), (true, "To admit 24 GPUs")] {
+    for (is_node, words) in [(false, AT_ONCE), (true, "To admit 24 GPUs")] {
         let runtime = runtime(&jobs, json!({"mlPolicy": {"mpi": {"runLauncherAsNode": is_node}}}));
-        assert_says(&kueue(4, "main"), &[job.clone(), runtime], &[words]);
+        assert_says(&kueue(8, "main"), &[job.clone(), runtime], &[words]);
     }
 }
 

@@ -106,5 +106,5 @@ fn a_mistyped_queue_label_is_named() {
 fn the_assumptions_say_when_resource_quotas_are_checked() {
     let said = switchyard(&["now", &file(&kueue(8, "main"), &[in_kueue(job(1, &template(8)))])]).out;
     let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(said.contains("ResourceQuotas are only checked for jobs in a queue"), "{said}");
+    assert!(said.contains("ResourceQuotas are only checked if they are in the files"), "{said}");
 }

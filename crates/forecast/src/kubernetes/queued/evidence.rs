@@ -158,7 +158,14 @@ impl<'a> QueuedCluster<'a> {
 
         let edited = self.edited_queues();
         for (id, queued) in all().filter_map(|id| Some((id, self.job(id)?))) {
-            queued.caveats.iter().for_each(|caveat| found.add_caveat("job", caveat, id));
+            for caveat in &queued.caveats {
+                // The model's own reason comes first, and the obstacle may be gone by the time that is.
+                if caveat.is_obstacle() && !at_once.starts.contains_key(&id) {
+                    found.add(UnknownKind::Unmodeled, caveat.what.clone(), "", [id]);
+                } else {
+                    found.add_caveat("job", caveat, id);
+                }
+            }
             if queued.blocked.is_some() || queued.job.stalled.is_some() {
                 continue;
             }

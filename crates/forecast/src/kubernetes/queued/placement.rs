@@ -42,6 +42,16 @@ impl QueuedCluster<'_> {
         }
     }
 
+    /// Why no node would take one of a job's pods. The scheduler's own steps name taints and selectors, and know a flavor's.
+    pub(super) fn misfit(self, queued: &QueuedJob) -> Option<String> {
+        let mut misfits =
+            queued.pods.iter().filter_map(|&pod| self.pods.state.pods[pod].diagnosis.misfit.as_deref());
+        let is_new = |misfit: &&str| {
+            ["the taint", "nodeSelector", "node affinity"].iter().all(|word| !misfit.contains(word))
+        };
+        misfits.find(is_new).map(str::to_owned)
+    }
+
     /// Names the host ports that a job's pods compete for, with each other or with running pods.
     pub(super) fn contested_ports(self, queued: &QueuedJob) -> Option<String> {
         let state = &self.pods.state;

@@ -6,7 +6,7 @@ use switchyard_format::{NAMED, listed};
 use switchyard_model::{JobId, JobSpec, SimTime};
 use switchyard_queues::kai::Portion;
 use switchyard_queues::{StepKind, Verdict};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_workload::kubernetes::{Caveat, QueuedJob};
 
 use super::QueuedCluster;
 use super::evidence::{GUESSED, is_about_volume, reported_obstacle};
@@ -136,6 +136,9 @@ impl QueuedCluster<'_> {
         let is_stuck = is_stuck(queued);
         let mut sentences = match self.verdict(id) {
             _ if self.awaits_volume(findings, id) => vec![format!("Job {name} is waiting for a volume.")],
+            _ if findings.is_unexplained(id) && queued.caveats.iter().any(Caveat::is_obstacle) => {
+                vec![format!("Job {name} has no reliable start time.")]
+            }
             _ if findings.is_unexplained(id) => vec![format!("Job {name} is pending for an unknown reason.")],
             _ if is_stuck => vec![format!("Job {name} can't start."), self.obstacle(queued)],
             StepKind::Start if self.starts_in_part(id) => vec![
@@ -151,7 +154,12 @@ impl QueuedCluster<'_> {
             StepKind::NoQuota => vec![format!("Job {name} is waiting for quota."), self.obstacle(queued)],
             StepKind::NoRoom => {
                 let lead = format!("Job {name} is waiting for room on the nodes.");
-                [lead, self.obstacle(queued)].into_iter().chain(self.contested_ports(queued)).collect()
+                let misfit = self.misfit(queued).filter(|_| range.about == Start::Never);
+                [lead, self.obstacle(queued)]
+                    .into_iter()
+                    .chain(misfit)
+                    .chain(self.contested_ports(queued))
+                    .collect()
             }
             _ => vec![format!("Job {name} is pending."), self.obstacle(queued)],
         };
@@ -207,6 +215,9 @@ impl QueuedCluster<'_> {
     /// An elastic job that runs with fewer pods than it has, or a job whose end is unknown.
     fn of_running_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Option<String> {
         let job = &queued.job;
+        if let Some(headline) = self.live.evidence.stuck_pods.headline(self.live, job.id) {
+            return Some(headline);
+        }
         let running = job.pods.iter().filter(|pod| pod.is_running()).count();
         let mut text = if queued.lacks_deadline {
             let since = self.live.time(self.live.started(job.id)?);

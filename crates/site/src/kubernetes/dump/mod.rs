@@ -12,11 +12,12 @@ use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, Selector};
 use switchyard_model::SimTime;
 
-use super::configuration::find_configuration;
+use super::configuration::{find_configuration, has_profile};
+use super::diagnosis;
 use super::groups::{Group, Groups};
 use super::inventory::Inventory;
 use super::object::{Object, last_condition};
-use super::{ClusterState, KubernetesError, ListedNode, ListedPod};
+use super::{Assembly, ClusterState, KubernetesError, ListedNode, ListedPod};
 use crate::parse::shown;
 
 pub use history::{History, PastJob, PastPod, PastQueues};
@@ -78,6 +79,8 @@ pub(crate) struct State {
     pub(crate) repeated_manifests: Vec<String>,
     /// The dumped jobs that are left out because their pods can't be determined.
     pub(crate) unreadable_jobs: Vec<String>,
+    /// Whether new pods were given tolerations for the resources that they request.
+    pub(crate) has_implied_tolerations: bool,
 }
 
 impl Dump {
@@ -195,21 +198,30 @@ impl Dump {
             }
             budgets.extend(file.budgets.into_iter().map(|(_, budget)| budget));
         }
-        let simulated = if nodes.is_empty() { None } else { self.groups.submit(&mut pods)? };
+        let simulated = if nodes.is_empty() {
+            self.groups.add_uncreated_pods(&mut pods, None);
+            None
+        } else {
+            self.groups.submit(&mut pods)?
+        };
         pod_sources.resize(pods.len(), groups_source.clone());
-        let assembly = self.groups.assemble(simulated, &mut pods)?;
+        let mut assembly = self.groups.assemble(simulated, &mut pods)?;
+        let configuration = self.configuration.as_ref();
+        let is_profile = |name: &str| configuration.is_some_and(|(_, document)| has_profile(document, name));
+        // Kueue checks a flavor's own taints before the pods exist.
+        let has_implied_tolerations = !assembly.as_ref().is_some_and(Assembly::checks_taints_itself)
+            && diagnosis::add_implied_tolerations(&nodes, &mut pods);
+        diagnosis::find_blockers(&mut pods, &self.inventory, &is_profile);
+        let quotas = diagnosis::apply_quotas(&mut pods, &self.groups, assembly.as_ref());
+        assembly.iter_mut().for_each(|assembly| assembly.apply_blockers(&pods));
         self.inventory.resolve(pods.iter_mut().filter(|pod| !pod.is_superseded));
         self.inventory.complete(&mut nodes, pods.iter());
-        let configuration = self.configuration.as_ref();
+        diagnosis::find_misfits(&nodes, &mut pods);
+        let cluster =
+            ClusterState::of(&nodes, &pods, assembly.as_ref(), budgets, &self.inventory, configuration)?;
         Ok(State {
-            cluster: ClusterState::of(
-                &nodes,
-                &pods,
-                assembly.as_ref(),
-                budgets,
-                &self.inventory,
-                configuration,
-            )?,
+            cluster: ClusterState { quotas, ..cluster },
+            has_implied_tolerations,
             nodes,
             node_sources: node_sources.into_values().collect(),
             pods,

@@ -3,8 +3,9 @@
 use serde_json::Value;
 
 use super::workloads::holds;
-use super::{Builder, Group};
+use super::{Builder, Group, owner_name};
 use crate::kubernetes::Caveat;
+use crate::kubernetes::events::quotation;
 use crate::kubernetes::object::condition;
 use crate::kubernetes::repair::{fault, flavors_of, is_from_cluster, is_placeholder};
 use crate::kubernetes::spec::selector;
@@ -22,13 +23,6 @@ const REFUSALS: [(&str, &str); 3] = [
     ("validation failed", "Change its containers' resources.requests or resources.limits."),
     ("namespace doesn't match", "Label its namespace, or change the ClusterQueue's spec.namespaceSelector."),
 ];
-
-/// A message from the cluster, safe to print and without its final period.
-pub(super) fn quotation(message: &str) -> String {
-    let mut short: String = message.chars().filter(|letter| !letter.is_control()).take(300).collect();
-    short.push_str(if message.chars().count() > 300 { "…" } else { "" });
-    format!("\"{}\"", short.trim_end_matches('.'))
-}
 
 /// Why a LocalQueue or ClusterQueue admits nothing, if that is so.
 fn why_inactive(queue: &Value) -> Option<String> {
@@ -80,6 +74,7 @@ impl Builder<'_> {
             {
                 group.caveats.push(Caveat::unmodeled("a queue that is being drained (HoldAndDrain)"));
             }
+            self.check_resumed(workload, group);
             return await_checks(workload, group);
         }
         let mut flavors = flavors_of(queue).filter_map(|name| self.find("ResourceFlavor", "", name));
@@ -98,6 +93,20 @@ impl Builder<'_> {
             let flavors = shown(&plain(flavors));
             let scope = if flavors.is_empty() { flavors } else { format!(" (for the flavor {flavors})") };
             group.admission_checks.push(shown(name.as_str().unwrap_or_default()) + &scope);
+        }
+    }
+
+    /// Kueue resumes a Job as soon as it has admitted its Workload, so one that is still suspended is stuck.
+    fn check_resumed(&self, workload: &Value, group: &mut Group) {
+        let job = self.source.batch_jobs.get(&(group.key.0.clone(), owner_name(workload)));
+        if job.is_some_and(|job| at(job, "spec.suspend") == true && is_from_cluster(job))
+            && holds(workload, "Admitted").is_some()
+            && holds(workload, "Evicted").is_none()
+            && group.pods.iter().all(|&pod| self.pods[pod].is_from_template)
+        {
+            let sentence = "Kueue has admitted its Workload, but the Job still has spec.suspend set to true, so it has no \
+                pods. Check Kueue's log, and whether another controller or a webhook keeps the Job suspended.";
+            group.job.stalled = Some(sentence.into());
         }
     }
 

@@ -59,7 +59,7 @@ impl Membership {
 
 impl ListedPod {
     /// Whether it hasn't been applied.
-    pub(super) const fn is_manifest(&self) -> bool {
+    pub(in crate::kubernetes) const fn is_manifest(&self) -> bool {
         self.created.is_none() && self.node.is_empty() && self.ended.is_none()
     }
 

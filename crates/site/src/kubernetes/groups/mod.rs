@@ -27,6 +27,7 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Job, Kind, QueueError, Queues};
 
 use super::queue_objects::{QueueObjects, SCHEDULERS, scheduler_of};
+use super::quotas::QuotaRule;
 use super::spec::namespace;
 use super::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
@@ -34,6 +35,7 @@ use crate::parse::{shown, stamp};
 
 pub(super) use history::JobName;
 pub use known::{KNOWN_SETTINGS, KnownSettings};
+pub(super) use manifests::NOT_CREATED;
 pub use manifests::SUSPENDED;
 use manifests::{Manifests, too_many_pods};
 pub(super) use membership::Membership;
@@ -52,14 +54,15 @@ pub const fn dump_command(kind: Kind) -> &'static str {
     match kind {
         Kind::Kueue => {
             "kubectl get nodes,pods,jobs,workloads,clusterqueues,localqueues,resourceflavors,cohorts,topologies,\
-             workloadpriorityclasses,priorityclasses -A -o json"
+             workloadpriorityclasses,priorityclasses,pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
         }
         Kind::Kai => {
-            "kubectl get nodes,pods,priorityclasses,queues.scheduling.run.ai,podgroups.scheduling.run.ai -A -o json"
+            "kubectl get nodes,pods,priorityclasses,queues.scheduling.run.ai,podgroups.scheduling.run.ai,\
+             pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
         }
         _ => {
             "kubectl get nodes,pods,priorityclasses,queues.scheduling.volcano.sh,podgroups.scheduling.volcano.sh,\
-             jobs.batch.volcano.sh -A -o json"
+             jobs.batch.volcano.sh,pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
         }
     }
 }
@@ -165,8 +168,10 @@ impl Groups {
                 self.events.add(object);
                 return Ok(false);
             }
-            (Some("RuntimeClass"), _) => return Ok(self.namespaces.add(object)),
-            // These only matter to the jobs of queues.
+            (Some("RuntimeClass" | "LimitRange" | "ResourceQuota"), _) => {
+                return Ok(self.namespaces.add(object));
+            }
+            // A Namespace only matters to the jobs of queues.
             _ if self.namespaces.add(object) => return Ok(!self.queues.is_empty()),
             _ => return self.queues.add(object),
         }
@@ -261,6 +266,11 @@ impl Groups {
     /// The queues and configuration of one scheduler.
     pub(crate) fn queues(&self, kind: Kind) -> Queues {
         self.queues.queues(kind)
+    }
+
+    /// The entries of a namespace's ResourceQuotas.
+    pub(super) fn quota_rules(&self, in_namespace: &str) -> impl Iterator<Item = &QuotaRule> {
+        self.namespaces.quota_rules(in_namespace)
     }
 
     /// Whether there are queues or jobs, which are of no use without nodes.

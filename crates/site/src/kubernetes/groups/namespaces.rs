@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use switchyard_kube::{NODE_NAME, Requirement, quantity};
-use switchyard_model::NamedResources;
 
 use super::manifests::template_pod;
+use crate::kubernetes::quotas::{QuotaRule, amount};
 use crate::kubernetes::spec::{equal_to, namespace, toleration};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, plain, text};
@@ -19,14 +19,8 @@ pub(super) struct Namespaces {
     labels: BTreeMap<String, Value>,
     /// By namespace, and then by name.
     limit_ranges: BTreeMap<String, BTreeMap<String, Value>>,
-    quotas: BTreeMap<String, BTreeMap<String, Value>>,
+    quotas: BTreeMap<String, BTreeMap<String, Vec<QuotaRule>>>,
     runtime_classes: BTreeMap<String, Value>,
-}
-
-/// A quantity in the unit of [`NamedResources`], where CPUs are in millicores.
-pub(super) fn amount(resource: &str, value: &Value) -> Option<u64> {
-    let number = value.as_f64().or_else(|| quantity(value.as_str()?))?;
-    Some((number * if resource == "cpu" { 1000.0 } else { 1.0 }).round() as u64)
 }
 
 fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
@@ -37,13 +31,17 @@ impl Namespaces {
     /// Takes note of an object, and returns whether it was of one of these kinds.
     pub(super) fn add(&mut self, object: &Value) -> bool {
         let name = || text(object, "metadata.name");
-        let kept = || json!({"spec": object["spec"], "used": at(object, "status.used")});
         match object["kind"].as_str() {
             Some("Namespace") => self.labels.insert(name(), at(object, "metadata.labels").clone()),
-            Some("LimitRange") => {
-                self.limit_ranges.entry(namespace(object)).or_default().insert(name(), kept())
+            Some("LimitRange") => self
+                .limit_ranges
+                .entry(namespace(object))
+                .or_default()
+                .insert(name(), json!({"spec": object["spec"]})),
+            Some("ResourceQuota") => {
+                self.quotas.entry(namespace(object)).or_default().insert(name(), QuotaRule::read_all(object));
+                return true;
             }
-            Some("ResourceQuota") => self.quotas.entry(namespace(object)).or_default().insert(name(), kept()),
             Some("RuntimeClass") => self.runtime_classes.insert(name(), object.clone()),
             _ => return false,
         };
@@ -136,6 +134,9 @@ impl Namespaces {
                     ));
                 }
             }
+            if let Some(sentence) = invalid_extended_resource(container) {
+                return Some(sentence);
+            }
             let mut limits = self.limits(in_namespace, "Container");
             let subject = format!("Its container {name}");
             if let Some(sentence) =
@@ -147,42 +148,40 @@ impl Namespaces {
         self.limits(in_namespace, "Pod").find_map(|limit| outside(limit, "Its pod", list(spec, "containers")))
     }
 
-    /// Compares the requests of pods that don't exist yet with the namespace's ResourceQuotas.
-    ///
-    /// # Errors
-    /// If they exceed a whole quota.
-    pub(super) fn check_quotas(
-        &self,
-        in_namespace: &str,
-        requests: &NamedResources,
-    ) -> Result<Option<Caveat>, String> {
-        let mut caveat = None;
-        for (name, quota) in self.quotas.get(in_namespace).into_iter().flatten() {
-            let is_scoped =
-                !list(quota, "spec.scopes").is_empty() || at(quota, "spec.scopeSelector").is_object();
-            for (key, hard) in entries(at(quota, "spec.hard")) {
-                // A limit is at least as large as its request.
-                let resource =
-                    ["requests.", "limits.", "count/"].iter().find_map(|prefix| key.strip_prefix(prefix));
-                let resource = resource.unwrap_or(key);
-                let (wanted, Some(most)) = (requests.get(resource), amount(resource, hard)) else { continue };
-                let (name, key) = (shown(name), shown(key));
-                if wanted > most && !is_scoped {
-                    return Err(format!(
-                        "Its pods can't all be created, because they exceed the spec.hard of ResourceQuota {name} \
-                         ({key}: {}). Raise that, or request less.",
-                        shown(&plain(hard))
-                    ));
-                }
-                let used = amount(resource, &quota["used"][&key]).unwrap_or(0);
-                if wanted > most.saturating_sub(used) {
-                    caveat =
-                        Some(Caveat::unmodeled(&format!("more {key} than is left in ResourceQuota {name}")));
-                }
-            }
-        }
-        Ok(caveat)
+    pub(super) fn quota_rules(&self, in_namespace: &str) -> impl Iterator<Item = &QuotaRule> + use<'_> {
+        self.quotas.get(in_namespace).into_iter().flat_map(BTreeMap::values).flatten()
     }
+
+    /// Gives a pod from a manifest the defaults that the API server would add, or the reason for which it is rejected.
+    pub(super) fn admit(&self, pod: &mut ListedPod, object: &Value) -> Result<(), KubernetesError> {
+        let (created, _) = self.create_pod(object, object)?;
+        (pod.spec.requests, pod.spec.scored_requests) = (created.spec.requests, created.spec.scored_requests);
+        (pod.named, pod.quota_traits, pod.rejection) =
+            (created.named, created.quota_traits, created.rejection);
+        Ok(())
+    }
+}
+
+/// Extended resources come in whole units, and can't be overcommitted.
+fn invalid_extended_resource(container: &Value) -> Option<String> {
+    let name = shown(&text(container, "name"));
+    entries(at(container, "resources.limits")).filter(|(resource, _)| resource.contains('/')).find_map(
+        |(resource, limit)| {
+            let request = amount(resource, &at(container, "resources.requests")[resource]);
+            let problem = if quantity(&plain(limit))?.fract() > 0.0 {
+                "it must be a whole number"
+            } else if request.is_some() && request != amount(resource, limit) {
+                "its request must be the same"
+            } else {
+                return None;
+            };
+            Some(format!(
+                "Its container {name} has a limit of {} for {}, and {problem}.",
+                shown(&plain(limit)),
+                shown(resource)
+            ))
+        },
+    )
 }
 
 /// A container's own limit stands in for its request before any default does.

@@ -4,11 +4,9 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use switchyard_model::NamedResources;
 use switchyard_queues::Kind;
 
-use super::pod_sets::requests_of;
-use super::{Builder, Group, in_field, owner_name};
+use super::{Assembly, Builder, Group, in_field, owner_name};
 use crate::kubernetes::object::KUEUE_PREFIX;
 use crate::kubernetes::repair::{fault, has_hierarchy, is_from_cluster, is_placeholder};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
@@ -17,6 +15,35 @@ use crate::parse::shown;
 
 /// The object's job, if it has one.
 type Built = Result<Option<Group>, KubernetesError>;
+
+impl Assembly {
+    /// Whether Kueue compares a job's tolerations with a flavor's or a topology's taints.
+    pub(in crate::kubernetes) fn checks_taints_itself(&self) -> bool {
+        let checks =
+            |one: &Value| !list(one, "spec.nodeTaints").is_empty() || one["spec"]["topologyName"].is_string();
+        self.queues.objects.iter().any(checks)
+    }
+
+    /// Stops the jobs that have too few pods without a blocker.
+    pub(in crate::kubernetes) fn apply_blockers(&mut self, pods: &[ListedPod]) {
+        for group in
+            self.groups.iter_mut().filter(|group| group.blocked.is_none() && group.job.stalled.is_none())
+        {
+            let blockers = || group.pods.iter().filter_map(|&pod| pods[pod].diagnosis.blocker.clone());
+            let is_short = group.pods.len() - blockers().count() < group.job.min_pods as usize;
+            let Some(reason) = blockers().next().filter(|_| is_short && !group.is_running(pods)) else {
+                continue;
+            };
+            if group.job.admission.is_some() {
+                group.job.stalled = Some(reason);
+            } else if group.pods.iter().all(|&pod| pods[pod].node.is_empty()) {
+                group.blocked = Some(reason.to_string());
+            } else {
+                group.caveats.push(Caveat::obstacle(reason.to_string(), None));
+            }
+        }
+    }
+}
 
 impl Builder<'_> {
     /// Whether the scheduler itself removes a scheduling gate when a pod's turn comes.
@@ -162,16 +189,25 @@ impl Builder<'_> {
 
     /// Only pods that don't exist yet can be rejected.
     fn why_pods_are_rejected(&self, group: &mut Group) -> Option<String> {
-        let (mut requests, needed) = (NamedResources::new(), group.job.min_pods as usize);
-        for &index in group.pods.iter().take(needed).filter(|&&pod| self.pods[pod].is_from_template) {
-            if let Some(reason) = &self.pods[index].rejection {
-                return Some(reason.clone());
-            }
-            requests.add_all(&requests_of(&self.pods[index]));
-            requests.add("pods", 1);
+        let needed = group.pods.iter().take(group.job.min_pods as usize).map(|&pod| &self.pods[pod]);
+        let pods: Vec<&ListedPod> = needed.filter(|pod| pod.is_uncreated()).collect();
+        if let Some(reason) = pods.iter().find_map(|pod| pod.rejection.clone()) {
+            return Some(reason);
         }
-        let checked = self.source.namespaces.check_quotas(&group.key.0, &requests);
-        checked.map(|caveat| group.caveats.extend(caveat)).err()
+        for rule in self.source.quota_rules(&group.key.0) {
+            let wanted = pods.iter().map(|pod| rule.charge(pod)).fold(0, u64::saturating_add);
+            if wanted > rule.hard {
+                return Some(rule.excess(wanted));
+            }
+            if let Some(reason) = pods.iter().find_map(|pod| rule.rejection(pod)) {
+                return Some(reason);
+            }
+            let used = rule.used.unwrap_or(0);
+            if wanted > rule.hard.saturating_sub(used) {
+                group.caveats.push(Caveat::obstacle(rule.shortage(wanted, used), None));
+            }
+        }
+        None
     }
 
     /// KAI counts MIG devices toward a queue's GPU quota, but the model only finds room for them.

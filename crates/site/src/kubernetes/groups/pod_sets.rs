@@ -7,8 +7,8 @@ use switchyard_kube::HOST_PORT_PREFIX;
 use switchyard_model::NamedResources;
 use switchyard_queues::kueue::{JobOptions, PodSet};
 
-use super::namespaces::amount;
 use super::{Builder, Key};
+use crate::kubernetes::quotas::amount;
 use crate::kubernetes::{KubernetesError, ListedPod};
 use crate::parse::json::{at, list, text};
 

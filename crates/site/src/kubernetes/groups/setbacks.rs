@@ -7,12 +7,11 @@ use serde_json::Value;
 use switchyard_model::SimTime;
 use switchyard_queues::Kind;
 
-use super::admission::quotation;
 use super::workloads::holds;
 use super::{Group, Key, owner_name};
 use crate::kubernetes::ListedPod;
+use crate::kubernetes::events::{Event, quotation};
 use crate::kubernetes::object::label;
-use crate::kubernetes::spec::namespace;
 use crate::parse::json::{at, list, text};
 use crate::parse::{shown, stamp};
 
@@ -38,21 +37,28 @@ pub(super) struct Events {
 }
 
 impl Events {
-    /// Reads both `v1` and `events.k8s.io/v1`.
-    pub(super) fn add(&mut self, event: &Value) {
-        let subject = event.get("involvedObject").unwrap_or(&event["regarding"]);
-        let events = match event["reason"].as_str() {
-            Some("Evict") if subject["kind"] == "PodGroup" => &mut self.evictions,
-            Some("FailedCreate") => &mut self.failed_creations,
+    pub(super) fn add(&mut self, object: &Value) {
+        let Event { kind, mut subject, reason, message, time, .. } = Event::read(object);
+        let events = match &*reason {
+            "Evict" if kind == "PodGroup" => &mut self.evictions,
+            "FailedCreate" => &mut self.failed_creations,
             _ => return,
         };
-        let times = ["lastTimestamp", "eventTime", "series.lastObservedTime", "metadata.creationTimestamp"];
-        let Some(time) = times.iter().filter_map(|path| stamp(&text(event, path))).max() else { return };
-        let in_namespace = subject["namespace"].as_str().map_or_else(|| namespace(event), str::to_owned);
-        let latest = events.entry((in_namespace, text(subject, "name"))).or_default();
-        if latest.0 <= time {
-            *latest = (time, text(event, if event["note"].is_string() { "note" } else { "message" }));
+        let Some(time) = time else { return };
+        // A Deployment's ReplicaSet has a hash after the Deployment's name.
+        if let Some(dash) = subject.1.rfind('-').filter(|_| kind == "ReplicaSet") {
+            subject.1.truncate(dash);
         }
+        let latest = events.entry(subject).or_default();
+        if latest.0 <= time {
+            *latest = (time, message);
+        }
+    }
+
+    /// The message of a controller's latest `FailedCreate` event, unless that is from before `since`.
+    pub(super) fn failed_creation(&self, controller: &Key, since: Option<SimTime>) -> Option<&str> {
+        let (time, message) = self.failed_creations.get(controller)?;
+        (Some(*time) >= since).then_some(message)
     }
 }
 
@@ -106,8 +112,8 @@ impl Setbacks {
             });
         }
         let owner = group.job.name.split_once('/').map_or("", |(_, name)| name);
-        let failure = events.failed_creations.get(&(group.key.0.clone(), owner.to_owned()));
-        if let Some((_, message)) = failure.filter(|(time, _)| Some(*time) >= group.started.or(group.created))
+        let controller = (group.key.0.clone(), owner.to_owned());
+        if let Some(message) = events.failed_creation(&controller, group.started.or(group.created))
             && group.blocked.is_none()
             && !group.is_running(pods)
             && group.pods.iter().any(|&pod| pods[pod].is_from_template)

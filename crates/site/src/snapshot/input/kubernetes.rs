@@ -9,7 +9,9 @@ use switchyard_kube::Amounts;
 use switchyard_model::SimTime;
 
 use super::{Input, Kind};
-use crate::kubernetes::{Dump, Group, KubernetesError, ListedNode, ListedPod, Source, State, gpu_model};
+use crate::kubernetes::{
+    DUMP_COMMAND, Dump, Group, KubernetesError, ListedNode, ListedPod, Source, State, gpu_model,
+};
 use crate::parse::json::text;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::exact::Exact;
@@ -57,9 +59,8 @@ impl Objects {
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
-        assumptions.say(
-            "Autoscaling is not modeled, and ResourceQuotas are only checked for jobs in a queue whose pods don't exist yet",
-        );
+        assumptions
+            .say("Autoscaling is not modeled, and ResourceQuotas are only checked if they are in the files");
         let State {
             cluster,
             nodes,
@@ -71,8 +72,14 @@ impl Objects {
             has_unused_queues,
             repeated_manifests,
             unreadable_jobs,
+            has_implied_tolerations,
         } = self.dump.state().map_err(|error| SnapshotError(error.to_string()))?;
         input.pods = Some(cluster);
+        if has_implied_tolerations {
+            assumptions.say(
+                "New pods tolerate the taints that are named after the resources that they request, as on GKE, EKS and AKS",
+            );
+        }
         if has_unused_queues {
             assumptions.say("Queues are only simulated if the files have both the queues and their jobs");
         }
@@ -81,6 +88,11 @@ impl Objects {
         }
         for name in &unreadable_jobs {
             assumptions.about("A job is left out if the files don't say what its pods request", name);
+        }
+        if nodes.is_empty() && pods.is_empty() {
+            return Err(SnapshotError(format!(
+                "the files have no nodes or pods; add the output of `{DUMP_COMMAND}`"
+            )));
         }
         let mut namespaces = pods.iter().map(|pod| &pod.namespace);
         if namespaces.next().is_some_and(|first| namespaces.all(|other| other == first)) {
@@ -148,6 +160,7 @@ impl Objects {
             } else if pod.node.is_empty() {
                 record.add("JobState", "PENDING");
                 record.add("Reason", &pod.reason);
+                record.add("Blocked", if pod.diagnosis.blocker.is_some() { "1" } else { "0" });
                 let key = format!("{:?}", (&spec.node_selector, &spec.required_nodes, &spec.tolerations));
                 let next = selectors.len();
                 let set = *selectors.entry(key).or_insert(next);

@@ -31,6 +31,10 @@ impl Groups {
         self.read_manifests(pods)?;
         for pod in pods.iter_mut().filter(|pod| pod.is_manifest()) {
             self.namespaces.apply_runtime_class(pod);
+            let is_own = |sample: &&Value| at(sample, "metadata.name") == pod.name.as_str();
+            if let Some(sample) = self.samples.get(&pod.group_key()).filter(is_own) {
+                self.namespaces.admit(pod, sample)?;
+            }
             // Without a queue, the pod gets no Workload whose headline would name these.
             if self.samples.get(&pod.group_key()).is_some_and(|sample| label(sample, KUEUE_QUEUE).is_none()) {
                 let unknown = pod.membership.unknown.iter().filter(|(kind, _)| *kind == Kind::Kueue);
@@ -39,6 +43,7 @@ impl Groups {
         }
         let simulated =
             self.scheduler(pods.iter()).and_then(|(kind, jobs)| (jobs == Jobs::Listed).then_some(kind));
+        self.add_uncreated_pods(pods, simulated);
         pods.append(&mut self.apply_manifests(simulated)?);
         if let Some(class) = self.default_class() {
             let lacks_class = |pod: &&mut ListedPod| pod.priority_class.is_none() && pod.spec.priority == 0;
@@ -106,7 +111,7 @@ impl Groups {
     }
 
     /// The names of the jobs that have pods, a Workload or a PodGroup.
-    fn owners(&self, pods: &[ListedPod], includes_ended: bool) -> BTreeSet<Key> {
+    pub(super) fn owners(&self, pods: &[ListedPod], includes_ended: bool) -> BTreeSet<Key> {
         let mut owners = BTreeSet::new();
         for ((_, key), group) in &self.groups {
             if includes_ended
@@ -118,12 +123,9 @@ impl Groups {
         }
         for pod in pods.iter().filter(|pod| !pod.is_manifest() && (includes_ended || pod.ended.is_none())) {
             let job = pod.group.as_deref().and_then(|group| Some(group.split_once('/')?.1));
-            let deployment =
-                pod.owner.1.rsplit_once('-').filter(|_| pod.owner.0 == "ReplicaSet").map(|(name, _)| name);
             owners.extend(
                 job.into_iter()
-                    .chain(deployment)
-                    .chain([&*pod.owner.1])
+                    .chain([pod.controller_name(), &*pod.owner.1])
                     .map(|name| (pod.namespace.clone(), name.to_owned())),
             );
         }

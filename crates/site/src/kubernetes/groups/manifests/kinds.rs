@@ -7,6 +7,7 @@ use super::{
     KAI_QUEUE, Manifest, Manifests, Operator, PodSet, RAY_VOLCANO_QUEUE, annotation, given, merge, metadata,
     only_label, set, trainer,
 };
+use crate::kubernetes::quotas::INHERITS_DEADLINE;
 use crate::kubernetes::{Caveat, KubernetesError};
 use crate::parse::json::{at, list, text};
 
@@ -124,6 +125,9 @@ fn limit(template: &mut Value, deadline: Option<u64>) {
     let own = at(template, "spec.activeDeadlineSeconds").as_u64();
     if let Some(secs) = own.into_iter().chain(deadline).min() {
         set(template, &["spec", "activeDeadlineSeconds"], json!(secs));
+        if own.is_none() {
+            set(template, &["spec", INHERITS_DEADLINE], json!(true));
+        }
     }
 }
 

@@ -9,6 +9,7 @@ mod kueue;
 mod misplaced;
 mod pod_group;
 mod trainer;
+mod uncreated;
 
 use std::collections::BTreeMap;
 
@@ -24,6 +25,7 @@ use crate::parse::json::{at, list, text};
 pub use controllers::SUSPENDED;
 pub(super) use kueue::workload;
 pub(super) use pod_group::of_pod;
+pub(in crate::kubernetes) use uncreated::NOT_CREATED;
 
 const KUEUE_QUEUE: &str = "kueue.x-k8s.io/queue-name";
 const KAI_QUEUE: &str = "kai.scheduler/queue";
@@ -141,6 +143,8 @@ pub(super) struct Manifests {
     repeated: Vec<String>,
     /// The dumped jobs that are left out because their pods can't be determined.
     unreadable: Vec<String>,
+    /// The dumped Jobs, Deployments and StatefulSets whose status counts fewer pods than they should have.
+    short_of_pods: BTreeMap<Key, Value>,
 }
 
 impl Groups {
@@ -172,6 +176,12 @@ impl Manifests {
     /// Keeps a job that may not have pods yet, or a runtime, and returns whether it did.
     pub(super) fn add(&mut self, object: &Value) -> bool {
         let key = (namespace(object), text(object, "metadata.name"));
+        let counts = uncreated::pod_counts(object);
+        if counts.is_some_and(|(wanted, reported)| reported < wanted) {
+            self.short_of_pods.insert(key.clone(), object.clone());
+        } else if counts.is_some() {
+            self.short_of_pods.remove(&key);
+        }
         match object["kind"].as_str() {
             Some("TrainingRuntime") => _ = self.runtimes.insert(key, object.clone()),
             Some("ClusterTrainingRuntime") => {
@@ -194,7 +204,7 @@ impl Manifests {
                     None => self.objects.push(object.clone()),
                 }
             }
-            _ => return false,
+            _ => return counts.is_some(),
         }
         true
     }

@@ -1,0 +1,146 @@
+//! Puts what keeps a pod from starting into the headline.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::JobId;
+use switchyard_scheduler::Reason;
+use switchyard_workload::kubernetes::Caveat;
+
+use super::evidence::describe_command;
+use super::{Pods, is_named};
+use crate::answer::Findings;
+use crate::forecaster::Queued;
+use crate::range::AT_ONCE;
+use crate::words::{counted, span};
+use crate::{LiveCluster, Start};
+
+/// The pods that were given a node, but aren't running.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct StuckPods {
+    /// Each has its name, that of its controller, and the words that follow its name.
+    all: Vec<(String, String, Arc<str>)>,
+    /// For each job with such a pod, the index of one in `all`, and whether that has never started.
+    jobs: BTreeMap<JobId, (usize, bool)>,
+}
+
+impl StuckPods {
+    pub(super) fn of(live: &LiveCluster, pods: &Pods) -> StuckPods {
+        let all = pods.state.stuck_pods.clone();
+        let indexes: BTreeMap<&str, usize> =
+            all.iter().enumerate().map(|(index, one)| (&*one.0, index)).collect();
+        // Without nodes, the state has no bound pods, but the snapshot has their jobs.
+        let by_name =
+            live.reported.iter().filter_map(|one| Some((one.job, (*indexes.get(&*one.id)?, false))));
+        let mut jobs: BTreeMap<JobId, (usize, bool)> = by_name.collect();
+        for (pod, own) in pods.all() {
+            let queued = pod.job.and_then(|index| Some(pods.state.queued.as_ref()?.jobs[index].job.id));
+            if let Some((job, &index)) = queued.or(own).zip(indexes.get(&*pod.label)) {
+                jobs.insert(job, (index, pod.diagnosis.is_starting));
+            }
+        }
+        jobs.retain(|job, _| live.started(*job).is_some());
+        StuckPods { all, jobs }
+    }
+
+    pub(super) fn contains(&self, job: JobId) -> bool {
+        self.jobs.contains_key(&job)
+    }
+
+    pub(crate) fn is_starting(&self, job: JobId) -> bool {
+        self.jobs.get(&job).is_some_and(|(_, is_starting)| *is_starting)
+    }
+
+    pub(crate) fn count_starting(&self) -> usize {
+        self.jobs.values().filter(|(_, is_starting)| *is_starting).count()
+    }
+
+    /// The headline for a job that holds its nodes, but has a pod that isn't running.
+    pub(crate) fn headline(&self, live: &LiveCluster, job: JobId) -> Option<String> {
+        let &(index, is_starting) = self.jobs.get(&job)?;
+        let ((pod, _, problem), name) = (&self.all[index], live.label(job));
+        let subject =
+            if *pod == name { format!("Job {name}") } else { format!("The pod {pod} of job {name}") };
+        let waited = live.started(job).map(|since| live.initial.at.since(since));
+        let waited = waited.filter(|waited| is_starting && *waited >= AT_ONCE);
+        let waited =
+            waited.map(|waited| format!(" It has had its node for {}.", span(waited))).unwrap_or_default();
+        Some(format!("{subject} {problem}{waited} Run `{}` for details.", describe_command(pod)))
+    }
+
+    /// What happened to the pod, or a pod of the controller, that has this name.
+    pub(crate) fn about(&self, name: &str) -> Option<String> {
+        let (pod, _, problem) =
+            self.all.iter().find(|(pod, controller, _)| is_named(pod, name) || is_named(controller, name))?;
+        Some(format!("pod {pod} {}", problem.trim_end_matches('.')))
+    }
+}
+
+/// What keeps a pending pod outside all queues from starting, if it isn't just waiting for room.
+fn cause(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
+    let job = queued.spec.id;
+    let pod = findings.live.pods.as_ref()?.pending_pod(job)?;
+    let diagnosis = &pod.diagnosis;
+    if let Some(blocker) = &diagnosis.blocker {
+        return Some(blocker.to_string());
+    }
+    let is_never = findings.range(job).about == Start::Never && pod.gates.is_empty();
+    let of_model = match &queued.reason {
+        Some(Reason::PodsPending { message, .. }) if !findings.is_unexplained(job) => message.as_ref(),
+        _ => None,
+    };
+    let misfit = diagnosis.misfit.as_ref().filter(|_| is_never);
+    let sentences: Vec<&str> = misfit.into_iter().chain(&diagnosis.quota_wait).map(|text| &**text).collect();
+    match &sentences[..] {
+        [] => of_model.filter(|_| is_never).map(ToString::to_string),
+        _ => Some(sentences.join(" ")),
+    }
+}
+
+/// The headline for the pod in focus, if the dump shows what holds it back or has no nodes. `unknowns` may be empty.
+pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: &str) -> Option<String> {
+    let (live, queued) = (findings.live, findings.focus?);
+    if live.evidence.is_dump_without_nodes() {
+        return Some(format!("{subject} has no reliable start time. {unknowns}"));
+    }
+    let (job, range) = (queued.spec.id, findings.range(queued.spec.id));
+    let pod = live.pods.as_ref()?.pending_pod(job)?;
+    let is_waiting = range.about.bound() > live.initial.at + AT_ONCE;
+    let idle_nodes = pod.diagnosis.idle_nodes.as_deref().filter(|_| is_waiting).map(str::to_owned);
+    let Some(cause) = cause(findings, queued).or(idle_nodes) else {
+        // The ends of other pods say nothing about such an obstacle.
+        return pod
+            .caveats
+            .iter()
+            .any(Caveat::is_obstacle)
+            .then(|| format!("{subject} has no reliable start time. {unknowns}"));
+    };
+    let start = range.sentence(live);
+    Some(if pod.diagnosis.blocker.is_some() || unknowns.is_empty() {
+        format!("{subject} {start}. {cause}")
+    } else if findings.is_unexplained(job) {
+        format!("{subject} has no reliable start time. {cause} {unknowns}")
+    } else {
+        format!("{subject} {start}, but this is uncertain. {cause} {unknowns}")
+    })
+}
+
+/// Sentences for the headline of the whole queue: one pending pod that is held back, and one that is stuck on its node.
+pub(super) fn of_queue(findings: &Findings<'_>) -> Vec<String> {
+    let live = findings.live;
+    let held_back = findings.queue.iter().find_map(|one| {
+        let cause = cause(findings, one)?;
+        let is_never = findings.range(one.spec.id).about == Start::Never;
+        Some(format!(
+            "Job {} {}. {cause}",
+            live.label(one.spec.id),
+            if is_never { "can't start" } else { "has to wait" }
+        ))
+    });
+    let stuck = &live.evidence.stuck_pods;
+    let first = stuck.jobs.keys().next().and_then(|job| stuck.headline(live, *job));
+    let others = (stuck.jobs.len() > 1)
+        .then(|| format!("In all, {} have pods that aren't running.", counted(stuck.jobs.len(), "job")));
+    [held_back, first, others].into_iter().flatten().collect()
+}

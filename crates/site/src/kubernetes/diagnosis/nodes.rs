@@ -1,0 +1,293 @@
+//! Why no node would take a pod, even after all jobs have ended.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_kube::{
+    CLAIM_PREFIX, Effect, HOST_PORT_PREFIX, NODE_NAME, Node, Operator, Requirement, Selector,
+};
+use switchyard_model::NamedResources;
+
+use crate::kubernetes::quotas::shown_amount;
+use crate::kubernetes::resources::is_accelerator;
+use crate::kubernetes::{ListedNode, ListedPod};
+use crate::parse::{first_of, shown};
+
+/// How many problems, nodes or values are named.
+const NAMED: usize = 3;
+const AFFINITY: &str = "Its node affinity";
+
+/// What rules out a node for a pod.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Problem {
+    NotReady,
+    Cordoned,
+    /// The taint, and whether it is named after a resource that the pod requests.
+    Taint(String, bool),
+    /// What requires a label, the requirement, and the label's key.
+    Label(String, String, Arc<str>),
+    /// A resource and the pod's request.
+    TooSmall(String, u64),
+    /// A resource that services leave too little of.
+    Held(String),
+}
+
+/// A node with what its services, which never end, hold.
+struct Candidate<'a> {
+    listed: &'a ListedNode,
+    allocatable: NamedResources,
+    services: Vec<(String, NamedResources)>,
+    /// What no pod holds right now.
+    free: NamedResources,
+}
+
+/// Gives each pending pod that no node would take the reasons for that.
+pub(in crate::kubernetes) fn find_misfits(nodes: &BTreeMap<Arc<str>, ListedNode>, pods: &mut [ListedPod]) {
+    let candidate = |listed| Candidate {
+        listed,
+        allocatable: allocatable(listed),
+        services: Vec::new(),
+        free: allocatable(listed),
+    };
+    let mut candidates: BTreeMap<&str, Candidate<'_>> =
+        nodes.iter().map(|(name, listed)| (&**name, candidate(listed))).collect();
+    for pod in pods.iter().filter(|pod| pod.is_live()) {
+        let Some(node) = candidates.get_mut(&*pod.node) else { continue };
+        let held = requests(pod);
+        node.free.remove_all(&held);
+        if pod.is_service && pod.deadline_secs.is_none() && !pod.is_terminating {
+            node.services.push((shown(&pod.label()), held));
+        }
+    }
+    let candidates: Vec<Candidate<'_>> = candidates.into_values().collect();
+    let broken_plugin =
+        pods.iter().filter(|pod| pod.is_live() && pod.name.contains("device-plugin")).find_map(|pod| {
+            Some(format!(" The pod {} {}", shown(&pod.label()), pod.diagnosis.startup_problem.as_ref()?))
+        });
+    let mut known: BTreeMap<String, [Option<Arc<str>>; 2]> = BTreeMap::new();
+    for pod in pods.iter_mut().filter(|pod| pod.is_pending() && !candidates.is_empty()) {
+        let spec = &pod.spec;
+        let rules = (&spec.node_selector, &spec.required_nodes, &spec.tolerations, &pod.volume_affinity);
+        let key = format!("{:?}", (rules, spec.requests, &pod.named, pod.is_uncreated()));
+        let find = || match misfit(pod, &candidates, broken_plugin.as_deref()) {
+            Some(misfit) => [Some(misfit.into()), None],
+            None => [None, idle_nodes(pod, &candidates).map(Arc::from)],
+        };
+        [pod.diagnosis.misfit, pod.diagnosis.idle_nodes] = known.entry(key).or_insert_with(find).clone();
+    }
+}
+
+fn allocatable(listed: &ListedNode) -> NamedResources {
+    let mut all = listed.named.clone();
+    all.add("cpu", listed.node.allocatable.cpu_milli);
+    all.add("memory", listed.node.allocatable.memory_bytes);
+    all.add("pods", listed.node.max_pods.into());
+    all
+}
+
+fn requests(pod: &ListedPod) -> NamedResources {
+    let mut all = pod.named.clone();
+    all.add("cpu", pod.spec.requests.cpu_milli);
+    all.add("memory", pod.spec.requests.memory_bytes);
+    all.add("pods", 1);
+    all
+}
+
+fn misfit(pod: &ListedPod, all: &[Candidate<'_>], broken_plugin: Option<&str>) -> Option<String> {
+    let (mut nodes, mut sentences): (Vec<&Candidate<'_>>, _) = (all.iter().collect(), Vec::new());
+    for (resource, _) in pod.named.iter() {
+        if all.iter().all(|node| node.allocatable.get(resource) == 0) {
+            return Some(not_offered(resource, all, broken_plugin));
+        }
+    }
+    // The nodes without its accelerator aren't worth explaining.
+    if let Some((resource, _)) = pod.named.iter().find(|(name, _)| is_accelerator(name)) {
+        nodes.retain(|node| node.allocatable.get(resource) > 0);
+        if nodes.len() < all.len() {
+            let verb = if nodes.len() == 1 { "has" } else { "have" };
+            sentences.push(format!("Only {} {verb} {}.", names(&nodes), resource_name(resource)));
+        }
+    }
+    // Each problem has its nodes, and the fewest problems that any of them has.
+    let mut problems: BTreeMap<Problem, (usize, Vec<&Candidate<'_>>)> = BTreeMap::new();
+    let wanted = requests(pod);
+    for node in nodes {
+        let own = problems_of(pod, &wanted, node);
+        if own.is_empty() {
+            return None;
+        }
+        for problem in &own {
+            let (fewest, nodes) = problems.entry(problem.clone()).or_insert((usize::MAX, Vec::new()));
+            *fewest = own.len().min(*fewest);
+            nodes.push(node);
+        }
+    }
+    let mut problems: Vec<_> = problems.into_iter().collect();
+    problems.sort_by_key(|(_, (fewest, _))| *fewest);
+    sentences.extend(problems.iter().take(NAMED).map(|(problem, (_, nodes))| problem.sentence(pod, nodes)));
+    Some(sentences.join(" "))
+}
+
+/// Names the first thing that keeps a pod off nodes with free accelerators, unless the pod asked for other nodes itself.
+fn idle_nodes(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {
+    pod.named.iter().find(|(name, _)| is_accelerator(name))?;
+    let wanted = requests(pod);
+    let is_selected = |node: &&Candidate<'_>| {
+        mismatch("", std::slice::from_ref(&pod.spec.node_selector), &node.listed.node).is_none()
+    };
+    let mut problems =
+        all.iter().filter(|node| node.free.covers(&wanted)).filter(is_selected).filter_map(|node| {
+            let own = problems_of(pod, &wanted, node);
+            let is_own_choice =
+                |problem: &Problem| matches!(problem, Problem::Label(subject, ..) if subject == AFFINITY);
+            Some((own.first().filter(|_| !own.iter().any(is_own_choice))?.clone(), node))
+        });
+    let (first, node) = problems.next()?;
+    let others = problems.filter(|(problem, _)| *problem == first).map(|(_, node)| node);
+    let nodes: Vec<&Candidate<'_>> = std::iter::once(node).chain(others).collect();
+    Some(format!("There is room on nodes that it can't use. {}", first.sentence(pod, &nodes)))
+}
+
+fn not_offered(resource: &str, nodes: &[Candidate<'_>], broken_plugin: Option<&str>) -> String {
+    let lead = format!("No node offers {}.", resource_name(resource));
+    let unhealthy: Vec<&Candidate<'_>> =
+        nodes.iter().filter(|node| node.listed.exhausted.iter().any(|name| name == resource)).collect();
+    let offered = nodes.iter().flat_map(|node| node.allocatable.iter()).map(|(name, _)| name);
+    let others: BTreeSet<String> =
+        offered.filter(|name| is_accelerator(name)).map(|name| resource_name(name)).collect();
+    let others: Vec<String> = others.into_iter().collect();
+    let hint = if resource.starts_with(CLAIM_PREFIX) {
+        " Check the claim's deviceClassName and the driver's ResourceSlices.".to_owned()
+    } else if !resource.contains('/') {
+        String::new()
+    } else if !others.is_empty() && (is_accelerator(resource) || resource.to_lowercase().contains("gpu")) {
+        format!(" The nodes have {} instead, so check the resource's name.", first_of(&others, 2 * NAMED))
+    } else if unhealthy.is_empty() {
+        " Its device plugin may be missing or broken.".to_owned()
+    } else {
+        format!(
+            " It is listed with 0 allocatable on {}, so its device plugin is down or the devices are unhealthy.",
+            names(&unhealthy)
+        )
+    };
+    format!("{lead}{hint}{}", broken_plugin.unwrap_or_default())
+}
+
+fn problems_of(pod: &ListedPod, wanted: &NamedResources, candidate: &Candidate<'_>) -> Vec<Problem> {
+    let (ListedNode { node, is_ready, is_cordoned, .. }, spec) = (candidate.listed, &pod.spec);
+    let mut found = Vec::new();
+    found.extend((!is_ready).then_some(Problem::NotReady));
+    found.extend(is_cordoned.then_some(Problem::Cordoned));
+    for taint in
+        node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule && !spec.tolerates(taint))
+    {
+        let value = if taint.value.is_empty() { String::new() } else { format!("={}", shown(&taint.value)) };
+        let name = format!("{}{value}:{:?}", shown(&taint.key), taint.effect);
+        found.push(Problem::Taint(name, wanted.get(&taint.key) > 0));
+    }
+    found.extend(mismatch("Its nodeSelector", std::slice::from_ref(&spec.node_selector), node));
+    let of_volume = pod.volume_affinity.iter().find_map(|(claim, terms)| {
+        mismatch(&format!("The volume of its PersistentVolumeClaim {}", shown(claim)), terms, node)
+    });
+    // The node affinity includes that of the volumes.
+    found.extend(of_volume.or_else(|| mismatch(AFFINITY, &spec.required_nodes, node)));
+    for (resource, amount) in wanted.iter() {
+        let held = candidate.services.iter().map(|(_, own)| own.get(resource)).fold(0, u64::saturating_add);
+        match candidate.allocatable.get(resource) {
+            most if amount > most => found.push(Problem::TooSmall(resource.to_string(), amount)),
+            most if amount > most.saturating_sub(held) => found.push(Problem::Held(resource.to_string())),
+            _ => {}
+        }
+    }
+    found
+}
+
+fn label<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
+    if key == NODE_NAME { Some(&node.name) } else { node.labels.get(key) }
+}
+
+/// `None` if there are no terms, or the node matches one of them.
+fn mismatch(subject: &str, terms: &[Selector], node: &Node) -> Option<Problem> {
+    let failed = terms.iter().map(|term| term.0.iter().find(|rule| !rule.holds(label(node, &rule.key))));
+    let failed: Vec<&Requirement> = failed.collect::<Option<_>>()?;
+    let rules: Vec<String> = failed.iter().take(NAMED).map(|rule| requirement(rule)).collect();
+    Some(Problem::Label(subject.to_owned(), rules.join(" or "), Arc::clone(&failed.first()?.key)))
+}
+
+/// A requirement in the syntax of `kubectl --selector`.
+fn requirement(rule: &Requirement) -> String {
+    let (key, values) = (shown(&rule.key), shown(&rule.values.join(",")));
+    match rule.operator {
+        Operator::In if rule.values.len() == 1 => format!("{key}={values}"),
+        Operator::In => format!("{key} in ({values})"),
+        Operator::NotIn => format!("{key} notin ({values})"),
+        Operator::Exists => format!("the label {key}"),
+        Operator::DoesNotExist => format!("!{key}"),
+        Operator::Gt => format!("{key}>{values}"),
+        Operator::Lt => format!("{key}<{values}"),
+    }
+}
+
+fn resource_name(resource: &str) -> String {
+    let port = resource.strip_prefix(HOST_PORT_PREFIX).and_then(|port| port.split_once('-'));
+    match (resource.strip_prefix(CLAIM_PREFIX), port) {
+        (Some(class), _) => format!("{} devices", shown(class)),
+        (_, Some((protocol, number))) => format!("hostPort {number}/{}", protocol.to_ascii_uppercase()),
+        _ => shown(resource),
+    }
+}
+
+/// `node a`, or `nodes a, b, c and 2 more`.
+fn names(nodes: &[&Candidate<'_>]) -> String {
+    let names: Vec<String> = nodes.iter().map(|node| shown(&node.listed.node.name)).collect();
+    match &names[..] {
+        [only] => format!("node {only}"),
+        [others @ .., last] if others.len() < NAMED => format!("nodes {} and {last}", others.join(", ")),
+        _ => format!("nodes {}", first_of(&names, NAMED)),
+    }
+}
+
+impl Problem {
+    fn sentence(&self, pod: &ListedPod, nodes: &[&Candidate<'_>]) -> String {
+        let names = names(nodes);
+        let (is, has) = if nodes.len() == 1 { ("is", "has") } else { ("are", "have") };
+        match self {
+            Problem::NotReady => format!("N{} {is} NotReady.", &names[1..]),
+            Problem::Cordoned => format!("N{} {is} cordoned.", &names[1..]),
+            Problem::Taint(taint, is_for_resource) => {
+                let mut text = format!("It doesn't tolerate the taint {taint} on {names}.");
+                if *is_for_resource && pod.is_uncreated() {
+                    text += " Clusters with the ExtendedResourceToleration admission controller, such as GKE, add that \
+                             toleration when they create the pod.";
+                }
+                text
+            }
+            Problem::Label(subject, rule, key) => {
+                let values: BTreeSet<String> =
+                    nodes.iter().filter_map(|node| label(&node.listed.node, key)).map(shown).collect();
+                let found = match &values.into_iter().collect::<Vec<_>>()[..] {
+                    _ if **key == *NODE_NAME => "another name".to_owned(),
+                    [] => "no such label".to_owned(),
+                    values => first_of(values, NAMED),
+                };
+                format!("{subject} requires {rule}, but {names} {has} {found}.")
+            }
+            Problem::TooSmall(resource, wanted) => {
+                let most = nodes.iter().map(|node| node.allocatable.get(resource)).max().unwrap_or(0);
+                let [wanted, most] = [*wanted, most].map(|amount| shown_amount(resource, amount));
+                format!(
+                    "It requests {wanted} {}, but {names} {has} at most {most} allocatable.",
+                    resource_name(resource)
+                )
+            }
+            Problem::Held(resource) => {
+                let services = nodes.iter().flat_map(|node| &node.services);
+                let largest = services.max_by_key(|(_, own)| own.get(resource)).map_or("", |(name, _)| name);
+                format!(
+                    "Pods that run indefinitely, such as {largest}, hold the {} that it needs on {names}.",
+                    resource_name(resource)
+                )
+            }
+        }
+    }
+}
