@@ -12,7 +12,9 @@ use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_warnings};
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
 use super::words::{pending_reason, request};
-use super::{Change, LiveCluster, Question, Range, Unknown, UnknownKind, evidence, sentences, starved};
+use super::{
+    Change, LiveCluster, Question, Range, Unknown, UnknownKind, effect, evidence, sentences, starved,
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
@@ -257,10 +259,7 @@ impl<'a> Findings<'a> {
             cautions: sentences::cautions(self, reached, approximate_after),
             rows: self.found.iter().take(self.question.rows).map(row).collect(),
             found: self.found.len(),
-            what_ifs: what_ifs
-                .iter()
-                .map(|(changes, runs)| sentences::what_if(self, changes, runs))
-                .collect(),
+            what_ifs: what_ifs.iter().map(|(changes, runs)| effect::what_if(self, changes, runs)).collect(),
             starved: starved::lines(self),
             remedies: Vec::new(),
             draws: self.runs.len().saturating_sub(1),

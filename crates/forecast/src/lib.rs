@@ -10,6 +10,7 @@ mod budget;
 mod change;
 
 mod cluster;
+mod effect;
 mod evidence;
 mod forecaster;
 mod kubernetes;

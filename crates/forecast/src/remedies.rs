@@ -6,12 +6,12 @@ use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
 use super::budget::Budget;
+use super::effect::{Effect, paired};
 use super::forecaster::Queued;
 use super::play::Played;
 use super::range::mean;
 use super::read::KUBERNETES;
 use super::runtimes::UNLIMITED;
-use super::sentences::{Effect, paired};
 use super::{Change, ChangeKind, Line, Start};
 
 /// A smaller gain in seconds is none.
