@@ -44,7 +44,10 @@ fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
     let released = comparison.figures.iter().map(|compared| (&*compared.quantity.name, compared));
     let added = comparison.additional.iter().map(|compared| {
-        (compared.quantity.metric().map_or(&*compared.quantity.name, ReleasedKey::distinct_label), compared)
+        (
+            compared.quantity.metric().map(ReleasedKey::distinct_label).unwrap_or(&compared.quantity.name),
+            compared,
+        )
     });
     // A released row that doesn't show its usual metric is repeated under that metric's own name.
     let renamed = comparison.figures.iter().filter_map(|compared| {
