@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SimDuration, SimTime};
 
 use super::admitted::{Holder, Seat, VictimOrder};
 use super::claim::{Assignment, Claim, FlavorId};
@@ -16,6 +16,9 @@ use crate::decision::Log;
 use crate::tree::QueueId;
 use crate::words::count;
 use crate::{Action, Admission, Cause, Job, Pod, PodKey, StepKind};
+
+/// About how long the controller of an evicted job takes to report that it has no active pods. Terminating pods don't count.
+const SUSPENSION_DELAY: SimDuration = SimDuration::from_secs(1);
 
 impl Kueue {
     /// Puts a job without quota in its queue, once its backoff is over.
@@ -99,8 +102,11 @@ impl Kueue {
         });
         self.admissions = self.admissions.max(job.kueue.admission_number);
         if let Some(entry) = cluster.jobs.get_mut(&id) {
-            entry.job.admission = Some(admission);
+            let had_quota = entry.job.admission.replace(admission).is_some();
             self.start(entry, flavors, seats, now);
+            if !had_quota && self.timers.releases.get(id).is_some() {
+                self.start_draining(entry, now);
+            }
         }
     }
 
@@ -173,6 +179,9 @@ impl Kueue {
         }
         holder.book(&mut self.ledger, &mut self.topologies, 1);
         self.admitted.insert(holder);
+        if is_evicted {
+            self.schedule_release(job, now);
+        }
         self.status_changed(*queue, now);
     }
 
@@ -227,7 +236,7 @@ impl Kueue {
         log.decide(id, Action::Evict(self.evict(id, cluster, now), Cause::Timeout));
     }
 
-    /// The job keeps its quota until the pods that this returns are gone.
+    /// Returns the pods that are now terminating.
     fn evict(&mut self, id: JobId, cluster: &mut Cluster, now: SimTime) -> Vec<PodKey> {
         let Some(mut holder) = self.admitted.remove(id) else { return Vec::new() };
         holder.order.is_staying = false;
@@ -241,7 +250,33 @@ impl Kueue {
             self.timers.deadlines.set(id, SimTime::MAX);
         }
         self.admitted.insert(holder);
+        cluster.jobs.get(&id).into_iter().for_each(|entry| self.schedule_release(&entry.job, now));
         keys
+    }
+
+    fn schedule_release(&mut self, evicted: &Job, now: SimTime) {
+        if !evicted.kueue.holds_quota_while_terminating {
+            self.timers.releases.set(evicted.id, now + SUSPENSION_DELAY);
+        }
+    }
+
+    /// Frees the quota of an evicted job. Its pods keep their nodes until they are gone.
+    pub(super) fn start_draining(&mut self, entry: &mut JobEntry, now: SimTime) {
+        let Some(holder) = self.admitted.remove(entry.job.id) else { return };
+        self.release_quota(&holder, now);
+        entry.job.admission = None;
+        self.draining.insert(holder.id);
+    }
+
+    /// Returns a draining job to its queue once its last pod is gone.
+    pub(super) fn draining_pod_changed(&mut self, key: PodKey, entry: &JobEntry, now: SimTime) {
+        if entry.job.pods[key.index as usize].bound.is_none() {
+            self.remove_pod(key, now);
+        }
+        if are_pods_gone(&entry.job) {
+            self.draining.remove(&key.job);
+            self.enqueue(entry, now);
+        }
     }
 
     /// Reacts to a pod of an admitted job that has ended, started terminating or been replaced.
@@ -256,7 +291,7 @@ impl Kueue {
             holder.book(&mut self.ledger, &mut self.topologies, 1);
             self.wake_soon(holder.queue, now);
         }
-        if holder.is_evicted() && job.pods.iter().all(|pod| pod.bound.is_none() && !pod.is_terminating) {
+        if holder.is_evicted() && are_pods_gone(job) {
             self.release(&holder, now);
             entry.job.admission = None;
             self.enqueue(entry, now);
@@ -268,15 +303,24 @@ impl Kueue {
         }
     }
 
-    /// Returns the quota of a job that has been taken out of `admitted`.
+    /// Frees the quota and the nodes of a job that has been taken out of `admitted`.
     pub(super) fn release(&mut self, holder: &Holder, now: SimTime) {
-        holder.book(&mut self.ledger, &mut self.topologies, -1);
         for seat in &holder.seats {
             self.remove_pod(PodKey { job: holder.id, index: seat.index }, now);
         }
+        self.release_quota(holder, now);
+    }
+
+    fn release_quota(&mut self, holder: &Holder, now: SimTime) {
+        holder.book(&mut self.ledger, &mut self.topologies, -1);
         self.timers.deadlines.remove(holder.id);
+        self.timers.releases.remove(holder.id);
         self.wake_soon(holder.queue, now);
     }
+}
+
+fn are_pods_gone(job: &Job) -> bool {
+    job.pods.iter().all(|pod| pod.bound.is_none() && !pod.is_terminating)
 }
 
 /// The pods that an existing admission covers. Bound pods always count, on the node where they are.

@@ -1,6 +1,6 @@
 //! Kueue's state, and how it reacts to events and to the passing of time.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use switchyard_model::{JobId, SimDuration, SimTime};
@@ -30,6 +30,8 @@ pub(super) struct Kueue {
     pub(super) topologies: Topologies,
     pub(super) pending: Pending,
     pub(super) admitted: Admitted,
+    /// The evicted jobs that have given up their quota, but whose pods are still terminating.
+    pub(super) draining: BTreeSet<JobId>,
     pub(super) placer: Placer,
     pub(super) timers: Timers,
     /// The heads that fit, while `blockAdmission` has stopped the scheduler. Their jobs are still in `pending`.
@@ -47,6 +49,7 @@ impl Kueue {
             topologies: Topologies::default(),
             pending: Pending::new(rules.queues.len()),
             admitted: Admitted::new(rules.queues.len()),
+            draining: BTreeSet::new(),
             placer: Placer::new(),
             timers: Timers::default(),
             blocked: VecDeque::new(),
@@ -179,10 +182,13 @@ impl Engine for Kueue {
                 self.timers.backoffs.remove(entry.job.id);
                 if let Some(holder) = self.admitted.remove(entry.job.id) {
                     self.release(&holder, now);
+                } else if self.draining.remove(&entry.job.id) {
+                    entry.job.keyed_pods().for_each(|(key, _)| self.remove_pod(key, now));
                 }
             }
             Event::PodChanged(key) => match cluster.jobs.get_mut(&key.job) {
                 Some(entry) if entry.job.admission.is_some() => self.pod_changed(key, entry, now),
+                Some(entry) if self.draining.contains(&key.job) => self.draining_pod_changed(key, entry, now),
                 // A pending job that loses a pod has another shape.
                 Some(entry) if entry.job.pods[key.index as usize].has_ended && self.withdraw(key.job) => {
                     self.enqueue(entry, now);
@@ -198,6 +204,11 @@ impl Engine for Kueue {
         while let Some(id) = self.timers.backoffs.due(now) {
             self.timers.backoffs.remove(id);
             cluster.jobs.get(&id).into_iter().for_each(|entry| self.enqueue(entry, now));
+            self.has_news = true;
+        }
+        while let Some(id) = self.timers.releases.due(now) {
+            self.timers.releases.remove(id);
+            cluster.jobs.get_mut(&id).into_iter().for_each(|entry| self.start_draining(entry, now));
             self.has_news = true;
         }
         while let Some(id) = self.timers.deadlines.due(now) {
@@ -228,6 +239,7 @@ impl Engine for Kueue {
         wake_ups
             .chain(self.timers.deadlines.next())
             .chain(self.timers.backoffs.next())
+            .chain(self.timers.releases.next())
             .min()
             .map(|at| at.max(now))
     }

@@ -20,6 +20,11 @@ impl Kueue {
         for job in cluster.waiting.iter().filter_map(|id| Some(&cluster.jobs.get(id)?.job)) {
             if let Some(holder) = self.admitted.get(job.id) {
                 self.explain_admitted(job, holder, cluster, now, log);
+            } else if self.draining.contains(&job.id) {
+                note(log, StepKind::Wait, job.id, &|| {
+                    let detail = "It has given up its quota, and its pods are terminating.";
+                    (format!("{} is being evicted.", job.name), detail.to_owned())
+                });
             } else if let Some(mut plan) = self.plan_through_flavors(job.id, cluster) {
                 if let Some(entry) = self.pending.get(job.id).filter(|_| plan.is_viable()) {
                     self.explain_delay(entry, &mut plan, cluster);
@@ -105,8 +110,11 @@ impl Kueue {
         let (name, mut notes) = (&job.name, Notes::new(true));
         let all = count(holder.seats.len(), "pod");
         if holder.is_evicted() {
-            let detail = || "It keeps its quota until all its pods are gone.".to_owned();
-            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is being evicted."), detail()));
+            let detail = match job.kueue.holds_quota_while_terminating {
+                true => "It keeps its quota until all its pods are gone.",
+                false => "It gives up its quota as soon as its pods are terminating.",
+            };
+            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is being evicted."), detail.to_owned()));
         } else if let Some(seat) = holder.unbound(job).next() {
             notes.add(StepKind::Check, job.id, &|| {
                 let detail = match self.timers.deadlines.get(job.id) {
@@ -123,7 +131,12 @@ impl Kueue {
             let text = format!("No node has room for {}.", unbound_pods(job, holder));
             match self.placer.kube.why_not(&self.confined(job, &holder.flavors, seat.index, seat.node)) {
                 Some(message) => notes.add(StepKind::NoRoom, job.id, &|| {
-                    let why = self.why_no_node(job, &holder.flavors, seat.index, cluster);
+                    let terminating = || {
+                        let evicted = job_name(cluster, *self.draining.first()?);
+                        Some(format!("The evicted pods of {evicted} are still terminating."))
+                    };
+                    let why =
+                        self.why_no_node(job, &holder.flavors, seat.index, cluster).or_else(terminating);
                     (text.clone(), why.map_or_else(|| message.clone(), |why| format!("{message} {why}")))
                 }),
                 None => notes.add(StepKind::Wait, job.id, &|| {

@@ -1,8 +1,8 @@
 //! A model of Kueue 0.19, which admits jobs by quota and leaves their pods to kube-scheduler.
 //!
 //! One [`cycle`](QueueScheduler::cycle) runs both until neither can do more. Jobs that didn't fit are parked, and are only
-//! tried again a second after quota is freed, so call it again at [`wake_at`](QueueScheduler::wake_at). An evicted job holds
-//! its quota until every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended. `docs/models/kueue.md` has the rules.
+//! tried again a second after quota is freed, so call it again at [`wake_at`](QueueScheduler::wake_at). An evicted job gives
+//! up its quota after a second, and returns to its queue when every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended. `docs/models/kueue.md` has the rules.
 
 mod admission;
 mod admitted;

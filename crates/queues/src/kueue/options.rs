@@ -9,6 +9,11 @@ use switchyard_model::SimTime;
 use crate::QueueError;
 use crate::manifest::Field;
 
+/// The owners of Workloads that Kueue manages as plain Pods.
+const POD_KINDS: [&str; 4] = ["Pod", "Deployment", "StatefulSet", "LeaderWorkerSet"];
+/// Marks the Workload of a group of plain Pods.
+const GROUP_ANNOTATION: &str = "kueue.x-k8s.io/is-group-workload";
+
 /// How close together a job's pods must be. A level is named by its node label.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -45,6 +50,10 @@ pub struct JobOptions {
     pub requeue_at: Option<SimTime>,
     /// When it timed out, if it hasn't been admitted since. By default, this replaces its creation time in the queue.
     pub timed_out_at: Option<SimTime>,
+    /// After an eviction, it keeps its quota until its pods are gone, as plain Pods do. Other jobs give it up while their
+    /// pods are still terminating.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub holds_quota_while_terminating: bool,
     /// Orders admissions that happened at the same instant.
     pub(super) admission_number: u64,
 }
@@ -64,7 +73,13 @@ impl JobOptions {
         let annotations = Field::of(pod).get("metadata.annotations");
         let annotated =
             read_topology(&|kind| annotations.key(&format!("kueue.x-k8s.io/podset-{kind}-topology")))?;
+        let mut is_of_pods = workload.get("metadata.annotations").key(GROUP_ANNOTATION).is_set();
+        // A Workload that is made up for a manifest has the manifest's kind.
+        for owner in workload.get("metadata.ownerReferences").items()?.iter().chain([&workload]) {
+            is_of_pods |= owner.key("kind").text()?.is_some_and(|kind| POD_KINDS.contains(&kind));
+        }
         Ok(JobOptions {
+            holds_quota_while_terminating: is_of_pods,
             topology: topology.or(annotated),
             is_deactivated: workload.get("spec.active").flag()? == Some(false),
             timeouts: workload.get("status.requeueState.count").number()?.unwrap_or(0.0) as u32,

@@ -57,7 +57,8 @@ impl Plan {
     pub(super) fn note_waiting_for_victims(&mut self, cluster: &Cluster) {
         let id = self.id();
         self.notes.add(StepKind::Wait, id, &|| {
-            let detail = "It will be admitted once the evicted pods are gone, if it still fits.".to_owned();
+            let detail =
+                "It will be admitted once the evicted jobs give up their quota, if it still fits.".to_owned();
             (format!("{} goes next.", job_name(cluster, id)), detail)
         });
     }

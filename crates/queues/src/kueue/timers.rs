@@ -12,6 +12,8 @@ pub(super) struct Timers {
     pub(super) deadlines: JobTimers,
     /// When each job that timed out returns to its queue.
     pub(super) backoffs: JobTimers,
+    /// When each evicted job gives up its quota, unless its pods are gone sooner.
+    pub(super) releases: JobTimers,
     /// When the parked jobs under each root become active.
     pub(super) wake_ups: BTreeMap<QueueId, SimTime>,
 }

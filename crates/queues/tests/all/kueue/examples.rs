@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde_json::json;
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{JobId, SimTime, stream};
-use switchyard_queues::kueue::TopologyRequest;
+use switchyard_queues::kueue::{JobOptions, TopologyRequest};
 use switchyard_queues::{
     Action, Admission, Binding, Cause, Decision, Job, PodKey, QueueScheduler, Queues, Step, Team,
 };
@@ -71,11 +71,36 @@ fn reclaim_is_explained_victim_by_victim() {
             [
                 "Spare: Spare job 3. Now genomics is back within its quota.",
                 "Evict: Preempt job 2. It is next in line, and language is still borrowing.",
-                "Wait: Job 5 goes next. It will be admitted once the evicted pods are gone, if it still fits.",
+                "Wait: Job 5 goes next. It will be admitted once the evicted jobs give up their quota, if it still fits.",
             ],
         ]
     );
     insta::assert_snapshot!(why(&scheduler, 5)[2], @"Evict: Count job 4 as a victim. It is already being evicted.");
+}
+
+#[test]
+fn a_victim_gives_up_its_quota_while_its_pods_terminate() {
+    let (mut scheduler, _) = lent_out(true);
+    cycle(&mut scheduler, 1);
+    assert!(admission(&scheduler, 4).is_none() && admission(&scheduler, 5).is_some());
+    assert!(why(&scheduler, 5)[1].ends_with("The evicted pods of job 2 are still terminating."));
+    for job in [2, 4] {
+        assert!(!scheduler.job(JobId(5)).unwrap().has_enough_pods());
+        scheduler.replace_pod(PodKey { job: JobId(job), index: 0 }, SimTime::from_secs(30));
+        cycle(&mut scheduler, 30);
+    }
+    assert!(scheduler.job(JobId(5)).unwrap().has_enough_pods());
+}
+
+#[test]
+fn plain_pods_keep_their_quota_until_they_are_gone() {
+    let (mut scheduler, _) = lent_out(true);
+    let mut victim = scheduler.job(JobId(4)).unwrap().clone();
+    let workload = json!({"metadata": {"ownerReferences": [{"kind": "Pod"}]}});
+    victim.kueue = JobOptions::read(&workload, &json!(null)).unwrap();
+    scheduler.add_job(victim, SimTime::ZERO).unwrap();
+    cycle(&mut scheduler, 29);
+    assert_eq!([2, 4, 5].map(|job| admission(&scheduler, job).is_some()), [false, true, false]);
 }
 
 #[test]

@@ -70,6 +70,7 @@ fn random_job(id: u64, now: SimTime, random: &mut Stream) -> Job {
     (job.created, job.priority) = (now, random.random_range(0..3));
     job.min_pods = pick(random, &[0, 1, job.min_pods, job.min_pods]);
     let requests = [TopologyRequest::Required("rack".into()), TopologyRequest::Preferred("rack".into())];
+    job.kueue.holds_quota_while_terminating = id.is_multiple_of(3);
     job.kueue.topology = random.random_bool(0.2).then(|| pick(random, &requests));
     job
 }
@@ -123,7 +124,8 @@ fn check_invariants(scheduler: &QueueScheduler, now: SimTime, random: &mut Strea
     for job in scheduler.jobs() {
         for (key, pod) in job.keyed_pods() {
             let Some(binding) = &pod.bound else { continue };
-            assert!(key.index < job.admission.as_ref().unwrap().pods, "only admitted pods are bound");
+            let is_admitted = job.admission.as_ref().is_some_and(|admission| key.index < admission.pods);
+            assert!(is_admitted || pod.is_terminating, "only admitted pods run");
             on_node[binding.node as usize] += pod.spec.requests.gpus;
         }
         if job.pods.iter().any(Pod::is_pending) {

@@ -189,6 +189,8 @@ impl<'a> Player<'a> {
         }
         let workload = json!({"spec": {"podSets": [{"topologyRequest": submit["topology"]}]}});
         job.kueue = kueue::JobOptions::read(&workload, &Value::Null).map_err(|error| error.to_string())?;
+        // The driver of the other methods kept a victim's quota reserved until it ended the victim.
+        job.kueue.holds_quota_while_terminating = self.case["method"] != "jobs";
         if self.case["pod_priority"] == true {
             job.pods.iter_mut().for_each(|pod| pod.spec.update(|spec| spec.priority = job.priority));
         }
