@@ -17,6 +17,7 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
 use switchyard_view::import::{Dialog, ImportDialog};
+use switchyard_workload::demand::Demand;
 
 use super::new_run::{self, Start};
 use super::reading::Reading;
@@ -284,8 +285,11 @@ fn refuse(intake: &mut Intake, why: String, out: &mut Outputs) {
     out.tell(words);
 }
 
+/// A demand file, with its curve or the reason that it can't be read.
+type DroppedDemand = (InputFile, Result<Demand, String>);
+
 /// Once all new files are read: tells of them, and plays a scenario or a lab among them. Returns a demand curve.
-fn announce(intake: &mut Intake, out: &mut Outputs) -> Option<InputFile> {
+fn announce(intake: &mut Intake, out: &mut Outputs) -> Option<DroppedDemand> {
     let (news, play) = intake.import.finish()?;
     if !news.is_empty() {
         out.tell(news);
@@ -293,13 +297,14 @@ fn announce(intake: &mut Intake, out: &mut Outputs) -> Option<InputFile> {
     match play? {
         Play::Lab(file) => drop(out.labs.write(DroppedLab(file))),
         Play::Scenario(source) => intake.request(*source, Purpose::Run(Start::Scenario)),
-        Play::Demand(file) => return Some(file),
+        Play::Demand(file, demand) => return Some((file, demand)),
     }
     None
 }
 
-fn set_demand(simulation: &mut Simulation, file: &InputFile, out: &mut Outputs) {
-    let changed = simulation.source.with_demand(file).and_then(|(source, news)| {
+fn set_demand(simulation: &mut Simulation, (file, demand): &DroppedDemand, out: &mut Outputs) {
+    let source = demand.clone().and_then(|demand| simulation.source.with_demand(&file.name, &demand));
+    let changed = source.and_then(|(source, news)| {
         Ok((new_run::rerun(simulation, source).map_err(|error| error.to_string())?, news))
     });
     match changed {

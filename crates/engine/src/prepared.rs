@@ -7,7 +7,7 @@ use switchyard_forecast::LiveCluster;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_inputs::{Error, Session};
-use switchyard_model::{FleetSpec, Job, SimTime};
+use switchyard_model::{FleetSpec, Job, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
@@ -127,7 +127,9 @@ impl Prepared {
         if let Some(queues) = self.live.as_ref().and_then(|live| live.scene_queues()) {
             scenario = scenario.with_queues(queues);
         }
-        scenario.with_environment(self.environment.clone().unwrap_or_default())
+        let unix_start = self.environment.as_ref().and_then(|environment| environment.unix_start);
+        let first_submit = self.origin + SimDuration::from_secs(unix_start.unwrap_or(0));
+        scenario.with_environment(self.environment.clone().unwrap_or_default()).on_clock_of(first_submit)
     }
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {

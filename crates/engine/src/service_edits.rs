@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_inputs::input_file::InputFile;
 use switchyard_model::Service;
+use switchyard_workload::demand::Demand;
 
 use crate::run_source::RunSource;
 
@@ -21,29 +21,26 @@ impl RunSource {
         Ok(self.with_services(services))
     }
 
-    /// The same run with the demand of a CSV file, and a sentence that says so.
+    /// The same run with the demand from the file `name`, and sentences that describe it.
     ///
     /// # Errors
-    /// When the file is invalid, or the run doesn't have exactly one service.
-    pub fn with_demand(&self, file: &InputFile) -> Result<(RunSource, String), String> {
-        let (name, csv) = (&file.name, file.text().map_err(|error| error.to_string())?);
+    /// When the run doesn't have exactly one service.
+    pub fn with_demand(&self, name: &str, demand: &Demand) -> Result<(RunSource, String), String> {
         let [old] = self.scenario.services() else {
             return Err(format!(
                 "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" under Scenes, and drop the file again."
             ));
         };
         let mut service = old.clone();
-        let mut news = format!("The demand of {} now comes from {name}.", old.name);
-        (service.capacity, service.peak) = (None, None);
-        // Only a file of requests needs to be scaled.
-        if service.read_demand(&csv).is_err() {
-            (service.capacity, service.peak) = (old.capacity, old.peak);
-            if old.capacity.is_none() {
-                let peak = *service.peak.get_or_insert(old.max);
-                news = format!("{news} Its highest row was scaled to {peak} model replicas.");
-            }
-            service.read_demand(&csv).map_err(|problem| format!("{name}, {problem}."))?;
+        if demand.counts_replicas() {
+            (service.capacity, service.peak) = (None, None);
+        } else if old.capacity.is_none() {
+            service.peak.get_or_insert(old.max);
         }
+        let summary = demand.apply_to(&mut service).map_err(|problem| format!("{name}: {problem}."))?;
+        let news = [&[format!("The demand of {} now comes from {name}.", old.name), summary], demand.notes()]
+            .concat()
+            .join(" ");
         Ok((self.with_services(vec![service]), news))
     }
 

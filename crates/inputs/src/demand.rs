@@ -4,11 +4,12 @@ use std::path::Path;
 use std::sync::Arc;
 
 use switchyard_model::{DemandCurve, Service};
+use switchyard_workload::demand::Demand;
 
-use crate::{Error, Session};
+use crate::{Error, Session, open};
 
 /// Reads the demand files of these services, and checks their fields.
-pub fn complete(services: &mut [Service], session: &Session) -> Result<(), Error> {
+pub fn complete(services: &mut [Service], session: &mut Session) -> Result<(), Error> {
     for service in services {
         if let DemandCurve::File(name) = &service.demand {
             let name = Arc::clone(name);
@@ -19,7 +20,11 @@ pub fn complete(services: &mut [Service], session: &Session) -> Result<(), Error
                     service.name
                 )));
             }
-            service.read_demand(&session.text_of(path)?).map_err(|problem| Error::invalid(path, &problem))?;
+            session.check_readers()?;
+            let (file, failed) = (open::name_of(path), |error| Error::in_table(path, error));
+            let demand = Demand::read(&file, &session.table_of(path)?).map_err(failed)?;
+            session.say_all(demand.notes().iter().map(|note| format!("{file}: {note}")));
+            session.say(format!("{file}: {}", demand.apply_to(service).map_err(failed)?));
         }
         service.check().map_err(|error| Error::Usage(error.to_string()))?;
     }

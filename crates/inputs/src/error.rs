@@ -115,6 +115,14 @@ impl Error {
         Error::Invalid { file: crate::open::name_of(path), problem: problem.to_string() }
     }
 
+    /// The demand file or fault trace at `path` can't be read.
+    pub fn in_table(path: &Path, error: switchyard_workload::TableError) -> Error {
+        match error {
+            switchyard_workload::TableError::Read(error) => Error::Trace(error),
+            problem => Error::invalid(path, &problem),
+        }
+    }
+
     /// Blames an error on a setting, as in `.map_err(Error::at(&table::NODES))`.
     pub fn at<E: Into<Error>>(setting: &'static Setting) -> impl Fn(E) -> Error {
         move |source| Error::At { setting, source: Box::new(source.into()) }

@@ -8,7 +8,6 @@ mod decode;
 pub mod demand;
 pub mod downtime;
 mod error;
-pub mod fault_trace;
 pub mod input_file;
 pub mod load;
 pub mod open;

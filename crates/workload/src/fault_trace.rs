@@ -2,59 +2,129 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{FailureCause, Fleet, NodeId, RecordedFault, SimTime};
+use switchyard_model::{FailureCause, Fleet, NodeId, RecordedFault, Service, SimTime};
 
-/// The faults in a CSV file with the columns `node`, `start_day` and `end_day`, and optionally `level` and `class`.
+use crate::TableError;
+use crate::error::shown;
+use crate::sheet::heading::{self, Unit, is_among};
+use crate::sheet::{self, Cells, Dialect, Layout, Role, Sheet, number};
+use crate::source::Source;
+
+const NODE: &str = "node nodeid nodename host hostname";
+const START: &str = "start starttime startdate from down downat failedat";
+const END: &str = "end endtime enddate to until up upat repairedat";
+const DAY: Unit = Unit::Seconds(86_400.0);
+
+fn place(names: &[String], wanted: &str) -> Option<usize> {
+    let places = || (0..names.len()).filter(|&place| is_among(&heading::parse(&names[place]).0, wanted));
+    places().find(|&place| heading::parse(&names[place]).1 == DAY).or_else(|| places().next())
+}
+
+/// The faults in a table with the columns `node`, `start_day` and `end_day`, and optionally `level` and `class`. Also returns
+/// notes about how it was read. `name` is the file name used in messages.
 ///
-/// A node is a number from 0, or the name of a node of `fleet`. The error names the line and the column.
-pub fn read(text: &str, fleet: &Fleet) -> Result<Vec<RecordedFault>, String> {
-    let heading =
-        text.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#')).unwrap_or_default();
-    let delimiter = [b'\t', b';', b'|'].into_iter().find(|c| heading.as_bytes().contains(c)).unwrap_or(b',');
-    let mut reader = csv::ReaderBuilder::new()
-        .delimiter(delimiter)
-        .comment(Some(b'#'))
-        .flexible(true)
-        .trim(csv::Trim::All)
-        .from_reader(text.as_bytes());
-    let names = reader.headers().map_err(|error| error.to_string())?;
-    let names: Vec<String> = names.iter().map(|name| name.to_lowercase().replace([' ', '-'], "_")).collect();
-    let column = |name: &str| names.iter().position(|own| own == name);
-    if let Some(missing) = ["node", "start_day", "end_day"].into_iter().find(|name| column(name).is_none()) {
-        return Err(format!("no column named {missing}; a fault trace needs node, start_day and end_day"));
-    }
+/// A node is a number from 0, or the name of a node of `fleet`. Times count from the first submission, unless they are dates.
+/// Those need [`first_submit`](crate::Workload::first_submit) to be a date too.
+///
+/// # Errors
+/// Names the column that is missing, or the line and the column of an invalid cell.
+pub fn read(
+    name: &str,
+    bytes: &[u8],
+    fleet: &Fleet,
+    first_submit: SimTime,
+) -> Result<(Vec<RecordedFault>, Vec<String>), TableError> {
+    let mut source = Source::open(name, Box::new(bytes))?;
+    let (layout, [node, start, end]) = columns(source.head())?;
+    let is_in_days = |column| heading::parse(layout.name(column)).1 == DAY;
+    let role = |column| match column {
+        _ if column == node => Role::Id,
+        // Days never have thousands separators, so they aren't left to the sheet's guess.
+        _ if is_in_days(column) => Role::Text,
+        _ if column == start => Role::Submit,
+        _ if column == end => Role::End,
+        _ => Role::Text,
+    };
+    let roles: Vec<Role> = (0..layout.names.len()).map(role).collect();
+    let [level, class] = ["level", "class"].map(|wanted| place(&layout.names, wanted));
     let by_name: BTreeMap<&str, NodeId> = fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect();
-    let mut faults = Vec::new();
-    for record in reader.records() {
-        let record = record.map_err(|error| error.to_string())?;
-        if record.iter().all(str::is_empty) {
+    let mut sheet = Sheet::open(&mut source, &layout, &roles, Dialect::Any)?;
+    let (mut faults, mut row, mut has_dates) = (Vec::new(), Cells::default(), false);
+    while sheet.next(&mut row)? {
+        if row.get(0).starts_with('#') {
+            continue;
+        } else if row.len() > roles.len() && roles.len() == 1 + node.max(start).max(end) {
+            // A decimal comma may have split a time. After other columns, the extra cells are only more text.
+            sheet.check(&row)?;
+        }
+        let wrong = |column: usize, expected: &str| {
+            let (name, found) = (shown(layout.name(column)), shown(row.get(column)));
+            format!("line {}: {name} must be {expected}, found \"{found}\"", row.line)
+        };
+        let time = |column: usize| {
+            if is_in_days(column) {
+                let days =
+                    row.get(column).replace(',', ".").parse().ok().or_else(|| number::any(row.get(column)));
+                let at = days.and_then(|days| SimTime::from_secs_f64(days * 86_400.0));
+                return at
+                    .map(|at| (at, false))
+                    .ok_or_else(|| wrong(column, "a number of days since the first submission"));
+            }
+            let has_unit = heading::parse(layout.name(column)).1 != Unit::None;
+            match sheet::moment(row.get(column)) {
+                Some(at) if Service::is_date(at) && Service::is_date(first_submit) => Ok((at, true)),
+                Some(at) if Service::is_date(at) => Err(format!(
+                    "line {}: the faults have dates, but the jobs don't; use the columns start_day and end_day, in days since \
+                     the first submission",
+                    row.line
+                )),
+                Some(at) if has_unit => Ok((at, false)),
+                _ => Err(wrong(
+                    column,
+                    "a date with a time, or have a unit in its name, as in start_day or start (h)",
+                )),
+            }
+        };
+        let id = row.get(node).parse().ok().map(NodeId).or_else(|| by_name.get(row.get(node)).copied());
+        let id = id.ok_or_else(|| {
+            wrong(node, "a node number (starting at 0) or the name of a node in the cluster")
+        })?;
+        let times = [time(start)?, time(end)?];
+        has_dates |= times.iter().any(|(_, is_date)| *is_date);
+        let [from, to] =
+            times.map(|(at, is_date)| if is_date { SimTime::ZERO + at.since(first_submit) } else { at });
+        if to < from || times[0].1 == times[1].1 && times[1].0 < times[0].0 {
+            return Err(wrong(end, &format!("at least {}", shown(layout.name(start)))).into());
+        } else if times[1].1 && to == SimTime::ZERO {
+            sheet.notes.add("ended before the first job was submitted; skipped", row.line, row.get(node));
             continue;
         }
-        let line = record.position().map_or(0, csv::Position::line);
-        let cell = |name: &str| column(name).and_then(|place| record.get(place)).unwrap_or_default();
-        let wrong = |name: &str, expected: &str| {
-            format!("line {line}: {name} must be {expected}, found \"{}\"", cell(name))
-        };
-        let day = |name: &str| {
-            // Spreadsheets in many languages write a decimal comma.
-            let days = cell(name).replace(',', ".").parse::<f64>().ok();
-            days.and_then(|days| SimTime::from_secs_f64(days * 86_400.0))
-                .ok_or_else(|| wrong(name, "a number of days since the first submission"))
-        };
-        let node = cell("node").parse().ok().map(NodeId).or_else(|| by_name.get(cell("node")).copied());
-        let node = node.ok_or_else(|| {
-            wrong("node", "a node number (starting at 0) or the name of a node in the cluster")
-        })?;
-        let (start, end) = (day("start_day")?, day("end_day")?);
-        if end < start {
-            return Err(wrong("end_day", "at least start_day"));
-        }
-        faults.push(RecordedFault::new(node, start, end, cause(cell("level"), cell("class"))));
+        let [level, class] = [level, class].map(|column| column.map_or("", |column| row.get(column)));
+        faults.push(RecordedFault::new(id, from, to, cause(level, class)));
     }
     if faults.is_empty() {
-        return Err("the fault trace has no rows".to_owned());
+        let problem = if has_dates {
+            "all faults ended before the first job was submitted"
+        } else {
+            "the fault trace has no rows"
+        };
+        return Err(problem.to_owned().into());
     }
-    Ok(faults)
+    Ok((faults, sheet.into_notes()))
+}
+
+/// The header, and the columns of the node, the start and the end.
+fn columns(head: &str) -> Result<(Layout, [usize; 3]), String> {
+    let found = |names: &[String]| [NODE, START, END].map(|wanted| place(names, wanted));
+    let with = |count| Layout::find(head, None, &|names| found(names).iter().flatten().count() >= count);
+    let layout = with(3).or_else(|| with(1));
+    let places = layout.as_ref().map(|layout| found(&layout.names)).unwrap_or_default();
+    if let (Some(layout), [Some(node), Some(start), Some(end)]) = (layout, places) {
+        return Ok((layout, [node, start, end]));
+    }
+    let missing = places.iter().zip(["node", "start_day", "end_day"]).find(|(place, _)| place.is_none());
+    let missing = missing.map_or("node", |(_, name)| name);
+    Err(format!("no column named {missing}; a fault trace needs node, start_day and end_day"))
 }
 
 /// The nearest of our causes to the InfiniteHBD trace's level and class.

@@ -51,9 +51,11 @@
 
 mod assumed_cpus;
 mod batsim;
+pub mod demand;
 mod detect;
 pub mod downtime;
 mod error;
+pub mod fault_trace;
 mod fewest_nodes;
 mod fleet;
 mod foreign;
@@ -78,6 +80,7 @@ mod slurm_json;
 mod source;
 mod swf;
 mod table;
+mod table_error;
 mod terms;
 mod text;
 mod transform;
@@ -108,6 +111,7 @@ pub use scale::scale_to;
 pub use switchyard_site::parse::json_problem::{json_message, json_problem};
 pub use switchyard_site::slurm_conf::{self, SlurmConf};
 pub use switchyard_site::{FleetYamlError, SiteProblem, check_site, read_fleet_yaml, snapshot};
+pub use table_error::TableError;
 pub use terms::fit_terms;
 pub use text::text_of;
 pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};

@@ -50,6 +50,11 @@ impl Workload {
         }
     }
 
+    /// When the first job was submitted on the trace's own clock. It is a Unix time if the trace has dates.
+    pub fn first_submit(&self) -> SimTime {
+        self.origin + SimDuration::from_secs(self.unix_start.unwrap_or(0))
+    }
+
     /// The recorded run of the job at `index`.
     pub fn recorded(&self, index: usize) -> Recorded {
         let known = self.history.len() == self.jobs.len();

@@ -37,6 +37,7 @@ mod refusals;
 mod replay;
 mod run;
 mod scripts;
+mod services;
 mod settings;
 mod sites;
 mod slurm;

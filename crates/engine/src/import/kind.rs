@@ -10,10 +10,11 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, MOST_IN_PAGE};
 use switchyard_inputs::site_files::is_site_file;
 use switchyard_inputs::slurm_conf::fleet_of;
+use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Table;
 use switchyard_workload::kubernetes::has_queues;
 use switchyard_workload::snapshot::{Part, part_of};
-use switchyard_workload::{FileKind, kind_of, text_of};
+use switchyard_workload::{FileKind, TableError, kind_of, text_of};
 
 use super::TraceReport;
 use super::queues::has_only_queues;
@@ -38,8 +39,8 @@ pub enum Kind {
     Scenario,
     /// Or an incident, which is played on the same card.
     Lab,
-    /// The demand curve of an inference service.
-    Demand,
+    /// The demand curve of an inference service, or why it can't be read.
+    Demand(Result<Demand, String>),
     /// With the reason.
     Refused(String),
 }
@@ -72,15 +73,6 @@ fn is_hardware(text: &str) -> bool {
     keys.is_ok_and(|keys| keys.contains_key("base") || keys.contains_key("interconnect"))
 }
 
-/// A job trace may have one of these columns too, but it has more besides.
-fn is_demand(text: &str) -> bool {
-    let header = text.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#'));
-    let mut columns =
-        header.unwrap_or_default().split([',', ';', '\t']).map(|name| name.trim().trim_matches('"'));
-    (2..=3).contains(&columns.clone().count())
-        && columns.any(|name| name.eq_ignore_ascii_case("replicas") || name.eq_ignore_ascii_case("requests"))
-}
-
 pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, Error> {
     let text = file.text()?;
     Hardware::from_json(&switchyard_workload::plain_json(&text)).map_err(|error| file.invalid(&error))
@@ -100,8 +92,12 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, Error> 
     if bytes.len() <= MOST_IN_PAGE && (is_lab(bytes) || Incident::is_incident(bytes)) {
         return Ok(Some(Kind::Lab));
     }
-    if bytes.len() <= MOST_IN_PAGE && is_demand(&head) {
-        return Ok(Some(Kind::Demand));
+    if Demand::recognizes(&head) {
+        let demand = Demand::read(name, bytes).map_err(|error| match error {
+            TableError::Invalid(problem) => format!("{name}, {problem}."),
+            error => format!("{error}."),
+        });
+        return Ok(Some(Kind::Demand(demand)));
     }
     if is_hardware(&head) {
         return hardware_of(file).map(|hardware| Some(Kind::Hardware(hardware.title.to_string())));

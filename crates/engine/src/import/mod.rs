@@ -25,6 +25,7 @@ pub use report::{FleetOffer, ReportLine, TraceReport};
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, MOST_BYTES, base_name};
 use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_workload::demand::Demand;
 pub use transfer::Receiver;
 
 use crate::run_source::{BrowserClock, RunSource};
@@ -39,7 +40,7 @@ const CANCELED: &str = "Reading was canceled; open \"Your files\" in the menu to
 #[derive(Debug)]
 pub enum Play {
     Lab(InputFile),
-    Demand(InputFile),
+    Demand(InputFile, Result<Demand, String>),
     Scenario(Box<RunSource>),
 }
 
@@ -326,11 +327,14 @@ impl Import {
     }
 
     fn play(&mut self) -> Option<Play> {
-        let newest =
-            self.fresh().rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Scenario | Kind::Demand)));
+        let newest = self
+            .fresh()
+            .rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Scenario | Kind::Demand(_))));
         match newest {
             Some(Entry { kind: Some(Kind::Lab), file, .. }) => return Some(Play::Lab(file.clone())),
-            Some(Entry { kind: Some(Kind::Demand), file, .. }) => return Some(Play::Demand(file.clone())),
+            Some(Entry { kind: Some(Kind::Demand(demand)), file, .. }) => {
+                return Some(Play::Demand(file.clone(), demand.clone()));
+            }
             None if !self.scenario_waits => return None,
             _ => {}
         }

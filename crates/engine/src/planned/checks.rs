@@ -46,7 +46,7 @@ pub(super) fn services_and_queues(
     given: &Given,
 ) -> Result<(), Refusal> {
     if !cluster.conditions.services.is_empty() {
-        ServicePlan::new(&cluster.conditions.services, fleet, &cluster.site, &[])
+        ServicePlan::for_live_run(&cluster.conditions.services, fleet, &mut cluster.site.clone(), &[])
             .map_err(at(&table::SERVICE))?;
     }
     let queues = &*cluster.conditions.queues;

@@ -7,9 +7,7 @@ use switchyard_format::counted;
 use switchyard_inputs::open::HAS_READERS;
 use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::site_files::{policy_of, site_of};
-use switchyard_inputs::{
-    Error, Session, conf, demand, downtime, fault_trace, load, open, pod_input, queues, refuse,
-};
+use switchyard_inputs::{Error, Session, conf, demand, downtime, load, open, pod_input, queues, refuse};
 use switchyard_kube::Profile;
 use switchyard_model::{Fleet, FleetSpec, Names, Site};
 use switchyard_queues::Queues;
@@ -17,7 +15,7 @@ use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::RunSpec;
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
-use switchyard_workload::{ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus};
+use switchyard_workload::{ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus, fault_trace};
 
 use super::{Inputs, Trace};
 use crate::prepared::with_legacy_environment;
@@ -191,14 +189,17 @@ impl Inputs for Files {
         if spec.failure_rate.is_some() {
             return refuse!("--failure-rate and --fault-trace can't be used together");
         }
-        let faults = fault_trace::read(&session.text_of(path)?, fleet)
-            .map_err(|problem| Error::invalid(path, &problem))?;
+        session.check_readers()?;
+        let name = open::name_of(path);
+        let first_submit = self.trace.as_ref().map(|trace| trace.workload.first_submit()).unwrap_or_default();
+        let (faults, notes) = fault_trace::read(&name, &session.table_of(path)?, fleet, first_submit)
+            .map_err(|error| Error::in_table(path, error))?;
+        session.say_all(notes.iter().map(|note| format!("{name}: {note}")));
         let nodes = fleet.nodes().len();
         let outside = faults.iter().filter(|fault| fault.node.index() >= nodes).count();
         if outside > 0 {
             session.say(format!(
-                "{}: ignoring {} on nodes that don't exist in a cluster of {}. Nodes are numbered from 0.",
-                open::name_of(path),
+                "{name}: ignoring {} on nodes that don't exist in a cluster of {}. Nodes are numbered from 0.",
                 counted(outside, "fault"),
                 counted(nodes, "node")
             ));

@@ -89,6 +89,7 @@ impl ResolvedRun {
             let note = "A replay from an initial state leaves out hardware, failures and services.";
             session.say(note.to_owned());
         }
+        session.say_all(self.service_notes(instance));
         let has_profiles = instance.workload.jobs.iter().any(|job| Profiles::default().of(job).is_some());
         let spec = &self.request.spec;
         if self.cluster.conditions.hardware.is_none() && has_profiles {
@@ -118,6 +119,10 @@ impl ResolvedRun {
     pub fn conditions(&self, instance: &Instance) -> Option<Conditions> {
         let mut conditions = self.has_conditions().then(|| self.cluster.conditions.clone())?;
         conditions.seed = conditions.seed.wrapping_add(instance.seed);
+        conditions
+            .services
+            .iter_mut()
+            .for_each(|service| service.set_clock(instance.workload.first_submit()));
         Some(conditions)
     }
 
@@ -180,6 +185,7 @@ impl SingleRun {
         let mut run = ResolvedRun::new(request, customize, &mut files, session)?;
         let instance = run.instance(&run.variant(), &Replicate::Whole)?;
         run.say_job_notes(&instance, session);
+        session.say_all(run.overload_warning(&instance));
         run.assume_repairs(&instance.workload, session);
         let unused = unused::report(&[(&run, &instance.policy)], session);
         let names = run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();

@@ -123,7 +123,8 @@ impl SingleRun {
             instant: true,
             initial: None,
         };
-        let mut scenario = run.apply_to(empty.with_environment(environment));
+        let mut scenario =
+            run.apply_to(empty.with_environment(environment)).on_clock_of(instance.workload.first_submit());
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
         let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs)

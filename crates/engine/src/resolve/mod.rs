@@ -6,6 +6,7 @@ mod instance;
 mod live;
 mod nodes;
 mod policy;
+mod services;
 mod workloads;
 
 use std::sync::Arc;

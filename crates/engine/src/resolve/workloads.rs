@@ -48,6 +48,7 @@ impl ResolvedRun {
         if self.request.defaults != Defaults::Command {
             mix = mix.take_load(&mut self.request.spec.job_changes()).map_err(Error::Usage)?;
         }
+        mix.load = self.load_next_to_services(mix).unwrap_or(mix.load);
         mix.take_load(changes).map(Some).map_err(Error::Usage)
     }
 

@@ -8,7 +8,7 @@ use super::{Jobs, Study};
 use crate::cluster::Cluster;
 
 /// How much of a resource the jobs would keep busy on average. `None` if they arrive as one batch rather than over time.
-fn demand(jobs: &[Job], amount: &dyn Fn(Resources) -> u32) -> Option<f64> {
+pub(crate) fn demand(jobs: &[Job], amount: &dyn Fn(Resources) -> u32) -> Option<f64> {
     let (mut work, mut runtimes, mut first, mut last) = (0.0, 0.0, f64::MAX, 0.0_f64);
     for job in jobs {
         let (runtime, limit) = (Oracle::new().runtime(&job.truth), job.spec.limit);

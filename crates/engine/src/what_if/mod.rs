@@ -12,7 +12,7 @@ mod conclusion;
 mod failures;
 mod jobs;
 mod labels;
-mod load;
+pub(crate) mod load;
 mod measure;
 
 pub mod parallel;
@@ -230,6 +230,7 @@ impl Study {
         }
         cluster.keeps_groups = side.keeps_groups && assumptions::keep_groups(&mut cluster, &mut workload);
         cluster.conditions.seed = self.seeds[run];
+        cluster.conditions.services.iter_mut().for_each(|service| service.set_clock(workload.first_submit()));
         let patience = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
         cluster.conditions.until = patience.into_iter().chain(cluster.conditions.until).min();
         Ok((cluster, workload))

@@ -243,6 +243,7 @@ impl ResolvedRun {
         let seeds = replicates.iter().map(|replicate| self.seed_of(replicate)).collect();
         let (mut cluster, history) = (self.cluster.clone(), self.history(session));
         if let Some(mix) = self.mix(&mut cluster.job_changes)? {
+            session.say_all(self.mix_load_note());
             return Ok(Study::new(cluster, Jobs::Mix(mix), seeds));
         }
 

@@ -273,9 +273,10 @@ fn obstacle(
 
 /// Names the service that has the most demand above its maximum, if such demand alone breaks the target.
 fn demand_above_maximum(study: &Study, side: &Cluster) -> Result<Option<String>, Error> {
-    let (cluster, workload) = study.inputs(side, 0)?;
+    let (mut cluster, workload) = study.inputs(side, 0)?;
+    let fleet = cluster.build()?;
     let plan =
-        ServicePlan::new(&cluster.conditions.services, &cluster.build()?, &cluster.site, &workload.jobs);
+        ServicePlan::for_live_run(&cluster.conditions.services, &fleet, &mut cluster.site, &workload.jobs);
     let (mut total, mut excess, mut worst) = (0.0, 0.0, (0.0, None));
     for planned in plan.map_err(|error| Error::Usage(error.to_string()))?.services() {
         let (Service { name, gpus, max, .. }, mut own, mut peak) = (&planned.service, 0.0, 0);

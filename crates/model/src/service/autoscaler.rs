@@ -46,6 +46,23 @@ impl Autoscaler {
         up.into_iter().chain(self.plan.scale_downs.get(self.canceled).map(|(at, _)| *at)).min()
     }
 
+    /// Ends all services at `now`, which must be before any change that hasn't been popped, or at its time. The plan loses
+    /// the replicas that haven't been submitted.
+    pub fn end_at(&mut self, now: SimTime) {
+        let plan = Arc::make_mut(&mut self.plan);
+        plan.earliest_end = None;
+        plan.replicas.truncate(self.submitted);
+        plan.scale_downs.truncate(self.canceled);
+        for (index, (planned, live)) in plan.services.iter_mut().zip(&self.live).enumerate() {
+            plan.scale_downs.extend(live.iter().map(|_| (now, index)));
+            if planned.end > now {
+                planned.end = now;
+                planned.demand.retain(|(at, _)| *at < now);
+                planned.demand.push((now, 0));
+            }
+        }
+    }
+
     /// The next change that is due by `now`. `running_since` returns the start of a job that is running.
     ///
     /// Like a Kubernetes ReplicaSet, it cancels a replica that isn't running if there is one, and otherwise the newest.

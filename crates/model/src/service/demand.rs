@@ -30,7 +30,7 @@ pub enum DemandCurve {
     Day,
     /// Times in ascending order, each with the replicas or requests from then on, in thousandths.
     Points(Arc<[(SimDuration, u64)]>),
-    /// The path of a CSV file that [`Service::read_demand`] hasn't been given yet.
+    /// The path of a file that hasn't been read yet.
     File(Arc<str>),
 }
 
@@ -68,10 +68,39 @@ impl Service {
         SimDuration::from_micros(days.max(1).saturating_mul(DAY_MICROS))
     }
 
+    /// The GPUs that it asks for on average, leaving out the effects of `early` and `delay`.
+    pub fn mean_gpus(&self) -> f64 {
+        let end = SimTime::ZERO + self.period();
+        let mut steps = self.demand_until(end, u64::MAX).unwrap_or_default();
+        steps.push((end, 0));
+        let replica_secs = steps.array_windows().map(|[(from, amount), (to, _)]| {
+            f64::from(self.replicas_for(*amount)) * to.since(*from).as_secs_f64()
+        });
+        f64::from(self.gpus) * replica_secs.sum::<f64>() / end.as_secs_f64()
+    }
+
+    /// The model replicas that its highest demand keeps busy.
+    pub fn peak_replicas(&self) -> f64 {
+        let highest = self.demand_points().into_iter().map(|(_, amount)| amount).max();
+        highest.unwrap_or(0) as f64 / WHOLE_REPLICA as f64
+    }
+
+    /// The replicas that the autoscaler wants for this demand.
+    pub(super) fn replicas_for(&self, demand: u64) -> u32 {
+        let wanted = demand.saturating_mul(100).div_ceil(WHOLE_REPLICA * u64::from(self.target.max(1)));
+        wanted.min(self.max.into()).max(self.min.into()) as u32
+    }
+
     /// Every change of the demand before `end`, starting at time zero. `None` if that takes more than `limit` points.
     pub(super) fn demand_until(&self, end: SimTime, limit: u64) -> Option<Vec<(SimTime, u64)>> {
         let (mut points, period) = (self.demand_points(), self.period());
         points.retain(|(at, _)| *at < period);
+        let start = self.start.unwrap_or_default().as_micros() % period.as_micros();
+        for (at, _) in &mut points {
+            *at =
+                SimDuration::from_micros((at.as_micros() + period.as_micros() - start) % period.as_micros());
+        }
+        points.sort_unstable();
         let periods = end.as_micros().div_ceil(period.as_micros());
         if periods.saturating_mul(points.len() as u64) > limit {
             return None;

@@ -1,4 +1,5 @@
-//! Reads a demand curve from a CSV file of time and requests or replicas.
+//! The first reader of demand files. It only remains because [`Service::read_demand`] is a released name, and this crate
+//! can't import the table reader that replaced it.
 
 use super::demand::{parse_offset, push_point};
 use super::{DemandCurve, Service};
@@ -15,6 +16,7 @@ impl Service {
     ///
     /// # Errors
     /// Names the line that is invalid, or says that requests need `capacity` or `peak`.
+    #[deprecated(note = "use `switchyard_workload::demand::Demand`, which reads many more tables")]
     pub fn read_demand(&mut self, csv: &str) -> Result<(), String> {
         let csv = csv.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let is_row = |(_, line): &(u32, &str)| {

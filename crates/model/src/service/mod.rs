@@ -4,8 +4,10 @@
 //! an [`Autoscaler`] tells a simulation when to submit and cancel them.
 
 mod autoscaler;
+mod clock;
 mod demand;
-mod demand_csv;
+mod deprecated;
+mod lifetime;
 mod plan;
 #[cfg(test)]
 mod tests;
@@ -19,7 +21,7 @@ pub use autoscaler::{Autoscaler, Scaling};
 pub use demand::{DemandCurve, WHOLE_REPLICA};
 pub use plan::{ModelReplica, PlannedService, ServicePlan};
 
-use crate::SimDuration;
+use crate::{SimDuration, SimTime};
 
 /// The most services in one run.
 const MAX_SERVICES: usize = 100;
@@ -50,13 +52,20 @@ pub struct Service {
     pub delay: SimDuration,
     /// How long before it is needed a replica is submitted.
     pub early: SimDuration,
+    /// The share of its replicas' capacity that the autoscaler aims to use, in percent.
+    pub target: u8,
     /// How demand changes over time.
     pub demand: DemandCurve,
+    /// The Unix time of the curve's time zero, if the demand was recorded with dates.
+    pub date: Option<SimTime>,
+    /// The point of the curve at which the run begins. [`set_clock`](Self::set_clock) takes it from the jobs.
+    pub start: Option<SimDuration>,
     /// Scales the curve so that its highest point needs this many replicas.
     pub peak: Option<u32>,
     /// The requests that one replica serves, in thousandths, if the curve counts requests.
     pub capacity: Option<u64>,
-    /// When the service ends. By default, it runs until the last job is submitted, and for its whole curve.
+    /// When the service ends. By default, it runs for its whole curve, and for as long as the jobs need it: see
+    /// [`ServicePlan::for_replay`] and [`ServicePlan::for_live_run`].
     pub until: Option<SimDuration>,
     /// The priority of its jobs, from 0 to 1,000.
     pub priority: u16,
@@ -85,7 +94,10 @@ impl Service {
             // The stabilization window of Kubernetes' HorizontalPodAutoscaler.
             delay: SimDuration::from_secs(300),
             early: SimDuration::ZERO,
+            target: 100,
             demand: DemandCurve::Day,
+            date: None,
+            start: None,
             peak: None,
             capacity: None,
             until: None,

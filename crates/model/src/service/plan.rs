@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::{Service, ServiceError, WHOLE_REPLICA, check_count};
+use super::{Service, ServiceError, check_count};
 use crate::{
     Destination, Fleet, Job, JobId, JobSpec, Names, PerMille, Qos, Resources, Shape, SimDuration, SimTime,
     Site, Truth,
@@ -15,7 +15,7 @@ use crate::{
 /// For all services together. It is enough for 20 services with the built-in day for a year and a half.
 const MAX_DEMAND_STEPS: u64 = 3_200_000;
 const MAX_REPLICA_JOBS: usize = 200_000;
-const HOUR: SimDuration = SimDuration::from_secs(3_600);
+pub(super) const HOUR: SimDuration = SimDuration::from_secs(3_600);
 /// A service was already running when the run begins, so a replica that starts before this has its model loaded.
 const WARM_START: SimTime = SimTime::from_secs(60);
 /// The QOS that Slurm gives a job that names none.
@@ -24,11 +24,13 @@ const DEFAULT_QOS: &str = "normal";
 /// The services of a run, with their demand and their jobs.
 #[derive(Clone, Debug, Default)]
 pub struct ServicePlan {
-    services: Vec<PlannedService>,
+    pub(super) services: Vec<PlannedService>,
     /// In order of submission, with consecutive IDs.
-    replicas: Vec<ModelReplica>,
+    pub(super) replicas: Vec<ModelReplica>,
     /// When a service, by its index, gives up one replica. In order of time.
     pub(super) scale_downs: Vec<(SimTime, usize)>,
+    /// See [`earliest_end`](Self::earliest_end).
+    pub(super) earliest_end: Option<SimTime>,
 }
 
 /// A service in one run.
@@ -66,15 +68,13 @@ impl ServicePlan {
     ) -> Result<ServicePlan, ServiceError> {
         check_count(services.len())?;
         let mut steps_left = MAX_DEMAND_STEPS;
-        let last_submit = jobs.iter().map(|job| job.spec.submit.as_micros()).max().unwrap_or(0);
-        let workload_length = HOUR.saturating_mul(last_submit.div_ceil(HOUR.as_micros()));
         let (mut plan, mut templates, mut scale_ups) = (ServicePlan::default(), Vec::new(), Vec::new());
         for (index, service) in services.iter().enumerate() {
             service.check()?;
             if services[..index].iter().any(|other| other.name == service.name) {
                 return Err(service.error("another service has the same name"));
             }
-            let end = SimTime::ZERO + service.until.unwrap_or(workload_length.max(service.period()));
+            let end = SimTime::ZERO + service.length_next_to(jobs);
             let too_long =
                 || service.error("the run is too long for this demand; end it earlier with until=");
             let mut demand = service.demand_until(end, steps_left).ok_or_else(too_long)?;
@@ -198,10 +198,7 @@ fn wanted_replicas(service: &Service, demand: &[(SimTime, u64)]) -> Vec<(SimTime
         }
         while window.pop_front_if(|(until, _)| *until <= at).is_some() {}
         let (until, highest) = window.front().copied().unwrap_or((end, 0));
-        wanted.push((
-            at,
-            highest.div_ceil(WHOLE_REPLICA).min(service.max.into()).max(service.min.into()) as u32,
-        ));
+        wanted.push((at, service.replicas_for(highest)));
         at = steps.peek().map_or(until, |(from, ..)| until.min(*from));
     }
     wanted.push((end, 0));

@@ -98,6 +98,7 @@ fn an_error_names_the_field() {
     insta::assert_snapshot!(texts.map(|text| format!("{text}\n  {}", plan(text).unwrap_err())).join("\n"));
 }
 
+#[allow(deprecated, reason = "the released reader must keep working")]
 fn read(fields: &str, csv: &str) -> Result<Vec<(SimTime, u64)>, String> {
     let mut service = Service::new("chat");
     service.set_fields(&format!("gpus=1,{fields}")).unwrap();

@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::demand::{parse_amount, print_amount};
+use super::clock::{parse_date, print_date};
+use super::demand::{parse_amount, parse_offset, print_amount};
 use super::{Service, ServiceError};
 use crate::{SimDuration, duration};
 
-const FIELDS: &str =
-    "gpus, min, max, load, delay, early, demand, peak, capacity, until, priority, queue, partition and qos";
+const FIELDS: &str = "gpus, min, max, load, delay, early, target, demand, date, start, peak, capacity, until, priority, queue, partition and qos";
 const MAX_REPLICAS: u32 = 100_000;
 const MAX_GPUS: u32 = 4_096;
 const MAX_NAME: usize = 40;
@@ -49,7 +49,11 @@ impl Service {
             "load" => self.load = days_at_most(value, 1)?,
             "delay" => self.delay = days_at_most(value, 7)?,
             "early" => self.early = days_at_most(value, 7)?,
+            "target" => self.target = percentage(value)?,
             "demand" => self.demand = value.parse()?,
+            "date" => self.date = Some(parse_date(value)?),
+            "start" if value.contains(':') => self.start = Some(parse_offset(value)?),
+            "start" => self.start = Some(days_at_most(value, 1_001)?),
             "peak" => self.peak = Some(whole(value, 1, MAX_REPLICAS)?),
             "capacity" => match parse_amount(value)? {
                 0 => return Err("must be at least 0.001".to_owned()),
@@ -72,6 +76,16 @@ impl Service {
 fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
     let number = text.parse().ok().filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| format!("expected a whole number from {least} to {most}, but found \"{text}\""))
+}
+
+/// Reads `70%`, `70` or `0.7`.
+fn percentage(text: &str) -> Result<u8, String> {
+    let fraction =
+        text.parse::<f64>().ok().filter(|share| *share <= 1.0).map(|share| (100.0 * share).round() as u8);
+    let percent = fraction.or_else(|| text.trim_end_matches('%').trim_end().parse().ok());
+    percent
+        .filter(|percent| (1..=100).contains(percent))
+        .ok_or_else(|| format!("expected a utilization from 1% to 100%, but found \"{text}\""))
 }
 
 fn days_at_most(text: &str, days: u64) -> Result<SimDuration, String> {
@@ -110,6 +124,9 @@ impl fmt::Display for Service {
         let optional = [
             ("delay", (self.delay != default.delay).then(|| duration::print(self.delay))),
             ("early", (self.early != default.early).then(|| duration::print(self.early))),
+            ("target", (self.target != default.target).then(|| format!("{}%", self.target))),
+            ("date", self.date.map(print_date)),
+            ("start", self.start.map(duration::print)),
             ("peak", self.peak.map(|peak| peak.to_string())),
             ("capacity", self.capacity.map(print_amount)),
             ("until", self.until.map(duration::print)),

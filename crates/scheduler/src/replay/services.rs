@@ -6,6 +6,7 @@ use switchyard_model::{Autoscaler, JobId, Outcome, Scaling, ServicePlan, SimTime
 
 use super::driver::{Driver, Live};
 use super::{ReplayError, Span, StepwiseReplay};
+use crate::Pending;
 use crate::metrics::{GpuHold, ServiceEviction, Serving, Window};
 
 /// The services of a replay.
@@ -13,11 +14,16 @@ use crate::metrics::{GpuHold, ServiceEviction, Serving, Window};
 pub(super) struct Services {
     autoscaler: Autoscaler,
     evictions: Vec<ServiceEviction>,
+    /// When to check again whether the services can end, even if nothing happens.
+    next_check: Option<SimTime>,
+    /// Since when no training job has been running, if that is so after the plan's earliest end.
+    idle_since: Option<SimTime>,
 }
 
 impl Services {
     pub(super) fn new(plan: Arc<ServicePlan>) -> Services {
-        Services { autoscaler: Autoscaler::new(plan), evictions: Vec::new() }
+        let next_check = plan.earliest_end();
+        Services { autoscaler: Autoscaler::new(plan), evictions: Vec::new(), next_check, idle_since: None }
     }
 }
 
@@ -28,12 +34,48 @@ impl Driver {
 
     /// When the autoscaler next acts.
     pub(super) fn next_scaling(&self) -> Option<SimTime> {
-        self.services.as_ref()?.autoscaler.next_at()
+        let services = self.services.as_ref()?;
+        services.autoscaler.next_at().into_iter().chain(services.next_check).min()
+    }
+
+    /// Ends the services that have no `until` once the last training job has ended.
+    ///
+    /// They also end if the remaining jobs haven't started for a whole period, because those may need the services' GPUs.
+    fn end_services_after_training(&mut self) {
+        let (now, capacity) = (self.now, self.cluster.capacity());
+        let Some(services) = &mut self.services else { return };
+        let plan = services.autoscaler.plan();
+        if plan.earliest_end().is_none_or(|end| now < end) {
+            return;
+        }
+        services.next_check = None;
+        let is_training = |job: JobId| plan.replica(job).is_none();
+        let arriving = self.jobs.iter().skip(self.submitted).take_while(|job| job.spec.submit <= now);
+        if self.live.keys().copied().chain(arriving.map(|job| job.spec.id)).any(is_training) {
+            services.idle_since = None;
+            return;
+        }
+        let could_start = |job: &Pending| {
+            is_training(job.spec.id)
+                && capacity.covers(&job.spec.shape.total())
+                && job.rules.as_ref().is_none_or(|rules| rules.never.is_none())
+        };
+        let period = plan.services().iter().map(|planned| planned.service.period()).max().unwrap_or_default();
+        let give_up_at = *services.idle_since.get_or_insert(now) + period;
+        if now < give_up_at && self.cluster.pending().any(could_start) {
+            services.next_check = Some(give_up_at);
+            return;
+        }
+        services.autoscaler.end_at(now);
+        for replica in self.jobs.drain(self.submitted..) {
+            self.index.remove(&replica.spec.id);
+        }
     }
 
     /// Removes the model replicas that are no longer wanted.
     pub(super) fn scale_down(&mut self) -> Result<(), ReplayError> {
         let now = self.now;
+        self.end_services_after_training();
         while let Some(services) = &mut self.services
             && let Some(scaling) =
                 services.autoscaler.pop(now, &|job| Some(self.cluster.running_job(job)?.start))

@@ -62,7 +62,8 @@ impl<'a> StepwiseReplay<'a> {
                     jobs.to_mut(),
                 );
             }
-            let plan = ServicePlan::new(&conditions.services, &fleet, &options.site, &jobs)?;
+            let site = Arc::make_mut(&mut options.site);
+            let plan = ServicePlan::for_replay(&conditions.services, &fleet, site, &jobs)?;
             jobs.to_mut().extend(plan.replicas().iter().map(|replica| replica.job.clone()));
             services = Some(Services::new(Arc::new(plan)));
         }

@@ -11,8 +11,8 @@ pub static SERVICE: Setting = Setting {
     help: "Add an inference service, as in chat:gpus=8,min=4,max=20,load=25min,demand=day (can be repeated)\n\n\
            Each model replica is a job with `gpus` GPUs, which serves requests once it has run for `load`. The service keeps \
            between `min` and `max` of them. It scales up `early` before they are needed, and scales down after `delay` (default: \
-           5min). `demand` is day, a CSV file with the columns time and replicas or requests, or points such as 0h:4/7h:20/21h:4. \
-           The other fields are peak, capacity, until, priority, queue, partition and qos. Naming a service again changes it, and a \
+           5min). `demand` is day, points such as 0h:4/7h:20/21h:4, or a file: a table, a monitoring export or a request log. \
+           The other fields are target, start, date, peak, capacity, until, priority, queue, partition and qos. Naming a service again changes it, and a \
            sweep can vary one field, as in service:chat:early.",
     example: "chat:gpus=1,max=2",
     effect: effect!(Conditions, |services, run| for edit in services {

@@ -71,6 +71,14 @@ impl Scenario {
         self.with_hardware_settings(|settings| settings.services = services)
     }
 
+    /// The same scenario with its services [on the clock](Service::set_clock) of jobs that begin at `first_submit`.
+    #[must_use]
+    pub fn on_clock_of(self, first_submit: switchyard_model::SimTime) -> Scenario {
+        let mut services = self.services().to_vec();
+        services.iter_mut().for_each(|service| service.set_clock(first_submit));
+        if services == self.services() { self } else { self.with_services(services) }
+    }
+
     /// The same scenario on `nodes` nodes of this hardware. This replaces its fleet.
     ///
     /// # Errors

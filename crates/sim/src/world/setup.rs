@@ -268,7 +268,8 @@ impl World {
             None => fleet_for(&workload).build()?,
         };
         let (workload, report) = scenario.fit(workload, &fleet)?;
-        Ok((World::new(scenario, fleet, workload.jobs)?, report))
+        let scenario = scenario.clone().on_clock_of(workload.first_submit());
+        Ok((World::new(&scenario, fleet, workload.jobs)?, report))
     }
 }
 
@@ -294,6 +295,6 @@ fn service_plan(
     if scenario.policies.iter().any(Policy::preempts_by_qos) {
         ServicePlan::grant_preemption(services, Arc::make_mut(&mut environment.site), jobs);
     }
-    let plan = ServicePlan::new(services, fleet, &environment.site, jobs);
+    let plan = ServicePlan::for_live_run(services, fleet, Arc::make_mut(&mut environment.site), jobs);
     Ok(Some(Arc::new(plan.map_err(|error| ScenarioError::field("services", &error))?)))
 }

@@ -176,7 +176,7 @@ impl ImportDialog {
             }
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
-            Some(Kind::Demand) => unused("The demand curve of an inference service.", Some("Play")),
+            Some(Kind::Demand(_)) => unused("The demand curve of an inference service.", Some("Play")),
             Some(Kind::Queues) => match (self.queues(), self.queues_error()) {
                 (Some(queues), _) => (Standing::Used, format!("{}.", queue_summary(queues)), None),
                 (_, Some(why)) => (Standing::Refused, with_period(why), None),

@@ -86,7 +86,7 @@ impl ImportDialog {
 
     fn is_played(&self, play: &Play, file: &InputFile) -> bool {
         match play {
-            Play::Lab(played) | Play::Demand(played) => played == file,
+            Play::Lab(played) | Play::Demand(played, _) => played == file,
             Play::Scenario(source) => {
                 let scenario = self.scenario().map(|(file, _)| file);
                 source.files().chain(scenario).any(|played| played.checksums == file.checksums)

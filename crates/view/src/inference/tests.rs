@@ -7,11 +7,11 @@ use switchyard_actions::testing::{job, pass, scenario};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::given::Given;
 use switchyard_engine::run_source::RunSource;
-use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, JobId, NodeId, Resources};
 use switchyard_queues::Queues;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Endpoint, Scenario};
+use switchyard_workload::demand::Demand;
 
 use super::*;
 use crate::announce::Seen;
@@ -197,10 +197,10 @@ fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
 #[test]
 fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     let source = RunSource::planned(&ClusterPlan::inference(), &Given::default()).unwrap();
-    let csv = |text: &str| InputFile::new("demand.csv", text.as_bytes());
+    let csv = |text: &str| Demand::read("demand.csv", text.as_bytes()).unwrap();
     let early = source.with_service_edit("chat:early=45min").unwrap();
-    let (dropped, news) = early.with_demand(&csv("time,requests\n0,100\n3600,400\n")).unwrap();
-    assert!(news.ends_with("scaled to 20 model replicas."), "{news}");
+    let (dropped, news) = early.with_demand("demand.csv", &csv("time,requests\n0,100\n3600,400\n")).unwrap();
+    assert!(news.contains("400 requests, which takes 20 replicas."), "{news}");
     for edited in [early, dropped] {
         assert_eq!(edited.scenario.services()[0].early, SimDuration::from_secs(2_700));
         let again = RunSource::planned(&edited.plan().unwrap().plan, &Given::default()).unwrap();
@@ -208,11 +208,8 @@ fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     }
     assert!(source.with_service_edit("other:early=45min").is_err());
     assert!(
-        source.with_demand(&csv("time,replicas\n0,many\n")).unwrap_err().starts_with("demand.csv, line 2: ")
-    );
-    assert!(
         RunSource::first()
-            .with_demand(&csv("time,replicas\n0,1\n"))
+            .with_demand("demand.csv", &csv("time,replicas\n0,1\n"))
             .unwrap_err()
             .contains("exactly one inference service")
     );

@@ -132,7 +132,7 @@ fn without_zone(text: &str) -> Option<(&str, f64)> {
 }
 
 /// The seconds since midnight of `8:00`, `20:00:05,5` or `8:00:05 p.m.`.
-pub(super) fn time_of_day(text: &str) -> Option<f64> {
+pub(crate) fn time_of_day(text: &str) -> Option<f64> {
     let (clock, half) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
     let mut parts = clock.trim_end().splitn(3, ':');
     let (hour, minute) = (parts.next()?.parse::<u32>().ok()?, parts.next()?.parse::<u32>().ok()?);

@@ -134,7 +134,7 @@ impl Layout {
     }
 
     /// Whether a line like `dates=day-first` stands above the header.
-    pub(super) fn declares(&self, setting: &str) -> bool {
+    pub(crate) fn declares(&self, setting: &str) -> bool {
         self.titles.contains(&heading::key(setting))
     }
 

@@ -12,6 +12,7 @@ mod layout;
 mod notation;
 mod notes;
 pub(crate) mod number;
+mod other_rows;
 mod rejoin;
 mod rows;
 mod year;
@@ -22,6 +23,7 @@ pub(crate) use cells::{Cells, Split, unguarded, unwrapped};
 pub(crate) use layout::{Layout, TITLE_LINES_MAX};
 pub(crate) use notation::{Dialect, Role};
 pub(crate) use notes::Notes;
+pub(crate) use other_rows::moment;
 pub(crate) use rows::is_no_data;
 
 use crate::error::{ReadError, shown, wrong_field};

@@ -1,13 +1,16 @@
 //! What has to hold for whatever a parser makes of any bytes. Shared with the targets in `fuzz/`, which are guided by coverage.
 #![allow(dead_code)] // each target there uses one of them
 
+use switchyard_model::{FleetSpec, Resources, Service, SimTime};
+use switchyard_workload::demand::Demand;
+use switchyard_workload::downtime::Downtime;
 use switchyard_workload::kubernetes::{Dump, read_scheduler_configuration};
 use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 use switchyard_workload::snapshot::ClusterSnapshot;
 use switchyard_workload::{
     Format, LimitModel, LoadScale, Profile, ReadOptions, Recipe, Shake, Slice, SlurmConf, WriteFormat,
-    fleet_for, kind_of, plain_json, read, read_fleet_yaml, text_of, write,
+    fault_trace, fleet_for, kind_of, plain_json, read, read_fleet_yaml, text_of, write,
 };
 
 /// Jobs in this format, and what is made of them.
@@ -43,6 +46,20 @@ pub(crate) fn table(bytes: &[u8]) {
     jobs(bytes, Format::Csv);
     let columns = Some(vec!["submit=0".to_owned(), "procs=1".to_owned()]);
     drop(read("f", bytes, &ReadOptions { columns, skip_damaged: true, ..ReadOptions::default() }));
+    demand_and_events(bytes);
+}
+
+/// The tables that hold no jobs. A curve must survive its text form, which is how links and scenarios store it.
+fn demand_and_events(bytes: &[u8]) {
+    let _ = Demand::recognizes(&String::from_utf8_lossy(bytes));
+    if let Ok(demand) = Demand::read("f", bytes) {
+        let mut service: Service = "chat:gpus=1,peak=4".parse().expect("it is right");
+        demand.apply_to(&mut service).expect("a peak scales any demand");
+        service.to_string().parse::<Service>().expect("the curve is valid");
+    }
+    let fleet = FleetSpec::uniform("n", 4, Resources::cpus(8)).build().expect("it is right");
+    drop(fault_trace::read("f", bytes, &fleet, SimTime::from_secs(1_773_100_800)));
+    drop(Downtime::read("f", bytes));
 }
 
 /// A cluster's configuration.

@@ -1,0 +1,148 @@
+//! Reads the demand of an inference service from a table, a monitoring export or a request log.
+//!
+//! ```
+//! use switchyard_model::Service;
+//! use switchyard_workload::demand::Demand;
+//!
+//! let csv = "Time,chat-0,chat-1\n2026-03-10 00:00,50 req/s,50 req/s\n2026-03-10 12:00,1.2K req/s,800 req/s\n";
+//! let mut chat: Service = "chat:gpus=8,peak=20".parse()?;
+//! Demand::read("grafana.csv", csv.as_bytes())?.apply_to(&mut chat)?;
+//! assert_eq!(chat.demand.to_string(), "0s:100/12h:2000");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod amount;
+mod curve;
+mod exports;
+mod header;
+mod names;
+mod request_log;
+mod rows;
+mod series;
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{DemandCurve, LocalClock, Service, SimDuration, SimTime};
+
+use crate::TableError;
+use crate::source::Source;
+use header::Header;
+use rows::Table;
+
+/// A time in microseconds, with the demand from then on.
+type Sample = (u64, f64);
+
+const SECOND: u64 = 1_000_000;
+const MINUTE: u64 = 60 * SECOND;
+const HOUR: u64 = 60 * MINUTE;
+const DAY: u64 = 24 * HOUR;
+const REPLICAS: &str = "replicas";
+const PER_SECOND: &str = "requests per second";
+
+/// The demand in a file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Demand {
+    /// In thousandths of `unit`.
+    points: Vec<(SimDuration, u64)>,
+    date: Option<SimTime>,
+    /// What the values count, in the plural.
+    unit: String,
+    notes: Vec<String>,
+}
+
+impl Demand {
+    /// Reads a file, which may be gzipped. `name` is the file name used in messages.
+    ///
+    /// # Errors
+    /// When the file has no times or no demand, or a cell is invalid. The message says how to fix the file.
+    pub fn read(name: &str, bytes: &[u8]) -> Result<Demand, TableError> {
+        let mut source = Source::open(name, Box::new(bytes))?;
+        let Some(format) = exports::Format::of(source.head()) else { return Demand::of_table(&mut source) };
+        let csv = format.to_csv(&source.whole()?)?;
+        Demand::of_table(&mut Source::open(name, Box::new(csv.as_bytes()))?)
+    }
+
+    /// Whether a file that begins like this is meant as demand, and not as jobs.
+    pub fn recognizes(head: &str) -> bool {
+        exports::Format::of(head).is_some() || Header::find(head).is_ok_and(|header| header.names_demand())
+    }
+
+    fn of_table(source: &mut Source<'_>) -> Result<Demand, TableError> {
+        let header = Header::find(source.head())?;
+        let (mut table, mut notes) = Table::read(source, &header)?;
+        // The curve follows the file's own clock, and its date says when that clock showed midnight.
+        let utc_offset = header.utc_offset();
+        table.times.iter_mut().for_each(|at| *at = at.saturating_add_signed(utc_offset));
+        curve::check_times(&table.times, &header, &mut notes)?;
+        let (samples, unit) = if table.is_request_log() {
+            let (samples, is_whole_days) = request_log::rates(table.times, &mut notes);
+            (if is_whole_days { curve::wrapped(samples, &mut notes) } else { samples }, PER_SECOND.to_owned())
+        } else {
+            let (samples, unit) = series::total(&table, &mut notes)?;
+            curve::note_gaps(&samples, &mut notes);
+            (curve::wrapped(samples, &mut notes), unit)
+        };
+        let (points, midnight) = curve::points(&samples)?;
+        let date = midnight.map(|midnight| SimTime::from_micros(midnight.saturating_add_signed(-utc_offset)));
+        Ok(Demand { points, date, unit, notes })
+    }
+
+    /// Whether the values are model replicas. Otherwise, a service needs `capacity` or `peak` to use them.
+    pub fn counts_replicas(&self) -> bool {
+        self.unit == REPLICAS
+    }
+
+    /// Every guess that was made, and what was skipped.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    /// Gives a service this demand, and returns a sentence with its period and its peak.
+    ///
+    /// # Errors
+    /// When the values aren't replicas, and the service has neither `capacity` nor `peak`.
+    pub fn apply_to(&self, service: &mut Service) -> Result<String, TableError> {
+        let (at, highest) =
+            self.points.iter().rev().max_by_key(|(_, amount)| *amount).copied().unwrap_or_default();
+        let peak = format!("{} {}", highest as f64 / 1_000.0, self.unit);
+        if !self.counts_replicas() && service.capacity.is_none() && service.peak.is_none() {
+            return Err(TableError::Invalid(format!(
+                "the file peaks at {peak}, so the service needs capacity=N (the {} that one replica serves) or peak=N (the \
+                 replicas that the peak needs)",
+                self.unit
+            )));
+        }
+        (service.demand, service.date) = (DemandCurve::Points(Arc::from(&self.points[..])), self.date);
+        let (day, at) = (at.as_micros() / DAY + 1, SimTime::ZERO + at);
+        let time = LocalClock::new(0, 0).short(at, at);
+        let (period, when) = match service.period().as_micros() / DAY {
+            1 => ("day".to_owned(), time),
+            days => (format!("{days} days"), format!("{time} on day {day}")),
+        };
+        let needed = match service.capacity.is_some() || service.peak.is_some() {
+            true => format!(", which takes {} replicas", (100.0 * service.peak_replicas()).ceil() / 100.0),
+            false => String::new(),
+        };
+        Ok(format!("The demand repeats every {period}. It peaks at {when} with {peak}{needed}."))
+    }
+}
+
+/// `1 h 30 min`, for a length in microseconds.
+fn length(micros: u64) -> SimDuration {
+    SimDuration::from_micros(micros)
+}
+
+/// The time between most of these times, which are in ascending order, if they were sampled at a fixed rate.
+fn regular_step(times: impl Iterator<Item = u64>) -> Option<u64> {
+    let times: Vec<u64> = times.collect();
+    usual_step(times.array_windows().map(|[from, to]| to - from).collect())
+}
+
+fn usual_step(mut steps: Vec<u64>) -> Option<u64> {
+    steps.retain(|step| *step > 0);
+    steps.sort_unstable();
+    let median = *steps.get(steps.len().checked_sub(2)?.div_ceil(2))?;
+    let regular = steps.iter().filter(|step| step.abs_diff(median) <= median / 20).count();
+    (3 * regular >= 2 * steps.len()).then_some(median)
+}

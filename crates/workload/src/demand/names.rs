@@ -1,0 +1,144 @@
+//! What the name of a column or a series says about its values.
+
+use std::collections::BTreeSet;
+
+use crate::error::shown;
+use crate::sheet::heading::{is_among, key};
+
+const DEMAND: &str =
+    "request requests req reqs rps qps rpm queries invocations calls hits replicas traffic demand";
+/// These never measure demand.
+const UNRELATED: &str = "latency duration ttft tpot p50 p75 p90 p95 p99 quantile percentile bucket error errors failed \
+                         failures 4xx 5xx temperature cost memory bytes";
+/// These may stand in for demand if there is nothing better.
+const INDIRECT: &str =
+    "utilization util usage cpu gpu gpus percent ratio size length queue waiting batch cache tokens users";
+const STATISTICS: [&str; 5] =
+    ["sum", "average avg mean", "maximum max", "minimum min", "samplecount sample median"];
+/// Series that differ in one of these words are versions of the same thing, so their sum means nothing.
+const VERSIONS: &str = "desired current ready available running success successful served spec status limit capacity \
+                        forecast predicted actual previous yesterday ago offset sec second minute hour rate total count";
+const TOTALS: &str = "total sum all overall";
+
+/// The words of a name in lower case, without the labels in braces that Prometheus adds.
+fn words(name: &str) -> Vec<String> {
+    let (mut text, mut is_label, mut before) = (String::new(), false, ' ');
+    for letter in name.chars() {
+        is_label = letter == '{' || is_label && before != '}';
+        if is_label || !letter.is_alphanumeric() || letter.is_uppercase() && before.is_lowercase() {
+            text.push(' ');
+        }
+        if !is_label && letter.is_alphanumeric() {
+            text.extend(letter.to_lowercase());
+        }
+        before = letter;
+    }
+    text.split_whitespace().map(str::to_owned).collect()
+}
+
+pub(super) fn has_word(name: &str, among: &str) -> bool {
+    words(name).iter().any(|word| is_among(word, among))
+}
+
+pub(super) fn is_demand(name: &str) -> bool {
+    has_word(name, DEMAND) && !has_word(name, UNRELATED) && !describes_a_request(name)
+}
+
+pub(super) fn counts_replicas(name: &str) -> bool {
+    has_word(name, "replicas pods") && !has_word(name, "per request requests rate")
+}
+
+pub(super) fn is_rate(name: &str) -> bool {
+    name.contains('/') || has_word(name, "rate irate increase delta per rps qps rpm")
+}
+
+/// Prometheus ends the names of counters in `_total` or `_count`.
+pub(super) fn is_counter(name: &str) -> bool {
+    let has_suffix = name.contains("_total") || name.contains("_count") && name.contains(':');
+    (has_suffix || has_word(name, "cumulative counter")) && !is_rate(name)
+}
+
+/// Whether the column tells series apart, even if it holds numbers.
+pub(super) fn is_label(name: &str) -> bool {
+    let labels = "pod podname instance host hostname node container replica endpoint deployment service model modelname \
+                  region zone cluster namespace job code statuscode engine shard table group scope tags labels le quantile";
+    is_among(&key(name), labels) || names_metrics(name)
+}
+
+/// Whether the column says what the value in each row measures.
+pub(super) fn names_metrics(name: &str) -> bool {
+    is_among(&key(name), "name metric metricname field measurement statistic stat series label query")
+}
+
+/// Whether only a log with one row per request has such a column.
+pub(super) fn describes_a_request(name: &str) -> bool {
+    let columns = "requestid reqid traceid contexttokens generatedtokens requesttokens responsetokens inputlength \
+                   outputlength requestlength requesttime requestsize hashids prompt";
+    is_among(&key(name), columns)
+}
+
+/// Whether both logs and monitoring exports have such columns.
+pub(super) fn may_describe_a_request(name: &str) -> bool {
+    has_word(
+        name,
+        "tokens token input output length len latency duration elapsed ms ttft status code bytes size id user cost",
+    )
+}
+
+/// Whether it is a name from the `usage` of an API response. Usage reports have these too, but by the hour or the day.
+pub(super) fn counts_tokens(name: &str) -> bool {
+    is_among(&key(name), "prompttokens completiontokens inputtokens outputtokens")
+}
+
+pub(super) fn is_total(label: &str) -> bool {
+    is_among(label, TOTALS)
+}
+
+/// The metrics that add up to the demand.
+pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
+    let mut chosen = metrics.to_vec();
+    let mut prefer = |is_wanted: &dyn Fn(&str) -> bool| {
+        if chosen.iter().any(|name| is_wanted(name)) {
+            chosen.retain(|name| is_wanted(name));
+        }
+    };
+    for exact in ["replicas", "requests", "value"] {
+        prefer(&|name| key(name) == exact);
+    }
+    prefer(&|name| !has_word(name, UNRELATED));
+    prefer(&is_demand);
+    if metrics.iter().filter(|name| STATISTICS.iter().any(|words| has_word(name, words))).count() > 1 {
+        STATISTICS.iter().for_each(|words| prefer(&|name| has_word(name, words)));
+    }
+    prefer(&|name| {
+        let words = words(name);
+        let is_plain = words.iter().all(|word| is_among(word, TOTALS) || is_among(word, DEMAND));
+        words.first().is_some_and(|first| is_among(first, "total sum") || is_plain && is_among(first, TOTALS))
+    });
+    if let Some(name) = chosen.iter().find(|name| has_word(name, UNRELATED)) {
+        return Err(format!(
+            "{} doesn't look like demand; export the request rate or the number of replicas instead, or rename it to requests",
+            listed(&[name])
+        ));
+    }
+    let markers = |name: &&str| -> BTreeSet<String> {
+        let lists = || [DEMAND, INDIRECT, VERSIONS].into_iter().chain(STATISTICS);
+        words(name).into_iter().filter(|word| lists().any(|list| is_among(word, list))).collect()
+    };
+    if chosen.iter().map(markers).collect::<BTreeSet<_>>().len() > 1 {
+        return Err(format!(
+            "{} seem to measure different things; keep only the one to use, or rename it to requests or replicas (series with the \
+             same name are added up)",
+            listed(&chosen)
+        ));
+    }
+    Ok(chosen)
+}
+
+/// `"a", "b", "c" and 2 more`.
+pub(super) fn listed(names: &[&str]) -> String {
+    let mut quoted: Vec<String> = names.iter().take(3).map(|name| format!("\"{}\"", shown(name))).collect();
+    let last = if names.len() > 3 { Some(format!("{} more", names.len() - 3)) } else { quoted.pop() };
+    let last = last.unwrap_or_default();
+    if quoted.is_empty() { last } else { format!("{} and {last}", quoted.join(", ")) }
+}
