@@ -10,10 +10,20 @@ use crate::ReadError;
 pub enum TableError {
     /// It isn't a readable table. The message names the file.
     #[error(transparent)]
-    Read(#[from] ReadError),
+    Read(ReadError),
     /// Its columns or values are wrong. The message doesn't name the file.
     #[error("{0}")]
     Invalid(String),
+}
+
+impl From<ReadError> for TableError {
+    fn from(error: ReadError) -> TableError {
+        match error {
+            // Its own message lists the formats of jobs.
+            ReadError::Empty { .. } => TableError::Invalid("the file is empty".to_owned()),
+            error => TableError::Read(error),
+        }
+    }
 }
 
 impl From<String> for TableError {

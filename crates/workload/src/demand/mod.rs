@@ -121,7 +121,7 @@ impl Demand {
             days => (format!("{days} days"), format!("{time} on day {day}")),
         };
         let needed = match service.capacity.is_some() || service.peak.is_some() {
-            true => format!(", which takes {} replicas", (100.0 * service.peak_replicas()).ceil() / 100.0),
+            true => format!(", which takes {} replicas", (100.0 * service.peak_replicas()).round() / 100.0),
             false => String::new(),
         };
         Ok(format!("The demand repeats every {period}. It peaks at {when} with {peak}{needed}."))

@@ -39,6 +39,11 @@ pub fn check_queues(kind: Kind, queues: &Queues, fleet: &Fleet) -> Result<QueueS
     QueueScheduler::new(kind, queues, nodes::labeled(fleet, queues), SimTime::ZERO)
 }
 
+/// Without a grace period, a victim's pods are gone at once, so Kueue needs no timer to free its quota.
+fn note_grace(job: &mut Job, cluster: &Cluster) {
+    job.kueue.holds_quota_while_terminating |= dump::grace(cluster, job.id).is_zero();
+}
+
 /// Kueue, Volcano or KAI, and what it takes to rebuild it.
 #[derive(Clone, Debug)]
 pub(crate) struct Quotas {
@@ -233,6 +238,7 @@ impl State {
                 job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
                 job
             };
+            note_grace(&mut job, cluster);
             if jobs::is_leaving(running) {
                 job.pods.iter_mut().for_each(|pod| pod.is_terminating = pod.bound.is_some());
                 self.evicted.insert(id);
@@ -369,6 +375,7 @@ impl State {
         if let Some(known) = self.scheduler.job(id) {
             job.kueue = known.kueue.clone();
         }
+        note_grace(&mut job, cluster);
         let is_usable = |admission: &Admission| {
             (job.min_pods..=job.pods.len() as u32).contains(&admission.pods)
                 && admission.nodes.iter().all(|&node| cluster.is_available(NodeId(node)))
