@@ -113,12 +113,12 @@ fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
     }
 }
 
-/// The head of a queue stays there until its victims are gone, so the second eviction only begins after the first.
+/// A victim gives up its quota after a second, and the second eviction begins then.
 #[test]
-fn kueue_evicts_for_one_replica_at_a_time() {
+fn kueues_grace_periods_overlap() {
     for serving in both(&step("kueue", "0")) {
-        assert_near(minutes(serving.time_short), 65.0, 0.05, "time short");
-        assert_near(serving.services[0].unserved_gpu_hours(), 8.0 * (45.0 + 65.0) / 60.0, 0.02, "shortfall");
+        assert_near(minutes(serving.time_short), 45.0, 0.1, "time short");
+        assert_near(serving.services[0].unserved_gpu_hours(), 16.0 * 0.75, 0.02, "shortfall");
     }
 }
 
