@@ -64,14 +64,14 @@ fn ask(study: &Study, question: &str) -> Answer {
 #[test]
 fn more_nodes_shorten_the_wait_and_leave_gpus_idle() {
     let answer = ask(&batch(plain(2), 6, 1), "nodes=+2");
-    insta::assert_snapshot!(answer.headline, @"With 2 more nodes, the mean wait drops from 1 h to 20 min.");
+    insta::assert_snapshot!(answer.headline, @"With 2 more nodes (+100% GPUs), the mean wait drops from 1 h to 20 min.");
     insta::assert_snapshot!(answer.detail, @"The trade-off: utilization drops from 100% to 75%.");
     assert_eq!(answer.labels, ["2 nodes", "4 nodes"]);
 }
 
 #[test]
 fn jobs_that_no_longer_fit_take_the_headline() {
-    insta::assert_snapshot!(ask(&batch(plain(4), 3, 4), "nodes=3").headline, @"With 1 fewer node, 3 jobs can never start.");
+    insta::assert_snapshot!(ask(&batch(plain(4), 3, 4), "nodes=3").headline, @"With 1 fewer node (-25% GPUs), 3 jobs can never start.");
 }
 
 #[test]

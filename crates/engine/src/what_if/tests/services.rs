@@ -35,7 +35,7 @@ fn sharing_lends_the_morning_and_pays_at_noon() {
     assert_eq!(values(&answer, Metric::GainedByTraining), [88.0, 0.0]);
     assert_eq!(values(&answer, Metric::LostByTraining), [88.0, 0.0]);
     assert_eq!(values(&answer, Metric::MinutesShort), [30.0, 0.0]);
-    insta::assert_snapshot!(answer.headline, @"Sharing lets training use 88 GPU-hours ($176) that a fixed split would reserve, but 96.87% of demand is served instead of 100%.");
+    insta::assert_snapshot!(answer.headline, @"With sharing instead of a fixed split, the mean wait stays at 13 h, and 96.87% of demand is served instead of 100%.");
 }
 
 /// A minute short of 960 replica-minutes serves 99.896%, so the search needs the whole load time.
