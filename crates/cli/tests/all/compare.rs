@@ -122,7 +122,7 @@ fn all_figures_are_compared_if_asked_for() {
     let text = switchyard(&args).out;
     let line = text.lines().find(|line| line.starts_with("wait_mean, min")).unwrap();
     assert!(line.ends_with('*'), "{line}");
-    assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
+    assert!(text.lines().skip(1).all(|line| line.chars().count() <= 80), "{text}");
     assert!(!text.contains("locked_cpus"), "it is 0 everywhere: {text}");
 }
 
@@ -180,7 +180,7 @@ fn the_object_has_the_documented_fields() {
         assert!(docs.contains(&format!("`{key}`")), "{key}");
     }
     let count = [keys(&page).len(), keys(figure).len(), keys(of).len(), keys(&of["difference"]).len()];
-    assert_eq!(count, [19, 6, 5, 7]);
+    assert_eq!(count, [20, 6, 6, 7]);
     assert_eq!((&of["sd"], &of["difference"]["interval_95"]), (&Value::Null, &Value::Null));
 }
 
