@@ -109,11 +109,12 @@ test('a year of jobs runs to the end, and opens at any moment', needs(KTH), asyn
   await visited.drop(tracePath(KTH));
   await visited.press('Run all jobs: The cluster that the trace declares');
   const { words, command } = await results(visited);
-  assert.match(words, /^With EASY backfill, 28,4\d\d jobs finished/);
+  assert.match(words, /Under EASY backfill, a job waits /);
   const { written } = await run(command, '--starts', 'starts.csv');
   assert.ok((await save(visited, /^Start times/)) === written, 'the same schedule');
 
   const spans = written.trim().split('\n').slice(1).map((row) => row.split(',').slice(1, 4).map(Number));
+  assert.ok(spans.length > 28_400);
   /** @param {number} afterMicros */
   const opened = async (afterMicros) => {
     const state = await visited.until('the moment', (state) => state.now_micros > afterMicros && !state.playing);

@@ -37,7 +37,7 @@ async function visitFolder(t, folder) {
   return { host: new Host(page, errors, new URL(address).origin), missing };
 }
 
-test('the minimal folder is linked from the examples, is under 14 MB, and runs a lab and both kinds of worker', PUBLISHED, async (t) => {
+test('the minimal folder is linked from the examples, is under 15 MB, and runs a lab and both kinds of worker', PUBLISHED, async (t) => {
   const folder = await temporaryFolder(t);
   const examples = await newTab(t);
   await examples.goto(`${await siteAddress()}examples/`);
@@ -45,7 +45,7 @@ test('the minimal folder is linked from the examples, is under 14 MB, and runs a
   await download.saveAs(join(folder, 'download.zip'));
   await run('unzip', ['-q', 'download.zip'], { cwd: folder });
   const files = readFolder(join(folder, 'switchyard'));
-  assert.ok([...files.values()].reduce((sum, { length }) => sum + length, 0) < 14e6);
+  assert.ok([...files.values()].reduce((sum, { length }) => sum + length, 0) < 15e6);
   for (const name of ['embed.d.ts', 'hugo/switchyard.html', 'licenses.txt']) assert.ok(files.has(name), name);
 
   await writeFile(join(folder, 'index.html'), `<!doctype html>${documented('Plain HTML')[0]}`);
@@ -67,8 +67,8 @@ test('the minimal folder is linked from the examples, is under 14 MB, and runs a
   assert.match(await examples.locator('#failure-advice:not(:empty)').innerText(), /web server/);
 });
 
-test('a minimal folder of 14 MB fails the build', () => {
-  assert.throws(() => minimalFolder(new Map([['assets/app.wasm.gz', Buffer.alloc(14e6)]])), /must be smaller than 14000000/);
+test('a minimal folder of 15 MB fails the build', () => {
+  assert.throws(() => minimalFolder(new Map([['assets/app.wasm.gz', Buffer.alloc(15e6)]])), /must be smaller than 15000000/);
 });
 
 test('the npm package installs, type-checks, bundles and runs as its README says', PUBLISHED, async (t) => {

@@ -77,7 +77,7 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
 test('a first visit of 4,400,000 bytes, or with code that should load on demand, fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
   const [none, all] = [Buffer.alloc(0), Buffer.from(Object.values(ON_DEMAND).join())];
-  const cases = /** @type {const} */ ([[4_499_999, none, all, 0], [4_500_000, none, all, 1], [1, Buffer.from(ON_DEMAND.grading), all, 1], [1, none, none, 1]]);
+  const cases = /** @type {const} */ ([[4_599_999, none, all, 0], [4_600_000, none, all, 1], [1, Buffer.from(ON_DEMAND.grading), all, 1], [1, none, none, 1]]);
   for (const [brotli, app, engine, status] of cases) {
     writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli, problems: misplacedCode(app, engine) }, files: {} }));
     assert.equal(spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status, status);

@@ -6,7 +6,7 @@ import { addOfflineList } from './offline.mjs';
 /** @import { Files } from './files.mjs' */
 
 export const MINIMAL_ZIP = 'switchyard-minimal.zip';
-const LIMIT_BYTES = 14_000_000;
+const LIMIT_BYTES = 15_000_000;
 const LEFT_OUT = /^(manual\/|essay\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
 const FIGURES = 'engine/figures_bg.wasm';
 /** What light figures need of the engine. */

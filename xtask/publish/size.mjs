@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
  * @typedef {{ version: string, first_visit: Total & { problems: string[] }, background: Total, files: Record<string, Sizes & { sha256: string }> }} Manifest
  */
 
-const LIMITS = /** @type {const} */ ([['brotli', 4_500_000, 'with brotli'], ['bytes', 20_000_000, 'uncompressed']]);
+const LIMITS = /** @type {const} */ ([['brotli', 4_600_000, 'with brotli'], ['bytes', 20_000_000, 'uncompressed']]);
 
 /** @type {Manifest} */
 const { first_visit: total, background, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));

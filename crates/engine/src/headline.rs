@@ -45,17 +45,23 @@ fn unstarted(trials: &[Trial]) -> u64 {
     trials.iter().map(|trial| trial.unstarted.len() as u64).sum()
 }
 
+/// `3 jobs`, or `3 jobs in 5 runs`.
+fn unstarted_jobs(trials: &[Trial]) -> String {
+    let jobs = count(unstarted(trials), "job");
+    if trials.len() > 1 { format!("{jobs} in {}", counted(trials.len(), "run")) } else { jobs }
+}
+
 /// The headline for one policy on its workloads.
 pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     let jobs: u64 = trials.iter().map(|trial| trial.summary.jobs as u64).sum();
     let wait = mean(trials, &|trial| Some(trial.summary.mean_wait_secs)).unwrap_or_default();
-    let longest = mean(trials, &|trial| Some(trial.summary.max_wait_secs)).unwrap_or_default();
+    let longest = trials.iter().map(|trial| trial.summary.max_wait_secs).fold(0.0, f64::max);
     let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
     let mut text = match (jobs, unstarted(trials)) {
         (0, _) => format!("Under {name}, no job ran."),
         (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
         (_, 0) => format!("Under {name}, a job waits {waits}."),
-        (_, left) => format!("Under {name}, {} didn't start. The others wait {waits}.", count(left, "job")),
+        _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
     let worst = groups(trials).into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
@@ -89,11 +95,9 @@ impl Comparison<'_> {
             trials[*policy].iter().zip(&trials[fullest]).all(|(own, other)| own.unstarted == other.unstarted)
         });
         let unranked = |policy: usize| {
-            let (name, jobs) = (&titles[policy], count(unstarted(&trials[policy]), "job"));
-            let runs = trials[policy].len();
-            let over = if runs > 1 { format!(" over {}", counted(runs, "run")) } else { String::new() };
+            let (name, jobs) = (&titles[policy], unstarted_jobs(&trials[policy]));
             format!(
-                "Under {name}, {jobs} didn't start{over}, so its results can't be compared with those of {}.",
+                "Under {name}, {jobs} didn't start, so its results can't be compared with those of {}.",
                 titles[fullest]
             )
         };
@@ -132,10 +136,11 @@ impl Comparison<'_> {
         if !losses.is_empty() {
             text += &format!(" But under {name}, {}.", losses.join(", and "));
         } else if own != theirs {
-            text += " No job size waits much longer in return.";
+            text += " Jobs of every size wait about as long or less.";
         }
-        if let left @ 1.. = unstarted(&self.trials[best]) {
-            text += &format!(" This leaves out {} that neither one started.", count(left, "job"));
+        if unstarted(&self.trials[best]) > 0 {
+            text +=
+                &format!(" This leaves out {} that neither one started.", unstarted_jobs(&self.trials[best]));
         }
         Some(text + stopped(self.trials.iter().flatten()))
     }

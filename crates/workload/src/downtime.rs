@@ -102,7 +102,7 @@ pub struct Downtime {
     pub file: String,
     /// Which command printed it.
     pub table: Table,
-    /// The cluster that its rows are of. It is empty without that column, and ends in `+` if sacctmgr truncated it.
+    /// The cluster that its rows belong to. It is empty without that column, and ends in `+` if sacctmgr truncated it.
     pub cluster: String,
     /// The periods, in the order of the file. A reservation has one for each time that it was changed or repeated.
     pub periods: Vec<Period>,

@@ -57,7 +57,8 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
     if let Some(kind) = switchyard_site::kubernetes::printed_by_kubectl(head) {
         return Some((
             kind,
-            "use the output of kubectl get nodes,pods,jobs,pvc,pv,resourcequotas,events -A -o json instead",
+            "use the output of kubectl get nodes,pods,jobs,deployments,statefulsets,pvc,pv,storageclasses,\
+             resourcequotas,limitranges,priorityclasses,pdb,events -A -o json instead",
         ));
     }
     match part_of(head)? {

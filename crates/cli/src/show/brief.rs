@@ -25,7 +25,6 @@ type Rows = Vec<Vec<String>>;
 
 /// The options that choose between the summary and the full tables.
 #[derive(Debug, clap::Args)]
-
 pub(crate) struct LengthArgs {
     /// Print all results (the default when the output is redirected)
     #[arg(long, help_heading = "Output")]
@@ -60,7 +59,9 @@ pub(crate) fn comparison(comparison: &Comparison<'_>) -> String {
 
 /// The rows that the full tables of a comparison lack.
 pub(super) fn losers(comparison: &Comparison<'_>) -> String {
-    by_policy(comparison, "Waits", waits)
+    by_policy(comparison, "Waits by job size", |policies| {
+        never_started(policies).into_iter().chain(waits_by_size(policies)).collect()
+    })
 }
 
 pub(crate) fn what_if(answer: &Answer) -> String {
@@ -145,29 +146,27 @@ fn count_row(label: &str, policies: &[&[Trial]], count: fn(&Trial) -> usize) -> 
         .filter(|_| is_shown)
 }
 
-fn waits(policies: &[&[Trial]]) -> Rows {
-    let wait = |key: ReleasedKey| metric_row(key.metric_of_all(policies.iter().copied().flatten()), policies);
-    let never = if policies.iter().any(|trials| trials.len() > 1) {
-        "Never started, per run"
-    } else {
-        "Never started"
+fn never_started(policies: &[&[Trial]]) -> Option<Vec<String>> {
+    let is_repeated = policies.iter().any(|trials| trials.len() > 1);
+    let label = if is_repeated { "Never started, per run" } else { "Never started" };
+    count_row(label, policies, |trial| trial.unstarted.len())
+}
+
+fn waits_by_size(policies: &[&[Trial]]) -> Rows {
+    let of_band = |(band, name)| {
+        row(&format!("  with {name}"), policies, |trials| band_wait(trials, band).map(rounded))
     };
-    let mut rows =
-        vec![count_row(never, policies, |trial| trial.unstarted.len()), wait(ReleasedKey::MEAN_WAIT)];
-    for (band, name) in SIZE_BANDS.iter().enumerate() {
-        rows.push(row(&format!("  with {name}"), policies, |trials| band_wait(trials, band).map(rounded)));
-    }
-    rows.push(wait(ReleasedKey::MAX_WAIT));
-    rows.into_iter().flatten().collect()
+    SIZE_BANDS.into_iter().enumerate().filter_map(of_band).collect()
 }
 
 fn metrics(policies: &[&[Trial]]) -> Rows {
     let all = || policies.iter().copied().flatten();
-    let mut rows = waits(policies);
-    let last = rows.len().saturating_sub(1);
-    rows.splice(last..last, metric_row(ReleasedKey::P95_WAIT.metric_of_all(all()), policies));
+    let wait = |key: ReleasedKey| metric_row(key.metric_of_all(all()), policies);
+    let mut rows: Rows = never_started(policies).into_iter().chain(wait(ReleasedKey::MEAN_WAIT)).collect();
+    rows.extend(waits_by_size(policies));
+    rows.extend([ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT].into_iter().filter_map(wait));
     let is_cpu_bound =
-        all().any(|trial| trial.allocated.gpus.is_none_or(|gpus| trial.allocated.cpus > 1.5 * gpus));
+        all().any(|trial| trial.allocated.gpus.is_none_or(|gpus| trial.allocated.cpus > 2.0 * gpus));
     let has_waste = all().any(|trial| Metric::Wasted.of(trial).is_some_and(|hours| hours > 0.0));
     let shown = [
         (Metric::CpuUtilization, is_cpu_bound),

@@ -80,7 +80,7 @@ fn a_scheduler_that_drops_jobs_never_wins() {
         json["headline"]
             .as_str()
             .unwrap()
-            .contains("didn't start over 5 runs, so its results can't be compared")
+            .contains("in 5 runs didn't start, so its results can't be compared")
     );
     let own = &json["figures"][0]["policies"][1];
     assert_eq!((&own["is_comparable"], &own["difference"]["better"]), (&Value::Bool(false), &Value::Null));

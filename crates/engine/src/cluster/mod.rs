@@ -41,7 +41,7 @@ pub struct Cluster {
     pub calibration: Arc<Calibration>,
     /// What a GPU-hour costs. Answers only report it.
     pub price: Option<Price>,
-    /// What it would cost on other hardware.
+    /// The price of a GPU-hour on each kind of hardware.
     pub prices: Prices,
     /// In a what-if about other files: the cluster of the second request.
     pub alternative: Option<Arc<Cluster>>,

@@ -94,7 +94,8 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, Error> 
     }
     if Demand::recognizes(&head) {
         let demand = Demand::read(name, bytes).map_err(|error| match error {
-            TableError::Invalid(problem) => format!("{name}, {problem}."),
+            TableError::Invalid(problem) if problem.starts_with("line ") => format!("{name}, {problem}."),
+            TableError::Invalid(problem) => format!("{name}: {problem}."),
             error => format!("{error}."),
         });
         return Ok(Some(Kind::Demand(demand)));

@@ -116,10 +116,6 @@ impl History {
         })
     }
 
-    pub(crate) const fn has_ceilings(&self) -> bool {
-        !self.ceilings.is_empty()
-    }
-
     /// The stops and holds that the trace suggests. Pass them to [`verify`](Self::verify) before using them.
     pub const fn calibration(&self) -> &Calibration {
         &self.inferred

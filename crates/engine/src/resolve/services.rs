@@ -90,13 +90,10 @@ fn clock_note(service: &Service, first_submit: SimTime) -> Option<String> {
     let point = if day > 1 { format!("{time} on day {day}") } else { time };
     let submitted = format!("The first job is submitted on {}", clock.long(first_submit));
     let reason = match (Service::is_date(first_submit), service.date) {
-        (true, Some(date)) if (date..date + service.period()).contains(&first_submit) => {
-            format!("{submitted} (UTC)")
-        }
-        (true, Some(_)) => {
+        (true, Some(date)) if !(date..date + service.period()).contains(&first_submit) => {
             format!("{submitted} (UTC), which is outside the dates of the demand. The curve repeats")
         }
-        (true, None) => format!("{submitted} (UTC)"),
+        (true, _) => format!("{submitted} (UTC)"),
         (false, _) if start > SimTime::ZERO => {
             format!("The first job is submitted at {} in its trace", first_submit.since(SimTime::ZERO))
         }

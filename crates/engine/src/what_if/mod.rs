@@ -102,8 +102,8 @@ impl Study {
             Question::LatestScaleUp => services::USUAL_TRIES,
             Question::BestCheckpoint => search::INTERVALS.len() + 1,
         };
-        let answers =
-            1 + usize::from(self.recorded.as_ref().is_some_and(|recorded| recorded.history.has_ceilings()));
+        // A trace that suggests limits gets a second answer.
+        let answers = 1 + usize::from(self.recorded.is_some());
         answers * (variants * self.seeds.len() + self.checking_replays())
     }
 

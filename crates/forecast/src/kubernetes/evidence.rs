@@ -119,7 +119,7 @@ fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
         found.add(UnknownKind::Unmodeled, format!("In {note}"), "", all());
     }
     if state.nodes.is_empty() {
-        let sentence = "The dump has no nodes, so there is no telling where the pod would fit.";
+        let sentence = "The dump has no nodes, so the forecast can't tell where the pod would fit.";
         found.add(UnknownKind::Reason, sentence.to_owned(), GET_NODES, all());
     } else if let Some(first) = state.unlisted_nodes.first() {
         let nodes = counted(state.unlisted_nodes.len(), "node");

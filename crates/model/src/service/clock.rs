@@ -6,7 +6,7 @@ use crate::calendar::checked_days_to;
 use crate::{LocalClock, SimDuration, SimTime};
 
 const DAY_SECS: u64 = 86_400;
-/// A later time is a Unix time: it is more than three years, and before 1974.
+/// Times from here on are Unix times. It falls in 1973, and is over three years into a trace without dates.
 const FIRST_UNIX_TIME: SimTime = SimTime::from_secs(100_000_000);
 
 impl Service {

@@ -1,5 +1,5 @@
-//! The first reader of demand files. It only remains because [`Service::read_demand`] is a released name, and this crate
-//! can't import the table reader that replaced it.
+//! The reader behind the deprecated [`Service::read_demand`]. This crate can't depend on the table reader in
+//! `switchyard-workload`.
 
 use super::demand::{parse_offset, push_point};
 use super::{DemandCurve, Service};

@@ -82,7 +82,7 @@ invariants! {
     CommitRule "commit_rule" "Commit rule" "A leader committed an entry too early"
         "A leader only commits an entry from its own term, once a majority has it and all earlier entries on disk."
         "leads(a, t) commits i => term(log(a)[i]) = t and |{r : disk(r)[1..i] = log(a)[1..i]}| > n / 2"
-    CommitKnown "commit_known" "Follower commit safety" "A follower took an uncommitted entry for committed"
+    CommitKnown "commit_known" "Follower commit safety" "A follower treated an uncommitted entry as committed"
         "A follower only considers an entry committed if a leader has committed it."
         "commit(r) >= i => log(r)[1..i] = chosen[1..i]"
     GroupsOverlap "groups_overlap" "Overlapping quorums" "A membership change allowed two separate quorums"

@@ -51,6 +51,7 @@ impl Inventory {
             Some("PersistentVolumeClaim") => self.storage.add_claim(object),
             Some("StorageClass") => self.storage.add_class(object),
             Some("PersistentVolume") => {
+                self.storage.add_volume(object);
                 let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
                 self.volumes.insert(key.1, terms.iter().map(selector).collect());
             }

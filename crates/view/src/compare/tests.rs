@@ -155,12 +155,12 @@ fn the_sentence_claims_no_more_than_there_is() {
             .flat_map(|day| JOBS.map(|[at, a, b, c, d]| [at + day * 86_400, a, b, c, d]))
             .collect::<Vec<_>>()
     };
-    assert!(said(&days(5), &[Workloads(5), Run]).ends_with(". It is shorter in 5 of 5 parts."));
+    assert!(said(&days(5), &[Workloads(5), Run]).contains("They are shorter in 5 of 5 runs."));
     assert!(
         said(&days(2), &[Workloads(2), Against("easy-machine".into()), Run])
-            .ends_with("longer in 2 of 2 parts, which could be due to chance.")
+            .contains("shorter in 2 of 2 runs, which could be due to chance.")
     );
-    assert!(said(&JOBS[..2], &[Run]).ends_with("with both EASY backfill and FCFS."));
+    assert!(said(&JOBS[..2], &[Run]).contains("on average under both FCFS and EASY backfill."));
     assert!(said(&JOBS[..1], &[Run]).starts_with("No job has to wait"));
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
     insta::assert_snapshot!(said(&JOBS, &[ToEnd]), @"With EASY (aggregate), 3 jobs finished in 15 min, with a mean wait of 3 min.");

@@ -73,7 +73,8 @@ impl Format {
                     points.for_each(|(time, value)| add(&series["Label"], index, time, value));
                 }
             }
-            Format::Datadog | Format::AccessLog => {
+            Format::AccessLog => debug_assert!(false, "an access log isn't JSON"),
+            Format::Datadog => {
                 for (index, series) in items(&json["series"]).enumerate() {
                     items(&series["pointlist"])
                         .for_each(|pair| add(&series["metric"], index, &pair[0], &pair[1]));

@@ -102,7 +102,8 @@ impl Header {
         let names = &self.layout.names;
         let is_plain_series =
             names.len() == 2 && !self.is_missing && self.layout.values(1).all(amount::is_quantity);
-        !crate::table::resembles(names)
+        !crate::table::recognises(names)
+            && !crate::table::resembles(names)
             && (is_plain_series
                 || names.iter().any(|name| names::is_demand(name) || key(name) == "contexttokens"))
     }

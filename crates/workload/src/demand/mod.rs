@@ -120,15 +120,16 @@ impl Demand {
             1 => ("day".to_owned(), time),
             days => (format!("{days} days"), format!("{time} on day {day}")),
         };
-        let needed = match service.capacity.is_some() || service.peak.is_some() {
-            true => format!(", which takes {} replicas", (100.0 * service.peak_replicas()).round() / 100.0),
-            false => String::new(),
+        let needed = match ((100.0 * service.peak_replicas()).round() / 100.0).to_string() {
+            _ if service.capacity.is_none() && service.peak.is_none() => String::new(),
+            count if count == "1" => ", which needs 1 replica".to_owned(),
+            count => format!(", which needs {count} replicas"),
         };
         Ok(format!("The demand repeats every {period}. It peaks at {when} with {peak}{needed}."))
     }
 }
 
-/// `1 h 30 min`, for a length in microseconds.
+/// Converts microseconds to a duration.
 fn length(micros: u64) -> SimDuration {
     SimDuration::from_micros(micros)
 }

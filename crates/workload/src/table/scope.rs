@@ -93,7 +93,7 @@ impl Columns<'_> {
             }
             let is_memory = meaning == Meaning::MemoryMib;
             let (of, other, doubt) = if scope == Scope::Job {
-                let doubt = is_below_nodes(meaning).then_some("some jobs have fewer than they have nodes");
+                let doubt = is_below_nodes(meaning).then_some("for some jobs it is less than the node count");
                 ("for the whole job", "_per_node", doubt)
             } else {
                 ("per node", "_total", self.look_like_totals(meaning).then_some("its values could be totals"))
@@ -110,8 +110,8 @@ impl Columns<'_> {
         }
         if is_below_nodes(Meaning::Procs) {
             notes.push(format!(
-                "Warning: the column {} is read as the amount for the whole job, but some jobs have fewer than they have \
-                 nodes; to change that, rename it to cpus_per_node.",
+                "Warning: the column {} is read as the amount for the whole job, but for some jobs it is less than the \
+                 node count; to change that, rename it to cpus_per_node.",
                 shown(self.column_name(Meaning::Procs))
             ));
         }

@@ -169,5 +169,6 @@ fn a_table_of_jobs_is_not_taken_for_demand() {
     assert!(
         !Demand::recognizes("time,runtime,replicas,gpus\n0,60,2,8\n")
             && !Demand::recognizes("time,len,size\n0,6,8\n")
+            && !Demand::recognizes("Arrival Time,Burst Time\n0,6\n1,4\n")
     );
 }

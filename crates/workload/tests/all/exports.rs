@@ -82,7 +82,7 @@ fn a_schedulers_export_has_total_cpus() {
     assert_eq!(jobs(typed)[1], "2 0 60 4x128+0");
     assert_reports(typed, "could be totals; to change that, rename it to cpus_total");
     assert_eq!(jobs(&typed.replace("cpus", "cpus_total"))[1], "2 0 60 4x32+0");
-    assert_reports("submit,runtime,nodes,cores\n0,60,4,2\n", "fewer than they have nodes");
+    assert_reports("submit,runtime,nodes,cores\n0,60,4,2\n", "less than the node count");
 }
 
 #[test]

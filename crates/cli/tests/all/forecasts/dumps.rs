@@ -32,10 +32,16 @@ pub(crate) fn node(name: &str, allocatable: Value) -> Value {
     })
 }
 
+/// A container with these requests, and the limits that extended resources need.
+pub(crate) fn container(requests: Value) -> Value {
+    let extended = requests.as_object().into_iter().flatten().filter(|(name, _)| name.contains('/'));
+    let limits = Value::from_iter(extended.map(|(name, amount)| (name, amount.clone())));
+    json!({"name": "main", "resources": Value::from_iter([("requests", requests), ("limits", limits)])})
+}
+
 /// A pod of one hour that was created just now.
 pub(crate) fn pending(name: &str, requests: Value) -> Value {
-    let mut container = json!({"name": "main"});
-    container["resources"]["requests"] = requests;
+    let container = container(requests);
     json!({
         "apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": name, "namespace": "ml", "creationTimestamp": at(12)},

@@ -50,10 +50,7 @@ fn team(quotas: &Value) -> Value {
 }
 
 fn pod_set(name: &str, requests: Value) -> Value {
-    let container = Value::from_iter([
-        ("name", json!("main")),
-        ("resources", Value::from_iter([("requests", requests)])),
-    ]);
+    let container = super::dumps::container(requests);
     json!({"name": name, "count": 1, "template": {"spec": {"containers": [container]}}})
 }
 

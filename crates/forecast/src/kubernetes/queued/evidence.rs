@@ -159,7 +159,7 @@ impl<'a> QueuedCluster<'a> {
         let edited = self.edited_queues();
         for (id, queued) in all().filter_map(|id| Some((id, self.job(id)?))) {
             for caveat in &queued.caveats {
-                // The model's own reason comes first, and the obstacle may be gone by the time that is.
+                // The job has to wait anyway, and the obstacle may be gone by the time its turn comes.
                 if caveat.is_obstacle() && !at_once.starts.contains_key(&id) {
                     found.add(UnknownKind::Unmodeled, caveat.what.clone(), "", [id]);
                 } else {

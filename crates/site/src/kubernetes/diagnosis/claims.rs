@@ -1,6 +1,6 @@
 //! PersistentVolumeClaims and StorageClasses, and whether they let a pod be scheduled.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use switchyard_model::SimTime;
@@ -48,6 +48,8 @@ struct Class {
 pub(in crate::kubernetes) struct Storage {
     claims: BTreeMap<Key, Claim>,
     classes: BTreeMap<String, Class>,
+    /// The classes that volumes name. A claim can bind to such a volume without a StorageClass.
+    static_classes: BTreeSet<String>,
 }
 
 impl Storage {
@@ -75,6 +77,12 @@ impl Storage {
                 && list(object, "allowedTopologies").is_empty(),
         };
         self.classes.insert(text(object, "metadata.name"), class);
+    }
+
+    pub(in crate::kubernetes) fn add_volume(&mut self, object: &Value) {
+        if at(object, "status.phase") != "Bound" {
+            self.static_classes.insert(text(object, "spec.storageClassName"));
+        }
     }
 
     fn claim(&self, pod: &ListedPod, name: &str) -> Option<&Claim> {
@@ -154,8 +162,9 @@ impl Storage {
         let waits_for_pod = self.class(claim).is_some_and(|class| class.waits_for_pod)
             || events().any(|event| matches!(&*event.reason, "WaitForFirstConsumer" | "WaitForPodScheduled"));
         let exists = claim.created.is_some() || !claim.phase.is_empty();
+        let has_free_volume = claim.class.as_ref().is_some_and(|class| self.static_classes.contains(class));
         let cause = match class {
-            Some(class) if !self.classes.is_empty() && self.class(claim).is_none() => {
+            Some(class) if !self.classes.is_empty() && self.class(claim).is_none() && !has_free_volume => {
                 format!("There is no StorageClass named {class}")
             }
             _ if !exists => return None,

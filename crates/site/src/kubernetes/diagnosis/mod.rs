@@ -39,7 +39,7 @@ pub struct Diagnosis {
     pub quota_wait: Option<Arc<str>>,
     /// How much it uses of each quota, by its index in [`ClusterState::quotas`](super::ClusterState::quotas).
     pub quota_charges: Vec<(usize, u64)>,
-    /// Why it isn't running although it has a node. This goes on from the pod's name.
+    /// Why it isn't running although it has a node. The text follows the pod's name in a sentence.
     pub startup_problem: Option<Arc<str>>,
     /// Whether it has a node, but its phase is still Pending.
     pub is_starting: bool,

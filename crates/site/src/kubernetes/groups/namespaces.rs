@@ -7,6 +7,7 @@ use switchyard_kube::{NODE_NAME, Requirement, quantity};
 
 use super::manifests::template_pod;
 use crate::kubernetes::quotas::{QuotaRule, amount};
+use crate::kubernetes::repair::is_from_cluster;
 use crate::kubernetes::spec::{equal_to, namespace, toleration};
 use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
 use crate::parse::json::{at, list, plain, text};
@@ -76,6 +77,7 @@ impl Namespaces {
         let (mut pod, object) =
             template_pod(owner, &json!({"metadata": template["metadata"], "spec": spec}))?;
         (pod.is_from_template, pod.rejection) = (true, self.violation(&in_namespace, &spec));
+        pod.caveats.extend(missing_limit(&spec).filter(|_| !is_from_cluster(owner)));
         self.apply_runtime_class(&mut pod);
         let node = std::mem::take(&mut pod.node);
         if !node.is_empty() {
@@ -158,8 +160,22 @@ impl Namespaces {
         (pod.spec.requests, pod.spec.scored_requests) = (created.spec.requests, created.spec.scored_requests);
         (pod.named, pod.quota_traits, pod.rejection) =
             (created.named, created.quota_traits, created.rejection);
+        pod.caveats.extend(missing_limit(&self.completed(&pod.namespace, &object["spec"])));
         Ok(())
     }
+}
+
+/// The API server requires a limit for each extended resource. A webhook may add it, so this is only a warning.
+fn missing_limit(spec: &Value) -> Option<Caveat> {
+    let resource = CONTAINER_LISTS.into_iter().flat_map(|key| list(spec, key)).find_map(|container| {
+        let mut requested = entries(at(container, "resources.requests")).map(|(resource, _)| resource);
+        requested
+            .find(|resource| resource.contains('/') && at(container, "resources.limits")[resource].is_null())
+    })?;
+    Some(Caveat::ignored(format!(
+        "a request for {} without a limit, which the API server rejects unless a webhook adds one",
+        shown(resource)
+    )))
 }
 
 /// Extended resources come in whole units, and can't be overcommitted.

@@ -25,7 +25,7 @@ fn required(field: &str) -> Value {
 
 fn host_port() -> Value {
     let ports = json!([{"containerPort": 29500, "hostPort": 29500}]);
-    json!({"containers": [{"name": "main", "ports": ports, "resources": {"requests": gpus(1)}}]})
+    json!({"containers": [{"name": "main", "ports": ports, "resources": {"limits": gpus(1)}}]})
 }
 
 #[test]
