@@ -188,6 +188,28 @@ fn a_missing_or_unbound_claim_blocks_a_pod_unless_it_waits_for_that_pod() {
 }
 
 #[test]
+fn a_claim_needs_no_storage_class_to_bind_to_an_existing_volume() {
+    let named = json!({"storageClassName": "manual"});
+    let items = [
+        g1(),
+        object("storage.k8s.io/v1", "StorageClass", "fast", json!({})),
+        object("v1", "PersistentVolume", "v", json!({"spec": named})),
+        manifest(claim(named)),
+        manifest(mounting(train())),
+    ];
+    assert_says(&items, "now", &[AT_ONCE]);
+}
+
+#[test]
+fn a_gpu_request_without_a_limit_gets_a_warning() {
+    let pod = spec(
+        manifest(train()),
+        json!({"containers": [{"name": "main", "resources": {"requests": gpus(1)}}]}),
+    );
+    assert_says(&[g1(), pod], "now", &["nvidia.com/gpu without a limit"]);
+}
+
+#[test]
 fn a_claim_that_another_pod_has_mounted_is_named() {
     for (mode, start) in [("ReadWriteOnce", "now"), ("ReadWriteOncePod", "unknown")] {
         let claim = claim(json!({"volumeName": "v", "accessModes": [mode]}));
