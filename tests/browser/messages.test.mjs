@@ -126,7 +126,7 @@ test('a conversation with a host', async (t) => {
   await t.test('a refusal comes with the id, and changes nothing', async () => {
     await afresh();
     const before = await talk.ask('getState');
-    assert.deepEqual(await talk.ask('command', { name: 'heal' }), { code: 'refused', message: 'The network is not partitioned, so there is nothing to heal.' });
+    assert.deepEqual(await talk.ask('command', { name: 'heal' }), { code: 'refused', message: 'The network has no such cut, so there is nothing to heal.' });
     for (const command of [{ name: 'killNode', node: 32 }, { name: 'killReplica', replica: 'Z' }, { name: 'selectJob', job: 99 }, { name: 'partition', replicas: [], nodes: [1e6] }]) {
       assertHas(await talk.ask('command', command), { code: 'refused' });
     }

@@ -268,6 +268,10 @@ impl<'a> Comparison<'a> {
             (1, Some(Replicate::Seed(_) | Replicate::Mix(..))) => {
                 Some(format!("This is only one seed, and another seed could change the outcome. Add {more}."))
             }
+            // A handful of jobs is an exercise, and can't be sliced.
+            (1, _) if self.design.trace.as_ref().is_some_and(|trace| trace.jobs.len() < 10) => {
+                Some("This is only one trace, and other jobs could change the outcome.".to_owned())
+            }
             (1, _) => Some(format!(
                 "This is only one trace, and jobs from a different week could change the \
                  outcome. Add {more}."

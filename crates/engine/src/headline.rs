@@ -2,13 +2,23 @@
 //!
 //! They avoid the labels of the text tables, such as "mean wait", because scripts search the output for those.
 
-use switchyard_format::{count, counted, rounded};
+use switchyard_format::{count, counted};
 use switchyard_scheduler::metrics::Verdict;
 
 use crate::comparison::Comparison;
 use crate::metric::Metric;
 use crate::trial::Trial;
 use crate::waits::{SIZE_BANDS, Tally};
+
+/// A wait as a headline gives it. One of under a minute keeps two decimals, because a textbook's answers have them.
+pub fn rounded(secs: f64) -> String {
+    let hundredths = |value: f64| (100.0 * value).round() / 100.0;
+    match secs {
+        0.000_01..0.1 => format!("{} ms", hundredths(1_000.0 * secs)),
+        0.1..59.5 => format!("{} s", hundredths(secs)),
+        _ => switchyard_format::rounded(secs),
+    }
+}
 
 /// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started.
 pub fn band_wait(trials: &[Trial], band: usize) -> Option<f64> {
@@ -136,7 +146,7 @@ impl Comparison<'_> {
         if !losses.is_empty() {
             text += &format!(" But under {name}, {}.", losses.join(", and "));
         } else if own != theirs {
-            text += " Jobs of every size wait about as long or less.";
+            text += &format!(" No size of job waits much longer than under {other_name}.");
         }
         if unstarted(&self.trials[best]) > 0 {
             text +=

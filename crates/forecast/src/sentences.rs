@@ -186,7 +186,7 @@ pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: Jo
     if let Some(problem) = live.evidence.stuck_pods.headline(live, job) {
         return Some(problem);
     }
-    if spec.limit >= UNLIMITED {
+    if spec.limit >= UNLIMITED || live.pods.as_ref().is_some_and(|pods| pods.lacks_deadline(job)) {
         return Some(format!(
             "Job {} has been running since {} and has no time limit.",
             live.label(job),

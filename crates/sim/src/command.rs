@@ -321,7 +321,7 @@ pub enum CommandError {
     #[error("A network partition needs at least one host on each side.")]
     OneSided,
     /// There is no matching network fault to heal.
-    #[error("The network is not partitioned, so there is nothing to heal.")]
+    #[error("The network has no such cut, so there is nothing to heal.")]
     NothingToHeal,
     /// The order isn't valid in the current state.
     #[error(transparent)]

@@ -120,8 +120,11 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     } else if args.length.is_brief() && !args.metrics {
         show::brief::comparison(&comparison)
     } else {
-        let tables = show::recorded::around(&compare_table::page(&comparison), recorded.as_ref());
-        show::with_headline(&comparison.headline(&comparison.titles()), &tables)
+        let tables = show::with_headline(
+            &comparison.headline(&comparison.titles()),
+            &compare_table::page(&comparison),
+        );
+        show::recorded::around(&tables, recorded.as_ref())
     })?;
     Ok(if nothing_ran { Exit::NoProgress } else { Exit::Ok })
 }

@@ -104,9 +104,9 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     } else if args.length.is_brief() && !args.metric_args.metrics {
         show::brief::replay(&single, &results.trial, results.recorded.as_ref())
     } else {
-        let tables =
-            show::recorded::around(&replay_table::page(args, &single, &results), results.recorded.as_ref());
-        show::with_headline(&headline::of_policy(&policy.name, std::slice::from_ref(&results.trial)), &tables)
+        let headline = headline::of_policy(&policy.name, std::slice::from_ref(&results.trial));
+        let tables = show::with_headline(&headline, &replay_table::page(args, &single, &results));
+        show::recorded::around(&tables, results.recorded.as_ref())
     };
     show::result(&page)?;
     Ok(exit)

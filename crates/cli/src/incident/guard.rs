@@ -33,8 +33,8 @@ const SSH: Pattern = ("ssh HOST", "ssh n14 uptime");
 const PDSH: Pattern = ("pdsh -a|-w NODES", "pdsh -w n[01-04] uptime");
 /// What may follow `ssh` or `pdsh`.
 const REMOTE: [Pattern; 15] = [
-    ("nvidia-smi", "ssh n14 nvidia-smi -q -d ECC"),
     ("journalctl ...", "ssh n14 journalctl -u slurmd -n 20"),
+    ("nvidia-smi", "ssh n14 nvidia-smi -q -d ECC"),
     ("dmesg", "ssh n14 dmesg -T"),
     ("df ...", "ssh ctl df -h"),
     ("ps ...", "ssh dbd ps aux"),

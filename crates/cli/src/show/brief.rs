@@ -6,14 +6,14 @@ use std::slice;
 use switchyard_engine::comparison::{Comparison, NOTHING};
 use switchyard_engine::cost::Cost;
 use switchyard_engine::fleet::described;
-use switchyard_engine::headline::{self, band_wait, mean};
+use switchyard_engine::headline::{self, band_wait, mean, rounded};
 use switchyard_engine::metric::{Metric, ReleasedKey};
 use switchyard_engine::recorded::Check;
 use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::waits::SIZE_BANDS;
 use switchyard_engine::what_if::Answer;
-use switchyard_format::{aligned, amount, capital, count, rounded};
+use switchyard_format::{aligned, amount, capital, count};
 use switchyard_model::dollars;
 
 use super::{WIDTH, wrapped};
@@ -161,7 +161,10 @@ fn waits_by_size(policies: &[&[Trial]]) -> Rows {
 
 fn metrics(policies: &[&[Trial]]) -> Rows {
     let all = || policies.iter().copied().flatten();
-    let wait = |key: ReleasedKey| metric_row(key.metric_of_all(all()), policies);
+    let wait = |key: ReleasedKey| {
+        let metric = key.metric_of_all(all());
+        row(metric.name(), policies, |trials| mean(trials, &|trial| metric.of(trial)).map(rounded))
+    };
     let mut rows: Rows = never_started(policies).into_iter().chain(wait(ReleasedKey::MEAN_WAIT)).collect();
     rows.extend(waits_by_size(policies));
     rows.extend([ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT].into_iter().filter_map(wait));

@@ -39,6 +39,21 @@ fn a_headline_says_who_loses() {
     );
 }
 
+/// The processes wait 0, 7, 10 and 18 s on one CPU, and 0, 0, 3 and 5 s on two.
+#[test]
+fn a_textbook_gets_its_own_answer() {
+    let table = file("textbook-answer.csv", "Process,Arrival,Burst\nP1,0,8\nP2,1,4\nP3,2,9\nP4,3,5\n");
+    assert!(headline("replay --policy fcfs", &[&table]).contains("waits 8.75 s on average"));
+    let answer = figures(&args("compare --policy fcfs --what-if nodes=+1", &[&table]));
+    assert_eq!(answer["bars"][0]["values"], serde_json::json!([8.75, 2.0]));
+}
+
+#[test]
+fn only_nodes_can_be_added_with_a_plus_sign() {
+    let said = switchyard(&args("compare --generate yard:10:1 --policy easy --what-if gpus=+2", &[]));
+    assert!(said.code == 2 && said.err.contains("only nodes can be added"), "{}", said.err);
+}
+
 #[test]
 fn a_summary_fits_one_screen() {
     for command in [

@@ -178,7 +178,7 @@ fn the_server_speaks_the_protocol_and_marks_every_answer() {
         ("describe", json!({ "topic": "logs" }), false, "journalctl"),
         ("query", json!({ "topic": "database" }), false, "LOCK TABLES"),
         ("query", json!({ "topic": "accounting" }), false, "timed_out"),
-        ("query", json!({ "topic": "queue", "filters": { "user": "ada;sinfo" } }), true, "is not allowed"),
+        ("query", json!({ "topic": "queue", "filters": { "user": "ada;sinfo" } }), true, "is not supported"),
     ];
     for (name, arguments, is_error, words) in calls {
         let result = ask("tools/call", json!({ "name": name, "arguments": arguments }));

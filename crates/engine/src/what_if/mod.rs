@@ -38,7 +38,7 @@ pub use recorded::Recorded;
 pub use request::WhatIf;
 use switchyard_inputs::Error;
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
@@ -53,6 +53,13 @@ use crate::replay::has_teams;
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
 /// A training run is stopped after this many times its failure-free length.
 const PATIENCE: u64 = 4;
+
+/// A minute would tear apart a trace that only lasts seconds, such as a textbook's.
+fn shake_of(trace: &Workload) -> SimDuration {
+    let ends = trace.jobs.iter().map(|job| job.spec.submit + Oracle::new().runtime(&job.truth));
+    let is_short = ends.max().is_some_and(|end| end < SimTime::ZERO + TRACE_SHAKE.saturating_mul(10));
+    if is_short { SimDuration::ZERO } else { TRACE_SHAKE }
+}
 
 /// Where the jobs of each run come from.
 #[derive(Clone, Debug)]
@@ -195,7 +202,7 @@ impl Study {
             Jobs::Trace(trace) => {
                 let mut trace = Workload::clone(trace);
                 if run > 0 {
-                    Shake { by: TRACE_SHAKE, seed }.apply(&mut trace);
+                    Shake { by: shake_of(&trace), seed }.apply(&mut trace);
                 }
                 trace
             }

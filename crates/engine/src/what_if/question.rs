@@ -221,6 +221,9 @@ impl FromStr for Question {
                 _ => Err("a service can scale up at most 7 days early".to_owned()),
             },
             ("p95-wait", _) => Ok(Question::FewestNodes(duration::whole_seconds(duration::parse(value)?))),
+            (_, Some(("+", _))) => Err(format!(
+                "only nodes can be added with +; give {key} its new value, or use load=1.2 for 20% more jobs"
+            )),
             _ if value.is_empty() && Setting::named(key) == Some(&table::TEAM) => {
                 Err("expected team=NAME=QUOTA, such as team=research=32".to_owned())
             }

@@ -52,6 +52,16 @@ impl Pods {
         self.state.pods.iter().zip(self.jobs.iter().copied())
     }
 
+    /// Whether a job's time limit is only assumed.
+    pub(crate) fn lacks_deadline(&self, job: JobId) -> bool {
+        let queued =
+            self.queued_jobs.get(&job).and_then(|index| self.state.queued.as_ref()?.jobs.get(*index));
+        queued.map_or_else(
+            || self.all().any(|(pod, own)| own == Some(job) && pod.lacks_deadline),
+            |job| job.lacks_deadline,
+        )
+    }
+
     fn pending(&self) -> impl Iterator<Item = (&PodState, JobId)> {
         self.all().filter_map(|(pod, job)| Some((pod, job.filter(|_| pod.node.is_none())?)))
     }

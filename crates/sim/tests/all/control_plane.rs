@@ -190,6 +190,6 @@ fn what_can_not_be_done_is_refused_in_a_sentence() {
     insta::assert_snapshot!(said(Command::CrashReplica(ReplicaId(9))), @"Replica J does not exist. This control plane has replicas A to C; set `spares` in the scenario for more.");
     insta::assert_snapshot!(said(Command::RestartNode(NodeId(1))), @"Node n2 is already running.");
     insta::assert_snapshot!(said(Command::CrashNode(NodeId(2))), @"Node index 2 is out of range; the number of nodes is 2.");
-    insta::assert_snapshot!(said(Command::Heal), @"The network is not partitioned, so there is nothing to heal.");
+    insta::assert_snapshot!(said(Command::Heal), @"The network has no such cut, so there is nothing to heal.");
     insta::assert_snapshot!(said(Command::Partition(BTreeSet::new())), @"A network partition needs at least one host on each side.");
 }

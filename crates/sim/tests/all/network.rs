@@ -213,7 +213,7 @@ fn the_control_plane_outlives_swizzled_clogs_and_random_cuts() {
 
 #[test]
 fn one_link_of_a_partition_can_be_healed() {
-    let mut world = world(3, 1, 1, jobs());
+    let mut world = world(1, 3, 1, jobs());
     let [a, b, c] = [0, 1, 2].map(|id| Endpoint::Replica(ReplicaId(id)));
     let cuts = |world: &World| [(c, a), (a, c), (c, b)].map(|(from, to)| world.network().is_cut(from, to));
     let side = BTreeSet::from([c]);
@@ -237,7 +237,7 @@ fn one_link_of_a_partition_can_be_healed() {
 #[test]
 fn half_of_an_even_group_elects_no_leader() {
     for replicas in [2, 4, 6] {
-        let mut world = world(replicas, 1, 1, jobs());
+        let mut world = world(1, replicas, 1, jobs());
         pass(&mut world, 10);
         assert!(leader(&world).is_some());
         let half = (0..replicas / 2).map(|id| Endpoint::Replica(ReplicaId(id))).collect();

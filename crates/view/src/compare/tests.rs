@@ -96,7 +96,7 @@ fn a_new_price_changes_the_results_without_running_again() {
 #[test]
 fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
-    insta::assert_snapshot!(results.headline, @"The mean wait is 3 min with EASY backfill and 7.3 min with FCFS.");
+    insta::assert_snapshot!(results.headline, @"Waits are shortest under EASY backfill: 3 min on average, compared with 7.3 min under FCFS. No size of job waits much longer than under FCFS.");
     assert!(results.cautions[0].starts_with("These results cover only 1 workload"));
     insta::assert_snapshot!(results.decisions[0].words, @"At 00:02:00, EASY backfill starts job 3 out of order. With FCFS, it waits 13 min longer.");
     let users = &results.tables.last().unwrap().rows;
@@ -163,7 +163,7 @@ fn the_sentence_claims_no_more_than_there_is() {
     assert!(said(&JOBS[..2], &[Run]).contains("on average under both FCFS and EASY backfill."));
     assert!(said(&JOBS[..1], &[Run]).starts_with("No job has to wait"));
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
-    insta::assert_snapshot!(said(&JOBS, &[ToEnd]), @"With EASY (aggregate), 3 jobs finished in 15 min, with a mean wait of 3 min.");
+    insta::assert_snapshot!(said(&JOBS, &[ToEnd]), @"Under EASY (aggregate), a job waits 3 min on average, and 9 min at most.");
 }
 
 #[test]

@@ -102,8 +102,11 @@ pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
             chosen.retain(|name| is_wanted(name));
         }
     };
+    // A label with one value comes before the name of every column.
+    let label = metrics.first().and_then(|name| name.split_inclusive(' ').next()).unwrap_or_default();
+    let label = if metrics.iter().all(|name| name.starts_with(label)) { label } else { "" };
     for exact in ["replicas", "requests", "value"] {
-        prefer(&|name| key(name) == exact);
+        prefer(&|name| key(name) == exact || key(&name[label.len()..]) == exact);
     }
     prefer(&|name| !has_word(name, UNRELATED));
     prefer(&is_demand);

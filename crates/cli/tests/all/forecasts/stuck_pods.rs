@@ -210,6 +210,13 @@ fn a_gpu_request_without_a_limit_gets_a_warning() {
 }
 
 #[test]
+fn a_running_pod_without_a_deadline_gets_no_end_time() {
+    let pod = spec(running("train", "g1", 18, gpus(1)), json!({"activeDeadlineSeconds": null}));
+    let answer = answer(&[g1(), pod]);
+    assert!(answer["sentence"].as_str().unwrap().ends_with("has no time limit."), "{answer}");
+}
+
+#[test]
 fn a_claim_that_another_pod_has_mounted_is_named() {
     for (mode, start) in [("ReadWriteOnce", "now"), ("ReadWriteOncePod", "unknown")] {
         let claim = claim(json!({"volumeName": "v", "accessModes": [mode]}));

@@ -10,7 +10,7 @@ fn shared(policy: &str, fields: &str) -> Study {
     (cluster.policy, cluster.price) = (Policy::named(policy).unwrap(), "2".parse().ok());
     let service = format!("chat:gpus=8,min=1,max=2,load=30min,until=14h,demand=0h:1/12h:2,{fields}");
     cluster.conditions.services = vec![service.parse::<Service>().unwrap()];
-    let text = "submit,runtime,limit,nodes,cpus,gpus\n60,46800,46800,1,1,8\n";
+    let text = "submit,runtime,limit,nodes,cpus,gpus\n0,46800,46800,1,1,8\n";
     let mut workload = read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap().0;
     Arc::make_mut(&mut workload.jobs[0].spec).submit = SimTime::from_secs(3_600);
     Study::new(cluster, Jobs::PerSeed(vec![Arc::new(workload)]), vec![0])
