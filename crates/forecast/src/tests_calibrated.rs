@@ -17,6 +17,7 @@ fn answer(hours: u64, gap: u64, more: &str, find: &str) -> Answer {
     for id in 1..=6 {
         let state = match id {
             1 => format!("RUNNING StartTime={NOW} NodeList=n1"),
+            2 => "PENDING Reason=Resources".to_owned(),
             6 => "PENDING Reason=JobHeldUser".to_owned(),
             _ => "PENDING Reason=Priority".to_owned(),
         };

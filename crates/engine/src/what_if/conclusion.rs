@@ -96,7 +96,8 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
-    worse.retain(|_| starts_same_jobs(before, after));
+    // Only the downtime can be compared between runs of different jobs.
+    worse.retain(|bar| bar.metric == Metric::Down || starts_same_jobs(before, after));
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
 
     let opening = opening(study, change, changed);
