@@ -40,7 +40,8 @@ impl PriorityColumn {
         };
         let reason = match self {
             PriorityColumn::Skipped => {
-                "a priority column is only read together with a gang column; use qos_factor with PriorityWeightQOS instead"
+                "a priority column is only read together with a gang column; to rank jobs, add a column qos_factor from 0 \
+                 (lowest) to 1 (highest), and use a multifactor policy with PriorityWeightQOS"
             }
             PriorityColumn::Qos if !policies.any(uses_qos) => {
                 "the trace's priorities become QOS levels, which the policy ignores (see PriorityWeightQOS)"

@@ -11,6 +11,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 import polars as pl
+import pyarrow as pa
 import pytest
 
 import switchyard
@@ -69,8 +70,7 @@ def test_an_index_is_a_column_and_an_infinite_limit_is_unlimited():
 
 
 def test_an_arrow_table_goes_in():
-    pyarrow = pytest.importorskip("pyarrow")
-    assert waits(pyarrow.table(JOBS)) == [0, 90, 0]
+    assert waits(pa.table(JOBS)) == [0, 90, 0]
 
 
 def test_paths_go_in(tmp_path):

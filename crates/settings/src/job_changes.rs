@@ -126,8 +126,8 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
             format!("{} jobs request", grouped(jobs as u64))
         };
         format!(
-            "{ask} memory, but no memory size is set for the nodes, so memory is not a constraint; set it in a \
-             JSON file that describes the nodes (--fleet on the command line)."
+            "{ask} memory, but no memory size is set for the nodes, so memory is not a constraint; give the \
+             nodes a RealMemory in slurm.conf, or describe them in a JSON file (--fleet in a replay)."
         )
     })
 }

@@ -67,7 +67,7 @@ pub(super) fn unknowns(
         match &pod.diagnosis.blocker {
             None => about_pod(pod, job, &mut found),
             Some(blocker) if outcome.is_none() => {
-                found.add(UnknownKind::Reason, blocker.to_string(), "", [job])
+                found.add(UnknownKind::Reason, blocker.to_string(), "", [job]);
             }
             Some(_) => {}
         }
