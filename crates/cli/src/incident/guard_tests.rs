@@ -30,7 +30,8 @@ pub(super) fn is_answered(reply: &Reply) -> bool {
 /// The lines must be refused for a cause of this kind, with an example that is allowed.
 fn assert_refused(is_cause: fn(&Cause) -> bool, lines: &[&str]) {
     for line in lines {
-        let refusal = check(line).expect_err(line);
+        assert!(check(line).is_err(), "{line}");
+        let refusal = check(line).unwrap_err();
         assert!(is_cause(&refusal.cause), "{line}: {refusal}");
         assert_eq!(check(refusal.example), Ok(()), "{line}");
     }
