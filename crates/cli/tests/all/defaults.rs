@@ -13,8 +13,7 @@ fn size(path: &str) -> [u64; 3] {
 /// Two 5-GPU jobs leave three GPUs on each node, so a 6-GPU job has to wait unless it may be split.
 #[test]
 fn gpus_go_on_the_fewest_nodes_unless_the_trace_has_tasks() {
-    let wait =
-        |path: &str| figures(&[&["replay", path], &TWO_DGX[..]].concat())["max_wait_s"].as_f64().unwrap();
+    let wait = |path: &str| figures(&[&["replay", path], &TWO_DGX[..]].concat())["max_wait_s"].take();
     let totals = file("fewest.csv", "submit,runtime,gpus\n0,600,5\n0,600,5\n0,600,6\n");
     assert_eq!(wait(&totals), 600.0);
     assert!(switchyard(&[&["replay", &totals], &TWO_DGX[..]].concat()).err.contains("on the fewest nodes"));

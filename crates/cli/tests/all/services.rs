@@ -56,7 +56,7 @@ fn headroom_absorbs_a_rise_in_demand() {
     let jobs = file("services-small.csv", "submit,runtime,nodes,gpus\n0,1h,1,1\n");
     let short = |target: &str| {
         let options = format!("--policy kai --service chat:gpus=1,load=25min,demand=0h:7/6h:10{target}");
-        number(&replay(&jobs, &options).0["short_min"])
+        replay(&jobs, &options).0["short_min"].take()
     };
     assert_eq!([short(""), short(",target=70%"), short(",target=0.7")], [25.0, 0.0, 0.0]);
 }
