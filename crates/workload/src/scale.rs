@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, FleetSpec, Job, JobSpec, Resources, Shape};
 
-use crate::fleet::fleet_for;
+use crate::fleet::{fleet_for, guess_fleet};
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
 
 /// Scales the workload's requests to `fleet`. Times are unchanged.
 ///
-/// The source cluster is the one that [`fleet_for`] infers. Below, a cluster's node is its most common node type (the
+/// The source cluster is the one that [`fleet_for`] infers, or [`guess_fleet`] without CPU counts. Below, a cluster's node is its most common node type (the
 /// first, in a tie).
 ///
 /// - Processors anywhere (`Shape::Tasks`) are multiplied by the ratio of the clusters' processor counts. If the target
@@ -61,7 +61,11 @@ struct Rule<'a> {
 
 impl<'a> Rule<'a> {
     fn between(workload: &Workload, fleet: &'a Fleet) -> Rule<'a> {
-        let old = fleet_for(workload);
+        let mut old = fleet_for(workload);
+        // A trace without CPU counts implies nodes of one CPU, which would scale every job to a whole node's CPUs.
+        if old.classes.first().is_some_and(|class| class.node.cpus == 1 && class.node.gpus > 1) {
+            old = guess_fleet(workload);
+        }
         let asks_gpus = workload.jobs.iter().any(|job| job.spec.shape.total().gpus > 0);
         let node = usual_node(fleet);
         Rule {

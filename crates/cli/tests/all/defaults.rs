@@ -70,3 +70,12 @@ fn an_swf_trace_gets_the_nodes_of_its_header_except_in_a_scenario() {
     );
     assert_eq!(figures(&["run", &scenario])["nodes"], 13);
 }
+
+/// Eight 1-GPU jobs share the node with each other, once the 8-GPU job has ended.
+#[test]
+fn scaling_gives_no_job_a_whole_node_of_cpus() {
+    let rows = "0,1h,1,8\n".to_owned() + &"0,1h,1,1\n".repeat(8) + "10h,1h,1,1\n";
+    let jobs = file("scaled-nodes.csv", &format!("submit,runtime,nodes,gpus\n{rows}"));
+    let one_node = ["--nodes", "1", "--cpus", "64", "--gpus", "8", "--policy", "fcfs", "--scale"];
+    assert_eq!(figures(&[&["replay", &jobs], &one_node[..]].concat())["max_wait_s"], 3_600.0);
+}
