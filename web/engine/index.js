@@ -64,7 +64,9 @@ export async function file(location) {
 /** @param {Native.Cluster} native @param {Exceptions} exceptions @returns {Api.Cluster} */
 function wrap(native, exceptions) {
   return {
-    notes: JSON.parse(native.notes()),
+    get notes() {
+      return JSON.parse(native.notes());
+    },
     advance: (duration) => exceptions.rethrow(() => native.advance(toJson(duration))),
     finish: () => exceptions.rethrow(() => native.finish()),
     inject: (action) => exceptions.rethrow(() => native.inject(toJson(action))),

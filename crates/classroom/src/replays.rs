@@ -73,7 +73,7 @@ fn best_script(cache: &mut RunCache, step: &str, scripts: &[Solution]) -> Option
     let met = latest_first.clone().filter(|solution| !solution.missed).find_map(|solution| {
         Some((solution.clone(), cache.grade(step, &solution.script).filter(|grade| grade.is_met)?))
     });
-    let missed = Grade { is_met: false, text: "no script reached the goal".to_owned() };
+    let missed = Grade { text: "no script reached the goal".to_owned(), ..Grade::default() };
     met.or_else(|| Some((Solution { missed: true, ..latest_first.next()?.clone() }, missed)))
 }
 

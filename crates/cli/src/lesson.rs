@@ -165,6 +165,7 @@ fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
     if let Some(task) = &view.task {
         let (grade, whose) =
             (task.grade(lab), if task.is_own { "your script" } else { "the starting script" });
+        grade.notes.iter().for_each(|note| show::say(note));
         add(format!("{} by {whose}: {}", grade.verdict(), grade.text));
         task.challenge.hints.iter().filter(|_| !grade.is_met).for_each(|hint| add(format!("hint: {hint}")));
         if grade.is_met {

@@ -83,6 +83,7 @@ pub fn before_replay(single: &SingleRun, session: &mut Session) {
 pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Session) {
     let (fleet, workload, pods, run) =
         (&single.run.fleet, &single.instance.workload, single.run.pods(), &replayed.run);
+    session.say_all(replayed.script_notes.clone());
     if let Some(why) = given_up(replayed.stopped) {
         session.say(why);
     } else if replayed.stopped.is_none() {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, SimTime, Site};
 use switchyard_queues::Queues;
+use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::metrics::{
     Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, Serving, UsageLedger,
 };
@@ -70,6 +71,8 @@ pub struct Replayed {
     lost: BTreeMap<JobId, f64>,
     /// Under Kueue, Volcano or KAI.
     queue_notes: Option<QueueNotes>,
+    /// The warnings about the policy's script, and what it printed.
+    pub script_notes: Vec<String>,
 }
 
 /// Runs `workload` under `policy`. If its jobs came from pods, `source` has those pods under the same job IDs.
@@ -167,17 +170,21 @@ pub fn replay_unless(
                 }
             };
             let mut overload = OverloadWatch::new();
-            while replay.advance(SimTime::MAX)? {
-                if let Some(warn) = warn
-                    && let Some(warning) = overload.check(&replay, jobs)
-                {
-                    warn(&warning);
+            let (result, script_notes) = with_script_notes(|| {
+                while replay.advance(SimTime::MAX)? {
+                    if let Some(warn) = warn
+                        && let Some(warning) = overload.check(&replay, jobs)
+                    {
+                        warn(&warning);
+                    }
+                    if should_stop() {
+                        return Err(Error::Interrupted);
+                    }
                 }
-                if should_stop() {
-                    return Err(Error::Interrupted);
-                }
-            }
-            Replayed::of_finished(replay)
+                Ok(())
+            });
+            result?;
+            Replayed { script_notes, ..Replayed::of_finished(replay) }
         }
     };
     let combines_attempts =
@@ -239,6 +246,7 @@ fn replay_pods(
         stranded: schedule.stranded(&trace),
         lost: results.lost,
         queue_notes: None,
+        script_notes: Vec::new(),
     }))
 }
 
@@ -363,6 +371,7 @@ impl Replayed {
             stranded: ledger.stranded,
             lost,
             queue_notes,
+            script_notes: Vec::new(),
         }
     }
 
@@ -421,6 +430,7 @@ impl Replayed {
             serving: self.serving.clone(),
             stopped: self.stopped,
             queue_notes: self.queue_notes.clone().unwrap_or_default(),
+            script_notes: self.script_notes.clone(),
             ..trial
         }
     }

@@ -62,6 +62,8 @@ pub struct Trial {
     /// Empty unless requested.
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
+    /// The warnings about the policy's script, and what it printed.
+    pub script_notes: Vec<String>,
     /// Each job's wait. Empty unless requested.
     pub waits: Waits,
 }
@@ -265,6 +267,7 @@ impl Trial {
             stopped: None,
             teams: Vec::new(),
             queue_notes: QueueNotes::default(),
+            script_notes: Vec::new(),
             waits: Waits::default(),
         }
     }

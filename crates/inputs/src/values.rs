@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use switchyard_scheduler::Script;
 use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, table};
 use switchyard_workload::plain_json;
 
@@ -29,7 +30,10 @@ pub fn parse_value<T>(
 ) -> Result<T, Error> {
     if setting.is_some_and(|setting| setting.source == Source::Contents) {
         let path = Path::new(value);
-        return parse(&session.text_of(path)?).map_err(|problem| Error::invalid(path, &problem));
+        let text = session.text_of(path)?;
+        return check_script(&text)
+            .and_then(|()| parse(&text))
+            .map_err(|problem| Error::invalid(path, &problem));
     }
     let inlined = setting.filter(|setting| setting.source == Source::TextOrFile);
     if let Some(path) = inlined.and_then(|setting| file_named(setting, value, session)) {
@@ -39,6 +43,11 @@ pub fn parse_value<T>(
         let hint = if inlined.is_some() { ", or use the path of a file" } else { "" };
         Error::Usage(format!("invalid value \"{value}\" for {label}: {problem}{hint}"))
     })
+}
+
+/// Refuses a script with code that can't work. The setting itself accepts those, because stored links use it too.
+pub fn check_script(text: &str) -> Result<(), String> {
+    Script::compile_strictly(text).map(drop).map_err(|error| error.to_string())
 }
 
 /// Applies one `KEY=VALUE` from a flag or from `--vary`.

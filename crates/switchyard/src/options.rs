@@ -7,7 +7,7 @@ use std::str::FromStr;
 
 use serde_json::Value;
 use switchyard_inputs::options::{InputArgs, OverrunArg, SlowdownArg, SlowdownArgs, SlurmArgs};
-use switchyard_inputs::values::assign;
+use switchyard_inputs::values::{assign, check_script};
 use switchyard_inputs::{Session, pod_input};
 use switchyard_settings::{FrontEnd, PolicySpec, RunSpec, Setting, Source, duration, table, values};
 
@@ -185,7 +185,8 @@ impl Options {
                 (Value::Object(_), _, None) => value.to_string(),
                 // Every script has a function body, and hardly any path has a brace.
                 (Value::String(script), Source::Contents, _) if script.contains('{') => {
-                    spec.set(setting, script)
+                    check_script(script)
+                        .and_then(|()| spec.set(setting, script))
                         .map_err(|problem| Error::setting(format!("{key}: {problem}")))?;
                     continue;
                 }

@@ -26,6 +26,7 @@ import { edit, editor, field, load, replaceAll, showError, showSample } from './
  * @property {[string, string, [string, string][]][]} fields a script function, a label, and names with their meanings
  * @property {boolean} is_busy
  * @property {ScriptError | null} error
+ * @property {string} output the warnings about the last script, and what it printed
  * @property {boolean} is_challenge whether a lab has set the goal
  * @property {Challenge | null} challenge
  * @property {Board} board
@@ -58,7 +59,8 @@ const section = make(
   board,
   footer,
 );
-editor.append(make('div', { className: 'fields' }, names, help));
+const output = make('pre', { className: 'output', role: 'log', ariaLabel: 'Script output', tabIndex: 0, hidden: true });
+editor.append(output, make('div', { className: 'fields' }, names, help));
 
 /** @type {View | undefined} */
 let view;
@@ -77,6 +79,8 @@ export function show(json) {
   else if (next.working !== before.working && next.working !== base) saveDraft(next.working);
   if (before && next.reverts !== before.reverts) replaceAll(next.working || next.given.text || next.starter);
   if (JSON.stringify([next.error, next.runs]) !== JSON.stringify([before?.error, before?.runs])) showError(next.error);
+  if (next.output !== before?.output) output.textContent = next.output;
+  output.hidden = !next.output;
   wantsFocus ||= next.focuses !== (before?.focuses ?? 0);
   if (next.examples.length + 1 !== examples.length) {
     examples.replaceChildren(make('option', { hidden: true }, 'Choose one'), ...next.examples.map(([name]) => make('option', {}, name)));

@@ -11,6 +11,7 @@ use switchyard_engine::RunRequest;
 use switchyard_engine::resolve::SingleRun;
 use switchyard_inputs::options::InputArgs;
 use switchyard_model::{Job, JobId, SimTime};
+use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
 use switchyard_settings::duration;
 use switchyard_workload::Workload;
@@ -130,20 +131,28 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     let at = moment(point, &single.instance.workload)?;
     let job = find(&single, &args.job)?;
     let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
-    let snapshot = with_replay_bar(workload.jobs.len(), |tell| {
-        let options = single.run.options(&single.instance, Some(tell));
-        match &single.conditions() {
-            Some(conditions) => {
-                StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
-                    .snapshot(at)
+    let take_snapshot = || {
+        with_replay_bar(workload.jobs.len(), |tell| {
+            let options = single.run.options(&single.instance, Some(tell));
+            match &single.conditions() {
+                Some(conditions) => {
+                    StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
+                        .snapshot(at)
+                }
+                None => {
+                    let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
+                    replay.set_queues(
+                        Arc::clone(&single.run.cluster.conditions.queues),
+                        single.instance.seed,
+                    )?;
+                    replay.snapshot(at)
+                }
             }
-            None => {
-                let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
-                replay.set_queues(Arc::clone(&single.run.cluster.conditions.queues), single.instance.seed)?;
-                replay.snapshot(at)
-            }
-        }
-    })?;
+        })
+    };
+    let (snapshot, script_notes) = with_script_notes(take_snapshot);
+    let snapshot = snapshot?;
+    session.say_all(script_notes);
     let explanation = Explanation { single: &single, job, snapshot: &snapshot };
     show::result(&if args.json {
         explanation_json::page(&explanation)

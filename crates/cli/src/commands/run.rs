@@ -9,6 +9,7 @@ use switchyard_engine::scenario;
 use switchyard_engine::scenario_file::node_name_warning;
 use switchyard_model::SimTime;
 use switchyard_scheduler::ReplayError;
+use switchyard_scheduler::custom::with_script_notes;
 use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
 
@@ -135,11 +136,13 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         events.as_mut().map_or(Ok(()), |events| events.print_new(world))
     };
     let is_harm = scenario::expects_harm(&scenario);
-    match until {
-        Some(until) => scenario::run_until(&mut world, until, &mut watch)?,
-        None => scenario::run_to_end(&mut world, planned, is_harm, &mut watch)?,
-    }
+    let (result, script_notes) = with_script_notes(|| match until {
+        Some(until) => scenario::run_until(&mut world, until, &mut watch),
+        None => scenario::run_to_end(&mut world, planned, is_harm, &mut watch),
+    });
+    result?;
     bar.into_iter().for_each(Bar::clear);
+    script_notes.iter().for_each(|note| show::say(note));
     tell(&world, &mut told);
     let baseline = if args.baseline { baseline(&scenario, &world, &begin).map_err(refused)? } else { None };
     if args.events {
@@ -154,7 +157,10 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         show::say(&format!("{at}: skipped an intervention: {refusal}"));
     }
     if let Some(error) = world.script_error() {
-        return Err(ReplayError::Custom(error.clone()).into());
+        // The script's output has been shown already.
+        let mut error = error.clone();
+        error.printed.clear();
+        return Err(ReplayError::Custom(error).into());
     }
     let unmet = world.unmet();
     for unmet in &unmet {

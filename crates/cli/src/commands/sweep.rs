@@ -197,6 +197,9 @@ fn experiments(
     Ok(all)
 }
 
+const SCRIPT_NOTES: &str =
+    "Your script has output or warnings, which a sweep doesn't show. Use replay to see them.";
+
 fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
     let work = |run: usize| {
         let Some((point, experiment, replicate)) = plan.run(run) else {
@@ -210,7 +213,8 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         let notes = &trial.queue_notes;
         let looping = notes.loops().map(|_| LOOPS.to_owned());
         let notes = [notes.not_modeled(), notes.translation(&point.variant.policy.name), looping];
-        let notes: Vec<String> = notes.into_iter().flatten().collect();
+        let mut notes: Vec<String> = notes.into_iter().flatten().collect();
+        notes.extend((!trial.script_notes.is_empty()).then(|| SCRIPT_NOTES.to_owned()));
         Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up, notes)))
     };
     let (shard, output, threads) =

@@ -76,3 +76,34 @@ fn errors_give_the_line() {
     let said = replay("kueue", &file("kueue.rhai", SHORTEST));
     assert!(said.code == 2 && said.err.contains("can't run your scheduler"), "{}", said.err);
 }
+
+#[test]
+fn what_a_script_prints_goes_to_standard_error() {
+    let script = file("prints.rhai", "fn priority(job) { if job.id == 3 { print(`hello ${job.id}`); } 0 }");
+    let jobs = ["--generate", "yard:5:1", "--script", &script];
+    let stored = scenario("script-prints.json", &json!({}));
+    for command in [
+        &[&["replay", "--policy", "easy"], &jobs[..]].concat()[..],
+        &[&["compare", "--policies", "fcfs,easy", "--seeds", "0..3"], &jobs[..]].concat(),
+        &["run", &stored, "--script", &script],
+    ] {
+        let said = switchyard(command);
+        assert_eq!(said.err.matches("Your script printed:\nhello 3\n").count(), 1, "{}", said.err);
+        assert!(said.code == 0 && !said.out.contains("hello"), "{}", said.out);
+    }
+    let script = file("prints-and-fails.rhai", "fn priority(job) { print(7); throw job }");
+    let said = switchyard(&["replay", "--policy", "easy", "--generate", "yard:5:1", "--script", &script]);
+    assert!(said.err.contains(" (gpus: ") && said.err.ends_with("it printed:\n7\n"), "{}", said.err);
+}
+
+#[test]
+fn a_mistake_is_an_error_in_a_script_file_and_a_note_in_a_scenario() {
+    let text = "fn priority(job) { 0 } fn nodescore(job, node) { 0 }";
+    let said = switchyard(
+        &[&["replay", "--policy", "easy", "--script", &file("typo.rhai", text)], &JOBS[..]].concat(),
+    );
+    assert!(said.code != 0 && said.err.contains("did you mean node_score?"), "{}", said.err);
+    let stored = json!({"interventions": [{"at": "1 min", "do": {"set_script": text}}]});
+    let said = switchyard(&["run", &scenario("script-typo.json", &stored)]);
+    assert!(said.code == 0 && said.err.contains("did you mean node_score?"), "{}", said.err);
+}

@@ -142,6 +142,8 @@ impl Compare {
         } else {
             self.batch(replicates, &Calibration::default(), keep, execute)?
         };
+        let mut script_notes = runs.trials.iter().flatten().map(|trial| &trial.script_notes);
+        session.say_all(script_notes.find(|notes| !notes.is_empty()).cloned().unwrap_or_default());
         say_never_started(&self.experiment, &self.variants, &runs.trials, session);
         session.say_all(runs.trials.iter().flatten().find_map(|trial| notes::given_up(trial.stopped)));
         Ok(runs)
@@ -165,7 +167,8 @@ impl Compare {
                 // Repeats would only replace the first one's waits.
                 waits: experiment.trace.is_some() && workload == 0,
             };
-            let trial = experiment.measure(&result, wanted);
+            let mut trial = experiment.measure(&result, wanted);
+            trial.script_notes.retain(|_| workload == 0);
             Ok((trial, keep.breakdowns.then(|| Breakdown::of(&result.0, result.1, workload == 0))))
         };
         let outcomes = execute(self.variants.len() * replicates.len(), &task)?;

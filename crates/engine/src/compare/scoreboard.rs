@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::count;
-use switchyard_inputs::{Error, refuse};
+use switchyard_inputs::Error;
 use switchyard_model::{JobId, SimDuration, SimTime};
 pub use switchyard_scheduler::CustomError;
 use switchyard_scheduler::{Policy, ReplayError, Span};
@@ -40,6 +40,8 @@ pub struct Scores {
     pub longest: Option<LongestWait>,
     /// Each job's wait under the script, in seconds.
     pub waits: Vec<f64>,
+    /// The warnings about the script, and what it printed.
+    pub notes: Vec<String>,
 }
 
 /// The job that waits longest under a script.
@@ -60,6 +62,7 @@ struct Played {
     /// Each job with its submit time and its wait.
     waits: Vec<(JobId, SimTime, SimDuration)>,
     never_started: usize,
+    notes: Vec<String>,
 }
 
 /// Scores scripts on the jobs of one run.
@@ -106,9 +109,11 @@ impl Scorer {
             let more = own.never_started.saturating_sub(baseline.never_started);
             if more > 0 {
                 let jobs = count(more as u64, "job");
-                return refuse!(
+                let mut error = CustomError::new(format!(
                     "{jobs} never started; a script has to start every job that fits, at the latest when the cluster is idle"
-                );
+                ));
+                error.printed = own.notes.join("\n");
+                return Err(ReplayError::Custom(error).into());
             }
             longest = own.waits.iter().max_by_key(|(.., wait)| *wait).and_then(|&(job, submit, wait)| {
                 Some(LongestWait {
@@ -122,7 +127,8 @@ impl Scorer {
         Ok(Scores {
             jobs: baseline.jobs,
             waits: own.iter().flat_map(|own| &own.waits).map(|(.., wait)| wait.as_secs_f64()).collect(),
-            own: own.map(|own| own.score),
+            own: own.as_ref().map(|own| own.score),
+            notes: own.map(|own| own.notes).unwrap_or_default(),
             rivals: rivals.iter().map(|rival| rival.score).collect(),
             longest,
         })
@@ -140,5 +146,6 @@ fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Resul
         score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),
         waits: replayed.run.spans.iter().map(wait).collect(),
         never_started: replayed.run.never_started.len(),
+        notes: trial.script_notes,
     })
 }

@@ -62,6 +62,7 @@ pub struct Measures {
     #[serde(with = "crate::teams::all_fields")]
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
+    pub script_notes: Vec<String>,
     /// Empty unless they are compared with the recorded waits.
     pub waits: Vec<(JobId, SimDuration)>,
 }
@@ -185,6 +186,7 @@ impl Measures {
             training,
             teams: if wanted.teams { replayed.teams(&workload.jobs) } else { Vec::new() },
             queue_notes: trial.queue_notes,
+            script_notes: trial.script_notes,
             waits: if wanted.waits { Waits::of(&replayed).jobs } else { Vec::new() },
         })
     }

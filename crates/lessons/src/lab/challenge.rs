@@ -51,11 +51,13 @@ pub struct Task {
 }
 
 /// The result of a script.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grade {
     pub is_met: bool,
     /// Each goal with its result, or the script's error.
     pub text: String,
+    /// The warnings about the script, and what it printed.
+    pub notes: Vec<String>,
 }
 
 impl Challenge {
@@ -98,7 +100,7 @@ impl Challenge {
 
     /// Judges the script that has these scores.
     pub fn grade(&self, script: &Script, scores: &Scores) -> Grade {
-        let Some(own) = scores.own else { return Grade { is_met: false, text: "not run".to_owned() } };
+        let Some(own) = scores.own else { return Grade { text: "not run".to_owned(), ..Grade::default() } };
         let bounds = self.bounds(&scores.rivals);
         let result = |&(index, most): &(usize, f64)| {
             let metric = METRICS[index];
@@ -110,6 +112,7 @@ impl Challenge {
         Grade {
             is_met: !lacks_schedule && bounds.iter().all(|&(index, most)| own[index] <= most),
             text: results.join(", "),
+            notes: scores.notes.clone(),
         }
     }
 }
@@ -144,13 +147,16 @@ impl Task {
     }
 
     fn grade_on(&self, lab: &Lab, offsets: &[u64]) -> Grade {
-        self.try_grade(lab, offsets)
-            .unwrap_or_else(|error| Grade { is_met: false, text: format!("the script failed ({error})") })
+        self.try_grade(lab, offsets).unwrap_or_else(|error| Grade {
+            is_met: false,
+            text: format!("the script failed ({error})"),
+            notes: error.printed.lines().map(str::to_owned).collect(),
+        })
     }
 
     fn try_grade(&self, lab: &Lab, offsets: &[u64]) -> Result<Grade, CustomError> {
         let script = Script::compile(&self.script)?;
-        let mut own = Score::default();
+        let (mut own, mut notes) = (Score::default(), Vec::new());
         let mut rivals = vec![Score::default(); RIVALS.len()];
         for offset in offsets {
             let mut source = lab.source();
@@ -164,8 +170,9 @@ impl Task {
                     *mean += value / offsets.len() as f64;
                 }
             }
+            notes = scores.notes;
         }
-        Ok(self.challenge.grade(&script, &Scores { own: Some(own), rivals, ..Scores::default() }))
+        Ok(self.challenge.grade(&script, &Scores { own: Some(own), rivals, notes, ..Scores::default() }))
     }
 }
 

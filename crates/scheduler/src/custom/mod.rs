@@ -40,7 +40,7 @@ pub use order::CustomOrder;
 pub(crate) use pass::CustomPass;
 pub(crate) use runner::Runner;
 pub(crate) use script::begin_pass;
-pub use script::{Example, Script};
+pub use script::{Example, Script, edit_distance, with_script_notes};
 pub use views::{JobView, NodeView};
 
 /// A scheduler of your own. Implement any of its three functions, and list them in [`hooks`](Self::hooks).
@@ -113,12 +113,23 @@ pub struct CustomError {
     pub column: Option<u32>,
     /// The job that was being scored.
     pub job: Option<JobId>,
+    /// The last lines that the script printed, if the run was [collecting them](with_script_notes).
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub printed: String,
 }
 
 impl CustomError {
     /// An error without a position.
     pub fn new(message: impl Into<String>) -> CustomError {
-        CustomError { message: message.into(), line: None, column: None, job: None }
+        CustomError { message: message.into(), line: None, column: None, job: None, printed: String::new() }
+    }
+
+    /// The error, followed by what the script printed before it.
+    pub fn with_output(&self) -> String {
+        match self.printed.as_str() {
+            "" => self.to_string(),
+            printed => format!("{self}\nBefore that, it printed:\n{printed}"),
+        }
     }
 }
 

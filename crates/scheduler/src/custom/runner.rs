@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
+use super::script::last_lines;
 use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 
 /// After an error, the scheduler is no longer called and all scores are equal, so that a live cluster can keep running.
@@ -53,7 +54,7 @@ impl Runner {
         if self.error().is_some() {
             return None;
         }
-        call().map_err(|error| self.error.set(error)).ok()
+        call().map_err(|error| self.error.set(CustomError { printed: last_lines(), ..error })).ok()
     }
 }
 

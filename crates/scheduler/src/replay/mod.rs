@@ -112,7 +112,7 @@ pub enum ReplayError {
     #[error(transparent)]
     Service(#[from] ServiceError),
     /// A custom scheduler failed.
-    #[error("your scheduler failed: {0}")]
+    #[error("your scheduler failed: {}", .0.with_output())]
     Custom(CustomError),
 }
 

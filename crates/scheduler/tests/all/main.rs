@@ -25,6 +25,7 @@ mod reasons_beside_room;
 mod reasons_of_limits;
 mod reservations;
 mod reservations_on_terms;
+mod script_language;
 mod scripts;
 mod seed_lab;
 mod seed_lab_metrics;

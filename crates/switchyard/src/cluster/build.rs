@@ -38,6 +38,7 @@ impl Simulation {
             expects_harm: scenario::expects_harm(&scenario),
             should_stop: options.session.stop_check(),
             reported: None,
+            script_notes: 0,
             notes: options.session.into_notes(),
         })
     }

@@ -10,6 +10,7 @@ use serde_json::Value;
 use switchyard_engine::scenario;
 use switchyard_inputs::{Error as SetupError, StopCheck};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{CustomError, ReplayError};
 use switchyard_settings::duration;
 use switchyard_sim::{Command, World};
@@ -32,6 +33,8 @@ pub struct Cluster {
     /// The scheduler's error that has been returned already.
     reported: Option<CustomError>,
     notes: Vec<String>,
+    /// How many of the notes, at their end, are about the script.
+    script_notes: usize,
 }
 
 /// The main numbers of a [`Cluster`] at one moment.
@@ -125,7 +128,8 @@ impl Cluster {
         }
     }
 
-    /// What was assumed, skipped or ignored when the cluster was built.
+    /// What was assumed, skipped or ignored when the cluster was built, and what a script printed in the last call in which
+    /// it printed anything.
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
@@ -139,10 +143,15 @@ impl Cluster {
             _ if should_stop() => Err(SetupError::Interrupted),
             _ => Ok(()),
         };
-        Ok(match until {
+        let (result, notes) = with_script_notes(|| match until {
             Some(until) => scenario::run_until(world, until, &mut watch),
             None => scenario::run_to_end(world, self.planned, self.expects_harm, &mut watch),
-        }?)
+        });
+        if !notes.is_empty() {
+            self.notes.truncate(self.notes.len() - std::mem::replace(&mut self.script_notes, notes.len()));
+            self.notes.extend(notes);
+        }
+        Ok(result?)
     }
 }
 

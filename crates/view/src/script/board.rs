@@ -44,6 +44,11 @@ impl ScriptState {
                 "replacement": replacement,
             })
         });
+        let output = match (&self.failure, &self.scores) {
+            (Some(failure), _) => failure.error.printed.clone(),
+            (None, Some(scores)) if !self.is_busy() => scores.notes.join("\n"),
+            _ => String::new(),
+        };
         json!({
             "given": { "text": &*self.given.0, "serial": self.given.1 },
             "working": self.working.as_ref().map_or("", Script::text),
@@ -55,6 +60,7 @@ impl ScriptState {
             "fields": fields::BY_FUNCTION,
             "is_busy": self.is_busy(),
             "error": error,
+            "output": output,
             "is_challenge": self.challenge.is_some(),
             "challenge": self.challenge_view(),
             "board": self.board(),

@@ -2,6 +2,7 @@
 
 use switchyard_actions::words::capitalised;
 use switchyard_scheduler::CustomError;
+use switchyard_scheduler::custom::edit_distance;
 
 type Names = &'static [(&'static str, &'static str)];
 
@@ -71,7 +72,7 @@ fn sentence(clause: &str) -> String {
         || !first.contains(char::is_alphabetic)
         || first.contains(['.', '_']);
     let text = if is_code { format!("`{first}`{rest}") } else { capitalised(clause) };
-    format!("{}.", text.trim_end_matches('.'))
+    if text.ends_with('?') { text } else { format!("{}.", text.trim_end_matches('.')) }
 }
 
 fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
@@ -101,17 +102,5 @@ fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
 
 /// The Levenshtein distance, except that an abbreviation such as `limit` is close to `limit_minutes`.
 fn difference(word: &str, name: &str) -> usize {
-    if name.starts_with(word) {
-        return 1;
-    }
-    let mut row: Vec<usize> = (0..=name.len()).collect();
-    for letter in word.bytes() {
-        let mut diagonal = row[0];
-        row[0] += 1;
-        for (index, other) in name.bytes().enumerate() {
-            let least = (diagonal + usize::from(letter != other)).min(row[index].min(row[index + 1]) + 1);
-            diagonal = std::mem::replace(&mut row[index + 1], least);
-        }
-    }
-    row[name.len()]
+    if name.starts_with(word) { 1 } else { edit_distance(word, name) }
 }

@@ -247,7 +247,8 @@ impl ScriptState {
     }
 
     fn try_script(&mut self, text: &Arc<str>, purpose: Purpose, setting: Setting<'_>) -> Option<Effect> {
-        let candidate = Script::compile(text).map(|script| Candidate::of(Some(&script), setting));
+        let compile = if purpose == Purpose::Run { Script::compile_strictly } else { Script::compile };
+        let candidate = compile(text).map(|script| Candidate::of(Some(&script), setting));
         match candidate.and_then(|candidate| Ok((candidate.entry(purpose, setting)?, candidate))) {
             Ok((entry, candidate)) => {
                 self.failure = None;

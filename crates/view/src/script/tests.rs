@@ -181,7 +181,7 @@ fn the_headline_follows_the_results() {
         let (own, rivals) = (Some([mean, longest, 0.9]), vec![[1_000.0, 7_200.0, 0.9]; 3]);
         let job =
             LongestWait { job: JobId(121), submit: SimTime::ZERO, start: SimTime::ZERO, baseline_wait: 60.0 };
-        let scores = Scores { jobs: 600, own, rivals, longest: Some(job), waits: Vec::new() };
+        let scores = Scores { jobs: 600, own, rivals, longest: Some(job), ..Scores::default() };
         caption::verdict(&scores, &world).unwrap().title
     };
     assert_eq!(title(500.0, 20_000.0), "Your scheduler halves the mean wait but starves job 121.");
@@ -271,4 +271,17 @@ fn a_followed_job_starts_when_it_did_in_the_replay() {
         follow.caption(&world).unwrap().title,
         "Job 2 started after 1.1 hours. It was passed by 1 later job."
     );
+}
+
+#[test]
+fn the_editor_shows_what_a_script_printed() {
+    let mut page = Page::open();
+    page.run("fn priority(job) { print(7); 0 }");
+    assert!(page.state.view()["output"].as_str().unwrap().starts_with("Your script printed:\n7\n"));
+    page.run("fn priority(job) { print(8); throw 0 }");
+    assert_eq!(page.state.view()["output"], "8");
+    page.run("fn priority(job) { if false { sqr(2) } else { 0 } }");
+    let view = page.state.view();
+    assert_eq!(view["error"]["message"], "Unknown function sqr. Did you mean sqrt?");
+    assert_eq!(view["output"], "");
 }

@@ -57,6 +57,24 @@ pub(super) fn fields_of(type_name: &str) -> Option<Vec<&'static str>> {
     })
 }
 
+/// What a job, a node or the cluster is called in a script's output.
+pub(super) fn name_of(value: &Dynamic) -> Option<String> {
+    let job = value.read_lock::<JobView>().map(|job| format!("job {}", job.id));
+    job.or_else(|| value.read_lock::<NodeView>().map(|node| format!("node {}", node.id.0)))
+        .or_else(|| value.is::<SharedCluster>().then(|| "cluster".to_owned()))
+}
+
+/// The fields of a job, a node or the cluster, with their values.
+pub(super) fn values_of(value: &Dynamic) -> Option<Vec<(&'static str, Dynamic)>> {
+    fn values<T>(fields: &[Field<T>], owner: &T) -> Vec<(&'static str, Dynamic)> {
+        fields.iter().map(|(name, get)| (*name, get(owner))).collect()
+    }
+    let job = value.read_lock::<JobView>().map(|job| values(&JOB_FIELDS, &job));
+    job.or_else(|| value.read_lock::<NodeView>().map(|node| values(&NODE_FIELDS, &node))).or_else(|| {
+        value.read_lock::<SharedCluster>().map(|cluster| values(&CLUSTER_FIELDS, &cluster.lock()))
+    })
+}
+
 /// Rhai passes values by copy, and all copies of the cluster have to see the same starts.
 #[derive(Clone)]
 pub(super) struct SharedCluster(Arc<Mutex<ClusterView>>);
@@ -103,4 +121,6 @@ pub(super) fn register(library: &mut Module) {
     });
     library.set_native_fn("==", |a: JobView, b: JobView| Ok(a.id == b.id));
     library.set_native_fn("!=", |a: JobView, b: JobView| Ok(a.id != b.id));
+    library.set_native_fn("==", |a: NodeView, b: NodeView| Ok(a.id == b.id));
+    library.set_native_fn("!=", |a: NodeView, b: NodeView| Ok(a.id != b.id));
 }

@@ -2,12 +2,31 @@
 
 use rhai::{Dynamic, EvalAltResult, ParseError, ParseErrorType, Position};
 
+use super::advice;
 use super::api::fields_of;
 use super::limits::CALL_DEPTH;
-use crate::CustomError;
+use super::output::describe;
+use crate::{CustomError, JobView, NodeView};
 
 /// A script chooses what it throws, so messages are cut off after this many characters.
-const MESSAGE_CHARS: usize = 300;
+const MESSAGE_CHARS: usize = 500;
+
+const DEFAULT: &str = "map[key] ?? 0";
+const NOTHING: &str = "() comes from a missing value, which ?? can replace, or from a function such as sort, \
+                       which works in place and returns nothing";
+
+/// For words that Rhai reserves, what to write instead.
+const KEYWORDS: [(&str, &str); 9] = [
+    ("this", "use a parameter, as in fn score(job) or |job| job.gpus"),
+    ("curry", "use a closure, as in |job| score(job, weight)"),
+    ("eval import export", "put all of the code in the script itself"),
+    ("as", "convert numbers with to_int or to_float"),
+    ("var", "use let"),
+    ("match case", "use switch"),
+    ("null nil", "use ()"),
+    ("++ --", "use += 1 or -= 1"),
+    ("static", "use const"),
+];
 
 pub(super) fn at(position: Position, message: impl AsRef<str>) -> CustomError {
     let visible = message.as_ref().chars().map(|c| if c.is_control() { ' ' } else { c });
@@ -23,7 +42,17 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
         ParseErrorType::ExprTooDeep => {
             "this is nested too deeply; split it into variables or functions".to_owned()
         }
-        other => lowercase_first(&other.to_string()),
+        other => {
+            let message = lowercase_first(&other.to_string());
+            let alternative = KEYWORDS.iter().find(|(words, _)| {
+                message.contains("reserved")
+                    && words.split(' ').any(|word| message.contains(&format!("'{word}'")))
+            });
+            match alternative {
+                Some((_, advice)) => format!("{message}; {advice}"),
+                None => message,
+            }
+        }
     };
     let mut error = at(error.position(), message);
     // An unexpected end of the script has no position.
@@ -32,46 +61,98 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
 }
 
 /// Describes an error in a call of the function `name`. It is reported at `fallback` if Rhai gives no position.
-pub(super) fn of_call(error: &EvalAltResult, name: &str, operations: i64, fallback: Position) -> CustomError {
+pub(super) fn of_call(
+    error: &EvalAltResult,
+    (name, operations): (&str, i64),
+    fallback: Position,
+    mistakes: &[CustomError],
+) -> CustomError {
     let position = Some(error.position()).filter(|position| !position.is_none()).unwrap_or(fallback);
-    let message = match error {
-        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => {
-            return of_call(inner, name, operations, position);
+    let place = at(position, "");
+    let foreseen =
+        mistakes.iter().find(|mistake| (mistake.line, mistake.column) == (place.line, place.column));
+    let message = match (error, foreseen) {
+        (EvalAltResult::ErrorInFunctionCall(_, _, inner, _), _) => {
+            return of_call(inner, (name, operations), position, mistakes);
         }
-        EvalAltResult::ErrorTerminated(..) => {
+        (
+            EvalAltResult::ErrorFunctionNotFound(..) | EvalAltResult::ErrorVariableNotFound(..),
+            Some(mistake),
+        ) => {
+            return mistake.clone();
+        }
+        (EvalAltResult::ErrorTerminated(..), _) => {
             format!("{name} didn't finish within {operations} operations; look for an endless loop")
         }
-        EvalAltResult::ErrorStackOverflow(_) => {
-            format!("functions can call each other at most {CALL_DEPTH} deep; look for endless recursion")
-        }
-        EvalAltResult::ErrorVariableNotFound(variable, _) => {
-            format!(
-                "unknown variable \"{variable}\"; a helper function or closure only sees its own parameters and variables"
-            )
-        }
-        EvalAltResult::ErrorFunctionNotFound(signature, _) => unknown_function(signature),
-        EvalAltResult::ErrorDotExpr(message, _) => {
-            bad_field(message).unwrap_or_else(|| lowercase_first(message))
-        }
-        EvalAltResult::ErrorRuntime(thrown, _) => thrown.to_string(),
-        other => {
-            let message = other.to_string();
-            lowercase_first(message.rsplit_once(" (line ").map_or(&message, |(message, _)| message))
-        }
+        _ => explain(error),
     };
     at(position, message)
 }
 
-fn unknown_function(signature: &str) -> String {
-    let readable = signature
-        .replace("&str | ImmutableString | String", "string")
-        .replace("i64", "integer")
-        .replace("f64", "float");
-    match readable.split_once(" (") {
-        Some((operator, types)) if !operator.starts_with(char::is_alphabetic) => {
-            format!("{operator} doesn't work on {}", types.trim_end_matches(')').replace(", ", " and "))
+fn explain(error: &EvalAltResult) -> String {
+    match error {
+        EvalAltResult::ErrorStackOverflow(_) => {
+            format!("functions can call each other at most {CALL_DEPTH} deep; look for endless recursion")
         }
-        _ => format!("unknown function {}", readable.replacen(" (", "(", 1)),
+        EvalAltResult::ErrorFunctionNotFound(signature, _) => unknown_function(&readable(signature)),
+        EvalAltResult::ErrorDotExpr(message, _) => {
+            bad_field(&readable(message)).unwrap_or_else(|| lowercase_first(message))
+        }
+        EvalAltResult::ErrorPropertyNotFound(key, _) if advice::exists(key, 1) => {
+            format!(
+                "the map has no key \"{key}\"; for the function, write {key}(), and for a default, {DEFAULT}"
+            )
+        }
+        EvalAltResult::ErrorPropertyNotFound(key, _) => {
+            format!("the map has no key \"{key}\"; for a default, write {DEFAULT}")
+        }
+        EvalAltResult::ErrorMismatchDataType(wanted, found, _) => {
+            let (wanted, found) = (readable(wanted), readable(found));
+            let advice = match (wanted.as_str(), found.as_str()) {
+                (_, "()") => NOTHING,
+                ("string", _) => "the keys of a map are strings, so use to_string",
+                ("integer", "float") => "convert it with to_int",
+                ("bool", _) => "a condition needs a comparison, as in job.gpus > 0",
+                _ => "check the value with print",
+            };
+            format!("expected {wanted}, but found {found}; {advice}")
+        }
+        EvalAltResult::ErrorFor(_) => {
+            format!(
+                "for needs an array, a range or a string; for a map, use its keys() or values(); {NOTHING}"
+            )
+        }
+        EvalAltResult::ErrorRuntime(thrown, _) => describe(thrown, true),
+        other => {
+            let message = other.to_string();
+            lowercase_first(message.rsplit_once(" (line ").map_or(&message, |(message, _)| message))
+        }
+    }
+}
+
+/// Replaces Rust's names of types.
+fn readable(types: &str) -> String {
+    let names = [("&str | ImmutableString | String", "string"), ("i64", "integer"), ("f64", "float")];
+    names.iter().fold(types.to_owned(), |text, (rust, own)| text.replace(rust, own))
+}
+
+fn unknown_function(signature: &str) -> String {
+    let (name, types) = signature.split_once(" (").unwrap_or((signature, ")"));
+    let types = types.strip_suffix(')').unwrap_or(types).replace("Fn", "closure");
+    let receiver = types.split(", ").next().unwrap_or_default();
+    if name.contains('$') {
+        "this closure has the wrong number of parameters; sort and reduce pass two values, while sort_by_key and most others pass one"
+            .to_owned()
+    } else if !name.starts_with(char::is_alphabetic) {
+        let advice = if types.contains("()") { format!("; {NOTHING}") } else { String::new() };
+        format!("{name} doesn't work on {}{advice}", types.replace(", ", " and "))
+    } else {
+        let advice = match receiver {
+            "()" => NOTHING.to_owned(),
+            "range" => "use a for loop, which can push the numbers to an array".to_owned(),
+            _ => advice::for_function(name, receiver, &[]),
+        };
+        format!("unknown function {name}({types}); {advice}")
     }
 }
 
@@ -79,7 +160,14 @@ fn unknown_function(signature: &str) -> String {
 fn bad_field(message: &str) -> Option<String> {
     let mut quoted = message.split('\'').skip(1).step_by(2);
     let (field, type_name) = (quoted.next()?, quoted.next()?);
-    let fields = fields_of(type_name)?;
+    let Some(fields) = fields_of(type_name) else {
+        let advice = match type_name {
+            "()" => NOTHING.to_owned(),
+            _ if advice::exists(field, 1) => format!("it is a function, so write {field}()"),
+            _ => advice::for_function(field, type_name, &[]),
+        };
+        return Some(format!("{type_name} has no field \"{field}\"; {advice}"));
+    };
     Some(if fields.contains(&field) {
         format!("{type_name}.{field} can't be changed")
     } else if type_name == "job" && ["run", "duration"].iter().any(|word| field.contains(word)) {
@@ -99,6 +187,9 @@ pub(super) fn kind_of(value: &Dynamic) -> &'static str {
         _ if value.is_string() => "a string",
         _ if value.is_array() => "an array",
         _ if value.is_map() => "a map",
+        _ if value.is_int() || value.is_float() => "a number",
+        _ if value.is::<JobView>() => "a job",
+        _ if value.is::<NodeView>() => "a node",
         _ => "something else",
     }
 }

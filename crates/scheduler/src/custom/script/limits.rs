@@ -1,13 +1,14 @@
 //! The limits on a script's time, depth and memory.
 //!
 //! Rhai's own count of operations starts over inside each closure, and counts copying a whole array as one operation. So
-//! scripts run on a meter of our own, which also counts the items of arrays and maps. That bounds their memory too.
+//! scripts run on a meter of our own, which also counts the items of arrays and maps, and what closures capture.
+//! That bounds their memory too.
 
 use std::cell::Cell;
 
-use rhai::{Dynamic, Engine, EvalAltResult, Position};
+use rhai::{Dynamic, Engine, EvalAltResult, FnPtr, Position};
 
-use super::Fallible;
+use super::{Fallible, constants};
 
 /// The operations that one call of `priority` or `node_score` may take, and one call of `schedule`.
 pub(super) const SCORE_OPERATIONS: i64 = 10_000;
@@ -25,7 +26,7 @@ pub(super) const CALL_DEPTH: usize = 12;
 const EXPRESSION_DEPTH: usize = 40;
 const COLLECTION_DEPTH: u32 = 8;
 const COLLECTION_ITEMS: usize = 100_000;
-const STRING_BYTES: usize = 10_000;
+pub(super) const STRING_BYTES: usize = 10_000;
 const VARIABLES: usize = 200;
 
 thread_local! {
@@ -82,8 +83,14 @@ pub(super) fn apply(engine: &mut Engine) {
     }
     engine.on_progress(|_| spend(OPERATION).err().map(|_| Dynamic::UNIT));
     engine.on_var(|name, _, context| {
-        let is_large = |value: &&Dynamic| value.is_array() || value.is_map() || value.is_string();
-        context.scope().get(name).filter(is_large).map_or(Ok(()), spend_on).map(|()| None)
+        let Some(value) = context.scope().get(name) else {
+            return constants::get(name).map(|constant| spend_on(&constant).map(|()| constant)).transpose();
+        };
+        let has_captures = || value.read_lock::<FnPtr>().is_some_and(|closure| closure.is_curried());
+        if value.is_array() || value.is_map() || value.is_string() || value.is_fnptr() && has_captures() {
+            spend_on(value)?;
+        }
+        Ok(None)
     });
 }
 
@@ -101,6 +108,9 @@ fn size(value: &Dynamic, depth_left: u32) -> Fallible<i64> {
     }
     if let Ok(text) = value.as_immutable_string_ref() {
         return Ok(of_text(&text));
+    }
+    if let Some(closure) = value.is_fnptr().then(|| value.read_lock::<FnPtr>()).flatten() {
+        return closure.iter_curry().try_fold(1, |sum, captured| Ok(sum + inner(captured)?));
     }
     Ok(if value.is_variant() { BOXED_ITEM } else { 1 })
 }

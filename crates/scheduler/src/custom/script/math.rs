@@ -4,6 +4,7 @@ use rhai::{Dynamic, FuncRegistration, Module};
 
 use super::Fallible;
 use super::errors::kind_of;
+use super::table::{self, Function, Pass};
 
 type Unary = fn(f64) -> f64;
 
@@ -21,15 +22,34 @@ const UNARY: [(&str, Unary); 11] = [
     ("to_float", |x| x),
 ];
 
+/// Rhai has these both as functions and as properties.
+const PARTS: &[Function<Dynamic>] = &[
+    ("get$floor", "", |x, _| Ok(libm::floor(number(x)?).into())),
+    ("get$ceiling", "", |x, _| Ok(libm::ceil(number(x)?).into())),
+    ("get$round", "", |x, _| Ok(libm::round(number(x)?).into())),
+    ("int get$int", "", |x, _| Ok(libm::trunc(number(x)?).into())),
+    ("fraction get$fraction", "", |x, _| Ok(number(x).map(|x| x - libm::trunc(x))?.into())),
+    ("is_nan get$is_nan", "", |x, _| Ok(number(x)?.is_nan().into())),
+    ("is_finite get$is_finite", "", |x, _| Ok(number(x)?.is_finite().into())),
+    ("is_infinite get$is_infinite", "", |x, _| Ok(number(x)?.is_infinite().into())),
+];
+
 /// An integer or a float, as a float.
 pub(super) fn number(value: &Dynamic) -> Fallible<f64> {
     let number = value.as_float().or_else(|_| value.as_int().map(|int| int as f64));
-    number.map_err(|_| format!("expected a number, but found {}", kind_of(value)).into())
+    number.map_err(|_| {
+        let advice = if value.is_string() { "; convert it with parse_int or parse_float" } else { "" };
+        format!("expected a number, but found {}{advice}", kind_of(value)).into()
+    })
 }
 
 pub(super) fn register(library: &mut Module) {
     for (name, function) in UNARY {
         library.set_native_fn(name, move |x: Dynamic| number(&x).map(function));
+    }
+    table::register(library, "integer float", Pass::ByValue, PARTS);
+    for (name, constant) in [("PI", std::f64::consts::PI), ("E", std::f64::consts::E)] {
+        library.set_native_fn(name, move || Ok(constant));
     }
     library.set_native_fn("to_int", |x: Dynamic| number(&x).map(|x| x as i64));
     library.set_native_fn("pow", |x: Dynamic, y: Dynamic| Ok(libm::pow(number(&x)?, number(&y)?)));

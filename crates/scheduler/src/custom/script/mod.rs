@@ -3,11 +3,18 @@
 //! A script can come from a link, so it is untrusted. It sees nothing but its arguments, keeps no state between calls, and
 //! runs within the [`limits`]. Those count work instead of time, so a script fails at the same point on every computer.
 
+mod advice;
 mod api;
-mod collections;
+mod arrays;
+mod constants;
 mod errors;
 mod limits;
+mod maps;
 mod math;
+mod output;
+mod prepare;
+mod strings;
+mod table;
 
 use std::fmt;
 use std::sync::{Arc, LazyLock};
@@ -18,14 +25,22 @@ use rhai::{
 };
 use switchyard_model::RunDigest;
 
+pub use self::advice::edit_distance;
 use self::api::SharedCluster;
 use self::errors::at;
 pub(crate) use self::limits::begin_pass;
 use self::limits::{MEAN_SCORE_OPERATIONS, SCHEDULE_OPERATIONS, SCORE_OPERATIONS};
+pub(super) use self::output::last_lines;
+pub use self::output::with_script_notes;
+use self::prepare::{Prepared, prepare};
 use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 
 /// The result of a function that a script calls.
 type Fallible<T> = Result<T, Box<rhai::EvalAltResult>>;
+
+/// The functions that the scheduler calls, and their parameters.
+const HOOKS: [(&str, &[&str]); 3] =
+    [("priority", &["job"]), ("node_score", &["job", "node"]), ("schedule", &["cluster"])];
 
 /// Every function that scripts can call. Rhai's other packages can sleep, read the clock, or do unbounded work in one step.
 static LIBRARY: LazyLock<Arc<Module>> = LazyLock::new(|| {
@@ -35,7 +50,11 @@ static LIBRARY: LazyLock<Arc<Module>> = LazyLock::new(|| {
     BasicIteratorPackage::init(&mut library);
     BasicStringPackage::init(&mut library);
     math::register(&mut library);
-    collections::register(&mut library);
+    arrays::register(&mut library);
+    maps::register(&mut library);
+    strings::register(&mut library);
+    output::register(&mut library);
+    constants::register(&mut library);
     api::register(&mut library);
     library.build_index();
     Arc::new(library)
@@ -50,6 +69,9 @@ struct Compiled {
     text: String,
     ast: AST,
     engine: Engine,
+    /// Mistakes that a run may never reach, so they don't keep a stored script from opening. The errors come first.
+    mistakes: Vec<CustomError>,
+    has_errors: bool,
     /// Where the result of each function comes from, for errors about that result.
     priority: Option<Position>,
     node_score: Option<Position>,
@@ -82,6 +104,8 @@ impl Script {
 
     /// Compiles a script. Line endings, a byte order mark and whitespace at the end make no difference.
     ///
+    /// Use this for a script from a stored file or link. Its other mistakes become [notes](with_script_notes) of a run.
+    ///
     /// # Errors
     /// When the text is too long, has a syntax error, or has none of the three functions.
     pub fn compile(text: &str) -> Result<Script, CustomError> {
@@ -91,10 +115,13 @@ impl Script {
             return Err(CustomError::new(format!("the script has {length} bytes, but the limit is {limit}")));
         }
         let engine = engine(&text);
-        let ast = engine.compile(&text).map_err(|error| errors::of_syntax(&error, &text))?;
-        let priority = find(&ast, &text, "priority", &["job"])?;
-        let node_score = find(&ast, &text, "node_score", &["job", "node"])?;
-        let schedule = find(&ast, &text, "schedule", &["cluster"])?;
+        let plain = engine.compile(&text);
+        let has_qualifiers = plain.is_err();
+        let ast = plain
+            .or_else(|_| engine.compile(text.replace(constants::QUALIFIER, constants::PREFIX)))
+            .map_err(|error| errors::of_syntax(&error, &text))?;
+        let [priority, node_score, schedule] = HOOKS.map(|(name, params)| find(&ast, &text, name, params));
+        let (priority, node_score, schedule) = (priority?, node_score?, schedule?);
         if priority.or(node_score).or(schedule).is_none() {
             let message =
                 "the script needs fn priority(job), fn node_score(job, node) or fn schedule(cluster)";
@@ -103,7 +130,31 @@ impl Script {
                 message,
             ));
         }
-        Ok(Script(Arc::new(Compiled { text, ast, engine, priority, node_score, schedule })))
+        let Prepared { ast, errors, warnings } = prepare(&engine, &ast, has_qualifiers);
+        let (has_errors, mistakes) = (!errors.is_empty(), [errors, warnings].concat());
+        Ok(Script(Arc::new(Compiled {
+            text,
+            ast,
+            engine,
+            mistakes,
+            has_errors,
+            priority,
+            node_score,
+            schedule,
+        })))
+    }
+
+    /// Compiles a script that someone is working on.
+    ///
+    /// # Errors
+    /// As for [`compile`](Self::compile), and when some of the code can't work, even if it might never run. Examples are an
+    /// unknown function, and sorting a temporary copy.
+    pub fn compile_strictly(text: &str) -> Result<Script, CustomError> {
+        let script = Script::compile(text)?;
+        match script.0.mistakes.first().filter(|_| script.0.has_errors) {
+            Some(error) => Err(error.clone()),
+            None => Ok(script),
+        }
     }
 
     /// The script's text, with Unix line endings.
@@ -129,8 +180,10 @@ impl Script {
         // The statements outside functions run before each call, and their constants stay in scope.
         let options = CallFnOptions::new().rewind_scope(false);
         let call = || self.0.engine.call_fn_with_options(options, &mut Scope::new(), &self.0.ast, name, args);
-        let (result, spent) = limits::metered(operations, call);
-        Ok((result.map_err(|error| errors::of_call(&error, name, operations, fallback))?, spent))
+        output::warn(&self.0.mistakes);
+        let (result, spent) = limits::metered(operations, || constants::isolated(call));
+        let explain = |error: Box<_>| errors::of_call(&error, (name, operations), fallback, &self.0.mistakes);
+        Ok((result.map_err(explain)?, spent))
     }
 
     fn score(
@@ -197,6 +250,7 @@ fn engine(text: &str) -> Engine {
     // Rhai's fast `**` calls the platform's `pow`, whose last bit differs between computers.
     engine.set_fast_operators(!text.contains("**"));
     limits::apply(&mut engine);
+    output::apply(&mut engine);
     engine
 }
 

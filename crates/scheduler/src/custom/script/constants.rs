@@ -1,0 +1,42 @@
+//! Makes the constants at the top of a script visible in all of its functions, as `NAME` and as `global::NAME`.
+//!
+//! Rhai only has `global::` together with modules, which the page would have to download.
+
+use std::cell::RefCell;
+
+use rhai::{Dynamic, ImmutableString, Map, Module};
+
+use super::table::{self, Function, Pass, done};
+
+/// What scripts write, and the start of a variable's name that replaces it. Both are equally long, so columns stay right.
+pub(super) const QUALIFIER: &str = "global::";
+pub(super) const PREFIX: &str = "global__";
+
+thread_local! {
+    /// The constants that the running call has defined so far, if the script needs them outside their scope.
+    static DEFINED: RefCell<Map> = const { RefCell::new(Map::new()) };
+}
+
+/// A statement that shares a constant.
+pub(super) fn sharing(name: &str) -> String {
+    format!("share__(\"{name}\", {name});")
+}
+
+pub(super) fn register(library: &mut Module) {
+    let share: Function<ImmutableString> = ("share__", "value", |name, call| {
+        done(DEFINED.with_borrow_mut(|defined| defined.insert(name.as_str().into(), call.args[0].take())))
+    });
+    table::register(library, "string", Pass::ByValue, &[share]);
+}
+
+/// Makes a call that starts without constants, and leaves none behind.
+pub(super) fn isolated<T>(call: impl FnOnce() -> T) -> T {
+    let outer = DEFINED.take();
+    let result = call();
+    DEFINED.set(outer);
+    result
+}
+
+pub(super) fn get(variable: &str) -> Option<Dynamic> {
+    DEFINED.with_borrow(|defined| defined.get(variable.strip_prefix(PREFIX).unwrap_or(variable)).cloned())
+}
