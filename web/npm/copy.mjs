@@ -9,7 +9,7 @@ const HELP = `Copy the Switchyard app into your site's static files
 
 Usage: switchyard-embed <FOLDER>
 
-Example: npx switchyard-embed public/switchyard`;
+Example: npx --no switchyard-embed public/switchyard`;
 
 /** @param {string} folder */
 function copyTo(folder) {

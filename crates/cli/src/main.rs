@@ -16,7 +16,6 @@ mod options;
 mod output;
 mod paths;
 mod picture;
-mod pool;
 #[cfg(test)]
 mod reference;
 mod session;

@@ -70,6 +70,14 @@ impl Color {
         self.css()[if is_dark { 2 } else { 1 }]
     }
 
+    /// A value between the light and the dark one, for a page whose background is unknown.
+    pub fn midtone(self) -> String {
+        let [light, dark] =
+            [false, true].map(|is_dark| u32::from_str_radix(&self.hex(is_dark)[1..], 16).unwrap_or(0));
+        let channel = |shift: u32| (2 * ((light >> shift) & 0xff) + ((dark >> shift) & 0xff)) / 3;
+        format!("#{:02x}{:02x}{:02x}", channel(16), channel(8), channel(0))
+    }
+
     /// The color for text on a solid fill of this color.
     pub const fn contrasting(self) -> Color {
         match self {

@@ -43,6 +43,44 @@ pub fn document(title: &str, description: &str, bounds: Rect, theme: Theme, body
     )
 }
 
+/// The canvas as an element for someone else's page, such as a notebook. It has no background, IDs or style sheet. Its text takes
+/// the page's color, and its other colors work on both light and dark pages.
+pub fn inline(title: &str, canvas: Canvas) -> String {
+    let paint = |property: &str, color: Color| match color {
+        Color::Ink | Color::Muted => format!(" {property}=\"currentColor\""),
+        // The page's background is unknown, so text can't have a halo.
+        Color::Surface if property == "stroke" => String::new(),
+        Color::Surface => format!(" {property}=\"#fff\""),
+        _ => format!(" {property}=\"{}\"", color.midtone()),
+    };
+    let span = |span: &Span| {
+        let opacity = if span.color == Color::Muted { " opacity=\".75\"" } else { "" };
+        let weight = if span.is_bold { " font-weight=\"600\"" } else { "" };
+        format!("<tspan{}{opacity}{weight}>{}</tspan>", paint("fill", span.color), escaped(&span.text))
+    };
+    let line = |shape: &Shape| {
+        let (name, attributes) = element(shape);
+        let attributes = attributes.iter().filter(|(name, _)| !["class", "data-tags"].contains(name));
+        let mut attributes: String = attributes.map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
+        attributes.extend(shape.fill.map(|(color, _)| paint("fill", color)));
+        attributes.extend(shape.stroke.map(|(color, ..)| paint("stroke", color)));
+        match &shape.geometry {
+            Geometry::Text { spans, .. } => {
+                format!("<{name}{attributes}>{}</{name}>", spans.iter().map(span).collect::<String>())
+            }
+            _ => format!("<{name}{attributes}/>"),
+        }
+    };
+    let Rect { width, height, .. } = canvas.bounds;
+    format!(
+        "<svg viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\" fill=\"none\" stroke-linecap=\"round\" \
+         stroke-linejoin=\"round\" font-family=\"Helvetica, Arial, sans-serif\" \
+         style=\"display:block;width:100%;max-width:{width}px;height:auto;margin:0\">{}</svg>",
+        escaped(title).replace('"', "&quot;"),
+        canvas.finish().iter().map(line).collect::<String>()
+    )
+}
+
 /// The shapes as SVG elements, one on each line.
 pub fn markup(shapes: &[Shape]) -> String {
     let line = |shape: &Shape| {

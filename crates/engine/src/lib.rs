@@ -20,6 +20,7 @@ pub mod notes;
 mod overload;
 pub mod planned;
 pub mod pods;
+pub mod portable;
 pub mod prepared;
 pub mod quantity;
 mod reading;

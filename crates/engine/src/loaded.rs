@@ -135,13 +135,18 @@ impl Loaded<'_> {
                 self.source.named_jobs()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?
             }
         };
-        // Generated jobs begin a little after 0, and a reader would move them there.
-        let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
-        let more = if starts_late { ",\"from_zero\":true," } else { "," };
-        let mut bytes = Vec::new();
-        write(&trace, WriteFormat::Json, &mut bytes).map_err(invalid)?;
-        Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
+        jobs_file(&trace)
     }
+}
+
+/// The jobs as a file that a scenario can name.
+pub(crate) fn jobs_file(trace: &Workload) -> Result<String, Error> {
+    // Generated jobs begin a little after 0, and a reader would move them there.
+    let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
+    let more = if starts_late { ",\"from_zero\":true," } else { "," };
+    let mut bytes = Vec::new();
+    write(trace, WriteFormat::Json, &mut bytes).map_err(invalid)?;
+    Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
 }
 
 fn invalid(problem: impl std::fmt::Display) -> Error {

@@ -130,7 +130,7 @@ pub struct Observer<'a> {
 }
 
 impl Observer<'_> {
-    const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
+    pub(crate) const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
 }
 
 /// Like [`replay`], with an observer that can stop it.

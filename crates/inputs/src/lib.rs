@@ -13,6 +13,7 @@ pub mod load;
 pub mod open;
 pub mod options;
 pub mod pod_input;
+pub mod pool;
 pub mod queues;
 mod session;
 pub mod site_files;

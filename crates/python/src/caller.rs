@@ -15,7 +15,7 @@ const SIGNAL_INTERVAL: Duration = Duration::from_millis(100);
 #[derive(Clone)]
 pub(crate) struct Caller {
     /// A scheduler in Python would have to wait for the GIL in each of its calls, so its runs keep it.
-    keeps_gil: bool,
+    pub(crate) keeps_gil: bool,
     /// What a scheduler or a signal handler raised.
     exception: Arc<Mutex<Option<PyErr>>>,
 }

@@ -2,6 +2,7 @@
 #![cfg(feature = "extension")]
 
 mod caller;
+mod output;
 mod scheduler;
 mod simulation;
 mod views;
@@ -9,10 +10,14 @@ mod views;
 #[pyo3::pymodule]
 mod _native {
     #[pymodule_export]
+    use crate::output::Output;
+    #[pymodule_export]
     use crate::simulation::{Cluster, Replay, Simulation};
     #[pymodule_export]
     use crate::views::{ClusterView, Job, Node};
 
     #[pymodule_export]
     const VERSION: &str = switchyard::VERSION;
+    #[pymodule_export]
+    const LOCAL_PAGE: &str = switchyard::LOCAL_PAGE;
 }

@@ -1,14 +1,15 @@
 //! The classes of the `switchyard` crate, with JSON in place of its tables and values.
 
-use std::sync::{Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 use pyo3::exceptions::{PyRuntimeError, PyValueError};
 use pyo3::prelude::*;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use switchyard::{Map, Value};
+use switchyard::{Map, Show, Value};
 
 use crate::caller::Caller;
+use crate::output::Output;
 use crate::scheduler::{Functions, Scheduler};
 
 #[pyclass(frozen, module = "switchyard._native")]
@@ -32,24 +33,29 @@ impl Simulation {
         Ok(Simulation { inner, caller })
     }
 
-    fn jobs(&self, py: Python<'_>) -> PyResult<String> {
-        json(&self.caller.run(py, || self.inner.jobs())?)
+    fn jobs(&self, py: Python<'_>) -> PyResult<(String, Output)> {
+        self.with_output(self.caller.run(py, || self.inner.jobs())?)
     }
 
     fn replay(&self, py: Python<'_>) -> PyResult<Replay> {
-        self.caller.run(py, || self.inner.replay()).map(Replay)
+        Ok(Replay(Arc::new(self.caller.run(py, || self.inner.replay())?), self.caller.clone()))
     }
 
-    fn what_if(&self, py: Python<'_>, changes: Vec<String>) -> PyResult<String> {
-        json(&self.caller.run(py, || self.inner.what_if(changes))?)
+    fn what_if(&self, py: Python<'_>, changes: Vec<String>) -> PyResult<(String, Output)> {
+        let answer = self.caller.run(py, || self.inner.what_if(changes))?;
+        if self.caller.keeps_gil {
+            // The charts need two more replays, and the scheduler's variables may have changed by the time they are drawn.
+            self.caller.run(py, || answer.charts())?;
+        }
+        self.with_output(answer)
     }
 
-    fn compare(&self, py: Python<'_>) -> PyResult<String> {
-        json(&self.caller.run(py, || self.inner.compare())?)
+    fn compare(&self, py: Python<'_>) -> PyResult<(String, Output)> {
+        self.with_output(self.caller.run(py, || self.inner.compare())?)
     }
 
-    fn forecast(&self, py: Python<'_>) -> PyResult<String> {
-        json(&self.caller.run(py, || self.inner.forecast())?)
+    fn forecast(&self, py: Python<'_>) -> PyResult<(String, Output)> {
+        self.with_output(self.caller.run(py, || self.inner.forecast())?)
     }
 
     fn cluster(&self, py: Python<'_>) -> PyResult<Cluster> {
@@ -58,11 +64,24 @@ impl Simulation {
     }
 }
 
+impl Simulation {
+    fn with_output(
+        &self,
+        result: impl Serialize + Show + Send + Sync + 'static,
+    ) -> PyResult<(String, Output)> {
+        Ok((json(&result)?, Output::new(result, &self.caller)))
+    }
+}
+
 #[pyclass(frozen, module = "switchyard._native")]
-pub(crate) struct Replay(switchyard::Replay);
+pub(crate) struct Replay(Arc<switchyard::Replay>, Caller);
 
 #[pymethods]
 impl Replay {
+    fn output(&self) -> Output {
+        Output::of_run(Arc::clone(&self.0), switchyard::Replay::scene, &self.1)
+    }
+
     fn policy(&self) -> &str {
         self.0.policy()
     }
@@ -100,6 +119,16 @@ impl Cluster {
     fn finish(&self, py: Python<'_>) -> PyResult<()> {
         let cluster = &mut *self.lock()?;
         self.caller.run(py, || cluster.finish())
+    }
+
+    fn step(&self, py: Python<'_>) -> PyResult<bool> {
+        let cluster = &mut *self.lock()?;
+        self.caller.run(py, || cluster.step())
+    }
+
+    /// What the cluster shows at this moment.
+    fn output(&self) -> PyResult<Output> {
+        Ok(Output::of_run(Arc::new(self.lock()?.clone()), switchyard::Cluster::scene, &self.caller))
     }
 
     fn inject(&self, py: Python<'_>, action: &str) -> PyResult<()> {

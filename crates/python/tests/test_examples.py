@@ -1,5 +1,6 @@
 """Runs the Python examples of the manual and the README, and the notebook's cells."""
 
+import ast
 import contextlib
 import io
 import json
@@ -32,10 +33,17 @@ def test_documented_examples(page, monkeypatch):
         assert not shown or printed.split() == shown.split(), printed
 
 
-def test_notebook_prints_what_it_shows():
+def test_notebook_runs_and_displays_its_results(tmp_path, monkeypatch):
     notebook = json.loads((CHECKOUT / "crates/python/examples/backfill.ipynb").read_text())
     cells, names = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"], {}
-    assert cells
+    monkeypatch.chdir(tmp_path)
+    displayed = []
     for cell in cells:
-        shown = "".join(line for output in cell["outputs"] for line in output["text"])
-        assert output_of("".join(cell["source"]), names).split() == shown.split()
+        # As in Jupyter, an expression at the end of a cell is its output.
+        code = ast.parse("".join(cell["source"]))
+        last = code.body.pop() if isinstance(code.body[-1], ast.Expr) else None
+        exec(compile(code, cell["id"], "exec"), names)
+        value = last and eval(ast.unparse(last), names)
+        if type(value).__module__.startswith("switchyard"):
+            displayed.append(value._repr_html_())
+    assert "Waits are shortest under easy" in displayed[0]

@@ -1,18 +1,21 @@
 //! The same jobs under several policies.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::compare::{self, Compare, Keep, Runs};
+use switchyard_engine::compare::{self, Compare, Runs};
 use switchyard_engine::comparison::Row;
-use switchyard_engine::executor::in_order;
 use switchyard_engine::resolve::Files;
 use switchyard_engine::{RunRequest, comparison};
 use switchyard_inputs::options::{InputArgs, ReplicateArgs};
+use switchyard_inputs::pool::Pool;
 use switchyard_scheduler::metrics::Verdict;
 use switchyard_settings::{FrontEnd, PolicySpec, Variant, list};
 
 use crate::options::Options;
 use crate::replay::{metrics_of, say_recorded};
+use crate::show::{self, ComparedRuns};
 use crate::{Error, Simulation, Table};
 
 /// The result of [`Simulation::compare`].
@@ -26,6 +29,8 @@ pub struct Comparison {
     pub runs: Table,
     /// What was assumed, skipped or ignored, and how far the differences can be trusted.
     pub notes: Vec<String>,
+    #[serde(skip)]
+    pub(crate) kept: Arc<ComparedRuns>,
 }
 
 impl Simulation {
@@ -34,12 +39,15 @@ impl Simulation {
     ///
     /// With a script or [custom schedulers](Self::scheduler), each policy also runs with each of those.
     ///
+    /// The runs use all cores, or as many threads as `jobs` says. With a custom scheduler, they run one after another.
+    ///
     /// # Errors
     /// When a setting or an input is invalid, or a custom scheduler fails.
     pub fn compare(&self) -> Result<Comparison, Error> {
         let mut options = Options::new(self, "compare");
         let (input, slowdown) = (options.input()?, options.slowdown()?);
         let replicates = replicates(&mut options, &input)?;
+        let pool = self.pool(&mut options)?;
         let policies: Vec<PolicySpec> = options.list("policies")?.unwrap_or_default();
         let spec = options.spec(FrontEnd::Replay)?;
         if policies.is_empty() == spec.policy.is_none() {
@@ -59,11 +67,8 @@ impl Simulation {
             variants.extend(with_copies.into_iter().skip(plain.len()));
         }
         compare::check_at_least_two(&variants)?;
-        let runs = Compare::new(request, variants, &mut files, &mut session)?.run(
-            Keep::default(),
-            &mut in_order,
-            &mut session,
-        )?;
+        let compare = Compare::new(request, variants, &mut files, &mut session)?;
+        let runs = compare.run(ComparedRuns::KEEP, &mut |count, task| pool.run(count, task), &mut session)?;
         let compared = comparison::Comparison::new(&runs.design, &runs.trials);
         say_recorded(runs.recorded.as_ref(), &mut session);
         [
@@ -75,7 +80,17 @@ impl Simulation {
         .concat()
         .into_iter()
         .for_each(|note| session.say(note));
-        Ok(Comparison { summary: summary(&compared), runs: table_of(&runs), notes: session.into_notes() })
+        let (summary, table) = (summary(&compared), table_of(&runs));
+        let names =
+            compare.experiment.run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
+        let kept = Arc::new(ComparedRuns { runs, names, call: show::call("compare", self, &[]) });
+        Ok(Comparison { summary, runs: table, notes: session.into_notes(), kept })
+    }
+
+    /// The threads for a batch of replays. A custom scheduler may not expect calls from several of them.
+    pub(crate) fn pool(&self, options: &mut Options) -> Result<Pool, Error> {
+        let given = options.count("jobs", 1..=1024)?.and_then(|threads| u16::try_from(threads).ok());
+        Ok(Pool::new(if self.schedulers.is_empty() { given } else { Some(1) }, &mut options.session))
     }
 }
 

@@ -22,6 +22,8 @@
 //! | predict start times on a real cluster | [`Simulation::forecast`] | `switchyard now` |
 //! | step a live cluster and inject faults | [`Simulation::cluster`] | `switchyard run` |
 //!
+//! [`Show`] gives each result its summary, charts and time series, and a [`Scene`] opens a run in 3D.
+//!
 //! To try a scheduler of your own, implement [`CustomScheduler`]:
 //!
 //! ```
@@ -52,6 +54,8 @@ mod forecast;
 mod jobs;
 mod options;
 mod replay;
+mod scene;
+mod show;
 mod simulation;
 mod table;
 mod what_if;
@@ -62,7 +66,9 @@ pub use error::{Error, ErrorKind};
 pub use forecast::Forecast;
 pub use jobs::Jobs;
 pub use replay::Replay;
+pub use scene::{LOCAL_PAGE, Scene};
 pub use serde_json::{Map, Value, json};
+pub use show::{Chart, Show};
 pub use simulation::Simulation;
 pub use switchyard_model::{JobId, NodeId};
 pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};

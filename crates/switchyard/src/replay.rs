@@ -2,28 +2,33 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::sync::OnceLock;
 
 use serde_json::{Map, Value};
 use switchyard_engine::metric::Metric;
 use switchyard_engine::recorded::Check;
+use switchyard_engine::replay::Replayed;
 use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{RunRequest, notes};
 use switchyard_inputs::Session;
-use switchyard_model::{Names, Outcome, SimTime};
-use switchyard_scheduler::{Run, Span};
-use switchyard_workload::Workload;
+use switchyard_model::{Outcome, SimTime};
+use switchyard_scheduler::Span;
+use switchyard_scheduler::metrics::Curves;
 
 use crate::options::Options;
-use crate::{Error, Simulation, Table};
+use crate::{Error, Simulation, Table, show};
 
 /// The result of [`Simulation::replay`].
 pub struct Replay {
     metrics: Map<String, Value>,
     notes: Vec<String>,
-    run: Run,
-    workload: Workload,
-    names: Names,
+    pub(crate) single: SingleRun,
+    pub(crate) replayed: Replayed,
+    pub(crate) trial: Trial,
+    pub(crate) recorded: Option<Check>,
+    pub(crate) curves: OnceLock<Curves>,
+    pub(crate) call: String,
 }
 
 impl Simulation {
@@ -50,9 +55,12 @@ impl Simulation {
         Ok(Replay {
             metrics: metrics_of(&trial),
             notes: session.into_notes(),
-            run: replayed.run,
-            workload: single.instance.workload,
-            names: single.names,
+            single,
+            replayed,
+            trial,
+            recorded,
+            curves: OnceLock::new(),
+            call: show::call("replay", self, &[]),
         })
     }
 }
@@ -60,7 +68,7 @@ impl Simulation {
 impl Replay {
     /// The name of the policy, with its modifiers.
     pub fn policy(&self) -> &str {
-        &self.run.policy
+        &self.replayed.run.policy
     }
 
     /// Every metric that applies, by its ID, and the counts `jobs`, `never_started`, `backfilled` and `preemptions`. With a
@@ -81,16 +89,17 @@ impl Replay {
 
     /// One row for each attempt of a job, in the order of submission. Times are in seconds on the trace's clock.
     pub fn jobs(&self) -> Table {
-        let mut spans: Vec<&Span> = self.run.spans.iter().collect();
+        let mut spans: Vec<&Span> = self.replayed.run.spans.iter().collect();
         spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
-        let specs: BTreeMap<_, _> = self.workload.jobs.iter().map(|job| (job.spec.id, &job.spec)).collect();
-        let origin = self.workload.origin.since(SimTime::ZERO);
+        let specs: BTreeMap<_, _> =
+            self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, &job.spec)).collect();
+        let origin = self.single.instance.workload.origin.since(SimTime::ZERO);
         let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
         let mut table = Table::default();
         let mut add = |name, value: &dyn Fn(&&Span) -> Value| table.add(name, &spans, value);
         add("job_id", &|span| span.job.0.into());
-        if self.names.jobs().next().is_some() {
-            add("name", &|span| self.names.job(span.job).into());
+        if self.single.names.jobs().next().is_some() {
+            add("name", &|span| self.single.names.job(span.job).into());
         }
         add("attempt", &|span| span.attempt.into());
         add("user", &|span| specs.get(&span.job).map(|spec| &*spec.user).into());
@@ -111,7 +120,7 @@ impl Replay {
 
     /// One row for each job that never started, with its `job_id` and the `reason`.
     pub fn never_started(&self) -> Table {
-        let (mut table, jobs) = (Table::default(), &self.run.never_started);
+        let (mut table, jobs) = (Table::default(), &self.replayed.run.never_started);
         table.add("job_id", jobs, &|(job, _)| job.0.into());
         table.add("reason", jobs, &|(_, reason)| format!("{reason} {}", reason.evidence()).trim_end().into());
         table

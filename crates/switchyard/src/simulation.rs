@@ -58,6 +58,7 @@ impl Simulation {
     }
 
     /// Calls `should_stop` often during a run, and fails with [`Interrupted`](crate::ErrorKind::Interrupted) if it returns true.
+    /// Only the thread that started the run calls it.
     pub fn stop_if(mut self, should_stop: impl Fn() -> bool + Send + Sync + 'static) -> Simulation {
         self.session.set_stop_check(Arc::new(should_stop));
         self
@@ -82,7 +83,7 @@ impl fmt::Debug for Simulation {
 /// A custom scheduler, and what results call it.
 #[derive(Clone)]
 pub(crate) struct Named {
-    name: String,
+    pub(crate) name: String,
     scheduler: Arc<dyn CustomScheduler>,
 }
 

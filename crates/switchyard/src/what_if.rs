@@ -1,5 +1,7 @@
 //! The same jobs and failures, with something changed.
 
+use std::sync::{Arc, OnceLock};
+
 use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::RunRequest;
@@ -7,6 +9,7 @@ use switchyard_engine::what_if::{self, Bar};
 
 use crate::compare::replicates;
 use crate::options::{Options, items};
+use crate::show::{self, AskedRuns};
 use crate::{Error, Simulation, Table};
 
 /// The result of [`Simulation::what_if`].
@@ -22,12 +25,15 @@ pub struct WhatIf {
     pub summary: Table,
     /// The trade-off, the bottleneck, the method, and what was assumed, skipped or ignored.
     pub notes: Vec<String>,
+    #[serde(skip)]
+    pub(crate) kept: Arc<AskedRuns>,
 }
 
 impl Simulation {
     /// Runs the same jobs and failures with and without some changes, like `switchyard compare --what-if`.
     ///
     /// `changes` is `KEY=VALUE`, or a list of those. For example: `nodes=+8`, `slurm_conf=new.conf` or `checkpoint=best`.
+    /// It uses threads as [`compare`](Self::compare) does.
     ///
     /// # Errors
     /// When a setting, a change or an input is invalid, or a custom scheduler fails.
@@ -38,20 +44,12 @@ impl Simulation {
         if replicates.repeats.is_some() {
             return Err(Error::setting("what_if takes seeds or slices, not repeats"));
         }
+        let pool = self.pool(&mut options)?;
         let request = RunRequest { replicates, ..RunRequest::new(options.spec_with_policy(&input)?, input) };
         let changes = items(&changes.into());
         let mut session = options.session;
         let asked = what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;
-        let should_stop = session.stop_check();
-        let answer = asked.study.answer(&asked.question, &mut |count, task| {
-            (0..count)
-                .map(
-                    |index| {
-                        if should_stop() { Err(switchyard_inputs::Error::Interrupted) } else { task(index) }
-                    },
-                )
-                .collect()
-        })?;
+        let answer = asked.study.answer(&asked.question, &mut |count, task| pool.run(count, task))?;
 
         let is_new = |worse: &&Bar| answer.bars.iter().all(|bar| bar.metric != worse.metric);
         let bars: Vec<&Bar> = answer.bars.iter().chain(answer.worse.iter().filter(is_new)).collect();
@@ -63,12 +61,16 @@ impl Simulation {
         summary.add("high", &bars, &|bar| bar.interval.map(|[_, high]| high).into());
         summary.add("is_clear", &bars, &|bar| bar.is_clear.into());
         let recorded = answer.recorded_sentence();
-        let mut notes: Vec<String> = [Some(answer.detail), answer.bottleneck, recorded, Some(answer.method)]
-            .into_iter()
-            .flatten()
-            .collect();
-        notes.extend(answer.notes.into_iter().chain(session.into_notes()));
+        let mut notes: Vec<String> =
+            [Some(answer.detail.clone()), answer.bottleneck.clone(), recorded, Some(answer.method.clone())]
+                .into_iter()
+                .flatten()
+                .collect();
+        notes.extend(answer.notes.iter().cloned().chain(session.into_notes()));
         notes.retain(|note| !note.is_empty());
-        Ok(WhatIf { headline: answer.headline, change: answer.change, summary, notes })
+        let (headline, change) = (answer.headline.clone(), answer.change.clone());
+        let call = show::call("what_if", self, &changes);
+        let kept = Arc::new(AskedRuns { asked, answer, pool, call, sides: OnceLock::new() });
+        Ok(WhatIf { headline, change, summary, notes, kept })
     }
 }

@@ -28,9 +28,9 @@ const GROUPS: [(&str, &[&str]); 3] = [
         &[
             "actions",
             "terminal",
-            "switchyard",
             "lessons",
             "link",
+            "switchyard",
             "classroom",
             "figure",
             "cli",

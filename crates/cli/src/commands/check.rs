@@ -7,13 +7,14 @@ use std::time::Instant;
 use clap::value_parser;
 use serde::Serialize;
 use switchyard_format::counted;
+use switchyard_inputs::pool;
 use switchyard_sim::search::{self, Failure as Trouble, Shrunk, explore};
 use switchyard_sim::{Sabotage, Scenario};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::show;
 use crate::show::progress::Runs;
-use crate::{pool, show};
 
 /// More fit in several searches: `--from` goes on where one ended.
 const SEEDS_MAX: u64 = 100_000_000;

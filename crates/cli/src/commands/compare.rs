@@ -9,9 +9,9 @@ use switchyard_engine::compare::{self, Compare, Keep};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
 use switchyard_engine::resolve::Files;
-use switchyard_inputs::Error;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
-use switchyard_report::report;
+use switchyard_inputs::{Error, pool};
+use switchyard_report::{brief, report};
 use switchyard_settings::PolicySpec;
 
 use crate::exit::Exit;
@@ -19,7 +19,7 @@ use crate::failure::Failure;
 use crate::options::settings::SettingArgs;
 use crate::show::progress::Runs;
 use crate::show::{self, compare_json, compare_table};
-use crate::{paths, pool, session};
+use crate::{paths, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -53,7 +53,7 @@ pub(crate) struct CompareArgs {
     pub(crate) json: bool,
 
     #[command(flatten)]
-    pub(crate) length: show::brief::LengthArgs,
+    pub(crate) length: show::length::LengthArgs,
 
     /// Also compare every metric from `replay --metrics`
     #[arg(long, help_heading = "Output")]
@@ -72,7 +72,7 @@ pub(crate) struct CompareArgs {
 
 impl CompareArgs {
     const fn keep(&self) -> Keep {
-        Keep { curves: self.html.is_some(), metrics: self.metrics, breakdowns: false }
+        Keep { curves: self.html.is_some(), metrics: self.metrics, breakdowns: false, schedules: false }
     }
 
     /// Runs a batch of replays on threads, with a progress bar.
@@ -118,7 +118,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     show::result(&if args.json {
         show::json(&compare_json::object(&comparison, &compare.unused))
     } else if args.length.is_brief() && !args.metrics {
-        show::brief::comparison(&comparison)
+        show::length::summary(brief::comparison(&comparison))
     } else {
         let tables = show::with_headline(
             &comparison.headline(&comparison.titles()),

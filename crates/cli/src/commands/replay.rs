@@ -8,7 +8,7 @@ use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{RunRequest, headline, notes};
 use switchyard_inputs::options::InputArgs;
-use switchyard_report::csv;
+use switchyard_report::{brief, csv};
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
 use crate::exit::Exit;
@@ -30,7 +30,7 @@ pub(crate) struct ReplayArgs {
     pub(crate) json: bool,
 
     #[command(flatten)]
-    pub(crate) length: show::brief::LengthArgs,
+    pub(crate) length: show::length::LengthArgs,
 
     /// Write each job's submit, start and end time and its nodes to a CSV file
     ///
@@ -102,7 +102,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let page = if args.json {
         replay_json::page(args, &single, &results)
     } else if args.length.is_brief() && !args.metric_args.metrics {
-        show::brief::replay(&single, &results.trial, results.recorded.as_ref())
+        show::length::summary(brief::replay(&single, &results.trial, results.recorded.as_ref()))
     } else {
         let headline = headline::of_policy(&policy.name, std::slice::from_ref(&results.trial));
         let tables = show::with_headline(&headline, &replay_table::page(args, &single, &results));

@@ -12,6 +12,7 @@ use switchyard_engine::{ResolvedRun, RunRequest, unused};
 use switchyard_format::counted;
 use switchyard_inputs::Session;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use switchyard_inputs::pool;
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::values::file_named;
 use switchyard_settings::{Variant, table};
@@ -25,7 +26,7 @@ use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
-use crate::{paths, pool, show};
+use crate::{paths, show};
 
 const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
     placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \

@@ -12,6 +12,7 @@ use switchyard_format::counted;
 use switchyard_inputs::options::FormatArgs;
 use switchyard_inputs::pod_input;
 use switchyard_inputs::pod_input::{PodArgs, Request};
+use switchyard_inputs::pool;
 use switchyard_report::legacy::configuration::{Configuration, OWN, USUAL};
 use switchyard_report::legacy::figures;
 use switchyard_report::legacy::figures::Values;
@@ -24,7 +25,7 @@ use crate::open::{self, Opened};
 use crate::sweep::fill::Table;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
-use crate::{output, paths, pool, show};
+use crate::{output, paths, show};
 
 /// docs/models/kubernetes.md describes them.
 #[derive(Debug, clap::Args)]

@@ -35,7 +35,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     let tables = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Released);
     let teams: String = tables.iter().map(|table| format!("\n\n{}", teams::table(table))).collect();
 
-    let sizes = super::brief::losers(comparison);
+    let sizes = switchyard_report::brief::losers(comparison);
     format!("{unmodeled}{head}\n\n{figures}\n\n{reading}\n\n{sizes}{teams}{rest}{cautions}")
 }
 

@@ -1,6 +1,5 @@
 //! What is written where: results on standard output, everything else on standard error.
 
-pub(crate) mod brief;
 pub(crate) mod compare_json;
 pub(crate) mod compare_table;
 pub(crate) mod events;
@@ -13,6 +12,7 @@ pub(crate) mod inspect_json;
 pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
 pub(crate) mod ledger;
+pub(crate) mod length;
 pub(crate) mod metrics;
 pub(crate) mod now_page;
 pub(crate) mod pictures;
@@ -67,7 +67,7 @@ pub(crate) fn result(page: &str) -> Result<(), Failure> {
 }
 
 /// How wide tables and paragraphs are, so that they fit every terminal.
-pub(crate) const WIDTH: usize = 80;
+pub(crate) const WIDTH: usize = switchyard_report::brief::WIDTH;
 
 /// A paragraph in lines.
 pub(crate) fn wrapped(text: &str) -> String {

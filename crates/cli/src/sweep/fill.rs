@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use switchyard_format::counted;
+use switchyard_inputs::pool;
 
 use super::shard::Shard;
 use super::store::Store;
@@ -11,7 +12,7 @@ use super::table;
 use crate::failure::Failure;
 use crate::show::progress::Runs;
 use crate::show::{self};
-use crate::{interrupt, output, pool};
+use crate::{interrupt, output};
 
 pub(crate) struct Table<'a> {
     pub(crate) header: String,

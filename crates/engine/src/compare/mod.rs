@@ -46,6 +46,8 @@ pub struct Keep {
     /// The detailed metrics.
     pub metrics: bool,
     pub breakdowns: bool,
+    /// The breakdowns of the first workload alone, for their schedules.
+    pub schedules: bool,
 }
 
 /// Which jobs waited or were cut off in one replay.
@@ -169,7 +171,8 @@ impl Compare {
             };
             let mut trial = experiment.measure(&result, wanted);
             trial.script_notes.retain(|_| workload == 0);
-            Ok((trial, keep.breakdowns.then(|| Breakdown::of(&result.0, result.1, workload == 0))))
+            let keeps_breakdown = keep.breakdowns || keep.schedules && workload == 0;
+            Ok((trial, keeps_breakdown.then(|| Breakdown::of(&result.0, result.1, workload == 0))))
         };
         let outcomes = execute(self.variants.len() * replicates.len(), &task)?;
         let (mut trials, mut breakdowns): (Vec<_>, Vec<_>) =

@@ -108,28 +108,33 @@ impl LiveRun {
 
 impl SingleRun {
     /// Plays the jobs with a control plane whose decisions take no time, so that they start as they do in a replay.
-    pub fn into_live(self) -> Result<LiveRun, Error> {
+    ///
+    /// The scenario only names their generator, if there is one. [`crate::portable`] makes it describe them.
+    pub fn live(&self) -> Result<LiveRun, Error> {
         let seed = self.conditions().map_or(self.instance.seed, |conditions| conditions.seed);
         let SingleRun { run, instance, unused, .. } = self;
         let empty = Scenario {
             name: Arc::clone(&instance.workload.name),
-            fleet: None,
-            workload: WorkloadSource::Jobs(Vec::new()),
+            fleet: Some(run.cluster.fleet.clone()),
+            workload: run.request.input.generate.map_or_else(WorkloadSource::default, |recipe| {
+                let name = recipe.generator.to_string().into();
+                WorkloadSource::Generate { name, jobs: recipe.jobs, seed: recipe.seed }
+            }),
             ..Scenario::yard(seed)
         };
         let environment = Environment {
-            site: instance.site,
+            site: Arc::clone(&instance.site),
             unix_start: instance.workload.unix_start,
             instant: true,
-            initial: None,
+            initial: run.input_scenario.as_ref().and_then(|scenario| scenario.environment().initial),
         };
         let mut scenario =
             run.apply_to(empty.with_environment(environment)).on_clock_of(instance.workload.first_submit());
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
-        let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs)
+        let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs.clone())
             .map_err(|error| run.request.scenario_error(&error))?;
-        Ok(LiveRun { scenario, world, fitted: Report::default(), unused })
+        Ok(LiveRun { scenario, world, fitted: Report::default(), unused: unused.clone() })
     }
 }
 

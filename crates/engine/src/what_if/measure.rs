@@ -14,7 +14,7 @@ use switchyard_workload::Workload;
 use crate::cluster::Cluster;
 use crate::metric::{Metric, ReleasedKey};
 use crate::recorded::Waits;
-use crate::replay::replay_under;
+use crate::replay::{Observer, Under, replay_unless};
 use crate::teams::TeamResult;
 use crate::trial::QueueNotes;
 
@@ -130,6 +130,7 @@ impl Measures {
         seed: u64,
         until: Option<SimTime>,
         wanted: Wanted,
+        observer: Observer<'_>,
     ) -> Result<Measures, Error> {
         let mut conditions = cluster.conditions.clone();
         (conditions.seed, conditions.until) = (seed, until.or(conditions.until));
@@ -138,8 +139,8 @@ impl Measures {
             unix_start: workload.unix_start,
             ..ReplayOptions::default()
         };
-        let replayed =
-            replay_under(&Arc::new(cluster.build()?), workload, None, &cluster.policy, options, &conditions)?;
+        let (fleet, under) = (Arc::new(cluster.build()?), Under::Conditions(&conditions));
+        let replayed = replay_unless(&fleet, workload, None, &cluster.policy, options, under, observer)?;
         let (run, trial) = (&replayed.run, replayed.trial(SlowdownRule::CLASSICAL));
         // Jobs that were waiting when a replay stopped might still have started.
         let never_started = if replayed.stopped.is_some() { &[][..] } else { &run.never_started };

@@ -26,6 +26,7 @@ mod teams;
 mod tests;
 pub mod words;
 
+use std::fmt;
 use std::sync::Arc;
 
 pub use answer::{Answer, Curve, Point};
@@ -36,8 +37,8 @@ use measure::Wanted;
 pub use question::{Change, Question};
 pub use recorded::Recorded;
 pub use request::WhatIf;
-use switchyard_inputs::Error;
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
+use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::mix::Mix;
@@ -47,7 +48,7 @@ pub use teams::TeamChange;
 pub use crate::cluster::Cluster;
 pub use crate::metric::Metric;
 use crate::recorded::{Ceiling, enforce};
-use crate::replay::has_teams;
+use crate::replay::{Observer, has_teams};
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
@@ -85,6 +86,23 @@ pub struct Study {
     ceilings: Vec<Ceiling>,
     /// The file that the question's script came from.
     script_name: Option<String>,
+    stop: Stop,
+}
+
+/// The check that interrupts a study's replays, if it has one.
+#[derive(Clone)]
+struct Stop(Option<StopCheck>);
+
+impl Stop {
+    fn observer(&self) -> Observer<'_> {
+        self.0.as_deref().map_or(Observer::NONE, |should_stop| Observer { should_stop, warn: None })
+    }
+}
+
+impl fmt::Debug for Stop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Stop")
+    }
 }
 
 pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
@@ -92,7 +110,15 @@ pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
 impl Study {
     /// A study of jobs without recorded waits.
     pub const fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
-        Study { cluster, jobs, seeds, recorded: None, ceilings: Vec::new(), script_name: None }
+        Study {
+            cluster,
+            jobs,
+            seeds,
+            recorded: None,
+            ceilings: Vec::new(),
+            script_name: None,
+            stop: Stop(None),
+        }
     }
 
     /// The seeds of a study that names only its first. Larger studies get fewer, so that they stay interactive.
@@ -272,7 +298,8 @@ impl Study {
     fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, Error> {
         let (cluster, workload) = self.inputs(side, run)?;
         let until = self.training_time().and(cluster.conditions.until);
-        let measures = Measures::of(&cluster, &workload, self.seeds[run], until, wanted)?;
+        let measures =
+            Measures::of(&cluster, &workload, self.seeds[run], until, wanted, self.stop.observer())?;
         Ok(Measures {
             load: self.load(side, run, &workload).map(|load| load + measures.service_load),
             ..measures

@@ -11,11 +11,11 @@ use switchyard_scheduler::{Policy, ReplayOptions};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
-use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
+use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
 use crate::compare::{Keep, Wanted};
 use crate::comparison::Design;
 use crate::executor::Executor;
-use crate::replay::{has_teams, replay_under};
+use crate::replay::{Under, has_teams, replay_unless};
 use crate::replicate::Replicate;
 use crate::resolve::{Customize, Files, Inputs};
 use crate::trial::Trial;
@@ -62,6 +62,7 @@ impl WhatIf {
         let mut files = Files::open(&request.input, session)?;
         let baseline = resolve(request.clone(), &mut files, session)?;
         let mut study = baseline.study(session)?;
+        study.stop = Stop(Some(session.stop_check()));
         let mut typed = changes.iter().flat_map(|text| Question::split_changes(text)).map(Question::split);
         // The value is either a file's name or the script itself.
         let script =
@@ -116,7 +117,7 @@ impl WhatIf {
     }
 
     /// The two sides of an answer as the policies of a comparison, unless it is from a search that found nothing. They are
-    /// replayed again, because an answer keeps only a few metrics of each run.
+    /// replayed again, because an answer keeps only a few metrics of each run. Without `keep.metrics`, the first run is enough.
     pub fn comparison(
         &self,
         answer: &Answer,
@@ -144,7 +145,8 @@ impl WhatIf {
             size: Some(SizeOf::natural(&design.fleet)),
             ..MetricsOptions::default()
         };
-        let (runs, teams) = (self.study.seeds.len(), has_teams(&design.policies));
+        let runs = if keep.metrics { self.study.seeds.len() } else { 1 };
+        let teams = has_teams(&design.policies);
         let mut before = execute(2 * runs, &|task| {
             let (cluster, workload) = self.study.inputs(&sides[task / runs], task % runs)?;
             let fleet = Arc::new(cluster.build()?);
@@ -153,8 +155,8 @@ impl WhatIf {
                 unix_start: workload.unix_start,
                 ..ReplayOptions::default()
             };
-            let replayed =
-                replay_under(&fleet, &workload, None, &cluster.policy, options, &cluster.conditions)?;
+            let (under, observer) = (Under::Conditions(&cluster.conditions), self.study.stop.observer());
+            let replayed = replay_unless(&fleet, &workload, None, &cluster.policy, options, under, observer)?;
             let wanted = Wanted {
                 metrics: keep.metrics,
                 curves: keep.curves && task.is_multiple_of(runs),

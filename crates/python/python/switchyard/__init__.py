@@ -6,7 +6,8 @@
 100
 
 Keyword arguments are the flags of the `switchyard` command, with `_` in place of `-`. Tables are
-dicts of lists, which `pandas.DataFrame` and `polars.DataFrame` accept.
+dicts of lists, which `pandas.DataFrame` and `polars.DataFrame` accept. Results display themselves
+in a notebook, and `plot()` draws their charts.
 
 An invalid setting or input raises `ValueError`, a file that can't be read raises `OSError`, and a
 script that fails raises `RuntimeError`. An exception in your scheduler ends the run and propagates.
@@ -14,6 +15,7 @@ script that fails raises `RuntimeError`. An exception in your scheduler ends the
 
 from ._cluster import Cluster, State
 from ._convert import Table
+from ._display import Chart
 from ._native import VERSION, ClusterView, Job, Node
 from ._runs import (
     Comparison,
@@ -32,6 +34,7 @@ from ._scheduler import Scheduler
 __version__ = VERSION
 
 __all__ = [
+    "Chart",
     "Cluster",
     "ClusterView",
     "Comparison",

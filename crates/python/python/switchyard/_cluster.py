@@ -3,9 +3,10 @@
 import json
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import TypedDict, cast
+from typing import Any, NoReturn, TypedDict, cast
 
 from ._convert import FilePath, Table, Trace, to_json
+from ._display import Output, Plotted
 from ._scheduler import AnyScheduler, simulation
 
 
@@ -27,7 +28,7 @@ class State(TypedDict):
     digest: str
 
 
-class Cluster:
+class Cluster(Plotted):
     """A simulated cluster with its control plane, starting at time zero.
 
     It takes the arguments of `replay`, or a `scenario` (a path or a dict) with the flags of
@@ -53,6 +54,10 @@ class Cluster:
         """Run until all jobs have ended, or nothing makes progress any more."""
         self._native.finish()
 
+    def step(self) -> bool:
+        """Run through the scheduler's next pass. Return `False` if the run ends without one."""
+        return self._native.step()
+
     def inject(self, action: str | Mapping[str, object]) -> None:
         """Apply a scenario's intervention now, such as `{"crash_node": "n3"}` or `"heal"`."""
         self._native.inject(to_json(action))
@@ -64,6 +69,15 @@ class Cluster:
         return other
 
     __copy__ = copy
+
+    def __deepcopy__(self, memo: object) -> "Cluster":
+        return self.copy()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError(
+            "a live Cluster can't be pickled; use copy() for a second one in this process, or "
+            "save_scenario() for a file that Cluster(scenario=...) plays again"
+        )
 
     def state(self) -> State:
         """Return the time, the leader, the counts of jobs, and the digest."""
@@ -81,10 +95,14 @@ class Cluster:
         """Return one row for each of the latest 20,000 events."""
         return cast(Table, json.loads(self._native.events()))
 
+    def series(self) -> Table:
+        """Return samples of the queue and the utilization so far."""
+        return cast(Table, self._part("series"))
+
     @property
     def notes(self) -> list[str]:
         """What was assumed, skipped or ignored when the cluster was built."""
         return self._native.notes()
 
-    def __repr__(self) -> str:
-        return f"Cluster({self.state()})"
+    def _part(self, name: str) -> Any:
+        return Output(self._native.output()).get(name)

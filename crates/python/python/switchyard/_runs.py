@@ -2,26 +2,29 @@
 
 import json
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, cast
+from typing import Any, TypeVar, cast
 
 from . import _native
 from ._convert import Paths, Table, Trace
+from ._display import Displayed, Output, Reported
 from ._scheduler import AnyScheduler, simulation
 
+Result = TypeVar("Result", bound=Displayed)
 
-@dataclass(frozen=True)
-class Jobs:
+
+@dataclass(frozen=True, repr=False)
+class Jobs(Displayed):
     """The result of `jobs`."""
 
-    table: Table = field(repr=False)
+    table: Table
     """One row for each job, with times in seconds. It can be passed back as a trace."""
     notes: list[str]
     """What the reader skipped or assumed."""
 
 
-class Replay:
+class Replay(Reported):
     """The result of `replay`. It can be pickled."""
 
     policy: str
@@ -33,6 +36,7 @@ class Replay:
 
     def __init__(self, native: _native.Replay) -> None:
         self._native = native
+        self._output = Output(native.output())
         self.policy = native.policy()
         self.metrics = json.loads(native.metrics())
         self.notes = native.notes()
@@ -48,54 +52,58 @@ class Replay:
         return cast(Table, json.loads(self._native.never_started()))
 
     def __getstate__(self) -> dict[str, object]:
-        names = ("policy", "metrics", "notes", "jobs", "never_started")
+        names = ("policy", "metrics", "notes", "jobs", "never_started", "_output")
         return {name: getattr(self, name) for name in names}
 
-    def __repr__(self) -> str:
-        return f"Replay(policy={self.policy!r}, metrics={self.metrics}, notes={self.notes})"
 
-
-@dataclass(frozen=True)
-class WhatIf:
+@dataclass(frozen=True, repr=False)
+class WhatIf(Reported):
     """The result of `what_if`."""
 
     headline: str
     """The answer, followed by any reasons not to take it at face value."""
     change: str | None
     """What was changed. After a search, it is the value that was found, if any."""
-    summary: Table = field(repr=False)
+    summary: Table
     """One row for each metric that matters to the question, with its mean on both sides."""
     notes: list[str]
     """The trade-off, the bottleneck, the method, and what was assumed, skipped or ignored."""
 
 
-@dataclass(frozen=True)
-class Comparison:
+@dataclass(frozen=True, repr=False)
+class Comparison(Reported):
     """The result of `compare`."""
 
-    summary: Table = field(repr=False)
+    summary: Table
     """One row for each metric and policy, with its paired difference from the first policy."""
-    runs: Table = field(repr=False)
+    runs: Table
     """One row for each policy and workload, with a column for each metric."""
     notes: list[str]
     """What was assumed, skipped or ignored, and how far the differences can be trusted."""
 
 
-@dataclass(frozen=True)
-class Forecast:
+@dataclass(frozen=True, repr=False)
+class Forecast(Displayed):
     """The result of `forecast`."""
 
-    jobs: Table = field(repr=False)
+    jobs: Table
     """One row for each pending job, with ISO 8601 times in the cluster's time zone."""
-    details: dict[str, Any] = field(repr=False)
+    details: dict[str, Any]
     """Everything that `switchyard now --json` prints."""
     notes: list[str]
     """What the forecast assumes."""
 
 
+def _result(kind: type[Result], returned: tuple[str, _native.Output]) -> Result:
+    result = kind(**json.loads(returned[0]))
+    # It isn't a field, so that `==` and `dataclasses.asdict` only see the data.
+    vars(result)["_output"] = Output(returned[1])
+    return result
+
+
 def jobs(trace: Trace | None = None, **settings: object) -> Jobs:
     """Load the jobs of a trace, or generate them, as in `jobs(generate="yard:500:1")`."""
-    return Jobs(**json.loads(simulation({"trace": trace, **settings}).jobs()))
+    return _result(Jobs, simulation({"trace": trace, **settings}).jobs())
 
 
 def replay(
@@ -126,10 +134,11 @@ def compare(
         trace: As in `replay`.
         policies: Their names, with the baseline first.
         scheduler: One or more schedulers. Each policy also runs with each of them.
-        **settings: The command's flags, such as `seeds=range(10)` or `slices=8`.
+        **settings: The command's flags, such as `seeds=range(10)` or `slices=8`. Without a
+            scheduler, the runs use all cores, or as many as `jobs` says.
     """
     given = {"trace": trace, "policies": policies, **settings}
-    return Comparison(**json.loads(simulation(given, scheduler).compare()))
+    return _result(Comparison, simulation(given, scheduler).compare())
 
 
 def what_if(
@@ -151,7 +160,7 @@ def what_if(
         raise TypeError('changes must be a string or a list of strings, such as ["nodes=+8"]')
     listed = [changes] if isinstance(changes, str) else list(changes)
     given = {"trace": trace, **settings}
-    return WhatIf(**json.loads(simulation(given, scheduler).what_if(listed)))
+    return _result(WhatIf, simulation(given, scheduler).what_if(listed))
 
 
 def forecast(snapshot: Paths, **settings: object) -> Forecast:
@@ -161,4 +170,4 @@ def forecast(snapshot: Paths, **settings: object) -> Forecast:
         snapshot: The path of a Slurm snapshot or a kubectl dump, or several paths.
         **settings: The command's flags, such as `draws=30` or `drain="n[01-04]"`.
     """
-    return Forecast(**json.loads(simulation({"snapshot": snapshot, **settings}).forecast()))
+    return _result(Forecast, simulation({"snapshot": snapshot, **settings}).forecast())

@@ -16,7 +16,7 @@ const BOTTOM: f64 = 48.0;
 
 /// The schedule as an SVG document.
 pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
-    let mut lanes = Lanes::new(fleet);
+    let mut lanes = Lanes::new(fleet, false);
     let mut spans: Vec<&Span> = run.spans.iter().filter(|span| span.start < span.end).collect();
     spans.sort_by_key(|span| span.start);
     let until = spans.iter().map(|span| span.end.as_secs_f64()).fold(60.0, f64::max);
@@ -45,32 +45,33 @@ pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
 }
 
 /// Which rows are in use until when.
-struct Lanes {
+pub(crate) struct Lanes {
+    /// Whether a row is a GPU rather than a CPU.
+    is_gpus: bool,
     /// Of each node.
     rows: Vec<Range<usize>>,
     busy_until: Vec<SimTime>,
 }
 
 impl Lanes {
-    fn new(fleet: &Fleet) -> Lanes {
+    pub(crate) fn new(fleet: &Fleet, is_gpus: bool) -> Lanes {
         let (mut rows, mut end) = (Vec::new(), 0);
         for node in fleet.nodes() {
-            // A node without CPUs still has a row.
+            // A node without any still has a row.
             let start = end;
-            end += node.capacity.cpus.max(1) as usize;
+            end += if is_gpus { node.capacity.gpus } else { node.capacity.cpus }.max(1) as usize;
             rows.push(start..end);
         }
-        Lanes { rows, busy_until: vec![SimTime::ZERO; end] }
+        Lanes { is_gpus, rows, busy_until: vec![SimTime::ZERO; end] }
     }
 
     /// Takes the lowest rows that are free on the nodes of an attempt. Adjacent rows make one box.
-    fn take(&mut self, span: &Span) -> Vec<Range<usize>> {
+    pub(crate) fn take(&mut self, span: &Span) -> Vec<Range<usize>> {
         let mut taken = Vec::new();
         for share in span.placement.shares() {
             let rows = self.rows.get(share.node.index()).cloned().unwrap_or_default();
-            taken.extend(
-                rows.filter(|row| self.busy_until[*row] <= span.start).take(share.cpus.max(1) as usize),
-            );
+            let count = if self.is_gpus { share.gpus.len() } else { share.cpus.max(1) };
+            taken.extend(rows.filter(|row| self.busy_until[*row] <= span.start).take(count as usize));
         }
         taken.sort_unstable();
         for row in &taken {
@@ -106,7 +107,7 @@ mod tests {
         let jobs = [job(1, 3, 100), job(2, 1, 50), job(3, 1, 100)];
         let policy = Policy::named("easy").unwrap();
         let run = replay(Arc::new(fleet.clone()), &jobs, &policy, ReplayOptions::default()).unwrap();
-        let mut lanes = Lanes::new(&fleet);
+        let mut lanes = Lanes::new(&fleet, false);
         let boxes: Vec<_> = run.spans.iter().flat_map(|span| lanes.take(span)).collect();
         assert_eq!(boxes, [0..3, 3..4, 3..4]);
         let svg = gantt(&run, &fleet, "<two>", 710);

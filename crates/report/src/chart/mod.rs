@@ -1,9 +1,10 @@
 //! Charts as SVG: curves over time, and the Gantt chart.
 
 mod gantt;
-mod steps;
+pub(crate) mod steps;
 mod svg;
 
+pub(crate) use gantt::Lanes;
 pub use gantt::gantt;
 pub use svg::sheet;
 use switchyard_engine::comparison::Comparison;
@@ -83,7 +84,7 @@ pub fn overlaid<'a>(comparison: &Comparison<'a>) -> Vec<Chart<'a>> {
 }
 
 /// How long the stretches are that means are taken over: a curve of every single start is only noise.
-fn stretch(until: SimTime) -> SimDuration {
+pub(crate) fn stretch(until: SimTime) -> SimDuration {
     let minutes = until.as_micros() / 60_000_000;
     let usual = [1, 5, 10, 15, 30, 60, 120, 240, 720, 1440, 10_080];
     let stretch = usual

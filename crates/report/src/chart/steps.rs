@@ -4,7 +4,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::metrics::{Series, Step, Window};
 
 /// The corners from 0 to `until`, as seconds and values.
-pub(super) fn corners(steps: &[Step], until: SimTime) -> Vec<(f64, f64)> {
+pub(crate) fn corners(steps: &[Step], until: SimTime) -> Vec<(f64, f64)> {
     let past = &steps[..steps.partition_point(|step| step.at <= until)];
     let end = (until.as_secs_f64(), past.last().map_or(0.0, |step| step.value as f64));
     let points = past.iter().map(|step| (step.at.as_secs_f64(), step.value as f64));

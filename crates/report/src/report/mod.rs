@@ -2,9 +2,11 @@
 
 mod glance;
 pub mod recorded;
+mod replay;
 mod what_if;
 
 use glance::{class, key, panel};
+pub use replay::replay_page;
 use switchyard_drawing::Color;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use switchyard_engine::digest;

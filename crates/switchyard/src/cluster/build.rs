@@ -1,8 +1,10 @@
 //! Requests a live cluster from a scenario, or from the settings of a replay.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_engine::portable::Portable;
 use switchyard_engine::resolve::{Customize, LiveRun, SingleRun};
 use switchyard_engine::{RunRequest, scenario};
 use switchyard_inputs::Error as SetupError;
@@ -32,7 +34,7 @@ impl Simulation {
             None => of_jobs(customize, &mut options)?,
         };
         Ok(Cluster {
-            world,
+            world: world.clone(),
             planned: scenario.last_moment(),
             until: spec.stop_after.map(|length| SimTime::ZERO + length).or(scenario.until),
             expects_harm: scenario::expects_harm(&scenario),
@@ -40,6 +42,7 @@ impl Simulation {
             reported: None,
             script_notes: 0,
             notes: options.session.into_notes(),
+            start: Arc::new(Portable { names: world.names().clone(), scenario, start: world }),
         })
     }
 }
@@ -71,8 +74,7 @@ fn of_jobs(customize: Customize<'_>, options: &mut Options) -> Result<(LiveRun, 
     let mut spec = options.spec_with_policy(&input)?;
     spec.nic_failover = nic_failover;
     Ok((
-        SingleRun::open(RunRequest::new(spec.clone(), input), customize, &mut options.session)?
-            .into_live()?,
+        SingleRun::open(RunRequest::new(spec.clone(), input), customize, &mut options.session)?.live()?,
         spec,
     ))
 }

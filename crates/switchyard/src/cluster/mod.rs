@@ -4,9 +4,11 @@ mod build;
 mod tables;
 
 use std::fmt;
+use std::sync::Arc;
 
 use serde::Serialize;
 use serde_json::Value;
+use switchyard_engine::portable::Portable;
 use switchyard_engine::scenario;
 use switchyard_inputs::{Error as SetupError, StopCheck};
 use switchyard_model::{SimDuration, SimTime};
@@ -23,11 +25,13 @@ use crate::table::text;
 /// creates one. A clone continues independently, so it can serve as a baseline.
 #[derive(Clone)]
 pub struct Cluster {
-    world: World,
+    pub(crate) world: World,
+    /// The run at time zero.
+    pub(crate) start: Arc<Portable>,
     /// The time of the scenario's last intervention or expectation.
     planned: SimTime,
     /// When the scenario or the settings say that the run ends.
-    until: Option<SimTime>,
+    pub(crate) until: Option<SimTime>,
     expects_harm: bool,
     should_stop: StopCheck,
     /// The scheduler's error that has been returned already.
@@ -78,7 +82,7 @@ impl Cluster {
     pub fn advance(&mut self, duration: impl Into<Value>) -> Result<(), Error> {
         let text = text(&duration.into());
         let duration = duration::parse(&text).map_err(|problem| invalid("the duration", &text, &problem))?;
-        self.run(Some(self.world.now() + duration))
+        self.run(Some(self.world.now() + duration), None)
     }
 
     /// Runs until all jobs have ended or nothing makes progress any more, or until the scenario's `until` or `stop_after`.
@@ -86,7 +90,19 @@ impl Cluster {
     /// # Errors
     /// When a custom scheduler fails.
     pub fn finish(&mut self) -> Result<(), Error> {
-        self.run(self.until.map(|until| until.max(self.world.now())))
+        self.run(self.end(), None)
+    }
+
+    /// Runs until the scheduler has made its next pass over the queue. Returns false if the run finished without one.
+    ///
+    /// # Errors
+    /// When a custom scheduler fails.
+    pub fn step(&mut self) -> Result<bool, Error> {
+        let passes = self.world.passes();
+        self.run(self.end(), Some(passes + 1))?;
+        // The pass takes effect through other events at the same moment.
+        self.run(Some(self.world.now()), None)?;
+        Ok(self.world.passes() > passes)
     }
 
     /// Applies a fault, a repair or a request now. It is written like the `do` of a scenario's intervention, as in
@@ -134,13 +150,19 @@ impl Cluster {
         &self.notes
     }
 
-    fn run(&mut self, until: Option<SimTime>) -> Result<(), Error> {
+    fn end(&self) -> Option<SimTime> {
+        self.until.map(|until| until.max(self.world.now()))
+    }
+
+    /// Runs to `until` or to the end, but no further than the pass with this number.
+    fn run(&mut self, until: Option<SimTime>, last_pass: Option<u64>) -> Result<(), Error> {
         let Cluster { world, should_stop, reported, .. } = self;
         let mut watch = |world: &World| match world.script_error() {
             Some(error) if reported.as_ref() != Some(error) => {
-                Err(ReplayError::Custom(reported.insert(error.clone()).clone()).into())
+                Err(Some(ReplayError::Custom(reported.insert(error.clone()).clone()).into()))
             }
-            _ if should_stop() => Err(SetupError::Interrupted),
+            _ if should_stop() => Err(Some(SetupError::Interrupted)),
+            _ if last_pass.is_some_and(|last| world.passes() >= last) => Err(None),
             _ => Ok(()),
         };
         let (result, notes) = with_script_notes(|| match until {
@@ -151,7 +173,7 @@ impl Cluster {
             self.notes.truncate(self.notes.len() - std::mem::replace(&mut self.script_notes, notes.len()));
             self.notes.extend(notes);
         }
-        Ok(result?)
+        result.err().flatten().map_or(Ok(()), |error| Err(error.into()))
     }
 }
 

@@ -106,7 +106,7 @@ fn run(
         Ok(done[first..end].to_vec())
     };
     let mut runs = compare.run(
-        Keep { curves: true, breakdowns: true, metrics: false },
+        Keep { curves: true, breakdowns: true, ..Keep::default() },
         &mut execute,
         &mut Session::default(),
     )?;

@@ -6,7 +6,8 @@ use serde::Serialize;
 use switchyard_engine::RunRequest;
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::what_if::{Answer, Question, WhatIf};
-use switchyard_report::report;
+use switchyard_inputs::pool;
+use switchyard_report::{brief, report};
 use switchyard_settings::Unused;
 
 use super::CompareArgs;
@@ -14,7 +15,7 @@ use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::progress::Runs;
 use crate::show::{compare_json, compare_table};
-use crate::{output, pool, show};
+use crate::{output, show};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "What if")]
@@ -83,7 +84,7 @@ pub(super) fn run(args: &CompareArgs, request: RunRequest) -> Result<Exit, Failu
         let recorded = answer.check.take().map(|check| check.json());
         show::json(&Json { answer: &answer, recorded, unused_settings: unused, comparison })
     } else if args.length.is_brief() && !args.metrics {
-        show::brief::what_if(&answer)
+        show::length::summary(brief::what_if(&answer))
     } else {
         let table = comparison.map(|comparison| format!("\n{}", compare_table::page(comparison)));
         let recorded = answer.check.as_ref().map(|check| format!("\n{}\n", show::recorded::section(check)));

@@ -1,6 +1,5 @@
-//! Results in one screen, for a terminal. Each metric has its own name here, because scripts get the full tables.
+//! Results in one screen, for a terminal or a notebook. Each metric has its own name here, because scripts get the full tables.
 
-use std::io::{self, IsTerminal};
 use std::slice;
 
 use switchyard_engine::comparison::{Comparison, NOTHING};
@@ -13,58 +12,84 @@ use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::waits::SIZE_BANDS;
 use switchyard_engine::what_if::Answer;
-use switchyard_format::{aligned, amount, capital, count};
+use switchyard_format::{aligned, amount, capital, count, wrap};
 use switchyard_model::dollars;
 
-use super::{WIDTH, wrapped};
-
-const MORE: &str = "Use --full for all results.";
+/// The width of a terminal.
+pub const WIDTH: usize = 80;
 
 /// A row has a label and a cell for each policy.
 type Rows = Vec<Vec<String>>;
 
-/// The options that choose between the summary and the full tables.
-#[derive(Debug, clap::Args)]
-pub(crate) struct LengthArgs {
-    /// Print all results (the default when the output is redirected)
-    #[arg(long, help_heading = "Output")]
-    full: bool,
-
-    /// Print a one-screen summary (the default on a terminal)
-    #[arg(long, conflicts_with_all = ["full", "json", "metrics"], help_heading = "Output")]
-    brief: bool,
+/// The summary of a result.
+#[derive(Clone, Debug, Default)]
+pub struct Brief {
+    /// The answer, in sentences.
+    pub above: Vec<String>,
+    /// The table. An empty row starts another one.
+    pub rows: Rows,
+    pub headings: Headings,
+    /// What the answer is based on.
+    pub below: Vec<String>,
+    /// Why to be careful with it.
+    pub cautions: Vec<String>,
 }
 
-impl LengthArgs {
-    pub(crate) fn is_brief(&self) -> bool {
-        self.brief || !self.full && io::stdout().is_terminal()
+/// What the first row of a table is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Headings {
+    /// A row like the others.
+    #[default]
+    None,
+    /// The names of the columns.
+    Columns,
+    /// The names of the policies.
+    Policies,
+    /// The names of the baseline and the change.
+    Sides,
+}
+
+impl Brief {
+    /// The sentences and the table for a terminal.
+    pub fn text(&self) -> String {
+        let table =
+            if self.headings == Headings::Policies { numbered(&self.rows) } else { aligned(&self.rows) };
+        let below = [&self.below[..], &self.cautions].concat();
+        let parts =
+            [wrapped(&self.above.join(" ")), table.trim_matches('\n').to_owned(), wrapped(&below.join(" "))];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n")
     }
 }
 
-pub(crate) fn replay(single: &SingleRun, trial: &Trial, recorded: Option<&Check>) -> String {
+fn wrapped(text: &str) -> String {
+    wrap(text, WIDTH).join("\n")
+}
+
+pub fn replay(single: &SingleRun, trial: &Trial, recorded: Option<&Check>) -> Brief {
     let (trials, workload) = (slice::from_ref(trial), &single.instance.workload);
     let mut above = vec![headline::of_policy(&single.instance.policy.name, trials)];
     above.extend(recorded.map(fit).into_iter().chain(trial.queue_notes.not_modeled()));
     let jobs = count(workload.jobs.len() as u64, "job");
     let scope = format!("{jobs} from {}, on {}.", workload.name, described(&single.run.fleet));
-    page(&above, &aligned(&metrics(&[trials])), vec![scope])
+    Brief { above, rows: metrics(&[trials]), below: vec![scope], ..Brief::default() }
 }
 
-pub(crate) fn comparison(comparison: &Comparison<'_>) -> String {
+pub fn comparison(comparison: &Comparison<'_>) -> Brief {
     let mut above = vec![comparison.headline(&comparison.titles())];
     above.extend(comparison.recorded.map(fit).into_iter().chain(comparison.unmodeled_settings()));
     let scope = format!("Simulated {} on {}.", comparison.workloads(), described(&comparison.design.fleet));
-    page(&above, &by_policy(comparison, "", metrics), [vec![scope], comparison.cautions()].concat())
+    let rows = by_policy(comparison, "", metrics);
+    Brief { above, rows, headings: Headings::Policies, below: vec![scope], cautions: comparison.cautions() }
 }
 
 /// The rows that the full tables of a comparison lack.
-pub(super) fn losers(comparison: &Comparison<'_>) -> String {
-    by_policy(comparison, "Waits by job size", |policies| {
+pub fn losers(comparison: &Comparison<'_>) -> String {
+    numbered(&by_policy(comparison, "Waits by job size", |policies| {
         never_started(policies).into_iter().chain(waits_by_size(policies)).collect()
-    })
+    }))
 }
 
-pub(crate) fn what_if(answer: &Answer) -> String {
+pub fn what_if(answer: &Answer) -> Brief {
     let above: Vec<String> =
         [&answer.headline, &answer.detail].into_iter().chain(&answer.bottleneck).cloned().collect();
     let bars = |title: &str, answer: &Answer| -> Rows {
@@ -91,14 +116,10 @@ pub(crate) fn what_if(answer: &Answer) -> String {
         Some(advice) if check.warning().is_some() => advice.to_owned(),
         _ => format!("{} {}", check.headline(), check.conclusion()),
     });
-    let below = answer.worse_sentence().into_iter().chain(trust).chain(answer.notes.iter().cloned());
-    page(&above, aligned(&rows).trim_matches('\n'), below.collect())
-}
-
-fn page(above: &[String], table: &str, mut below: Vec<String>) -> String {
-    below.push(MORE.to_owned());
-    let parts = [wrapped(&above.join(" ")), table.to_owned(), wrapped(&below.join(" "))];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n")
+    let below = answer.worse_sentence().into_iter().chain(trust).collect();
+    let is_by_team = answer.with_inferred_limits.is_none() && answer.is_about_teams();
+    let headings = if is_by_team { Headings::Columns } else { Headings::Sides };
+    Brief { above, rows, headings, below, cautions: answer.notes.clone() }
 }
 
 fn fit(check: &Check) -> String {
@@ -112,20 +133,24 @@ fn fit(check: &Check) -> String {
     })
 }
 
-/// A column for each policy. If their names don't fit side by side, numbers stand for them.
-fn by_policy(comparison: &Comparison<'_>, title: &str, rows: fn(&[&[Trial]]) -> Rows) -> String {
+/// A column for each policy.
+fn by_policy(comparison: &Comparison<'_>, title: &str, rows: fn(&[&[Trial]]) -> Rows) -> Rows {
     let rows = rows(&comparison.trials.iter().map(Vec::as_slice).collect::<Vec<_>>());
-    let table = |names: Vec<String>| {
-        aligned(&[vec![[vec![title.to_owned()], names].concat()], rows.clone()].concat())
-    };
-    let named = table(comparison.titles());
+    [vec![[vec![title.to_owned()], comparison.titles()].concat()], rows].concat()
+}
+
+/// A table with a column for each policy. If their names don't fit side by side, numbers stand for them.
+fn numbered(rows: &[Vec<String>]) -> String {
+    let named = aligned(rows);
     if named.lines().all(|line| line.chars().count() <= WIDTH) {
         return named;
     }
-    let numbers: Vec<String> = (1..=comparison.trials.len()).map(|number| format!("({number})")).collect();
-    let legend: Vec<String> =
-        numbers.iter().zip(comparison.names()).map(|(number, name)| format!("{number} {name}")).collect();
-    format!("{}\n{}", table(numbers), wrapped(&legend.join(", ")))
+    let (mut rows, mut legend) = (rows.to_vec(), Vec::new());
+    for (number, name) in rows.first_mut().into_iter().flatten().enumerate().skip(1) {
+        legend.push(format!("({number}) {name}"));
+        *name = format!("({number})");
+    }
+    format!("{}\n{}", aligned(&rows), wrapped(&legend.join(", ")))
 }
 
 /// A row, unless no policy has a value.

@@ -1,0 +1,269 @@
+//! What each kind of result shows.
+
+use std::borrow::Cow;
+use std::fmt;
+use std::sync::OnceLock;
+
+use serde_json::Value;
+use switchyard_engine::compare::{Keep, Runs};
+use switchyard_engine::comparison::{self, Design};
+use switchyard_engine::trial::Trial;
+use switchyard_engine::what_if::{self, Answer};
+use switchyard_format::{count, described, percent, span};
+use switchyard_inputs::pool::Pool;
+use switchyard_model::{Names, Resources, SimTime};
+use switchyard_report::brief::{self, Brief, Headings};
+use switchyard_report::notebook::{Plots, Side};
+use switchyard_report::report;
+use switchyard_scheduler::metrics::{Curves, Series};
+use switchyard_sim::Sample;
+
+use super::sealed::Parts;
+use crate::table::text;
+use crate::{Cluster, Comparison, Error, Forecast, Jobs, Replay, Simulation, Table, WhatIf};
+
+/// How many rows of a long table are shown.
+const FIRST_ROWS: usize = 8;
+
+/// A call with its settings, for a report to say how to reproduce it.
+pub(crate) fn call(name: &str, simulation: &Simulation, changes: &[String]) -> String {
+    let setting = |(key, value): &(String, Value)| {
+        let is_table = key == "trace" && (value.is_object() || value[0].is_object());
+        if is_table { format!("{key}=<table>") } else { format!("{key}={value}") }
+    };
+    let mut settings: Vec<String> = simulation.settings.iter().map(setting).collect();
+    settings.extend((!changes.is_empty()).then(|| format!("changes={}", Value::from(changes))));
+    settings.extend(simulation.schedulers.iter().map(|own| format!("scheduler=<{}>", own.name)));
+    format!("switchyard.{name}({})", settings.join(", "))
+}
+
+impl Parts for Replay {
+    fn brief(&self) -> Brief {
+        let brief = brief::replay(&self.single, &self.trial, self.recorded.as_ref());
+        Brief { cautions: self.notes().to_vec(), ..brief }
+    }
+
+    fn plots(&self) -> Result<Plots<'_>, Error> {
+        let (single, replayed) = (&self.single, &self.replayed);
+        let side = Side {
+            name: self.policy().to_owned(),
+            curves: Cow::Borrowed(
+                self.curves.get_or_init(|| replayed.curves(&single.instance.workload.jobs)),
+            ),
+            capacity: single.run.fleet.capacity(),
+            schedule: Some([&replayed.run, replayed.occupancy()]),
+        };
+        Ok(Plots {
+            sides: vec![side],
+            origin: single.instance.workload.origin,
+            fleet: Some(&single.run.fleet),
+            names: single.names.clone(),
+            ..Plots::default()
+        })
+    }
+
+    fn page(&self) -> Result<String, Error> {
+        let title = format!("{} under {}", self.single.instance.workload.name, self.policy());
+        Ok(report::replay_page(&title, &self.brief(), &self.plots()?, &self.call))
+    }
+}
+
+/// What a [`Comparison`] keeps to show itself.
+pub(crate) struct ComparedRuns {
+    pub(crate) runs: Runs,
+    pub(crate) names: Names,
+    pub(crate) call: String,
+}
+
+impl ComparedRuns {
+    pub(crate) const KEEP: Keep = Keep { curves: true, metrics: false, breakdowns: false, schedules: true };
+
+    fn comparison(&self) -> comparison::Comparison<'_> {
+        let Runs { design, trials, recorded, .. } = &self.runs;
+        comparison::Comparison { recorded: recorded.as_ref(), ..comparison::Comparison::new(design, trials) }
+    }
+}
+
+impl fmt::Debug for ComparedRuns {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.call)
+    }
+}
+
+fn first_workload(design: &Design) -> Option<String> {
+    design.replicates.first().filter(|_| design.replicates.len() > 1).map(ToString::to_string)
+}
+
+fn first_curves(trials: &[Trial]) -> Cow<'_, Curves> {
+    trials.first().and_then(|trial| trial.curves.as_ref()).map(Cow::Borrowed).unwrap_or_default()
+}
+
+impl Parts for Comparison {
+    fn brief(&self) -> Brief {
+        Brief { cautions: self.notes.clone(), ..brief::comparison(&self.kept.comparison()) }
+    }
+
+    fn plots(&self) -> Result<Plots<'_>, Error> {
+        let Runs { design, trials, breakdowns, .. } = &self.kept.runs;
+        let side = |index: usize| Side {
+            name: design.policies[index].name.to_string(),
+            curves: first_curves(&trials[index]),
+            capacity: design.fleet.capacity(),
+            schedule: breakdowns[index].first().map(|first| [&first.schedule; 2]),
+        };
+        Ok(Plots {
+            sides: (0..trials.len()).map(side).collect(),
+            workload: first_workload(design),
+            origin: breakdowns.iter().flatten().next().map_or(SimTime::ZERO, |first| first.origin),
+            fleet: Some(&design.fleet),
+            names: self.kept.names.clone(),
+            ..Plots::default()
+        })
+    }
+
+    fn page(&self) -> Result<String, Error> {
+        Ok(report::page(&self.kept.comparison(), &self.kept.call))
+    }
+}
+
+type BothSides = Option<(Design, [Vec<Trial>; 2])>;
+
+/// What a [`WhatIf`] keeps to show itself.
+pub(crate) struct AskedRuns {
+    pub(crate) asked: what_if::WhatIf,
+    pub(crate) answer: Answer,
+    pub(crate) pool: Pool,
+    pub(crate) call: String,
+    pub(crate) sides: OnceLock<BothSides>,
+}
+
+impl AskedRuns {
+    /// The first workload on both sides, unless a search found nothing.
+    fn sides(&self) -> Result<&BothSides, Error> {
+        if let Some(sides) = self.sides.get() {
+            return Ok(sides);
+        }
+        let keep = Keep { curves: true, ..Keep::default() };
+        let sides =
+            self.asked.comparison(&self.answer, keep, &mut |count, task| self.pool.run(count, task))?;
+        Ok(self.sides.get_or_init(|| sides))
+    }
+}
+
+impl fmt::Debug for AskedRuns {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.call)
+    }
+}
+
+impl Parts for WhatIf {
+    fn brief(&self) -> Brief {
+        Brief { cautions: self.notes.clone(), ..brief::what_if(&self.kept.answer) }
+    }
+
+    fn plots(&self) -> Result<Plots<'_>, Error> {
+        let AskedRuns { asked, answer, .. } = &*self.kept;
+        let mut plots = Plots { search: answer.curve.as_ref(), ..Plots::default() };
+        let clusters = asked.study.sides(&asked.question, answer);
+        if let Some(((design, trials), clusters)) = self.kept.sides()?.as_ref().zip(clusters) {
+            for ((name, trials), cluster) in answer.titles().into_iter().zip(trials).zip(clusters) {
+                let capacity = cluster.build()?.capacity();
+                plots.sides.push(Side { name, curves: first_curves(trials), capacity, schedule: None });
+            }
+            plots.workload = first_workload(design).map(|_| "first run".to_owned());
+            plots.origin = design.trace.as_ref().map_or(SimTime::ZERO, |trace| trace.origin);
+        }
+        Ok(plots)
+    }
+
+    fn page(&self) -> Result<String, Error> {
+        let sides = self.kept.sides()?.as_ref();
+        let comparison = sides.map(|(design, trials)| comparison::Comparison::new(design, trials));
+        Ok(report::what_if_page(&self.kept.answer, comparison.as_ref(), &self.kept.call))
+    }
+}
+
+impl Parts for Cluster {
+    fn brief(&self) -> Brief {
+        let (world, state) = (&self.world, self.state());
+        let sentence = format!(
+            "After {} under {}, {} running, {} pending and {} finished.",
+            span(world.now().since(SimTime::ZERO)),
+            state.policy,
+            count(state.running, "job") + if state.running == 1 { " is" } else { " are" },
+            state.pending,
+            state.finished,
+        );
+        let rows = [
+            ("Utilization", percent(world.busy_units().into(), world.units().into())),
+            ("Mean wait per start", world.mean_wait().map_or_else(|| "none yet".to_owned(), span)),
+            ("Backfilled", state.backfilled.to_string()),
+            ("Requeued", state.requeued.to_string()),
+            ("Leader", state.leader.unwrap_or_else(|| "none".to_owned())),
+            ("Digest", state.digest),
+        ];
+        Brief {
+            above: [vec![sentence], state.violations].concat(),
+            rows: rows.map(|(label, value)| vec![label.to_owned(), value]).into(),
+            below: vec![format!("A live cluster of {}.", described(world.fleet()))],
+            cautions: self.notes().to_vec(),
+            ..Brief::default()
+        }
+    }
+
+    fn plots(&self) -> Result<Plots<'_>, Error> {
+        let world = &self.world;
+        let samples: Vec<Sample> = world.samples().iter().copied().chain([world.figures()]).collect();
+        let series = |value: fn(&Sample) -> u32| {
+            let mut last = 0;
+            let change = |sample: &Sample| {
+                let now = i64::from(value(sample));
+                (sample.at, now - std::mem::replace(&mut last, now))
+            };
+            Series::of_changes(samples.iter().map(change).collect())
+        };
+        let (pending, running) = (series(|sample| sample.pending), series(|sample| sample.running));
+        let mut curves = Curves { pending, running, ..Curves::default() };
+        // The samples only have the main resource.
+        let mut capacity = Resources::default();
+        if world.fleet().has_gpus() {
+            (curves.gpus, capacity.gpus) = (series(|sample| sample.busy), world.units());
+        } else {
+            (curves.cpus, capacity.cpus) = (series(|sample| sample.busy), world.units());
+        }
+        let name = world.policy().name.to_string();
+        let sides = vec![Side { name, curves: Cow::Owned(curves), capacity, schedule: None }];
+        Ok(Plots { sides, now: Some(world.now()), ..Plots::default() })
+    }
+}
+
+/// The first rows of those of the `columns` that have any values.
+fn first_rows(sentence: String, table: &Table, columns: &[&str], notes: &[String]) -> Brief {
+    let shown = table.len().min(FIRST_ROWS);
+    let columns = columns.iter().filter_map(|name| Some((*name, &table.column(name)?[..shown])));
+    let columns: Vec<_> = columns.filter(|(_, values)| !values.iter().all(Value::is_null)).collect();
+    let mut rows = vec![columns.iter().map(|(name, _)| (*name).to_owned()).collect()];
+    rows.extend((0..shown).map(|row| columns.iter().map(|(_, values)| text(&values[row])).collect()));
+    Brief {
+        above: vec![sentence],
+        rows,
+        headings: Headings::Columns,
+        below: Vec::from_iter((table.len() > shown).then(|| format!("These are the first {shown} rows."))),
+        cautions: notes.to_vec(),
+    }
+}
+
+impl Parts for Jobs {
+    fn brief(&self) -> Brief {
+        let sentence = format!("{}, with times in seconds.", count(self.table.len() as u64, "job"));
+        let columns = ["job_id", "submit", "runtime", "limit", "nodes", "cpus", "gpus", "user", "account"];
+        first_rows(sentence, &self.table, &columns, &self.notes)
+    }
+}
+
+impl Parts for Forecast {
+    fn brief(&self) -> Brief {
+        let sentence = format!("The likely start times of {}.", count(self.jobs.len() as u64, "pending job"));
+        first_rows(sentence, &self.jobs, &["job_id", "user", "about", "reason"], &self.notes)
+    }
+}
