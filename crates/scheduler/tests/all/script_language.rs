@@ -147,6 +147,11 @@ fn mistakes_name_the_alternative() {
         fn schedule(c) { let q = []; add(q); } fn add(list) { list.push(1); }
         let calls = 0; fn schedule(c) { calls += 1; }
         const A = []; fn schedule(c) { add(); } fn add() { A.push(1); }
+        fn priority(job) { if job.gpus > 4 { job.gpus } 0 }
+        print(c.pending[0..2]);
+        print(0.5 in 0..2);
+        print(1, 2);
+        let n = 0; n++;
         throw c.nodes[0];
     "#;
     let cases = cases.trim().lines().map(str::trim);
@@ -193,5 +198,15 @@ fn captures_and_new_functions_stay_within_the_limits() {
     ] {
         let outcome = outcome(&format!("fn priority(job) {{ {code} }}"));
         assert!(outcome.contains(expected), "{code}: {outcome}");
+    }
+}
+
+#[test]
+fn allowing_a_missing_key_costs_no_operations() {
+    // The most that fitted before a key could be missing.
+    for (count, fits) in [(1469, true), (1470, false)] {
+        let code =
+            format!("fn priority(job) {{ let m = #{{ x: 1 }}; for i in 0..{count} {{ m.x ?? 1; }} 0 }}");
+        assert_eq!(outcome(&code).is_empty(), fits, "{count}");
     }
 }

@@ -1,5 +1,6 @@
 //! What to write instead of a function that doesn't exist.
 
+use std::any::TypeId;
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 
@@ -15,7 +16,7 @@ const ALTERNATIVES: &[(&str, &str)] = &[
     ("sum mean average", "add with reduce, as in jobs.reduce(|sum, job| sum + job.gpus, 0)"),
     (
         "min max min_by max_by min_by_key max_by_key",
-        "for an array, take item 0 or -1 of order() or order_by_key(|job| job.gpus)",
+        "compare two numbers at a time, or take item 0 or -1 of order() or order_by_key(|job| job.gpus)",
     ),
     ("sorted to_sorted", "use order or order_by_key, which return a sorted copy"),
     ("first last", "use an index, as in jobs[0] or jobs[-1]"),
@@ -32,7 +33,7 @@ const ALTERNATIVES: &[(&str, &str)] = &[
     ("get unwrap_or get_or", "for a default, write map[key] ?? default"),
     ("clone copy collect to_array", "leave it out, because assigning a value copies it"),
     ("join to_json format str", "use to_string, which works on any value"),
-    ("println puts", "use print"),
+    ("print debug println puts", "use print with one value, such as a string or an array"),
     ("crop substring substr", "use sub_string"),
     ("split_rev", "use split and reverse"),
     ("float", "use to_float"),
@@ -61,7 +62,9 @@ static SIGNATURES: LazyLock<BTreeSet<(String, Vec<&str>)>> = LazyLock::new(|| {
         let name_of =
             |id| table::types().iter().find(|(_, other)| other == id).map_or("value", |(name, _)| *name);
         let types = function.metadata.param_types.iter().map(name_of).collect();
-        Some((function.metadata.name.to_string(), types))
+        // Rhai's packages also have functions on `f32`, which no script can call.
+        let is_callable = !function.metadata.param_types.contains(&TypeId::of::<f32>());
+        is_callable.then(|| (function.metadata.name.to_string(), types))
     };
     let mut signatures = BTreeSet::new();
     signatures.extend(engine.collect_fn_metadata(None, signature, true));
@@ -90,7 +93,7 @@ pub(super) fn for_function(name: &str, receiver: &str, own: &[&str]) -> String {
     if forms.iter().any(|types| types.first() == Some(&receiver)) {
         forms.retain(|types| types.first() == Some(&receiver));
     }
-    if !forms.is_empty() {
+    if !forms.is_empty() && (forms.len() <= 4 || alternative.is_none()) {
         let form = |types: &&[&str]| match types {
             [owner @ ("cluster" | "array" | "map" | "string"), rest @ ..] => {
                 format!("{owner}.{name}({})", rest.join(", "))

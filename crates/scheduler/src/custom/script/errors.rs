@@ -12,15 +12,15 @@ use crate::{CustomError, JobView, NodeView};
 const MESSAGE_CHARS: usize = 500;
 
 const DEFAULT: &str = "map[key] ?? 0";
-const NOTHING: &str = "() comes from a missing value, which ?? can replace, or from a function such as sort, \
-                       which works in place and returns nothing";
+const NOTHING: &str = "() is a missing value, which ?? can replace; it also comes from reduce without an initial \
+                       value, and from functions such as sort that work in place";
 
 /// For words that Rhai reserves, what to write instead.
 const KEYWORDS: [(&str, &str); 9] = [
     ("this", "use a parameter, as in fn score(job) or |job| job.gpus"),
     ("curry", "use a closure, as in |job| score(job, weight)"),
     ("eval import export", "put all of the code in the script itself"),
-    ("as", "convert numbers with to_int or to_float"),
+    ("?", "use if and else, which have a value"),
     ("var", "use let"),
     ("match case", "use switch"),
     ("null nil", "use ()"),
@@ -45,7 +45,7 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
         other => {
             let message = lowercase_first(&other.to_string());
             let alternative = KEYWORDS.iter().find(|(words, _)| {
-                message.contains("reserved")
+                (message.contains("reserved") || message.contains("operator"))
                     && words.split(' ').any(|word| message.contains(&format!("'{word}'")))
             });
             match alternative {
@@ -111,6 +111,7 @@ fn explain(error: &EvalAltResult) -> String {
             let advice = match (wanted.as_str(), found.as_str()) {
                 (_, "()") => NOTHING,
                 ("string", _) => "the keys of a map are strings, so use to_string",
+                ("integer", "range") => "for a part of an array, use extract",
                 ("integer", "float") => "convert it with to_int",
                 ("bool", _) => "a condition needs a comparison, as in job.gpus > 0",
                 _ => "check the value with print",
@@ -132,7 +133,13 @@ fn explain(error: &EvalAltResult) -> String {
 
 /// Replaces Rust's names of types.
 fn readable(types: &str) -> String {
-    let names = [("&str | ImmutableString | String", "string"), ("i64", "integer"), ("f64", "float")];
+    let names = [
+        ("&str | ImmutableString | String", "string"),
+        ("core::ops::range::Range<i64>", "range"),
+        ("core::ops::range::RangeInclusive<i64>", "range"),
+        ("i64", "integer"),
+        ("f64", "float"),
+    ];
     names.iter().fold(types.to_owned(), |text, (rust, own)| text.replace(rust, own))
 }
 
@@ -144,11 +151,16 @@ fn unknown_function(signature: &str) -> String {
         "this closure has the wrong number of parameters; sort and reduce pass two values, while sort_by_key and most others pass one"
             .to_owned()
     } else if !name.starts_with(char::is_alphabetic) {
-        let advice = if types.contains("()") { format!("; {NOTHING}") } else { String::new() };
+        let advice = match name {
+            _ if types.contains("()") => format!("; {NOTHING}"),
+            ".." | "..=" => "; convert with to_int, or use range(from, to, step)".to_owned(),
+            _ => String::new(),
+        };
         format!("{name} doesn't work on {}{advice}", types.replace(", ", " and "))
     } else {
         let advice = match receiver {
             "()" => NOTHING.to_owned(),
+            "range" if name == "contains" => "a range only has integers, so compare with >= and <".to_owned(),
             "range" => "use a for loop, which can push the numbers to an array".to_owned(),
             _ => advice::for_function(name, receiver, &[]),
         };
@@ -169,7 +181,7 @@ fn bad_field(message: &str) -> Option<String> {
         return Some(format!("{type_name} has no field \"{field}\"; {advice}"));
     };
     Some(if fields.contains(&field) {
-        format!("{type_name}.{field} can't be changed")
+        format!("{type_name}.{field} can't be changed; copy it with let, and change the copy")
     } else if type_name == "job" && ["run", "duration"].iter().any(|word| field.contains(word)) {
         format!(
             "a job has no field \"{field}\"; a scheduler can't know a job's real runtime, only its limit_minutes"

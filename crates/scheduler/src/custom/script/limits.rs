@@ -29,6 +29,11 @@ const COLLECTION_ITEMS: usize = 100_000;
 pub(super) const STRING_BYTES: usize = 10_000;
 const VARIABLES: usize = 200;
 
+/// A script didn't write the guard against a missing key, so the guard gives its operations back by reading this variable.
+/// No script can spell its name.
+pub(super) const GUARD_REFUND: &str = "refund$";
+const GUARD_OPERATIONS: i64 = 5;
+
 thread_local! {
     /// What the running call may still spend. Rhai's callbacks have no state of their own that all closures share.
     static LEFT: Cell<i64> = const { Cell::new(0) };
@@ -84,6 +89,9 @@ pub(super) fn apply(engine: &mut Engine) {
     engine.on_progress(|_| spend(OPERATION).err().map(|_| Dynamic::UNIT));
     engine.on_var(|name, _, context| {
         let Some(value) = context.scope().get(name) else {
+            if name == GUARD_REFUND {
+                return spend(-GUARD_OPERATIONS * OPERATION).map(|()| Some(Dynamic::UNIT));
+            }
             return constants::get(name).map(|constant| spend_on(&constant).map(|()| constant)).transpose();
         };
         let has_captures = || value.read_lock::<FnPtr>().is_some_and(|closure| closure.is_curried());

@@ -112,16 +112,17 @@ pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
     }
     let mut text = String::new();
     write_value(&mut text, value, only_shown);
-    if let Some(fields) = values_of(value) {
-        write_fields(&mut text, &fields);
+    match values_of(value) {
+        Some(fields) => write_fields(&mut text, &fields),
+        // If this is too much, the script's next operation fails.
+        None => drop(spend(text.len() as i64 / 8)),
     }
-    // If this is too much, the script's next operation fails.
-    drop(spend(text.len() as i64 / 8));
     text
 }
 
 fn write_fields(text: &mut String, fields: &[(&str, Dynamic)]) {
-    for (at, (name, value)) in fields.iter().filter(|(name, _)| *name != "id").enumerate() {
+    let shown = fields.iter().filter(|(name, value)| *name != "id" && !value.is_variant());
+    for (at, (name, value)) in shown.enumerate() {
         text.extend([if at == 0 { " (" } else { ", " }, name, ": "]);
         let shorter = if let Ok(items) = value.as_array_ref() {
             drop(spend_on(value));

@@ -6,7 +6,7 @@ use super::super::api::fields_of;
 use super::super::table::has;
 use super::super::{advice, arrays, maps, strings};
 use super::variables::Kind;
-use super::{MISTAKES, Name, Walk, is_closure};
+use super::{MISTAKES, Name, UNUSED_VALUE, Walk, is_closure};
 
 /// These look as if they changed their first argument, but they return a new value.
 const COPIERS: [&str; 8] =
@@ -156,6 +156,9 @@ impl Walk<'_> {
             self.read(name, *position);
         }
         let looks_up = |link: &Link| !matches!(link, Link::Method(..));
+        if !is_used && chain.links.iter().all(looks_up) {
+            self.warn(expression.position(), UNUSED_VALUE);
+        }
         if chain.is_optional && chain.links.len() > 1
             || is_optional && chain.links.last().is_some_and(looks_up)
         {

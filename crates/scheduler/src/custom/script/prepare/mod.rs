@@ -16,6 +16,7 @@ use rhai::{
 
 use self::variables::{Closure, Kind, Variable};
 use super::errors::at;
+use super::limits::GUARD_REFUND;
 use super::{HOOKS, advice, constants, start_of};
 use crate::CustomError;
 
@@ -23,6 +24,7 @@ type Name = ImmutableString;
 
 /// The most errors that are reported, and the most warnings.
 const MISTAKES: usize = 5;
+const UNUSED_VALUE: &str = "this value isn't used; if it is the result, add return or else";
 /// Goes around an expression that may be `()`, so that only there a missing key isn't an error.
 const MISSING_KEY_GUARD: &str =
     r#"try {} catch (e) { if type_of(e) != "map" || e.error != "ErrorPropertyNotFound" { throw; } }"#;
@@ -251,6 +253,11 @@ impl Walk<'_> {
     }
 
     fn expression(&mut self, expression: &mut Expr, is_used: bool) {
+        if matches!(expression, Expr::IntegerConstant(..) | Expr::FloatConstant(..) | Expr::Variable(..))
+            && !is_used
+        {
+            self.warn(expression.position(), UNUSED_VALUE);
+        }
         match expression {
             Expr::Variable(variable, _, position) => self.read(&variable.1, *position),
             Expr::DynamicConstant(..) => self.closure(expression, true),
@@ -338,7 +345,10 @@ impl Walk<'_> {
         }
         let body = block(Stmt::Expr(std::mem::take(expression).into()));
         let flow = FlowControl { expr: template.expr.clone(), body, branch };
-        *expression = Expr::Stmt(block(Stmt::TryCatch(flow.into(), position)).into());
+        let refund = Expr::Variable((None, GUARD_REFUND.into()).into(), None, position);
+        let mut guarded = block(Stmt::Expr(refund.into()));
+        guarded.statements_mut().push(Stmt::TryCatch(flow.into(), position));
+        *expression = Expr::Stmt(guarded.into());
     }
 
     /// Turns the variables that a closure captures into its first parameters, and binds their values to those.

@@ -129,6 +129,7 @@ impl Walk<'_> {
                     "declare it with const, outside the functions".to_owned()
                 }
                 _ if advice::exists(name, 0) => format!("it is a function, so write {name}()"),
+                None if advice::exists(name, 1) => format!("to pass the function, write |x| {name}(x)"),
                 Some(other) => format!("did you mean {other}?"),
                 None => "a function only sees its parameters, its own variables and the script's constants"
                     .to_owned(),
