@@ -93,8 +93,6 @@ impl Answer {
             ));
         }
         caveats.extend(runs.into_iter().flatten().find_map(|run| run.queue_notes.not_modeled()));
-        let mut script_notes = runs.into_iter().flatten().map(|run| &run.script_notes);
-        caveats.extend(script_notes.find(|notes| !notes.is_empty()).cloned().unwrap_or_default());
         caveats
     }
 

@@ -238,6 +238,8 @@ fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     if count < ENOUGH {
         notes.push(format!("These differences may be noise. It takes at least {ENOUGH} runs to tell."));
     }
+    let mut script_notes = runs.into_iter().rev().flatten().map(|run| &run.script_notes);
+    notes.extend(script_notes.find(|notes| !notes.is_empty()).cloned().unwrap_or_default());
     notes
 }
 
