@@ -36,8 +36,9 @@ def with_command(arguments: str) -> Cells:
 
 
 def with_python(arguments: str) -> Cells:
-    """The first word is a package, and the rest are arguments for its script in bench/peers."""
-    package, *words = arguments.split()
+    """The first word names a script in bench/peers, and the rest are its arguments."""
+    script, *words = arguments.split()
+    package = script if script in PACKAGES else "switchyard"
     variable = f"{package.upper()}_PYTHON"
     python = os.environ.get(variable, sys.executable)
     try:
@@ -47,7 +48,7 @@ def with_python(arguments: str) -> Cells:
             f"{python} can't import {package}. Run {PACKAGES[package]} in a virtual environment, "
             f"and set {variable} to its python."
         ) from None
-    usage = median_run([python, ROOT / f"bench/peers/run_{package}.py", *map(resolve, words)])
+    usage = median_run([python, ROOT / f"bench/peers/run_{script}.py", *map(resolve, words)])
     wait = float(usage.output.split()[-1])
     return [*time_and_memory(usage), f"{wait:,.1f}"]
 
@@ -63,6 +64,9 @@ LIBRARIES: Rows = [
     ("Command, Rhai priority with aging", with_command, f"{RHAI}/aging.rhai"),
     ("Python, built-in order", with_python, f"{PYTHON} easy+order=shortest"),
     ("Python, Python priority", with_python, f"{PYTHON} easy shortest"),
+    ("Python, Tiresias at 90% load", with_python, "tiresias 90%gpu"),
+    ("The same at 100% load", with_python, "tiresias 100%gpu"),
+    ("The same at 90% load, suspending every job", with_python, "tiresias 90%gpu all"),
 ]
 SIMULATORS: Rows = [
     ("KTH-SP2: the command", with_command, f"{ON_KTH} --policy fcfs+order=shortest"),

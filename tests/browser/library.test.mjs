@@ -84,6 +84,22 @@ test('a scheduler can be a function, a script or an object', BUILT, async () => 
   assert.deepEqual(runs.map((row) => [row.policy, row.max_to_last_start_s]), [['fcfs', 130], ['fcfs+greedy', 90]]);
 });
 
+test('a scheduler can preempt jobs, wake up and choose nodes', BUILT, async () => {
+  const trace = [{ submit: 0, runtime: 300, gpus: 1 }, { submit: 60, runtime: 120, gpus: 1 }];
+  /** @type {Api.Scheduler} */
+  const scheduler = {
+    priority: (job) => [job.attained_gpu_minutes < 2, -job.submit_minutes],
+    schedule(cluster) {
+      cluster.running.forEach(cluster.suspend);
+      cluster.start(cluster.pending[0], cluster.nodes[1]);
+      assert.equal(cluster.nodes_of(cluster.running[0])[0].id, 1);
+      if (cluster.now_minutes < 2) cluster.wake_in(2 - cluster.now_minutes);
+    },
+  };
+  const { jobs } = await replay({ trace, nodes: 2, cpus: 8, gpus: 1, scheduler });
+  assert.deepEqual(jobs.map((job) => [job.job_id, job.start_s, job.end_s]), [[1, 0, 120], [1, 240, 420], [2, 120, 240]]);
+});
+
 test("errors name their cause, and a scheduler's own exception propagates", BUILT, async () => {
   const { cluster, replay } = await library();
   await assert.rejects(replay({ ...THREE_JOBS, nodez: 2 }), { kind: 'setting', message: /nodez/ });

@@ -72,15 +72,15 @@ export interface EngineError extends Error {
   kind: 'setting' | 'input' | 'scheduler' | 'internal';
 }
 
-/** Orders the queue, highest first. */
-export type Priority = (job: Job) => number;
+/** Orders the queue, highest first. In an array, each item breaks the ties of those before it. */
+export type Priority = (job: Job) => number | readonly (number | boolean)[];
 
 /** A run is only reproducible if these functions depend on nothing but their arguments. */
 export interface Scheduler {
   priority?: Priority;
   /** Places each job on the nodes with the highest scores. */
   nodeScore?(job: Job, node: Node): number;
-  /** Starts jobs, in place of the policy's backfill rule. */
+  /** Starts and preempts jobs, in place of the policy's backfill rule. */
   schedule?(cluster: ClusterView): void;
   /** Whether `priority` ignores `pending_minutes`, so that one call for each job is enough. */
   priorityIsFixed?: boolean;
@@ -101,6 +101,16 @@ export interface Job {
   team: string;
   user: string;
   attempt: number;
+  submit_minutes: number;
+  is_running: boolean;
+  /** How long it has been running since the scheduler last started it. */
+  running_minutes: number;
+  /** How long it has run, in all of its attempts. */
+  attained_minutes: number;
+  /** Its attained service: `attained_minutes` times its GPUs. */
+  attained_gpu_minutes: number;
+  qos: string;
+  partition: string;
 }
 
 interface Idle {
@@ -118,6 +128,9 @@ export interface Node extends Idle {
   memory_gib: number;
 }
 
+/** A node, its ID, or several of those. */
+export type Nodes = Node | number | readonly (Node | number)[];
+
 /** It is only valid during one call of `schedule`. */
 export interface ClusterView extends Idle {
   /** The jobs that could start, in queue order. */
@@ -125,10 +138,19 @@ export interface ClusterView extends Idle {
   /** The running jobs, starting with the one that reaches its time limit first. */
   readonly running: Job[];
   readonly nodes: Node[];
+  readonly now_minutes: number;
+  /** The nodes that a job runs on. */
+  nodes_of(job: Job): Node[];
   /** Whether the job is pending, and the nodes have room for it now. */
-  fits(job: Job): boolean;
-  /** Starts a pending job, or throws if it doesn't fit. */
-  start(job: Job): void;
+  fits(job: Job, nodes?: Nodes): boolean;
+  /** Starts a pending job, on these nodes if given, or throws if it doesn't fit. */
+  start(job: Job, nodes?: Nodes): void;
+  /** Stops a running job and requeues it. It loses the work that no checkpoint has saved. */
+  preempt(job: Job): void;
+  /** Stops a running job and requeues it, free of cost. It resumes where it left off. */
+  suspend(job: Job): void;
+  /** Asks for another call of `schedule` after this time, even if nothing happens. */
+  wake_in(minutes: number): void;
 }
 
 interface WithNotes {

@@ -31,7 +31,7 @@ export class Cluster {
 
 export interface Functions {
   has(name: 'priority' | 'priorityIsFixed' | 'nodeScore' | 'schedule'): boolean;
-  priority(job: string): number;
+  priority(job: string): Float64Array;
   nodeScore(job: string, node: string): number;
   schedule(cluster: ClusterView): void;
 }
@@ -43,8 +43,13 @@ export class ClusterView {
   idle_gpus(): number;
   idle_cpus(): number;
   idle_memory_gib(): number;
-  fits(job: bigint): boolean;
-  start(job: bigint): void;
+  now_minutes(): number;
+  nodes_of(job: bigint): string;
+  fits(job: bigint, nodes?: Uint32Array): boolean;
+  start(job: bigint, nodes?: Uint32Array): void;
+  preempt(job: bigint): void;
+  suspend(job: bigint): void;
+  wake_in(minutes: number): void;
   free(): void;
 }
 

@@ -1,6 +1,6 @@
 // Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
 
-/** @import { ClusterView, Priority, Scheduler } from './api.js' */
+/** @import { ClusterView, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
 
 /** Carries a scheduler's exception past the engine, which only learns that there was one. */
@@ -44,7 +44,7 @@ export function adapt(given, exceptions) {
   }
   return [scheduler.name || 'custom', {
     has: (name) => Boolean(scheduler[name]),
-    priority: (job) => exceptions.record(() => number('priority', scheduler.priority?.(JSON.parse(job)))),
+    priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(JSON.parse(job)))),
     nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(JSON.parse(job), JSON.parse(node)))),
     schedule: (cluster) => exceptions.record(() => {
       try {
@@ -63,6 +63,22 @@ function number(name, value) {
   return value;
 }
 
+/** @param {unknown} priority */
+function numbers(priority) {
+  const items = Array.isArray(priority) ? priority.map((item) => (typeof item === 'boolean' ? Number(item) : item)) : [priority];
+  return Float64Array.from(items, (item) => number('priority', item));
+}
+
+/** @param {Nodes | undefined} nodes */
+function nodeIds(nodes) {
+  if (nodes === undefined) return undefined;
+  return Uint32Array.from([nodes].flat(), (node) => {
+    const id = typeof node === 'number' ? node : node?.id;
+    if (!(Number.isInteger(id) && id >= 0)) throw new TypeError(`expected a node from cluster.nodes or its id, but got ${String(node)}`);
+    return id;
+  });
+}
+
 /** @param {Native.ClusterView} cluster @returns {ClusterView} */
 function viewOf(cluster) {
   return {
@@ -72,7 +88,13 @@ function viewOf(cluster) {
     get idle_gpus() { return cluster.idle_gpus(); },
     get idle_cpus() { return cluster.idle_cpus(); },
     get idle_memory_gib() { return cluster.idle_memory_gib(); },
-    fits: (job) => cluster.fits(BigInt(job.id)),
-    start: (job) => cluster.start(BigInt(job.id)),
+    get now_minutes() { return cluster.now_minutes(); },
+    nodes_of: (job) => JSON.parse(cluster.nodes_of(BigInt(job.id))),
+    // `filter(cluster.fits)` and `forEach(cluster.start)` also pass an index and an array, which don't name nodes.
+    fits: (job, nodes, ...more) => cluster.fits(BigInt(job.id), more.length > 0 ? undefined : nodeIds(nodes)),
+    start: (job, nodes, ...more) => cluster.start(BigInt(job.id), more.length > 0 ? undefined : nodeIds(nodes)),
+    preempt: (job) => cluster.preempt(BigInt(job.id)),
+    suspend: (job) => cluster.suspend(BigInt(job.id)),
+    wake_in: (minutes) => cluster.wake_in(minutes),
   };
 }

@@ -401,7 +401,14 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
 }
 
 fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
-    let other = terms.by.map_or("another job".to_owned(), |by| names.job_phrase(by));
+    if terms.is_suspension() {
+        return format!("{} is being suspended by your scheduler. It keeps its work.", names.job_title(job));
+    }
+    let other = match terms.by {
+        Some(by) if by == job => "your scheduler".to_owned(),
+        Some(by) => names.job_phrase(by),
+        None => "another job".to_owned(),
+    };
     let when =
         if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };
     let then = if terms.requeue_delay.is_some() { "will be requeued" } else { "will not run again" };

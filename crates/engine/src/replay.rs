@@ -187,8 +187,12 @@ pub fn replay_unless(
             Replayed { script_notes, ..Replayed::of_finished(replay) }
         }
     };
-    let combines_attempts =
-        conditions.is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
+    // A job that takes turns with others hasn't waited all the time until its last turn.
+    let takes_turns =
+        policy.hooks().schedule && replayed.run.spans.iter().any(|span| span.preempted_at.is_some());
+    let combines_attempts = takes_turns
+        || conditions
+            .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
     Ok(Replayed { combines_attempts, ..replayed })
 }
 

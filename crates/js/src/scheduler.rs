@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use switchyard::{CustomError, CustomScheduler, Hooks, JobId, JobView, NodeView, Value, json};
+use switchyard::{CustomError, CustomScheduler, Hooks, JobId, JobView, NodeId, NodeView, Value, json};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::simulation::with_kind;
@@ -16,7 +16,7 @@ extern "C" {
     fn has(this: &Functions, name: &str) -> bool;
 
     #[wasm_bindgen(method, catch)]
-    fn priority(this: &Functions, job: &str) -> Result<f64, JsValue>;
+    fn priority(this: &Functions, job: &str) -> Result<Vec<f64>, JsValue>;
 
     #[wasm_bindgen(method, catch, js_name = nodeScore)]
     fn node_score(this: &Functions, job: &str, node: &str) -> Result<f64, JsValue>;
@@ -47,7 +47,7 @@ impl CustomScheduler for Scheduler {
         self.hooks
     }
 
-    fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+    fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
         self.functions.priority(&job_json(job).to_string()).map_err(thrown)
     }
 
@@ -100,13 +100,47 @@ impl ClusterView {
         self.get().idle_memory_gib()
     }
 
-    pub fn fits(&self, job: u64) -> bool {
-        self.get().fits(JobId(job))
+    pub fn now_minutes(&self) -> f64 {
+        self.get().now_minutes()
     }
 
-    pub fn start(&self, job: u64) -> Result<(), JsValue> {
-        self.get().start(JobId(job)).map_err(|error| with_kind("scheduler", &error.to_string()))
+    pub fn nodes_of(&self, job: u64) -> String {
+        self.get().nodes_of(JobId(job)).iter().map(node_json).collect::<Value>().to_string()
     }
+
+    pub fn fits(&self, job: u64, nodes: Option<Vec<u32>>) -> bool {
+        match nodes {
+            Some(nodes) => self.get().fits_on(JobId(job), &node_ids(nodes)),
+            None => self.get().fits(JobId(job)),
+        }
+    }
+
+    pub fn start(&self, job: u64, nodes: Option<Vec<u32>>) -> Result<(), JsValue> {
+        throw(match nodes {
+            Some(nodes) => self.get().start_on(JobId(job), &node_ids(nodes)),
+            None => self.get().start(JobId(job)),
+        })
+    }
+
+    pub fn preempt(&self, job: u64) -> Result<(), JsValue> {
+        throw(self.get().preempt(JobId(job)))
+    }
+
+    pub fn suspend(&self, job: u64) -> Result<(), JsValue> {
+        throw(self.get().suspend(JobId(job)))
+    }
+
+    pub fn wake_in(&self, minutes: f64) -> Result<(), JsValue> {
+        throw(self.get().wake_in(minutes))
+    }
+}
+
+fn throw(result: Result<(), CustomError>) -> Result<(), JsValue> {
+    result.map_err(|error| with_kind("scheduler", &error.to_string()))
+}
+
+fn node_ids(nodes: Vec<u32>) -> Vec<NodeId> {
+    nodes.into_iter().map(NodeId).collect()
 }
 
 impl ClusterView {
@@ -128,6 +162,13 @@ fn job_json(job: &JobView) -> Value {
         "team": *job.team,
         "user": *job.user,
         "attempt": job.attempt,
+        "submit_minutes": job.submit_minutes,
+        "is_running": job.is_running,
+        "running_minutes": job.running_minutes,
+        "attained_minutes": job.attained_minutes,
+        "attained_gpu_minutes": job.attained_gpu_minutes,
+        "qos": *job.qos,
+        "partition": *job.partition,
     })
 }
 

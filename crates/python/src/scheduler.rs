@@ -2,6 +2,7 @@
 
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
+use pyo3::types::{PyList, PyString, PyTuple};
 use switchyard::{CustomError, CustomScheduler, Hooks, JobView, NodeView};
 
 use crate::caller::Caller;
@@ -49,9 +50,22 @@ impl CustomScheduler for Scheduler {
         }
     }
 
-    fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+    fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
         self.call(self.functions.priority.as_ref(), |priority| {
-            number("priority", &priority.call1((Job(job.clone()),))?)
+            let (result, mut numbers) = (priority.call1((Job(job.clone()),))?, Vec::new());
+            if !result.is_instance_of::<PyTuple>() && !result.is_instance_of::<PyList>() {
+                return Ok(vec![number("priority", &result)?]);
+            }
+            for item in result.try_iter()? {
+                let item = item?;
+                if item.is_instance_of::<PyString>() {
+                    // Code points compare as strings do, and the terminator puts a prefix first.
+                    numbers.extend(item.to_string().chars().map(|c| f64::from(u32::from(c))).chain([-1.0]));
+                } else {
+                    numbers.push(number("priority", &item)?);
+                }
+            }
+            Ok(numbers)
         })
     }
 

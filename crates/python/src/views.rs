@@ -1,8 +1,8 @@
 //! What a scheduler in Python sees. `_native.pyi` documents the attributes.
 
-use pyo3::exceptions::PyValueError;
+use pyo3::exceptions::{PyTypeError, PyValueError};
 use pyo3::prelude::*;
-use switchyard::{JobView, NodeView};
+use switchyard::{CustomError, JobView, NodeId, NodeView};
 
 /// Defines a read-only class around a view, with a `repr` that lists its attributes.
 macro_rules! view {
@@ -25,6 +25,15 @@ macro_rules! view {
                 let attributes = [$(format!("{}={:?}", stringify!($name), self.$name())),*];
                 format!("{}({})", stringify!($class), attributes.join(", "))
             }
+
+            // Each read of the cluster makes new objects, so `in`, sets and dicts have to go by ID.
+            fn __eq__(&self, other: &Self) -> bool {
+                self.0.id == other.0.id
+            }
+
+            fn __hash__(&self) -> u64 {
+                self.id().into()
+            }
         }
     };
 }
@@ -43,6 +52,13 @@ view! {
         team: &str = &job.team,
         user: &str = &job.user,
         attempt: u32 = job.attempt,
+        submit_minutes: f64 = job.submit_minutes,
+        is_running: bool = job.is_running,
+        running_minutes: f64 = job.running_minutes,
+        attained_minutes: f64 = job.attained_minutes,
+        attained_gpu_minutes: f64 = job.attained_gpu_minutes,
+        qos: &str = &job.qos,
+        partition: &str = &job.partition,
     }
 }
 
@@ -96,13 +112,58 @@ impl ClusterView {
         self.0.idle_memory_gib()
     }
 
-    /// Whether the job is pending, and the nodes have room for it now.
-    fn fits(&self, job: &Job) -> bool {
-        self.0.fits(job.0.id)
+    #[getter]
+    fn now_minutes(&self) -> f64 {
+        self.0.now_minutes()
     }
 
-    /// Starts a pending job. Raises `ValueError` if it doesn't fit.
-    fn start(&mut self, job: &Job) -> PyResult<()> {
-        self.0.start(job.0.id).map_err(|error| PyValueError::new_err(error.to_string()))
+    fn nodes_of(&self, job: &Job) -> Vec<Node> {
+        self.0.nodes_of(job.0.id).into_iter().map(Node).collect()
+    }
+
+    #[pyo3(signature = (job, nodes=None))]
+    fn fits(&self, job: &Job, nodes: Option<&Bound<'_, PyAny>>) -> PyResult<bool> {
+        Ok(match nodes {
+            Some(nodes) => self.0.fits_on(job.0.id, &node_ids(nodes)?),
+            None => self.0.fits(job.0.id),
+        })
+    }
+
+    #[pyo3(signature = (job, nodes=None))]
+    fn start(&mut self, job: &Job, nodes: Option<&Bound<'_, PyAny>>) -> PyResult<()> {
+        raise(match nodes {
+            Some(nodes) => self.0.start_on(job.0.id, &node_ids(nodes)?),
+            None => self.0.start(job.0.id),
+        })
+    }
+
+    fn preempt(&mut self, job: &Job) -> PyResult<()> {
+        raise(self.0.preempt(job.0.id))
+    }
+
+    fn suspend(&mut self, job: &Job) -> PyResult<()> {
+        raise(self.0.suspend(job.0.id))
+    }
+
+    fn wake_in(&mut self, minutes: f64) -> PyResult<()> {
+        raise(self.0.wake_in(minutes))
+    }
+}
+
+fn raise(result: Result<(), CustomError>) -> PyResult<()> {
+    result.map_err(|error| PyValueError::new_err(error.to_string()))
+}
+
+/// The IDs in a node, a node's ID, or an iterable of those.
+fn node_ids(nodes: &Bound<'_, PyAny>) -> PyResult<Vec<NodeId>> {
+    let id = |node: &Bound<'_, PyAny>| match node.cast::<Node>() {
+        Ok(node) => Ok(node.get().0.id),
+        Err(_) => node.extract().map(NodeId).map_err(|_| {
+            PyTypeError::new_err(format!("expected a node from cluster.nodes or its id, but got {node:?}"))
+        }),
+    };
+    match nodes.try_iter() {
+        Ok(nodes) => nodes.map(|node| id(&node?)).collect(),
+        Err(_) => Ok(vec![id(nodes)?]),
     }
 }

@@ -40,7 +40,7 @@ pub struct Start {
 pub struct Preemption {
     /// The job to preempt.
     pub victim: JobId,
-    /// The pending job that needs the victim's resources.
+    /// The pending job that needs the victim's resources. A custom scheduler doesn't name one, so this is then the victim itself.
     pub by: JobId,
     /// What happens to the victim, such as being requeued or canceled.
     pub mode: PreemptMode,

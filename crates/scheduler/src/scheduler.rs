@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{JobId, JobSpec, SimTime};
 use switchyard_queues::{Admission, Decision, QueueScheduler};
 
-use crate::custom;
+use crate::custom::{self, CustomPass};
 use crate::order::Ranker;
 use crate::pass::Pass;
 use crate::pass::booked_backfill::BookedBackfill;
@@ -211,11 +211,18 @@ impl Scheduler {
     /// The error of a custom scheduler. Passes go on without the function that failed: jobs are then ordered by arrival,
     /// placed on the first nodes that have room, or started strictly in queue order.
     pub fn custom_error(&self) -> Option<&CustomError> {
-        let of_schedule = || match &self.discipline_state {
-            DisciplineState::Custom(custom) => custom.error(),
-            _ => None,
-        };
+        let of_schedule = || self.custom_pass()?.error();
         self.ranker.custom_error().or_else(|| self.room.custom()?.error()).or_else(of_schedule)
+    }
+
+    /// Whether a victim of the last plan is [suspended](crate::ClusterView::suspend). It then keeps all of its work, is requeued
+    /// even if it asked not to be, and needs no restart.
+    pub fn suspends(&self, victim: JobId) -> bool {
+        self.custom_pass().is_some_and(|custom| custom.is_suspended(victim))
+    }
+
+    pub(crate) fn custom_pass(&self) -> Option<&CustomPass> {
+        if let DisciplineState::Custom(custom) = &self.discipline_state { Some(custom) } else { None }
     }
 
     /// Runs one scheduling pass, which decides which jobs start now and why the others stay pending.

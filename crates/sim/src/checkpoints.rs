@@ -18,8 +18,9 @@ impl SimContext {
 
     /// When an attempt that starts at `start` restarts and writes checkpoints. That doesn't depend on its speed or its length.
     pub(crate) fn rhythm(&self, part: Part, start: SimTime) -> Progress {
+        let needs_restart = self.recorder.cluster_state().needs_restart(part.job, part.attempt);
         match self.progress.settings(part.job) {
-            Some(settings) => settings.progress(start, SimDuration::MAX, SimDuration::ZERO, part.attempt > 1),
+            Some(settings) => settings.progress(start, SimDuration::MAX, SimDuration::ZERO, needs_restart),
             None => Progress::new(start, SimDuration::MAX),
         }
     }

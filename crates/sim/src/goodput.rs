@@ -21,8 +21,14 @@ impl SimContext {
             }
             _ => return,
         };
-        let record = self.recorder.cluster_state().job(part.job);
-        let Some(mut usage) = record.and_then(|record| self.usage(record, at, Some(outcome))) else { return };
+        let state = self.recorder.cluster_state();
+        let Some(mut usage) = state.job(part.job).and_then(|record| self.usage(record, at, Some(outcome)))
+        else {
+            if state.was_suspended(part.job, part.attempt) {
+                self.recorder.usage_totals.credit_all(part.job, part.attempt);
+            }
+            return;
+        };
         usage.is_requeued = cause.is_some();
         usage.cause = self.progress.cause(part).unwrap_or(match cause {
             Some(Cause::Lost {

@@ -237,8 +237,11 @@ impl Recorder {
                 self.attempts.begin(*job, *attempt, *at, *backfilled);
                 if let Some(record) = self.cluster_state.job(*job) {
                     self.pending_queue.leave(&record.spec);
-                    self.wait_sum += at.since(record.spec.submit);
-                    self.waits += 1;
+                    // A job that takes turns with others has one wait, which is the sum of its parts.
+                    let is_next_turn = self.cluster_state.is_custom_preemption(*job, attempt - 1);
+                    self.wait_sum +=
+                        at.since(if is_next_turn { record.queued_at() } else { record.spec.submit });
+                    self.waits += u64::from(!is_next_turn);
                 }
                 Some(Event::JobPlaced { job: *job, attempt: *attempt, backfilled: *backfilled })
             }

@@ -174,6 +174,11 @@ impl UsageTotals {
             .insert((job, attempt), self.lost_in(job, attempt..=attempt) - (time.total() - time.lost));
     }
 
+    /// Takes back all that was counted as lost of an attempt that was just suspended.
+    pub(crate) fn credit_all(&mut self, job: JobId, attempt: u32) {
+        self.ended.saved += self.lost_by_attempt.remove(&(job, attempt)).unwrap_or_default();
+    }
+
     fn end_attempt(&mut self, record: &JobRecord, outcome: Outcome, at: SimTime, resource: Resource) {
         let units = resource.amount(&record.placement.total());
         let time = ResourceTime::of(units, at.since(record.started_at));

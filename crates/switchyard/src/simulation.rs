@@ -51,9 +51,15 @@ impl Simulation {
     /// Schedules with your own code, in place of the parts of the policy that it has functions for. Results call the
     /// combination `POLICY+NAME`.
     ///
-    /// [`compare`](Self::compare) runs each policy with and without it, and is the only method that accepts several.
+    /// [`compare`](Self::compare) runs each policy with and without it, and is the only method that accepts several. A name
+    /// that is taken gets a number, as in `custom-2`.
     pub fn scheduler(mut self, name: &str, scheduler: impl CustomScheduler + 'static) -> Simulation {
-        self.schedulers.push(Named { name: name.to_owned(), scheduler: Arc::new(scheduler) });
+        let (mut unique, mut number) = (name.to_owned(), 1);
+        while self.schedulers.iter().any(|other| other.name == unique) {
+            number += 1;
+            unique = format!("{name}-{number}");
+        }
+        self.schedulers.push(Named { name: unique, scheduler: Arc::new(scheduler) });
         self
     }
 

@@ -144,7 +144,7 @@ fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Resul
     Ok(Played {
         jobs: workload.jobs.len(),
         score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),
-        waits: replayed.run.spans.iter().map(wait).collect(),
+        waits: replayed.waits().spans.iter().map(wait).collect(),
         never_started: replayed.run.never_started.len(),
         notes: trial.script_notes,
     })

@@ -1,5 +1,5 @@
-from collections.abc import Sequence
-from typing import final
+from collections.abc import Iterable, Sequence
+from typing import TypeAlias, final
 
 from ._scheduler import Scheduler
 
@@ -55,6 +55,29 @@ class Job:
     @property
     def attempt(self) -> int:
         """The attempt number, starting at 1."""
+    @property
+    def submit_minutes(self) -> float:
+        """When it was submitted, on the clock of `ClusterView.now_minutes`."""
+    @property
+    def is_running(self) -> bool:
+        """Whether it is running."""
+    @property
+    def running_minutes(self) -> float:
+        """How long it has been running since the scheduler last started it."""
+    @property
+    def attained_minutes(self) -> float:
+        """How long it has run, in all of its attempts."""
+    @property
+    def attained_gpu_minutes(self) -> float:
+        """Its attained service: `attained_minutes` times its GPUs."""
+    @property
+    def qos(self) -> str:
+        """The name of its QOS, or an empty string."""
+    @property
+    def partition(self) -> str:
+        """The name of its partition, or an empty string."""
+    def __eq__(self, other: object, /) -> bool: ...
+    def __hash__(self) -> int: ...
 
 @final
 class Node:
@@ -84,6 +107,10 @@ class Node:
     @property
     def idle_memory_gib(self) -> float:
         """The memory that no job uses, in GiB."""
+    def __eq__(self, other: object, /) -> bool: ...
+    def __hash__(self) -> int: ...
+
+_Nodes: TypeAlias = Node | int | Iterable[Node | int]
 
 @final
 class ClusterView:
@@ -107,12 +134,21 @@ class ClusterView:
     @property
     def idle_memory_gib(self) -> float:
         """The memory that no job uses, in GiB."""
-    def fits(self, job: Job) -> bool:
+    @property
+    def now_minutes(self) -> float:
+        """The simulated time."""
+    def nodes_of(self, job: Job) -> list[Node]:
+        """Return the nodes that a job runs on."""
+    def fits(self, job: Job, nodes: _Nodes | None = None) -> bool:
         """Return whether the job is pending, and the nodes have room for it now."""
-    def start(self, job: Job) -> None:
-        """Start a pending job. Raises `ValueError` if it doesn't fit."""
-
-# The rest is internal. Its strings are JSON.
+    def start(self, job: Job, nodes: _Nodes | None = None) -> None:
+        """Start a pending job, on these nodes if given. Raise `ValueError` if it doesn't fit."""
+    def preempt(self, job: Job) -> None:
+        """Stop a running job and requeue it. It loses the work that no checkpoint has saved."""
+    def suspend(self, job: Job) -> None:
+        """Stop a running job and requeue it, free of cost. It resumes where it left off."""
+    def wake_in(self, minutes: float) -> None:
+        """Ask for another call of `schedule` after this time, even if nothing happens."""
 
 @final
 class Simulation:

@@ -9,7 +9,7 @@ from typing import Any, TypeVar, cast
 from . import _native
 from ._convert import Paths, Table, Trace
 from ._display import Displayed, Output, Reported
-from ._scheduler import AnyScheduler, simulation
+from ._scheduler import AnyScheduler, Schedulers, simulation
 
 Result = TypeVar("Result", bound=Displayed)
 
@@ -125,7 +125,7 @@ def compare(
     trace: Trace | None = None,
     *,
     policies: str | Iterable[str] | None = None,
-    scheduler: AnyScheduler | Iterable[AnyScheduler] | None = None,
+    scheduler: Schedulers | None = None,
     **settings: object,
 ) -> Comparison:
     """Run the same jobs under several policies, like `switchyard compare`.
@@ -133,7 +133,8 @@ def compare(
     Args:
         trace: As in `replay`.
         policies: Their names, with the baseline first.
-        scheduler: One or more schedulers. Each policy also runs with each of them.
+        scheduler: One or more schedulers, or a dict of them by name. Each policy also runs with
+            each of them.
         **settings: The command's flags, such as `seeds=range(10)` or `slices=8`. Without a
             scheduler, the runs use all cores, or as many as `jobs` says.
     """

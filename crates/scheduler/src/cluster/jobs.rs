@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobExtras, JobSpec, Placement, Resources, SimTime};
 
-use super::{Machines, NamedNeeds, Options, Rules};
+use super::{History, Machines, NamedNeeds, Options, Rules};
 use crate::Request;
 use crate::consumables::LicenceNeed;
 
@@ -41,6 +41,7 @@ pub struct Pending {
     pub(super) extras: Option<Arc<JobExtras>>,
     /// `None` for a job without options.
     pub(super) options: Option<Arc<Options>>,
+    pub(crate) history: History,
 }
 
 impl Pending {
@@ -112,8 +113,11 @@ pub struct Running {
     pub placement: Placement,
     /// Where it was started, if GPUs have broken under it since.
     pub(super) was_given: Option<Placement>,
+    pub(super) machines: Arc<Machines>,
     pub(crate) rules: Option<Arc<Rules>>,
     pub(super) extras: Option<Arc<JobExtras>>,
+    pub(super) options: Option<Arc<Options>>,
+    pub(crate) history: History,
 }
 
 impl Running {

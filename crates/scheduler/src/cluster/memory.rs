@@ -32,7 +32,13 @@ impl Cluster {
             return Err(ClusterError::Duplicate { job: spec.id });
         }
         let not_before = if attempts == 0 { spec.terms.begin } else { SimTime::ZERO };
-        self.enqueue(self.site.with_limit(spec), submitted, not_before, attempts + 1);
+        self.enqueue(
+            self.site.with_limit(spec),
+            submitted,
+            not_before,
+            attempts + 1,
+            super::History::default(),
+        );
         Ok(())
     }
 }

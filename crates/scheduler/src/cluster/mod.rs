@@ -7,6 +7,7 @@
 mod broken;
 mod dependencies;
 mod error;
+mod history;
 mod hold;
 mod holdings;
 mod jobs;
@@ -38,6 +39,7 @@ pub(crate) use broken::without;
 pub(crate) use dependencies::Met;
 use dependencies::Past;
 pub use error::ClusterError;
+pub(crate) use history::History;
 pub(crate) use hold::HELD;
 pub(crate) use holdings::{Holdings, used};
 pub(crate) use jobs::Handle;
@@ -52,6 +54,7 @@ use options::{Options, OptionsSeen};
 use outages::Outages;
 pub(crate) use reserved_window::{ReservedWindow, ReservedWindows};
 pub(crate) use rules::Rules;
+use rules::request_of;
 
 /// The free resources and availability of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -208,19 +211,9 @@ impl Cluster {
         if let Some(rules) = &pending.rules {
             self.held.take(rules, &placement);
         }
-        let expected_end = now + pending.spec.limit;
+        let running = pending.into_running(placement, now);
+        let expected_end = running.expected_end;
         self.places.insert(job, Place::Running { expected_end });
-        let running = Running {
-            spec: pending.spec,
-            submitted: pending.submitted,
-            attempt: pending.attempt,
-            start: now,
-            expected_end,
-            placement,
-            was_given: None,
-            rules: pending.rules,
-            extras: pending.extras,
-        };
         self.running.insert((expected_end, job), running);
         self.journal.note(Change::Job(job));
         Ok(())
@@ -241,8 +234,8 @@ impl Cluster {
     /// # Errors
     /// When it isn't running.
     pub fn requeue(&mut self, job: JobId) -> Result<(), ClusterError> {
-        let Running { spec, submitted, attempt, .. } = self.take_off(job)?;
-        self.enqueue(spec, submitted, SimTime::ZERO, attempt + 1);
+        let Running { spec, submitted, attempt, history, .. } = self.take_off(job)?;
+        self.enqueue(spec, submitted, SimTime::ZERO, attempt + 1, history);
         Ok(())
     }
 
@@ -256,8 +249,8 @@ impl Cluster {
         submitted: SimTime,
         not_before: SimTime,
     ) -> Result<(), ClusterError> {
-        let Running { spec, attempt, .. } = self.take_off(job)?;
-        self.enqueue(spec, submitted, not_before, attempt + 1);
+        let Running { spec, attempt, history, .. } = self.take_off(job)?;
+        self.enqueue(spec, submitted, not_before, attempt + 1, history);
         Ok(())
     }
 
@@ -312,7 +305,14 @@ impl Cluster {
         }
     }
 
-    fn enqueue(&mut self, spec: Arc<JobSpec>, submitted: SimTime, not_before: SimTime, attempt: u32) {
+    fn enqueue(
+        &mut self,
+        spec: Arc<JobSpec>,
+        submitted: SimTime,
+        not_before: SimTime,
+        attempt: u32,
+        history: History,
+    ) {
         let id = spec.id;
         let extras = spec.terms.has_extras().then(|| Arc::new(spec.terms.extras()));
         let (request, machines, rules) = self.measure(&spec, extras.as_deref().unwrap_or(JobExtras::NONE));
@@ -332,6 +332,7 @@ impl Cluster {
             rules,
             extras,
             options: None,
+            history,
         };
         job.options = self.options_of(&job);
         self.pending.insert(job);
@@ -365,14 +366,8 @@ impl Cluster {
             partition,
             reservation,
         );
-        let mut request = Request::new(spec.shape, &machines);
         let at = partition.and_then(|place| self.site.partitions.get(place));
-        if rules::is_exclusive(spec, at) {
-            request.total = machines.least_whole(&request);
-        }
-        if rules::wants_one_domain(spec) {
-            request.possible = machines.most_in_one_domain(&spec.shape).min(request.parts());
-        }
+        let request = request_of(spec, &machines, rules::is_exclusive(spec, at));
         let caps = self.caps.caps((&self.site, &self.fleet), spec, extras, partition);
         let rules = Rules::of(&self.site, spec, &request, &machines, caps);
         (request, machines, rules)
@@ -390,7 +385,7 @@ impl Cluster {
     fn amend(&mut self, job: JobId, change: impl FnOnce(&mut Pending)) -> Result<(), ClusterError> {
         let mut pending = self.leave_queue(self.handle_of(job)?, job)?;
         change(&mut pending);
-        self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
+        self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt, pending.history);
         Ok(())
     }
 

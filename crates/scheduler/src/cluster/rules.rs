@@ -15,6 +15,8 @@ use crate::pass::eligibility::Ineligible;
 pub(crate) struct Rules {
     /// Its place at the site.
     pub(crate) partition: Option<usize>,
+    /// The name of that partition.
+    pub(crate) partition_name: Option<Arc<str>>,
     /// What its partition's tier has above the lowest one.
     pub(crate) tier: u16,
     /// It shares its nodes with nobody.
@@ -67,6 +69,7 @@ impl Rules {
         let least = Used { amount: request.total, nodes: machines.least_nodes(request), placement: None };
         let mut rules = Rules {
             partition: place,
+            partition_name: partition.map(|partition| Arc::clone(&partition.name)),
             tier: partition.map_or(0, |partition| partition.tier.saturating_sub(1)),
             exclusive: is_exclusive(spec, partition),
             one_domain: wants_one_domain(spec),
@@ -130,6 +133,18 @@ impl Rules {
         let beyond = asks.iter().position(|ask| in_all(&ask.name) > u64::from(known(&ask.name)));
         exceeded.or(beyond.map(|ask| Ineligible::TooManyLicences { ask }))
     }
+}
+
+/// A job's request, checked against the nodes that it may use.
+pub(super) fn request_of(spec: &JobSpec, machines: &Machines, is_exclusive: bool) -> Request {
+    let mut request = Request::new(spec.shape, machines);
+    if is_exclusive {
+        request.total = machines.least_whole(&request);
+    }
+    if wants_one_domain(spec) {
+        request.possible = machines.most_in_one_domain(&spec.shape).min(request.parts());
+    }
+    request
 }
 
 /// Whether a job shares its nodes with nobody.

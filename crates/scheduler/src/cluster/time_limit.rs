@@ -20,7 +20,7 @@ impl Cluster {
                 let mut running =
                     self.running.remove(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
                 Arc::make_mut(&mut running.spec).limit = limit;
-                running.expected_end = running.start + limit;
+                running.expected_end = running.start + (limit - running.history.saved);
                 self.places.insert(job, Place::Running { expected_end: running.expected_end });
                 self.running.insert((running.expected_end, job), running);
                 self.journal.note(Change::Job(job));

@@ -23,7 +23,9 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod allowance;
 mod cluster_view;
+mod decisions;
 mod order;
 mod pass;
 mod runner;
@@ -59,6 +61,15 @@ pub trait CustomScheduler: Send + Sync {
         Ok(0.0)
     }
 
+    /// A priority of several numbers, in which each one breaks the ties of those before it. Implement this instead of
+    /// [`priority`](Self::priority) to order the queue by more than one thing.
+    ///
+    /// # Errors
+    /// When the scheduler can't go on.
+    fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
+        Ok(vec![self.priority(job)?])
+    }
+
     /// Scores a node that has room for the job, or for a part of it. The job goes to the nodes with the highest scores.
     ///
     /// # Errors
@@ -67,7 +78,8 @@ pub trait CustomScheduler: Send + Sync {
         Ok(0.0)
     }
 
-    /// Starts jobs, in place of the policy's backfill rule. It is called whenever a job or a node has changed.
+    /// Starts and preempts jobs, in place of the policy's backfill rule. It is called when a job or a node changes while jobs are
+    /// pending, and at the time that it has asked for with [`ClusterView::wake_in`].
     ///
     /// # Errors
     /// When the scheduler can't go on.

@@ -1,16 +1,52 @@
-//! A scheduling pass in which a custom scheduler decides which jobs start.
+//! A scheduling pass in which a custom scheduler decides which jobs start and which are preempted.
+//!
+//! The scheduler sees its decisions take effect at once, but a preempted job takes time to release its resources. The starts that
+//! need them are therefore deferred, and later passes carry them out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use switchyard_model::{JobId, NodeId, Placement, PreemptMode, Resources, SimDuration, SimTime};
+
+use super::allowance::Allowance;
+use super::decisions::{Holder, Status, cap_of};
 use super::{ClusterView, CustomError, CustomOrder, Runner};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
-use crate::{Pending, Reason};
+use crate::preempt::Rights;
+use crate::{Pending, Preemption, Reason, Running};
 
 /// The state of [`Discipline::Custom`](crate::Discipline::Custom).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CustomPass {
     runner: Option<Runner>,
+    /// The preempted jobs that still hold their resources.
+    leaving: BTreeMap<JobId, Leaving>,
+    /// The starts that wait for those jobs.
+    deferred: Vec<(JobId, Placement)>,
+    /// What the scheduler last saw, while jobs are leaving. It isn't called just because its own decisions take effect.
+    last_seen: Option<Outline>,
+    /// When jobs were preempted and started again within one call, so that they kept running.
+    resumed: BTreeMap<JobId, SimTime>,
+    wake_at: Option<SimTime>,
+    allowance: Allowance,
+}
+
+#[derive(Clone, Debug)]
+struct Leaving {
+    attempt: u32,
+    /// The end of its grace period.
+    until: SimTime,
+    is_suspended: bool,
+    /// How it will return to the queue, unless it is canceled.
+    returns: Option<Pending>,
+}
+
+/// The pending jobs, the running jobs and the idle resources of a view.
+type Outline = (Vec<JobId>, BTreeSet<JobId>, Resources);
+
+fn outline(view: &ClusterView) -> Outline {
+    let running = view.holders.iter().filter(|holder| holder.is_running()).map(|holder| holder.id);
+    (view.pending.keys().copied().collect(), running.collect(), view.room.free())
 }
 
 impl CustomPass {
@@ -18,47 +54,174 @@ impl CustomPass {
         self.runner.as_ref()?.error()
     }
 
+    /// When the scheduler has asked to be called.
+    pub(crate) const fn wake_at(&self) -> Option<SimTime> {
+        self.wake_at
+    }
+
+    /// Whether the job is leaving because it was suspended.
+    pub(crate) fn is_suspended(&self, job: JobId) -> bool {
+        self.leaving.get(&job).is_some_and(|leaving| leaving.is_suspended)
+    }
+
     pub(crate) fn run<'a>(&mut self, pass: &mut Pass<'a>) {
         if self.runner.is_none() {
             self.runner = pass.policy.order.custom().map(CustomOrder::runner);
         }
-        let queue: Vec<&'a Pending> = pass.ranking.entries().filter_map(|entry| pass.job_of(entry)).collect();
+        let queue = queue_of(pass);
         let eligible: Vec<_> =
             queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect();
-        let chosen = self.choose(pass, &eligible);
+        let head = if self.decide(pass, &eligible).is_some() {
+            None
+        } else {
+            *self = CustomPass { runner: self.runner.take(), ..CustomPass::default() };
+            start_in_order(pass, &eligible)
+        };
+        if pass.explains {
+            explain(pass, &queue, head);
+        }
+    }
+
+    /// Calls the scheduler if there is a reason to, and adds its decisions to the pass. Returns `None` if it has failed.
+    fn decide<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending]) -> Option<()> {
+        let is_woken = self.wake_at.take_if(|at| *at <= pass.now).is_some();
+        let (last_seen, is_event) = (self.last_seen.take(), self.allowance.refill(pass.cluster));
+        if eligible.is_empty() && !is_woken && last_seen.is_none() {
+            return Some(());
+        }
+        let runner = self.runner.clone().filter(|runner| runner.error().is_none())?;
+        let result = self.view(pass, eligible, &runner).and_then(|mut view| {
+            if is_woken
+                || !view.queue.is_empty() && last_seen.as_ref().is_none_or(|last| *last != outline(&view))
+            {
+                runner.try_schedule(&mut view)?;
+                self.set_timer(&view, !is_event && (is_woken || last_seen.is_some()))?;
+            }
+            Ok(view)
+        });
+        let view = self.runner.as_ref()?.call(|| result)?;
+        self.preempt(pass, &view);
+        self.start(pass, eligible, &view);
+        self.last_seen = (!self.leaving.is_empty()).then(|| outline(&view));
+        let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
+        self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect();
+        Some(())
+    }
+
+    /// The cluster as it will be when the earlier decisions have taken effect.
+    fn view(
+        &mut self,
+        pass: &Pass<'_>,
+        eligible: &[&Pending],
+        runner: &Runner,
+    ) -> Result<ClusterView, CustomError> {
+        // A driver that has refused a preemption hasn't moved the job's end.
+        self.leaving.retain(|&id, leaving| {
+            let job = pass.cluster.running_job(id);
+            job.is_some_and(|job| job.attempt == leaving.attempt && job.expected_end <= leaving.until)
+        });
+        let staying = pass.cluster.running().filter(|job| !self.leaving.contains_key(&job.spec.id));
+        let since = |job: &Running| self.resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start));
+        let holders = staying.map(|job| Holder::new(job.clone(), since(job), Status::Running)).collect();
+        let mut view = ClusterView::new(pass, eligible, holders, runner);
+        for (&id, leaving) in &self.leaving {
+            pass.cluster.running_job(id).into_iter().for_each(|job| view.release(job));
+            leaving.returns.clone().map_or(Ok(()), |job| view.enqueue(job))?;
+        }
+        for (id, placement) in std::mem::take(&mut self.deferred) {
+            let cap = cap_of(&placement, view.size());
+            if let Some(placement) =
+                view.pending.get(&id).and_then(|job| view.rule.place(job, &view.room, Some(&cap)))
+            {
+                view.begin(id, placement, true);
+            }
+        }
+        Ok(view)
+    }
+
+    /// Follows a call. If the scheduler has caused it itself, it has to pay for it.
+    fn set_timer(&mut self, view: &ClusterView, is_self_caused: bool) -> Result<(), CustomError> {
+        let is_idle = view.holders.is_empty();
+        let mut may_wake = !is_idle || !view.queue.is_empty();
+        if is_self_caused && is_idle {
+            may_wake &= self.allowance.pay_while_idle(view.operations);
+        } else if is_self_caused {
+            let victims = view.holders.iter().filter(|holder| !holder.is_running());
+            self.allowance.pay(view.operations, victims.map(|holder| &holder.job))?;
+        }
+        self.wake_at = view.wake_at.or(self.wake_at).filter(|at| may_wake && *at < SimTime::MAX);
+        Ok(())
+    }
+
+    fn preempt(&mut self, pass: &mut Pass<'_>, view: &ClusterView) {
+        for Holder { id, job, status, .. } in view.holders.iter().filter(|holder| !holder.is_running()) {
+            let is_suspended = matches!(status, Status::Suspended);
+            let of_site =
+                pass.policy.preempt.as_ref().map(|rules| Rights::new(rules, pass.cluster).grace(&job.spec));
+            let grace = match is_suspended {
+                true => SimDuration::ZERO,
+                false => of_site.unwrap_or_default().max(pass.cluster.queues().grace()),
+            };
+            let returns =
+                (is_suspended || !job.spec.terms.no_requeue).then(|| job.to_pending(pass.now, is_suspended));
+            let mode = if returns.is_some() { PreemptMode::Requeue } else { PreemptMode::Cancel };
+            pass.preemptions.push(Preemption { victim: *id, by: *id, mode, grace });
+            self.leaving.insert(
+                *id,
+                Leaving { attempt: job.attempt, until: pass.now + grace, is_suspended, returns },
+            );
+        }
+    }
+
+    fn start<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending], view: &ClusterView) {
+        let leaving = self.leaving.keys().filter_map(|&id| pass.cluster.running_job(id));
+        let clearing: BTreeSet<NodeId> = leaving.flat_map(|job| job.placement.nodes()).collect();
         let mut has_started = vec![false; eligible.len()];
         let mut first_pending = 0;
-        // Without a working scheduler, jobs start in queue order until one doesn't fit.
-        for position in chosen.clone().unwrap_or_else(|| (0..eligible.len()).collect()) {
-            let job = eligible[position];
+        for Holder { id, job: Running { placement, .. }, status, .. } in &view.holders {
+            let Status::Starting { has_chosen, .. } = status else { continue };
+            let position = eligible.iter().position(|job| job.spec.id == *id);
+            // Otherwise, the placement rule finds the same nodes again, or better ones for the site's limits.
+            let cap = (*has_chosen || view.unclaimed.is_some()).then(|| cap_of(placement, view.size()));
             // The scheduler doesn't see a site's limits and licenses, so they can still hold the job back.
-            let placement = pass.attempt(job, None).ok().filter(|_| pass.out_of_the_plan(job).is_none());
-            match placement {
-                Some(placement) => pass.start(job, placement, position > first_pending),
-                None if chosen.is_some() => continue,
-                None => break,
+            if let Some(position) = position
+                && let Ok(placement) = pass.attempt(eligible[position], cap.as_deref())
+                && pass.out_of_the_plan(eligible[position]).is_none()
+            {
+                pass.start(eligible[position], placement, position > first_pending);
+            } else if self.leaving.contains_key(id) || placement.nodes().any(|node| clearing.contains(&node))
+            {
+                self.deferred.push((*id, placement.clone()));
+            } else {
+                continue;
             }
-            has_started[position] = true;
+            position.into_iter().for_each(|position| has_started[position] = true);
             while has_started.get(first_pending) == Some(&true) {
                 first_pending += 1;
             }
         }
-        if pass.explains {
-            let head = eligible.get(first_pending).filter(|_| chosen.is_none());
-            explain(pass, &queue, head.copied());
-        }
     }
+}
 
-    /// The positions in `eligible` of the jobs to start, or `None` if the scheduler has failed.
-    fn choose(&self, pass: &Pass<'_>, eligible: &[&Pending]) -> Option<Vec<usize>> {
-        if eligible.is_empty() {
-            return Some(Vec::new());
-        }
-        let mut cluster = ClusterView::new(pass, eligible);
-        self.runner.as_ref()?.schedule(&mut cluster)?;
-        let positions: BTreeMap<_, _> = eligible.iter().map(|job| job.spec.id).zip(0..).collect();
-        Some(cluster.started.iter().filter_map(|job| positions.get(job).copied()).collect())
+/// The pending jobs in queue order. As in textbooks, a job that arrives just as another is preempted goes first.
+fn queue_of<'a>(pass: &Pass<'a>) -> Vec<&'a Pending> {
+    let mut queue: Vec<_> =
+        pass.ranking.entries().filter_map(|entry| Some((entry.key, pass.job_of(entry)?))).collect();
+    for tied in queue.chunk_by_mut(|(key, _), (next, _)| key.ties_with(*next)).filter(|tied| tied.len() > 1) {
+        tied.sort_by_key(|(_, job)| job.attempt > 1 && job.submitted > job.spec.submit);
     }
+    queue.into_iter().map(|(_, job)| job).collect()
+}
+
+/// Without a working scheduler, jobs start in queue order until one doesn't fit. Returns that job.
+fn start_in_order<'a>(pass: &mut Pass<'a>, eligible: &[&'a Pending]) -> Option<&'a Pending> {
+    for &job in eligible {
+        match pass.attempt(job, None).ok().filter(|_| pass.out_of_the_plan(job).is_none()) {
+            Some(placement) => pass.start(job, placement, false),
+            None => return Some(job),
+        }
+    }
+    None
 }
 
 /// Gives each job that stays pending its reason. `head` is the job that blocks the queue after the scheduler has failed.

@@ -23,39 +23,42 @@ impl Runner {
         self.error.get()
     }
 
-    pub(crate) fn priority(&self, job: &JobView) -> Option<f64> {
-        self.score("priority", job, || self.scheduler.priority(job))
+    pub(crate) fn priority(&self, job: &JobView) -> Option<Vec<f64>> {
+        self.call(|| self.try_priority(job))
+    }
+
+    /// Like [`priority`](Self::priority), but returns the error instead of remembering it.
+    pub(super) fn try_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
+        let priority = self.scheduler.compound_priority(job);
+        let checked =
+            priority.and_then(|items| items.into_iter().map(|item| checked("priority", item)).collect());
+        checked.map_err(|error| CustomError { job: Some(job.id), ..error })
     }
 
     pub(crate) fn node_score(&self, job: &JobView, node: &NodeView) -> Option<f64> {
-        self.score("node_score", job, || self.scheduler.node_score(job, node))
+        let score = || checked("node_score", self.scheduler.node_score(job, node)?);
+        self.call(|| score().map_err(|error| CustomError { job: Some(job.id), ..error }))
+    }
+
+    pub(super) fn try_schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {
+        self.scheduler.schedule(cluster)
     }
 
     /// Returns `None` if the scheduler has failed, now or earlier.
-    pub(super) fn schedule(&self, cluster: &mut ClusterView) -> Option<()> {
-        self.call(|| self.scheduler.schedule(cluster))
-    }
-
-    fn score(
-        &self,
-        name: &str,
-        job: &JobView,
-        score: impl FnOnce() -> Result<f64, CustomError>,
-    ) -> Option<f64> {
-        let checked = || match score()? {
-            score if score.is_nan() => Err(CustomError::new(format!("{name} returned NaN"))),
-            // Adding zero turns -0.0 into 0.0, which would otherwise not be a tie.
-            score => Ok(score + 0.0),
-        };
-        self.call(|| checked().map_err(|error| CustomError { job: Some(job.id), ..error }))
-    }
-
-    fn call<T>(&self, call: impl FnOnce() -> Result<T, CustomError>) -> Option<T> {
+    pub(super) fn call<T>(&self, call: impl FnOnce() -> Result<T, CustomError>) -> Option<T> {
         if self.error().is_some() {
             return None;
         }
         call().map_err(|error| self.error.set(CustomError { printed: last_lines(), ..error })).ok()
     }
+}
+
+fn checked(name: &str, score: f64) -> Result<f64, CustomError> {
+    if score.is_nan() {
+        return Err(CustomError::new(format!("{name} returned NaN")));
+    }
+    // Adding zero turns -0.0 into 0.0, which would otherwise not be a tie.
+    Ok(score + 0.0)
 }
 
 impl fmt::Debug for Runner {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, Node, NodeId, Resources, SimDuration, SimTime};
 
+use crate::cluster::Rules;
 use crate::{Pending, Running};
 
 /// A pending or running job. Like a real scheduler, a custom one never sees how long the job will really run.
@@ -24,8 +25,22 @@ pub struct JobView {
     pub pending_minutes: f64,
     /// Its time limit.
     pub limit_minutes: f64,
-    /// How much of its time limit is left. For a pending job, that is all of it.
+    /// How much of its time limit is left. Work that was saved when the scheduler preempted the job counts as used.
     pub remaining_minutes: f64,
+    /// When it was submitted, on the clock of [`ClusterView::now_minutes`](super::ClusterView::now_minutes).
+    pub submit_minutes: f64,
+    /// Whether it is running.
+    pub is_running: bool,
+    /// How long it has been running since the scheduler last started it. This is 0 for a pending job.
+    pub running_minutes: f64,
+    /// How long it has run in all of its attempts, even if some of that work was lost.
+    pub attained_minutes: f64,
+    /// Its attained service: `attained_minutes` times its GPUs.
+    pub attained_gpu_minutes: f64,
+    /// The name of its QOS, or an empty string.
+    pub qos: Arc<str>,
+    /// The name of its partition, or an empty string.
+    pub partition: Arc<str>,
     /// The account that submitted it.
     pub team: Arc<str>,
     /// The user who submitted it.
@@ -36,31 +51,56 @@ pub struct JobView {
 
 impl JobView {
     pub(crate) fn pending(job: &Pending, now: SimTime) -> JobView {
-        let nodes = job.machines.least_nodes(&job.request);
-        JobView::new(&job.spec, job.request.total, nodes, now.since(job.submitted), job.attempt)
-    }
-
-    pub(super) fn running(job: &Running, now: SimTime) -> JobView {
-        let (nodes, waited) = (job.placement.0.len() as u32, job.start.since(job.submitted));
         JobView {
-            remaining_minutes: minutes(job.expected_end.since(now)),
-            ..JobView::new(&job.spec, job.held(), nodes, waited, job.attempt)
+            nodes: job.machines.least_nodes(&job.request),
+            pending_minutes: minutes(now.since(job.submitted)),
+            remaining_minutes: minutes(job.spec.limit - job.history.saved),
+            attempt: job.attempt,
+            ..JobView::new(&job.spec, job.rules.as_deref(), job.request.total, job.history.ran)
         }
     }
 
-    fn new(spec: &JobSpec, total: Resources, nodes: u32, waited: SimDuration, attempt: u32) -> JobView {
+    /// `since` is when the scheduler last started the job, which can be later than the start of its attempt.
+    pub(super) fn running(job: &Running, since: SimTime, now: SimTime) -> JobView {
+        JobView {
+            nodes: job.placement.0.len() as u32,
+            pending_minutes: minutes(job.start.since(job.submitted)),
+            remaining_minutes: minutes(job.expected_end.since(now)),
+            attempt: job.attempt,
+            is_running: true,
+            running_minutes: minutes(now.since(since)),
+            ..JobView::new(
+                &job.spec,
+                job.rules.as_deref(),
+                job.held(),
+                job.history.ran + now.since(job.start),
+            )
+        }
+    }
+
+    /// Fills in what doesn't depend on the job's state.
+    fn new(spec: &JobSpec, rules: Option<&Rules>, total: Resources, attained: SimDuration) -> JobView {
+        let partition =
+            rules.and_then(|rules| rules.partition_name.as_ref()).or(spec.terms.partition.as_ref());
         JobView {
             id: spec.id,
             gpus: total.gpus,
             cpus: total.cpus,
             memory_gib: gib(&total),
-            nodes,
-            pending_minutes: minutes(waited),
+            nodes: 0,
+            pending_minutes: 0.0,
             limit_minutes: minutes(spec.limit),
-            remaining_minutes: minutes(spec.limit),
+            remaining_minutes: 0.0,
+            submit_minutes: minutes(spec.submit.since(SimTime::ZERO)),
+            is_running: false,
+            running_minutes: 0.0,
+            attained_minutes: minutes(attained),
+            attained_gpu_minutes: minutes(attained.saturating_mul(total.gpus.into())),
+            qos: spec.terms.qos.clone().unwrap_or_default(),
+            partition: partition.cloned().unwrap_or_default(),
             team: Arc::clone(&spec.account),
             user: Arc::clone(&spec.user),
-            attempt,
+            attempt: 0,
         }
     }
 }
@@ -102,7 +142,7 @@ impl NodeView {
     }
 }
 
-fn minutes(duration: SimDuration) -> f64 {
+pub(super) fn minutes(duration: SimDuration) -> f64 {
     duration.as_micros() as f64 / 60e6
 }
 

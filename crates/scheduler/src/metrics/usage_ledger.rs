@@ -25,7 +25,7 @@ pub struct UsageLedger {
     pub failed: ResourceTime,
     /// Used by attempts that were preempted, lost a node, or were requeued by an operator.
     pub interrupted: ResourceTime,
-    /// The part of `interrupted` whose work checkpoints saved. It is only counted in runs that model checkpoints.
+    /// The part of `interrupted` whose work was saved. It is only counted in runs that model checkpoints, and under a custom `schedule`.
     pub saved: ResourceTime,
     /// Used by attempts that were canceled.
     pub canceled: ResourceTime,

@@ -2,6 +2,7 @@
 
 mod accounting;
 mod calendar;
+mod custom;
 mod factors;
 mod fairshare;
 mod multifactor;
@@ -16,6 +17,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::custom::CustomOrder;
+pub(crate) use score::score;
 
 pub use factors::PriorityBreakdown;
 pub use multifactor::{

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use switchyard_model::{JobId, JobSpec, SimDuration, SimTime};
 
 use super::accounting::Accounting;
+use super::custom::CustomRanks;
 use super::factors::{Scale, Whole};
 use super::score::{changes_with_time, score};
 use super::shares::Place;
 use super::{Multifactor, Order, PriorityBreakdown, ShareRow};
-use crate::custom::{CustomOrder, Runner};
+use crate::custom::CustomOrder;
 use crate::pass::ranking::Rank;
-use crate::{Cluster, CustomError, JobView, Pending, Running, Start, Usage};
+use crate::{Cluster, CustomError, Pending, Running, Start, Usage};
 
 /// What speaks for a job however long it waits.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,7 +35,7 @@ pub(crate) struct Ranker {
     /// There was a tick since the last pass.
     ticked: bool,
     /// The custom scheduler, if it has a `priority`.
-    custom: Option<Runner>,
+    custom: Option<CustomRanks>,
 }
 
 impl Ranker {
@@ -49,7 +50,11 @@ impl Ranker {
             newcomers: BTreeMap::new(),
             statics: Vec::new(),
             ticked: false,
-            custom: order.custom().map(CustomOrder::runner).filter(|runner| runner.hooks.priority),
+            custom: order
+                .custom()
+                .map(CustomOrder::runner)
+                .filter(|runner| runner.hooks.priority)
+                .map(CustomRanks::new),
         }
     }
 
@@ -57,9 +62,9 @@ impl Ranker {
         self.custom.as_ref()?.error()
     }
 
-    /// The priority that the custom scheduler gives a job. It runs on a copy, so that looking can't make the run fail.
+    /// The priority that the custom scheduler gives a job.
     pub(crate) fn custom_priority(&self, job: &Pending, now: SimTime) -> Option<f64> {
-        self.custom.clone()?.priority(&JobView::pending(job, now))
+        self.custom.as_ref()?.peek(job, now)
     }
 
     /// What everyone has used.
@@ -150,6 +155,9 @@ impl Ranker {
             }
         }
         self.note_static_factors(cluster, job);
+        if let Some(custom) = &mut self.custom {
+            return Rank::new(job.tier(), custom.arrived(job, now));
+        }
         self.rank(job.spec.id, job, now)
     }
 
@@ -164,8 +172,8 @@ impl Ranker {
     /// Gets ready for a pass. Whether all ranks have to be taken anew.
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
-        if let Some(custom) = &self.custom {
-            return !custom.hooks.priority_is_fixed || custom.error().is_some();
+        if let Some(custom) = &mut self.custom {
+            return custom.begin_pass(cluster, now);
         }
         let Some(rules) = self.order.multifactor() else { return changes_with_time(&self.order) };
         if rules.calc_period.is_zero() {
@@ -189,7 +197,7 @@ impl Ranker {
     /// longer than all the rest.
     pub(crate) fn rank(&self, id: JobId, job: &Pending, now: SimTime) -> Rank {
         if let Some(custom) = &self.custom {
-            return Rank::new(job.tier(), -custom.priority(&JobView::pending(job, now)).unwrap_or(0.0));
+            return Rank::new(job.tier(), custom.value(job, now));
         }
         match self.order.multifactor() {
             Some(rules) => {

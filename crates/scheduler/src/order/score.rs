@@ -10,7 +10,7 @@ use crate::Pending;
 /// r is the time limit in seconds, n the processors (GPUs, if the job wants some), s the submission in seconds since the start
 /// of the trace, w the time waited. Where a formula takes the logarithm of 0, the score is minus infinity; only F1 takes
 /// 0.1 instead of 0, as the authors' code does.
-pub(super) fn score(order: &Order, job: &Pending, now: SimTime) -> Option<f64> {
+pub(crate) fn score(order: &Order, job: &Pending, now: SimTime) -> Option<f64> {
     let Resources { cpus, gpus, .. } = job.request.total;
     let n = f64::from(if gpus > 0 { gpus } else { cpus });
     let r = job.spec.limit.as_secs_f64();

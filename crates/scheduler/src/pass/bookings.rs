@@ -92,6 +92,15 @@ impl Bookings {
         }
     }
 
+    pub(super) fn remove(&mut self, job: JobId, placement: &Placement) {
+        self.licensed.retain(|booking| booking.job != job);
+        for node in placement.nodes() {
+            if let Some(bookings) = self.by_node.get_mut(node.index()) {
+                bookings.retain(|booking| booking.job != job);
+            }
+        }
+    }
+
     /// Whether a job that starts `at` has its licenses until it ends.
     pub(super) fn has_licenses(&self, job: &Pending, at: SimTime) -> bool {
         let has_enough = |moment| {

@@ -329,16 +329,47 @@ impl FreeCapacity {
         }
     }
 
-    /// Gives `placement` away. It was chosen from this room, so that its nodes exist and are in service.
+    /// Gives `placement` away. It was chosen from this room, so its nodes exist.
     pub(crate) fn take(&mut self, placement: &Placement) {
         for share in &placement.0 {
             let Some(state) = self.nodes.get_mut(share.node.index()) else { continue };
             self.taken.push(share.node);
             state.free = state.free.minus(&share.resources());
             state.free_gpus = state.free_gpus.minus(share.gpus);
-            self.free = self.free.minus(&share.resources());
+            if state.available {
+                self.free = self.free.minus(&share.resources());
+            }
             self.tree.set(share.node.index(), usable(state));
         }
+    }
+
+    /// Frees what a job holds. Only a copy may do this, because a pass relies on its own room never growing.
+    pub(crate) fn give_back(&mut self, job: JobId, placement: &Placement) {
+        for share in &placement.0 {
+            let Some(state) = self.nodes.get_mut(share.node.index()) else { continue };
+            state.free = state.free.plus(&share.resources());
+            state.free_gpus = state.free_gpus.union(share.gpus);
+            if state.available {
+                self.free = self.free.plus(&share.resources());
+            }
+            self.tree.set(share.node.index(), usable(state));
+        }
+        if let Some(bookings) = &mut self.bookings {
+            bookings.remove(job, placement);
+        }
+    }
+
+    /// Whether a job could start on exactly these nodes and GPUs.
+    pub(crate) fn has_room<'a>(
+        &self,
+        job: &Pending,
+        shares: impl IntoIterator<Item = &'a NodeShare>,
+    ) -> bool {
+        shares.into_iter().all(|share| {
+            self.usable_by(job, share.node).is_some_and(|(free, gpus)| {
+                free.covers(&share.resources()) && share.gpus.minus(gpus).is_empty()
+            })
+        })
     }
 }
 

@@ -83,6 +83,11 @@ impl Key {
         Key { rank, submitted: job.submitted, job: job.spec.id }
     }
 
+    /// Whether only their numbers tell the two jobs apart.
+    pub(crate) fn ties_with(self, other: Key) -> bool {
+        (self.rank, self.submitted) == (other.rank, other.submitted)
+    }
+
     /// The place of the same job with another rank.
     pub(crate) const fn with(self, rank: Rank) -> Key {
         Key { rank, ..self }

@@ -117,6 +117,11 @@ impl Discipline {
         matches!(self, Discipline::Kubernetes(_))
     }
 
+    /// Whether its victims use their [grace period](switchyard_queues::Queues::saves_on_eviction) to write a checkpoint.
+    pub const fn saves_in_grace_period(&self) -> bool {
+        matches!(self, Discipline::Queues(_) | Discipline::Custom)
+    }
+
     /// Which scheduler it is, if it is [`Discipline::Queues`].
     pub const fn queue_kind(&self) -> Option<Kind> {
         match self {
@@ -150,7 +155,7 @@ pub(crate) enum DisciplineState {
     Slurm(Box<Slurm>),
     Kubernetes(Box<Kubernetes>),
     Quotas(Box<Quotas>),
-    Custom(CustomPass),
+    Custom(Box<CustomPass>),
 }
 
 impl DisciplineState {
@@ -172,7 +177,7 @@ impl DisciplineState {
                 DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
             Discipline::Queues(kind) => DisciplineState::Quotas(Box::new(Quotas::new(*kind))),
-            Discipline::Custom => DisciplineState::Custom(CustomPass::default()),
+            Discipline::Custom => DisciplineState::Custom(Box::default()),
         }
     }
 
@@ -206,7 +211,8 @@ impl DisciplineState {
     /// When the next pass is due even if nothing else happens.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         match self {
-            DisciplineState::Easy(_) | DisciplineState::Custom(_) => None,
+            DisciplineState::Easy(_) => None,
+            DisciplineState::Custom(custom) => custom.wake_at(),
             DisciplineState::Conservative(conservative) => conservative.wake_at(cluster, now),
             DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.wake_at(),

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use switchyard_model::{
-    CompactPlacement, Dependency, DependencyKind, FailureCause, Fleet, Job, JobConstraints, JobId, Outcome,
-    PreemptMode, Progress, Rate, SimDuration, SimTime,
+    CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, PreemptMode, Progress,
+    Rate, SimDuration, SimTime,
 };
 
 use super::environment::Environment;
@@ -15,10 +15,8 @@ use super::overrun::Planned;
 use super::services::Services;
 use super::{EvictionLoop, ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
-use crate::{Charge, Cluster, ClusterError, Plan, Policy, Preemption, Scheduler, Start};
-
-/// A requeued job is eligible this long after its requeue delay: the controller looks at whole seconds.
-const SECOND: SimDuration = SimDuration::from_secs(1);
+use crate::custom::CustomPass;
+use crate::{Charge, Cluster, ClusterError, Plan, Policy, Scheduler, Start};
 
 /// A running job, as only the driver knows it.
 #[derive(Clone, Copy, Debug)]
@@ -33,6 +31,8 @@ pub(super) struct Live {
     pub(super) evicted_for: Option<JobId>,
     /// The work that it has saved by then.
     pub(super) checkpoint: SimDuration,
+    /// A custom scheduler has preempted it free of cost.
+    pub(super) is_suspended: bool,
 }
 
 #[derive(Debug)]
@@ -125,7 +125,7 @@ impl Driver {
         }
     }
 
-    const fn policy(&self) -> &Policy {
+    pub(super) const fn policy(&self) -> &Policy {
         self.scheduler.policy()
     }
 
@@ -193,7 +193,8 @@ impl Driver {
         let reserved = self.cluster.site_with_outages().reservations.iter().map(|one| one.end).max();
         let opening = not_before.max(reserved.unwrap_or_default());
         let changed = self.environment.as_ref().map(|environment| environment.changed_at).unwrap_or_default();
-        self.stirred.max(opening).max(changed) + self.policy().longest_timer().saturating_mul(2)
+        let asked = self.scheduler.custom_pass().and_then(CustomPass::wake_at).unwrap_or_default();
+        asked.max(self.stirred.max(opening).max(changed) + self.policy().longest_timer().saturating_mul(2))
     }
 
     fn end_jobs(&mut self) -> Result<(), ReplayError> {
@@ -309,14 +310,22 @@ impl Driver {
         }
         self.live.insert(
             job,
-            Live { end, deadline, span: self.spans.len(), preempted: None, evicted_for: None, checkpoint },
+            Live {
+                end,
+                deadline,
+                span: self.spans.len(),
+                preempted: None,
+                evicted_for: None,
+                checkpoint,
+                is_suspended: false,
+            },
         );
         self.ends.push(Reverse((end, job)));
         self.spans.push(span);
     }
 
     /// The progress of a running job.
-    fn progress_of(&self, job: JobId) -> Option<Progress> {
+    pub(super) fn progress_of(&self, job: JobId) -> Option<Progress> {
         let start = self.spans.get(self.live.get(&job)?.span)?.start;
         Some(self.progress.get(&job).copied().unwrap_or(self.planned(job)?.progress(start)))
     }
@@ -347,75 +356,6 @@ impl Driver {
             (_, (_, ended)) => *ended,
         };
         terms.after.iter().filter_map(turn).max().unwrap_or_default()
-    }
-
-    /// Notes that a job was preempted at `at`, which is when it writes its checkpoint. `None` if it is not running.
-    pub(super) fn mark_preempted(&mut self, job: JobId, mode: PreemptMode, at: SimTime) -> Option<&mut Live> {
-        let fraction = self.saved_on_eviction();
-        let checkpoint = self.progress_of(job)?.checkpoint_at(at, fraction);
-        let live = self.live.get_mut(&job)?;
-        (live.preempted, live.checkpoint) = (Some(mode), checkpoint);
-        self.spans.get_mut(live.span)?.preempted_at = Some(at);
-        Some(live)
-    }
-
-    /// A job has to make room. Whether it does so at once.
-    fn preempt(&mut self, preemption: Preemption) -> Result<bool, ReplayError> {
-        let Preemption { victim, by, mode, grace } = preemption;
-        let now = self.now;
-        let Some(live) = self.mark_preempted(victim, mode, now) else {
-            return Err(self.impossible(ClusterError::NotRunning { job: victim }));
-        };
-        (live.end, live.deadline) = (live.end.min(now + grace), live.deadline.min(now + grace));
-        live.evicted_for = Some(by);
-        let live = *live;
-        if let Some(span) = self.spans.get_mut(live.span) {
-            (span.end, span.outcome) = (live.end, Outcome::Preempted);
-        }
-        if live.end <= now {
-            self.release(victim, live)?;
-            return Ok(true);
-        }
-        // What the scheduler hears is the end of the grace time, not when the job would end by itself.
-        self.cluster.shorten(victim, now + grace).map_err(|source| self.impossible(source))?;
-        self.ends.push(Reverse((live.end, victim)));
-        Ok(false)
-    }
-
-    /// A job leaves its nodes now: for good, or to go back to the queue.
-    pub(super) fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
-        let now = self.now;
-        self.note_service_eviction(job, live);
-        let saved = self.close_attempt(job, live, FailureCause::Other, false);
-        self.live.remove(&job);
-        self.progress.remove(&job);
-        let Some(&Span { start, outcome, preempted_at, .. }) = self.spans.get(live.span) else {
-            return Err(self.impossible(ClusterError::NotRunning { job }));
-        };
-        let requeues = live.preempted == Some(PreemptMode::Requeue)
-            && self.cluster.running_job(job).is_some_and(|running| !running.spec.terms.no_requeue);
-        if !requeues {
-            let outcome = if live.preempted.is_some() { Outcome::Preempted } else { outcome };
-            return self.cluster.finish(job, outcome).map(drop).map_err(|source| self.impossible(source));
-        }
-        let rules = self.policy().preempt.clone().unwrap_or_default();
-        if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
-            if saved > planned.checkpoint {
-                self.saved_by_victims.push((live.span, saved - planned.checkpoint));
-            }
-            planned.checkpoint = saved;
-            planned.time_used += rules.checkpoint.of(preempted_at.unwrap_or(now).since(start));
-        }
-        if self.policy().discipline.queue_kind().is_some() {
-            return self.requeue_evicted(job);
-        }
-        // A requeued job counts as submitted now; in the second in which it came, a second later.
-        let submitted = match self.cluster.running_job(job) {
-            Some(running) if running.submitted == now => now + SECOND,
-            _ => now,
-        };
-        let not_before = now + rules.requeue_delay + SECOND;
-        self.cluster.requeue_anew(job, submitted, not_before).map_err(|source| self.impossible(source))
     }
 
     pub(super) fn impossible(&self, source: ClusterError) -> ReplayError {

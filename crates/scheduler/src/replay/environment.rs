@@ -59,7 +59,12 @@ impl Environment {
                 self.tiers.insert(planned.spec.id, tier());
             }
         }
-        self.reliability.progress(now, planned.work(), planned.checkpoint, attempt > 1)
+        self.reliability.progress(
+            now,
+            planned.work(),
+            planned.checkpoint,
+            attempt > 1 && !planned.is_suspended,
+        )
     }
 
     /// When a node or a part next changes.
@@ -213,7 +218,7 @@ impl Driver {
         let (Some(&live), Some(running)) = (self.live.get(&job), self.cluster.running_job(job)) else {
             return Err(self.impossible(ClusterError::NotRunning { job }));
         };
-        let (attempt, is_requeued) = (running.attempt, !running.spec.terms.no_requeue);
+        let (attempt, start, is_requeued) = (running.attempt, running.start, !running.spec.terms.no_requeue);
         self.stirred = now;
         if let Some(span) = self.spans.get_mut(live.span) {
             span.end = now;
@@ -237,12 +242,14 @@ impl Driver {
                 .map_err(|source| self.impossible(source));
         }
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
-            (planned.checkpoint, planned.interrupted_at) = (saved, now);
+            (planned.checkpoint, planned.interrupted_at, planned.is_suspended) = (saved, now, false);
         }
         if !self.is_model_replica(job) {
             self.check_pace(job, attempt);
         }
-        self.cluster.requeue(job).map_err(|source| self.impossible(source))
+        self.cluster.requeue(job).map_err(|source| self.impossible(source))?;
+        self.cluster.add_attained(job, now.since(start));
+        Ok(())
     }
 
     /// Takes an attempt that ends now off the fabric and counts it. Returns the work that the job has saved.

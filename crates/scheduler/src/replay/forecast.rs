@@ -8,6 +8,7 @@ use switchyard_model::{JobId, JobSpec, Outcome, PreemptMode, SimDuration, SimTim
 use super::ReplayError;
 use super::driver::Driver;
 use super::overrun::Planned;
+use crate::cluster::History;
 use crate::{Cluster, Scheduler};
 
 /// The start time of each pending job if all jobs run to their time limits and no new ones arrive. It is exact for
@@ -28,9 +29,14 @@ impl Forecast {
     ///
     /// `lag` is how long a job holds its nodes beyond its runtime, to cover its launch and the report of its end.
     pub fn new(scheduler: &Scheduler, cluster: &Cluster, now: SimTime, lag: SimDuration) -> Self {
-        let by_limit = |spec: &Arc<JobSpec>| Planned::unlimited(Arc::clone(spec), spec.limit + lag);
-        let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
-        let jobs: Vec<Planned> = specs.map(by_limit).collect();
+        let by_limit = |(spec, history): (&Arc<JobSpec>, History)| {
+            let mut planned = Planned::unlimited(Arc::clone(spec), spec.limit + lag);
+            planned.checkpoint = history.saved;
+            planned
+        };
+        let pending = cluster.pending().map(|job| (&job.spec, job.history));
+        let jobs: Vec<Planned> =
+            pending.chain(cluster.running().map(|job| (&job.spec, job.history))).map(by_limit).collect();
         let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
         let (mut scheduler, copy) = scheduler.copy_with(cluster);
         scheduler.explain_no_more();

@@ -125,8 +125,19 @@ impl StepwiseReplay<'_> {
                 ledger.cut_off.add_timeout(&job.spec, job.runtime - job.limit, resource);
             }
         }
-        ledger.saved =
-            driver.environment.as_ref().map(|environment| environment.tally.saved).unwrap_or_default();
+        ledger.saved = match &driver.environment {
+            Some(environment) => environment.tally.saved,
+            None if driver.policy().hooks().schedule => {
+                let victims = driver
+                    .saved_by_victims
+                    .iter()
+                    .filter_map(|&(index, saved)| Some((spans.get(index)?, saved)));
+                victims
+                    .map(|(span, saved)| ResourceTime::of(resource.amount(&span.placement.total()), saved))
+                    .sum()
+            }
+            None => ResourceTime::default(),
+        };
         let down = driver.down_time(resource, window);
         ledger.balanced(resource.amount(&capacity), window.length(), driver.unused.stranded, down)
     }

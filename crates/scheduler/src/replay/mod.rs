@@ -11,6 +11,7 @@ mod forecast;
 mod hand_over;
 mod ledger;
 mod overrun;
+mod preemption;
 mod queues;
 mod resume;
 mod run;

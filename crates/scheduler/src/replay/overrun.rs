@@ -37,6 +37,8 @@ pub(super) struct Planned {
     pub(super) limits_work: bool,
     /// When a failure last interrupted it.
     pub(super) interrupted_at: SimTime,
+    /// Its last attempt was suspended, so the next one needs no restart.
+    pub(super) is_suspended: bool,
 }
 
 impl Planned {
@@ -52,6 +54,7 @@ impl Planned {
             time_used,
             limits_work: false,
             interrupted_at: SimTime::ZERO,
+            is_suspended: false,
         }
     }
 

@@ -85,7 +85,7 @@ impl Driver {
     /// The share of its unsaved work that a preempted job keeps.
     pub(super) fn saved_on_eviction(&self) -> PerMille {
         let policy = self.scheduler.policy();
-        let environment = policy.discipline.queue_kind().and(self.environment.as_ref());
+        let environment = self.environment.as_ref().filter(|_| policy.discipline.saves_in_grace_period());
         if environment
             .is_some_and(|environment| self.cluster.queues().saves_on_eviction(&environment.reliability))
         {

@@ -14,6 +14,7 @@ mod parity;
 mod placement;
 mod pods;
 mod predictions;
+mod preemptive_scripts;
 mod priorities;
 mod properties;
 mod properties_of_terms;

@@ -65,7 +65,8 @@ pub static RESTART: Setting = Setting {
     defaults: &[(Command, "0s"), (LinkV1, "10min")],
     effect: effect!(Conditions, |restart, run| run.reliability.restart = *restart),
     ignored: |run| {
-        let can_preempt = run.policy.preempt.is_some() || run.policy.discipline.binds_pods();
+        let can_preempt =
+            run.policy.preempt.is_some() || run.policy.discipline.binds_pods() || run.policy.hooks().schedule;
         (!run.has_failures() && !can_preempt).then_some("no node fails and the policy doesn't preempt")
     },
     ..setting(

@@ -94,14 +94,14 @@ pub static RECLAIM: Setting = Setting {
 };
 
 pub static GRACE: Setting = Setting {
-    help: "How long an evicted job keeps its GPUs [default: 0]\n\n\
+    help: "How long a job keeps its GPUs after it is evicted, or preempted by a script [default: 0]\n\n\
            With --checkpoint, the job saves its work in that time if the write fits. For Slurm, use --param GraceTime=SECONDS.",
     example: "20min",
     effect: effect!(Queues, |grace, queues| {
         queues.grace_secs = Some(grace.as_secs_f64() as u32);
         Ok(())
     }),
-    ignored: without_queues,
+    ignored: |run| without_queues(run).filter(|_| !run.policy.hooks().schedule),
     ..setting(Queues, "grace", "DURATION", field!(grace, grace_period, |grace| duration::print(*grace)))
 };
 

@@ -206,7 +206,12 @@ impl AttemptProgress {
                 let next = match (self.settings(job), saved) {
                     (Some(settings), saved) => {
                         let runtime = Oracle::new().runtime(truth);
-                        let progress = settings.progress(at, runtime, saved.unwrap_or_default(), attempt > 1);
+                        let progress = settings.progress(
+                            at,
+                            runtime,
+                            saved.unwrap_or_default(),
+                            state.needs_restart(job, attempt),
+                        );
                         self.attempts.remove(&previous);
                         Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
                     }

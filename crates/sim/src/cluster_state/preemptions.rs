@@ -10,11 +10,15 @@ use crate::wire::Allowance;
 /// Slurm's controller looks at whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
 
+/// Marks the terms of a suspension, because a new field would change the digests of stored runs. It counts as all of the work.
+const SUSPENSION: PerMille = PerMille(u16::MAX);
+
 /// The terms on which an attempt is preempted. They still apply if the policy changes in the meantime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Preempted {
-    /// The preempting job. `None` if the preemption happened before the run began.
+    /// The preempting job. `None` if the preemption happened before the run began. It is the victim itself if a
+    /// custom scheduler has preempted it.
     pub by: Option<JobId>,
     /// When it was decided.
     pub at: SimTime,
@@ -44,6 +48,22 @@ impl Preempted {
         }
     }
 
+    /// The terms of a custom scheduler's preemption, after which the job can start again at once.
+    pub(crate) const fn by_custom_scheduler(self, victim: JobId, is_suspension: bool) -> Self {
+        let returns = is_suspension || self.requeue_delay.is_some();
+        Preempted {
+            by: Some(victim),
+            requeue_delay: if returns { Some(SimDuration::ZERO) } else { None },
+            checkpoint: if is_suspension { SUSPENSION } else { self.checkpoint },
+            ..self
+        }
+    }
+
+    /// Whether a custom scheduler has suspended the job, so that it keeps all of its work and needs no restart.
+    pub fn is_suspension(&self) -> bool {
+        self.checkpoint == SUSPENSION
+    }
+
     /// What becomes of the job.
     pub const fn mode(&self) -> PreemptMode {
         if self.requeue_delay.is_some() { PreemptMode::Requeue } else { PreemptMode::Cancel }
@@ -67,6 +87,22 @@ impl ClusterState {
     /// The terms of this attempt's preemption, if it was preempted.
     pub fn preemption(&self, job: JobId, attempt: u32) -> Option<&Preempted> {
         self.extras.preemptions.get(&(job, attempt)).map(|(terms, _)| terms)
+    }
+
+    /// Whether a custom scheduler has preempted this attempt.
+    pub(crate) fn is_custom_preemption(&self, job: JobId, attempt: u32) -> bool {
+        self.preemption(job, attempt).is_some_and(|terms| terms.by == Some(job))
+    }
+
+    /// Whether this attempt was requeued after a suspension.
+    pub(crate) fn was_suspended(&self, job: JobId, attempt: u32) -> bool {
+        let preemption = self.extras.preemptions.get(&(job, attempt));
+        preemption.is_some_and(|(terms, requeued)| terms.is_suspension() && requeued.is_some())
+    }
+
+    /// Whether an attempt begins with a restart.
+    pub(crate) fn needs_restart(&self, job: JobId, attempt: u32) -> bool {
+        attempt > 1 && !self.was_suspended(job, attempt - 1)
     }
 
     /// The job's last return to the queue after a preemption.
@@ -105,21 +141,20 @@ impl ClusterState {
         Applied::Done
     }
 
-    /// Under Kueue, Volcano and KAI, the job `keeps_place` in the queue. Under Slurm, it counts as submitted again.
+    /// Under Kueue, Volcano and KAI, the job `keeps_place` in the queue. Otherwise, it counts as submitted again.
     pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime, keeps_place: bool) {
         let (Some(record), Some(&terms)) = (self.job(job), self.preemption(job, attempt)) else { return };
         let submitted = self.requeued(job).map_or(record.spec.submit, |before| before.submitted);
         let delay = terms.requeue_delay.unwrap_or_default();
-        let requeued = Requeued {
-            attempt,
-            submitted: match keeps_place {
-                true => submitted,
-                false if submitted == at => at + SECOND,
-                false => at,
-            },
-            not_before: if keeps_place && delay.is_zero() { SimTime::ZERO } else { at + delay + SECOND },
-            kept: self.checkpointed(job) + terms.checkpoint.of(terms.at.since(record.started_at)),
+        let after_delay = at + delay + SECOND;
+        let (submitted, not_before) = match keeps_place {
+            _ if terms.by == Some(job) => (at, SimTime::ZERO),
+            true => (submitted, if delay.is_zero() { SimTime::ZERO } else { after_delay }),
+            false => (if submitted == at { at + SECOND } else { at }, after_delay),
         };
-        self.extras.preemptions.insert((job, attempt), (terms, Some(requeued)));
+        let kept = self.checkpointed(job) + terms.checkpoint.of(terms.at.since(record.started_at));
+        self.extras
+            .preemptions
+            .insert((job, attempt), (terms, Some(Requeued { attempt, submitted, not_before, kept })));
     }
 }

@@ -264,8 +264,9 @@ impl Scenario {
         check_site(&site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
         let qos_table = site.qos_table();
         Preempt::check(&qos_table.levels).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
-        let never_preempts =
-            |policy: &Policy| policy.preempt.is_some() && policy.discipline.slurm_params().is_none();
+        let never_preempts = |policy: &Policy| {
+            policy.preempt.is_some() && policy.discipline.slurm_params().is_none() && !policy.hooks().schedule
+        };
         if let Some(index) = self.policies.iter().position(never_preempts).filter(|_| self.has_environment())
         {
             let problem = "only the slurm discipline preempts; use \"discipline\": {\"slurm\": {}}";

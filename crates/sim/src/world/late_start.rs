@@ -11,7 +11,6 @@ use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
 use crate::command::{Command, Intervention};
 use crate::control::launch_order;
 use crate::event_queue::EventQueue;
-use crate::policies::preemption_rules;
 use crate::record::Usage;
 use crate::sabotage::Broken;
 use crate::scenario::{Scenario, ScenarioError};
@@ -93,8 +92,8 @@ impl LateStart {
                         if world.environment().is_past(replay.now()) { replay.now() } else { handover };
                     let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];
                     world.submitted = jobs.len() as u32;
-                    let rules = preemption_rules(&world.policy());
-                    let entries = entries_of(replay, jobs, &rules, world.environment().initial.as_deref());
+                    let entries =
+                        entries_of(replay, jobs, &world.policy(), world.environment().initial.as_deref());
                     // The past has no admissions, so the limits are checked from its end.
                     world.context.tell_checker_limits(Some(handover));
                     self.phase = Phase::Commit { entries, requests: 0 };

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{InitialState, Job, JobId, NodeId, PreemptMode, SimTime};
-use switchyard_scheduler::{Preempt, Span, StepwiseReplay};
+use switchyard_model::{InitialState, Job, JobId, NodeId, PreemptMode, SimDuration, SimTime};
+use switchyard_scheduler::{Policy, Span, StepwiseReplay};
 
 use crate::cluster_state::{Cause, Entry, Evidence, NodeState, Op, Order, Preempted, Request};
 use crate::event_queue::EventQueue;
+use crate::policies::preemption_rules;
 
 /// The session of the requests of the past; the login host has another.
 const PAST_SESSION: u64 = 0;
@@ -16,7 +17,7 @@ const PAST_SESSION: u64 = 0;
 pub(super) fn entries_of(
     replay: &StepwiseReplay<'_>,
     jobs: &[Job],
-    rules: &Preempt,
+    policy: &Policy,
     initial: Option<&InitialState>,
 ) -> EventQueue<Entry> {
     let mut entries = EventQueue::new();
@@ -30,7 +31,7 @@ pub(super) fn entries_of(
         let at = starts.get(&spec.id).map_or(spec.submit, |start| spec.submit.min(*start));
         entries.push(at, request(Op::Submit(Arc::clone(spec))));
     }
-    add_spans(&mut entries, replay, rules);
+    add_spans(&mut entries, replay, policy);
     if let Some(initial) = initial {
         add_orders(&mut entries, initial);
     }
@@ -38,12 +39,19 @@ pub(super) fn entries_of(
 }
 
 /// Spans are in the order of their starts, so an end comes before the start that needs its nodes.
-fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, rules: &Preempt) {
+fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, policy: &Policy) {
+    let rules = &preemption_rules(policy);
+    let saved: BTreeMap<usize, SimDuration> = replay.saved_by_victims().iter().copied().collect();
     let repeated = replay.spans().iter().filter(|span| span.attempt > 1);
     let requeued: BTreeSet<(JobId, u32)> = repeated.map(|span| (span.job, span.attempt - 1)).collect();
-    for &Span { job, attempt, start, end, ref placement, backfilled, outcome, preempted_at, .. } in
-        replay.spans()
-    {
+    for (index, span) in replay.spans().iter().enumerate() {
+        let &Span { job, attempt, start, end, ref placement, backfilled, outcome, preempted_at, .. } = span;
+        let preempt = |terms: Preempted| {
+            let is_suspension = saved.get(&index) == Some(&end.since(start));
+            let terms =
+                if policy.hooks().schedule { terms.by_custom_scheduler(job, is_suspension) } else { terms };
+            Entry::Preempt { job, attempt, terms }
+        };
         entries
             .push(start, Entry::Start { job, attempt, placement: placement.unpack(), at: start, backfilled });
         if let Some(running) = replay.cluster().running_job(job).filter(|running| running.attempt == attempt)
@@ -51,7 +59,7 @@ fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, rules
             if let Some(at) = preempted_at {
                 let mode = replay.preempt_mode(job).unwrap_or(PreemptMode::Cancel);
                 let terms = Preempted::new(&running.spec, mode, rules, at, running.expected_end);
-                entries.push(at, Entry::Preempt { job, attempt, terms });
+                entries.push(at, preempt(terms));
             }
             continue;
         }
@@ -59,7 +67,7 @@ fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, rules
         if let Some(at) = preempted_at {
             let requeue_delay = returns.then_some(rules.requeue_delay);
             let terms = Preempted { by: None, at, until: end, requeue_delay, checkpoint: rules.checkpoint };
-            entries.push(at, Entry::Preempt { job, attempt, terms });
+            entries.push(at, preempt(terms));
         }
         let left = match returns {
             true => Entry::Requeue { job, attempt, cause: Cause::Preempted, at: end },

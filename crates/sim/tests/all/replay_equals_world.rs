@@ -19,8 +19,8 @@ use switchyard_model::{
     Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Placement, Resources, Shape,
     SimDuration, SimTime, Stream, Truth, stream,
 };
-use switchyard_scheduler::{Policy, ReplayOptions, replay};
-use switchyard_sim::{Command, Event, Intervention, Scenario, Timing, World};
+use switchyard_scheduler::{Policy, ReplayOptions, Script, replay};
+use switchyard_sim::{Change, Command, Event, Intervention, Scenario, Timing, World};
 use switchyard_workload::{LimitModel, Workload};
 
 /// The leader is elected and every node has reported by then.
@@ -166,6 +166,32 @@ fn every_named_policy_gives_one_schedule_when_nothing_falls_together() {
         for seed in 4..7 {
             assert_equal(&policy, seed, &jobs(seed, 150, false));
         }
+    }
+}
+
+#[test]
+fn preemptive_scripts_give_one_schedule() {
+    for (seed, example) in (0..).zip(Script::PREEMPTIVE_EXAMPLES) {
+        let script = Script::compile(&example.text.replace("30.0", "5.0").replace("240.0", "40.0")).unwrap();
+        let (policy, jobs) = (Policy::named("fcfs").unwrap().with_script(script), jobs(seed, 60, false));
+        let mut scenario =
+            Scenario { policy: Arc::clone(&policy.name), timing: instant(), ..Scenario::yard(seed) };
+        scenario.policies = vec![policy.clone()];
+        let mut world = World::new(&scenario, fleet(), jobs.clone()).unwrap();
+        crate::harness::pass(&mut world, 86_400);
+        assert_sound(&world);
+        assert!(world.is_done() && world.counts().requeued > 10, "{}", example.name);
+        let started =
+            world.cluster_state().accounting().iter().filter(|record| record.change == Change::Started);
+        let lived: Vec<_> = started.map(|record| (record.job, record.at)).collect();
+        let replayed: Vec<_> = replayed(&policy, &jobs).into_iter().map(|(job, at, ..)| (job, at)).collect();
+        assert_eq!(
+            replayed.iter().zip(&lived).find(|(replayed, lived)| replayed != lived),
+            None,
+            "{}",
+            example.name
+        );
+        assert_eq!(replayed.len(), lived.len());
     }
 }
 

@@ -31,7 +31,8 @@ pub(super) fn open_challenge() -> Challenge {
 impl ScriptState {
     pub fn view(&self) -> Value {
         // One of the examples would give a lab's answer away.
-        let examples = Script::EXAMPLES.iter().filter(|_| self.challenge.is_none());
+        let examples =
+            Script::EXAMPLES.iter().chain(&Script::PREEMPTIVE_EXAMPLES).filter(|_| self.challenge.is_none());
         let examples: Vec<_> = examples.map(|example| [example.name, example.text]).collect();
         let error = self.failure.as_ref().map(|failure| {
             let (error, script) = (&failure.error, &*failure.script);

@@ -18,6 +18,13 @@ const JOB: Names = &[
     ("remaining_minutes", "How much of the job's time limit is left"),
     ("attempt", "The attempt number, starting at 1"),
     ("id", "The job's ID"),
+    ("attained_minutes", "How long the job has run, in all of its attempts"),
+    ("attained_gpu_minutes", "The job's attained service: its GPUs times how long it has run"),
+    ("running_minutes", "How long the job has been running since it was last started"),
+    ("submit_minutes", "When the job was submitted"),
+    ("is_running", "Whether the job is running"),
+    ("qos", "The name of the job's QOS"),
+    ("partition", "The name of the job's Slurm partition"),
 ];
 const NODE: Names = &[
     ("idle_gpus", "The node's GPUs that no job uses"),
@@ -34,10 +41,16 @@ const CLUSTER: Names = &[
     ("running", "The running jobs, in the order in which their time limits end"),
     ("fits(job)", "Whether a pending job can start now"),
     ("start(job)", "Starts a pending job that fits"),
+    ("start(job, nodes)", "Starts a pending job on the nodes that you choose"),
+    ("preempt(job)", "Stops a running job, which loses the work since its last checkpoint"),
+    ("suspend(job)", "Stops a running job, which keeps all of its work"),
+    ("wake_in(minutes)", "Asks for another call after that time, even if nothing happens"),
     ("idle_gpus", "The GPUs that no job uses"),
     ("idle_cpus", "The CPUs that no job uses"),
     ("idle_memory_gib", "The memory that no job uses"),
     ("nodes", "The nodes that are in service"),
+    ("nodes_of(job)", "The nodes that a job runs on"),
+    ("now_minutes", "The simulated time"),
 ];
 
 /// For each function of a script, what the editor lists while the caret is in it.

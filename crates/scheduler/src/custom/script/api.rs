@@ -3,13 +3,16 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rhai::{Array, Dynamic, Module};
+use switchyard_model::{JobId, NodeId};
 
+use super::Fallible;
 use super::limits::{BOXED_ITEM, spend};
-use crate::custom::{ClusterView, JobView, NodeView};
+use super::math::number;
+use crate::custom::{ClusterView, CustomError, JobView, NodeView};
 
 type Field<T> = (&'static str, fn(&T) -> Dynamic);
 
-const JOB_FIELDS: [Field<JobView>; 11] = [
+const JOB_FIELDS: [Field<JobView>; 18] = [
     ("gpus", |job| int(job.gpus)),
     ("nodes", |job| int(job.nodes)),
     ("pending_minutes", |job| job.pending_minutes.into()),
@@ -21,6 +24,13 @@ const JOB_FIELDS: [Field<JobView>; 11] = [
     ("remaining_minutes", |job| job.remaining_minutes.into()),
     ("attempt", |job| int(job.attempt)),
     ("id", |job| job.id.0.cast_signed().into()),
+    ("attained_minutes", |job| job.attained_minutes.into()),
+    ("attained_gpu_minutes", |job| job.attained_gpu_minutes.into()),
+    ("running_minutes", |job| job.running_minutes.into()),
+    ("submit_minutes", |job| job.submit_minutes.into()),
+    ("is_running", |job| job.is_running.into()),
+    ("qos", |job| (*job.qos).into()),
+    ("partition", |job| (*job.partition).into()),
 ];
 
 const NODE_FIELDS: [Field<NodeView>; 8] = [
@@ -34,14 +44,47 @@ const NODE_FIELDS: [Field<NodeView>; 8] = [
     ("id", |node| int(node.id.0)),
 ];
 
-const CLUSTER_FIELDS: [Field<ClusterView>; 6] = [
+const CLUSTER_FIELDS: [Field<ClusterView>; 7] = [
     ("pending", |cluster| cluster.pending().into_iter().map(Dynamic::from).collect::<Array>().into()),
     ("running", |cluster| cluster.running().iter().cloned().map(Dynamic::from).collect::<Array>().into()),
     ("nodes", |cluster| cluster.nodes().into_iter().map(Dynamic::from).collect::<Array>().into()),
     ("idle_gpus", |cluster| int(cluster.idle_gpus())),
     ("idle_cpus", |cluster| int(cluster.idle_cpus())),
     ("idle_memory_gib", |cluster| cluster.idle_memory_gib().into()),
+    ("now_minutes", |cluster| cluster.now_minutes().into()),
 ];
+
+type Outcome = Result<Dynamic, CustomError>;
+type JobMethod = (&'static str, fn(&mut ClusterView, JobId) -> Outcome);
+type NodeMethod = (&'static str, fn(&mut ClusterView, JobId, &[NodeId]) -> Outcome);
+
+const JOB_METHODS: [JobMethod; 5] = [
+    ("fits", |cluster, job| Ok(cluster.fits(job).into())),
+    ("start", |cluster, job| cluster.start(job).map(Dynamic::from)),
+    ("preempt", |cluster, job| cluster.preempt(job).map(Dynamic::from)),
+    ("suspend", |cluster, job| cluster.suspend(job).map(Dynamic::from)),
+    ("nodes_of", |cluster, job| {
+        Ok(cluster.nodes_of(job).into_iter().map(Dynamic::from).collect::<Array>().into())
+    }),
+];
+
+const NODE_METHODS: [NodeMethod; 2] = [
+    ("fits", |cluster, job, nodes| Ok(cluster.fits_on(job, nodes).into())),
+    ("start", |cluster, job, nodes| cluster.start_on(job, nodes).map(Dynamic::from)),
+];
+
+/// The IDs in a node, a node's ID, or an array of those.
+fn node_ids(nodes: &Dynamic) -> Fallible<Vec<NodeId>> {
+    let id = |node: &Dynamic| {
+        let number = || u32::try_from(node.as_int().ok()?).ok().map(NodeId);
+        let id = node.read_lock::<NodeView>().map(|node| node.id).or_else(number);
+        id.ok_or_else(|| "expected a node from cluster.nodes, its id, or an array of those".into())
+    };
+    match nodes.as_array_ref() {
+        Ok(nodes) => nodes.iter().map(id).collect(),
+        Err(_) => Ok(vec![id(nodes)?]),
+    }
+}
 
 fn int(value: u32) -> Dynamic {
     i64::from(value).into()
@@ -88,6 +131,13 @@ impl SharedCluster {
         std::mem::take(&mut self.lock())
     }
 
+    /// Calls a method whose work grows with the cluster.
+    fn call(&self, method: impl FnOnce(&mut ClusterView) -> Outcome) -> Fallible<Dynamic> {
+        let mut cluster = self.lock();
+        spend(cluster.size() as i64 / 16)?;
+        method(&mut cluster).map_err(|error| error.message.into())
+    }
+
     fn lock(&self) -> MutexGuard<'_, ClusterView> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -110,14 +160,19 @@ pub(super) fn register(library: &mut Module) {
             Ok(value)
         });
     }
-    library.set_native_fn("fits", |cluster: &mut SharedCluster, job: JobView| {
-        let cluster = cluster.lock();
-        spend(cluster.size() as i64 / 16).map(|()| cluster.fits(job.id))
-    });
-    library.set_native_fn("start", |cluster: &mut SharedCluster, job: JobView| {
-        let mut cluster = cluster.lock();
-        spend(cluster.size() as i64 / 16)?;
-        cluster.start(job.id).map_err(|error| error.message.into())
+    for (name, act) in JOB_METHODS {
+        library.set_native_fn(name, move |cluster: &mut SharedCluster, job: JobView| {
+            cluster.call(|cluster| act(cluster, job.id))
+        });
+    }
+    for (name, act) in NODE_METHODS {
+        library.set_native_fn(name, move |cluster: &mut SharedCluster, job: JobView, nodes: Dynamic| {
+            let nodes = node_ids(&nodes)?;
+            cluster.call(|cluster| act(cluster, job.id, &nodes))
+        });
+    }
+    library.set_native_fn("wake_in", |cluster: &mut SharedCluster, minutes: Dynamic| {
+        cluster.lock().wake_in(number(&minutes)?).map_err(|error| error.message.into())
     });
     library.set_native_fn("==", |a: JobView, b: JobView| Ok(a.id == b.id));
     library.set_native_fn("!=", |a: JobView, b: JobView| Ok(a.id != b.id));

@@ -53,6 +53,11 @@ pub(super) fn metered<T>(operations: i64, call: impl FnOnce() -> T) -> (T, i64) 
     (result, operations * OPERATION - LEFT.replace(outer))
 }
 
+/// What [`metered`] has counted, in operations.
+pub(super) const fn operations(spent: i64) -> i64 {
+    spent / OPERATION
+}
+
 /// Charges what one score has spent to the pass, and returns whether the pass can afford it.
 pub(super) fn pass_affords(spent: i64) -> bool {
     RESERVE.set(RESERVE.get() + MEAN_SCORE_OPERATIONS * OPERATION - spent);

@@ -92,7 +92,7 @@ impl Script {
     /// The longest script, in bytes.
     pub const MAX_BYTES: usize = 16_384;
 
-    /// The examples that the page offers.
+    /// The examples that never preempt a job.
     pub const EXAMPLES: [Example; 6] = [
         Example { name: "First come, first served", text: include_str!("../../../scripts/fcfs.rhai") },
         Example { name: "Short jobs first", text: include_str!("../../../scripts/short-first.rhai") },
@@ -100,6 +100,16 @@ impl Script {
         Example { name: "Cap the wait", text: include_str!("../../../scripts/cap-the-wait.rhai") },
         Example { name: "Spread across nodes", text: include_str!("../../../scripts/spread.rhai") },
         Example { name: "EASY backfill", text: include_str!("../../../scripts/easy.rhai") },
+    ];
+
+    /// The examples that preempt jobs.
+    pub const PREEMPTIVE_EXAMPLES: [Example; 3] = [
+        Example { name: "Round robin", text: include_str!("../../../scripts/round-robin.rhai") },
+        Example {
+            name: "Shortest remaining time",
+            text: include_str!("../../../scripts/shortest-remaining.rhai"),
+        },
+        Example { name: "Tiresias", text: include_str!("../../../scripts/tiresias.rhai") },
     ];
 
     /// Compiles a script. Line endings, a byte order mark and whitespace at the end make no difference.
@@ -186,13 +196,8 @@ impl Script {
         Ok((result.map_err(explain)?, spent))
     }
 
-    fn score(
-        &self,
-        name: &str,
-        result_at: Option<Position>,
-        args: impl FuncArgs,
-    ) -> Result<f64, CustomError> {
-        let result_at = result_at.unwrap_or(Position::START);
+    /// Calls `priority` or `node_score`.
+    fn score(&self, name: &str, result_at: Position, args: impl FuncArgs) -> Result<Dynamic, CustomError> {
         let (result, spent) = self.call(name, args, SCORE_OPERATIONS, result_at)?;
         if !limits::pass_affords(spent) {
             let message = format!(
@@ -200,20 +205,20 @@ impl Script {
             );
             return Err(at(result_at, message));
         }
-        match math::number(&result) {
-            Ok(score) if score.is_nan() => Err(at(
-                result_at,
-                format!(
-                    "{name} returned NaN (not a number), which comes from a calculation such as 0.0 / 0.0"
-                ),
-            )),
-            Ok(score) => Ok(score),
-            Err(_) => Err(at(
-                result_at,
-                format!("{name} must return a number, but it returned {}", errors::kind_of(&result)),
-            )),
-        }
+        Ok(result)
     }
+}
+
+/// Checks the result of the function `name`.
+fn number(name: &str, result: &Dynamic, result_at: Position) -> Result<f64, CustomError> {
+    let message = match math::number(result) {
+        Ok(score) if score.is_nan() => {
+            format!("{name} returned NaN (not a number), which comes from a calculation such as 0.0 / 0.0")
+        }
+        Ok(score) => return Ok(score),
+        Err(_) => format!("{name} must return a number, but it returned {}", errors::kind_of(result)),
+    };
+    Err(at(result_at, message))
 }
 
 impl CustomScheduler for Script {
@@ -228,11 +233,23 @@ impl CustomScheduler for Script {
     }
 
     fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
-        self.score("priority", self.0.priority, (job.clone(),))
+        Ok(self.compound_priority(job)?.first().copied().unwrap_or_default())
+    }
+
+    fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
+        let result_at = self.0.priority.unwrap_or(Position::START);
+        let result = self.score("priority", result_at, (job.clone(),))?;
+        let item =
+            |item: &Dynamic| item.as_bool().map(f64::from).or_else(|_| number("priority", item, result_at));
+        match result.as_array_ref() {
+            Ok(items) => items.iter().map(item).collect(),
+            Err(_) => Ok(vec![number("priority", &result, result_at)?]),
+        }
     }
 
     fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
-        self.score("node_score", self.0.node_score, (job.clone(), *node))
+        let result_at = self.0.node_score.unwrap_or(Position::START);
+        number("node_score", &self.score("node_score", result_at, (job.clone(), *node))?, result_at)
     }
 
     fn schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {
@@ -240,7 +257,8 @@ impl CustomScheduler for Script {
         let fallback = self.0.schedule.unwrap_or(Position::START);
         let result = self.call("schedule", (shared.clone(),), SCHEDULE_OPERATIONS, fallback);
         *cluster = shared.take();
-        result.map(drop)
+        cluster.operations = limits::operations(result?.1);
+        Ok(())
     }
 }
 

@@ -3,6 +3,7 @@
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 
 use super::mistakes::told;
+use super::preemption::note_saved;
 use super::{LeaderController, NodeLiveness};
 use crate::cluster_state::{Applied, ClusterState, Entry, Evidence, JobState, NodeState, Op, Request};
 use crate::context::SimContext;
@@ -144,7 +145,8 @@ impl LeaderController {
         self.proposed_admissions.remove(&job);
         let Some(cluster) = &mut self.planner.cluster else { return };
         let preempted = cluster_state.requeued(job).filter(|last| last.attempt == record.attempt);
-        if let Some(last) = preempted.filter(|last| last.not_before > SimTime::ZERO) {
+        let is_custom = cluster_state.is_custom_preemption(job, record.attempt);
+        if let Some(last) = preempted.filter(|last| is_custom || last.not_before > SimTime::ZERO) {
             drop(cluster.requeue_anew(job, last.submitted, last.not_before));
         } else if requeued {
             drop(cluster.requeue(job));
@@ -158,6 +160,10 @@ impl LeaderController {
             for node in record.placement.nodes() {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
             }
+        }
+        if requeued && let Some(cluster) = &mut self.planner.cluster {
+            cluster.add_attained(job, record.ended_at.since(record.started_at));
+            note_saved(cluster, record, cluster_state, context);
         }
         let is_disturbance =
             requeued && preempted.is_none() || record.state == JobState::Finished(Outcome::Cancelled);

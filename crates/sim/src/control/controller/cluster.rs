@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobSpec, NodeId, Resources, SimTime, Site};
+use switchyard_model::{JobId, JobSpec, NodeId, Resources, SimDuration, SimTime, Site};
 use switchyard_scheduler::{Cluster, Policy, Scheduler};
 
 use super::mistakes::{told, told_queues};
-use super::preemption::{note_grace, note_requeue_delay};
+use super::preemption::{note_grace, note_requeue_delay, note_saved};
 use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobState};
 use crate::context::SimContext;
 
@@ -58,6 +58,19 @@ fn requeued_attempts<'a>(cluster_state: &'a ClusterState, policy: &Policy, site:
     charges
 }
 
+/// How long the requeued attempts of each job have run.
+fn attained(cluster_state: &ClusterState) -> BTreeMap<JobId, SimDuration> {
+    let (mut starts, mut attained) = (BTreeMap::new(), BTreeMap::new());
+    for &AccountingRecord { job, at, change, .. } in cluster_state.accounting() {
+        if change == Change::Started {
+            starts.insert(job, at);
+        } else if let (Some(start), Change::Requeued) = (starts.remove(&job), change) {
+            *attained.entry(job).or_default() += at.since(start);
+        }
+    }
+    attained
+}
+
 /// The scheduler's view of a cluster state.
 pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> Cluster {
     let mut cluster = Cluster::with_site(Arc::clone(&context.fleet), Arc::clone(&context.environment.site));
@@ -67,6 +80,7 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
         cluster.set_names(services.names.clone());
     }
     cluster.set_queues(told_queues(cluster_state, context));
+    let attained = attained(cluster_state);
     for (job, record) in cluster_state.jobs().iter() {
         if let JobState::Finished(outcome) = record.state {
             cluster.remember(*job, outcome);
@@ -77,6 +91,10 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
         let before = record.attempt - u32::from(running);
         let submitted = cluster_state.requeued(*job).map_or(record.spec.submit, |last| last.submitted);
         drop(cluster.resubmit(told(&record.spec, context), submitted, before));
+        if let Some(&time) = attained.get(job) {
+            cluster.add_attained(*job, time);
+            note_saved(&mut cluster, record, cluster_state, context);
+        }
         if running {
             drop(cluster.start(*job, record.placement.clone(), record.started_at));
             note_grace(&mut cluster, record, cluster_state);

@@ -11,6 +11,7 @@ use super::{Core, LeaderController};
 use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Stop};
 use crate::context::SimContext;
 use crate::policies::preemption_rules;
+use crate::wire::Part;
 
 impl LeaderController {
     /// Proposes the preemptions of the last plan; false if one was refused.
@@ -35,9 +36,15 @@ impl LeaderController {
             }
             let mut terms =
                 Preempted { by: Some(by), ..Preempted::new(&record.spec, mode, rules, now, now + grace) };
-            let settings = scheduler.policy().discipline.queue_kind().and(context.progress.settings(job));
+            let settings = context
+                .progress
+                .settings(job)
+                .filter(|_| scheduler.policy().discipline.saves_in_grace_period());
             if settings.is_some_and(|settings| cluster_state.queues().saves_on_eviction(settings)) {
                 terms.checkpoint = PerMille(1_000);
+            }
+            if by == job {
+                terms = terms.by_custom_scheduler(job, scheduler.suspends(job));
             }
             if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
                 return false;
@@ -67,6 +74,20 @@ pub(super) fn note_grace(cluster: &mut Cluster, record: &JobRecord, cluster_stat
     let terms = cluster_state.preemption(record.spec.id, record.attempt);
     if let Some(terms) = terms.filter(|_| record.state == JobState::Running) {
         drop(cluster.shorten(record.spec.id, terms.until));
+    }
+}
+
+/// Tells the scheduler what a pending job has saved, if a custom scheduler has ever preempted it.
+pub(super) fn note_saved(
+    cluster: &mut Cluster,
+    record: &JobRecord,
+    cluster_state: &ClusterState,
+    context: &SimContext,
+) {
+    let job = record.spec.id;
+    if cluster_state.requeued(job).is_some_and(|last| cluster_state.is_custom_preemption(job, last.attempt)) {
+        let saved = context.progress.saved_by(Part::of(record), cluster_state);
+        cluster.set_saved(job, saved.unwrap_or_else(|| cluster_state.checkpointed(job)));
     }
 }
 

@@ -1,0 +1,120 @@
+"""Schedulers in Python: subclasses, several at once, tuples as priorities, and preemption."""
+
+import copy
+import dataclasses
+
+import pytest
+
+import switchyard
+
+ONE_GPU = {"nodes": 1, "cpus": 8, "gpus": 1, "policy": "fcfs"}
+
+
+def jobs(*rows, **columns):
+    """Return one-GPU jobs from their arrivals and runtimes in minutes."""
+    submit, runtime = ([60 * value for value in column] for column in zip(*rows, strict=True))
+    return {
+        "submit": submit,
+        "runtime": runtime,
+        "limit": runtime,
+        "gpus": [1] * len(rows),
+        **columns,
+    }
+
+
+def turns(replay):
+    """Return each attempt's job, start and end, in minutes and in the order of the starts."""
+    table = replay.jobs
+    rows = sorted(zip(table["start_s"], table["end_s"], table["job_id"], strict=True))
+    return [(job, start / 60, end / 60) for start, end, job in rows]
+
+
+class RoundRobin(switchyard.Scheduler):
+    def __init__(self, quantum, stop="suspend"):
+        self.quantum, self.stop = quantum, stop
+
+    def schedule(self, cluster):
+        for job in cluster.running:
+            if job.running_minutes >= self.quantum:
+                getattr(cluster, self.stop)(job)
+                assert job in cluster.pending
+        for job in cluster.pending:
+            if cluster.fits(job):
+                cluster.start(job)
+        for job in cluster.running:
+            cluster.wake_in(self.quantum - job.running_minutes)
+
+
+def test_a_subclass_runs_round_robin():
+    trace = jobs((0, 5), (1, 3))
+    replay = switchyard.replay(trace, scheduler=copy.deepcopy(RoundRobin(2)), **ONE_GPU)
+    assert turns(replay) == [(1, 0, 2), (2, 2, 4), (1, 4, 6), (2, 6, 7), (1, 7, 8)]
+    assert replay.policy == "fcfs+RoundRobin"
+    with pytest.raises(RuntimeError, match="would preempt forever"):
+        switchyard.replay(trace, scheduler=RoundRobin(2, "preempt"), **ONE_GPU)
+
+
+def test_every_kind_of_class_is_a_scheduler():
+    class Plain(switchyard.Scheduler):
+        name = "plain"
+
+        def priority(self, job):
+            return -job.limit_minutes
+
+    class Named(Plain):
+        def __init__(self):
+            super().__init__()
+            self.name = "named"
+
+    @dataclasses.dataclass
+    class Unrelated:
+        sign: int
+
+        def priority(self, job):
+            return self.sign * job.limit_minutes
+
+    for scheduler, name in [(Plain(), "plain"), (Named(), "named"), (Unrelated(-1), "Unrelated")]:
+        replay = switchyard.replay(jobs((0, 5), (0, 3)), scheduler=scheduler, **ONE_GPU)
+        assert (replay.policy, turns(replay)[0][0]) == (f"fcfs+{name}", 2)
+    with pytest.raises(TypeError, match="instance"):
+        switchyard.replay(jobs((0, 5)), scheduler=Plain, **ONE_GPU)
+
+
+def test_several_lambdas_get_their_own_names():
+    def policies(scheduler):
+        return switchyard.compare(jobs((0, 5)), scheduler=scheduler, **ONE_GPU).runs["policy"]
+
+    first, last = lambda job: -job.id, lambda job: job.id
+    assert policies([first, last]) == ["fcfs", "fcfs+custom", "fcfs+custom-2"]
+    assert policies({"first": first, "last": last}) == ["fcfs", "fcfs+first", "fcfs+last"]
+
+
+def test_tuples_compare_as_in_python():
+    trace = jobs((0, 1), (0, 2), (0, 3), (0, 4), user=["a", "ab", "b", "ab"])
+    replay = switchyard.replay(
+        trace, scheduler=lambda job: (job.user, job.limit_minutes), **ONE_GPU
+    )
+    assert [job for job, *_ in turns(replay)] == [3, 4, 2, 1]
+
+
+def test_a_job_starts_on_chosen_nodes():
+    def schedule(cluster):
+        for job, nodes in zip(cluster.pending, [cluster.nodes[2], [1, 0]], strict=True):
+            assert cluster.fits(job, nodes) and not cluster.fits(job, [])
+            cluster.start(job, nodes)
+        assert [cluster.nodes_of(job)[0].id for job in cluster.running] == [2, 1]
+
+    scheduler = switchyard.Scheduler(schedule=schedule)
+    replay = switchyard.replay(jobs((0, 1), (0, 2)), scheduler=scheduler, **{**ONE_GPU, "nodes": 3})
+    assert replay.jobs["node_list"] == ["2", "1"]
+
+
+def test_sorting_the_queue_in_place_is_not_silent():
+    def schedule(cluster):
+        cluster.pending.sort(key=lambda job: job.gpus)
+        cluster.start(cluster.pending[0])
+
+    with pytest.warns(RuntimeWarning, match=r"sorted\(cluster.pending"):
+        switchyard.replay(
+            jobs((0, 1)), scheduler=switchyard.Scheduler(schedule=schedule), **ONE_GPU
+        )

@@ -1,0 +1,25 @@
+// Tiresias (Gu et al., NSDI 2019): a job drops to a lower
+// queue once it has had this much service.
+const GPU_MINUTES = 240.0;
+
+// The upper queue goes first, and each is in arrival order.
+fn priority(job) {
+    [job.attained_gpu_minutes < GPU_MINUTES, -job.submit_minutes]
+}
+
+fn schedule(cluster) {
+    for job in cluster.running {
+        // Unlike preempt, suspend loses no work.
+        cluster.suspend(job);
+    }
+    // A suspended job that starts again just keeps running.
+    for job in cluster.pending {
+        if cluster.fits(job) {
+            cluster.start(job);
+            let left = GPU_MINUTES - job.attained_gpu_minutes;
+            if left > 0.0 && job.gpus > 0 {
+                cluster.wake_in(left / job.gpus);
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! What a job's earlier attempts have done, which custom schedulers see.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, Placement, SimDuration, SimTime};
+
+use super::{Change, Cluster, Handle, Pending, Place, Running, request_of};
+
+/// The totals of a job's earlier attempts.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct History {
+    /// How long they ran.
+    pub(crate) ran: SimDuration,
+    /// The work that was saved when a custom scheduler last preempted the job. The job needs that much less of its time limit.
+    pub(crate) saved: SimDuration,
+}
+
+impl Cluster {
+    /// Adds to the time that the earlier attempts of a pending job have run.
+    pub fn add_attained(&mut self, job: JobId, time: SimDuration) {
+        self.change_history(job, |history| history.ran += time);
+    }
+
+    /// Sets the work that a pending job has saved, after a custom scheduler has preempted it.
+    pub fn set_saved(&mut self, job: JobId, work: SimDuration) {
+        self.change_history(job, |history| history.saved = work);
+    }
+
+    fn change_history(&mut self, job: JobId, change: impl FnOnce(&mut History)) {
+        if let Some(&Place::Pending(Handle(index))) = self.places.get(&job)
+            && let Some(pending) = self.pending.get_mut(index)
+        {
+            change(&mut pending.history);
+            self.journal.note(Change::Job(job));
+        }
+    }
+}
+
+impl Pending {
+    /// The same job once it has started.
+    pub(crate) fn into_running(self, placement: Placement, now: SimTime) -> Running {
+        Running {
+            expected_end: now + (self.spec.limit - self.history.saved),
+            spec: self.spec,
+            submitted: self.submitted,
+            attempt: self.attempt,
+            start: now,
+            placement,
+            was_given: None,
+            machines: self.machines,
+            rules: self.rules,
+            extras: self.extras,
+            options: self.options,
+            history: self.history,
+        }
+    }
+}
+
+impl Running {
+    /// The same job if it goes to the back of the queue `now`. The copy is in no cluster's queue, so its handle is meaningless.
+    pub(crate) fn to_pending(&self, now: SimTime, keeps_work: bool) -> Pending {
+        let (History { ran, saved }, elapsed) = (self.history, now.since(self.start));
+        let is_exclusive = self.rules.as_ref().is_some_and(|rules| rules.exclusive);
+        Pending {
+            spec: Arc::clone(&self.spec),
+            submitted: now,
+            not_before: SimTime::ZERO,
+            attempt: self.attempt + 1,
+            request: request_of(&self.spec, &self.machines, is_exclusive),
+            machines: Arc::clone(&self.machines),
+            handle: Handle::default(),
+            rules: self.rules.clone(),
+            extras: self.extras.clone(),
+            options: self.options.clone(),
+            history: History { ran: ran + elapsed, saved: if keeps_work { saved + elapsed } else { saved } },
+        }
+    }
+}

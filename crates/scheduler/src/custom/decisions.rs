@@ -1,0 +1,171 @@
+//! How starts and preemptions change a [`ClusterView`].
+
+use switchyard_model::{JobId, NodeId, Placement, Resources, SimTime};
+
+use super::{ClusterView, CustomError, JobView};
+use crate::order::score;
+use crate::request::parts_on;
+use crate::{Pending, Running};
+
+/// The tier of a job's partition, and its priority within that tier. The highest goes first.
+pub(super) type Priority = (u16, Vec<f64>);
+
+/// A job that holds resources, or is going to.
+#[derive(Clone, Debug)]
+pub(super) struct Holder {
+    pub(super) id: JobId,
+    pub(super) job: Running,
+    /// When the scheduler last started it.
+    pub(super) since: SimTime,
+    pub(super) status: Status,
+}
+
+/// What the scheduler has decided about a [`Holder`].
+#[derive(Clone, Debug)]
+pub(super) enum Status {
+    Running,
+    /// It is going to start. The scheduler `has_chosen` its nodes, or has left them to the placement rule.
+    Starting {
+        was: Box<Pending>,
+        has_chosen: bool,
+    },
+    Preempted,
+    Suspended,
+}
+
+impl Holder {
+    pub(super) fn new(job: Running, since: SimTime, status: Status) -> Holder {
+        Holder { id: job.spec.id, job, since, status }
+    }
+
+    /// Whether the scheduler sees it as running.
+    pub(super) const fn is_running(&self) -> bool {
+        matches!(self.status, Status::Running | Status::Starting { .. })
+    }
+}
+
+/// A cap for each of a cluster's `nodes` that only lets a job have the amounts of `placement`.
+pub(super) fn cap_of(placement: &Placement, nodes: usize) -> Vec<Resources> {
+    let mut cap = vec![Resources::default(); nodes];
+    for share in &placement.0 {
+        cap[share.node.index()] = share.resources();
+    }
+    cap
+}
+
+impl ClusterView {
+    /// Prefers resources that are really free, so that the job needn't wait and preempted jobs can get theirs back.
+    pub(super) fn place(&self, job: &Pending) -> Option<Placement> {
+        let unclaimed = self.unclaimed.as_ref().and_then(|room| self.rule.place(job, room, None));
+        unclaimed
+            .filter(|placement| self.room.has_room(job, &placement.0))
+            .or_else(|| self.rule.place(job, &self.room, None))
+    }
+
+    /// Fills the nodes in the order given. If the job's topology rules that out, any of the nodes will do.
+    pub(super) fn place_on(&self, job: &Pending, nodes: &[NodeId]) -> Option<Placement> {
+        let shape = &job.request.shape;
+        let (mut missing, each) = shape.parts();
+        let mut in_order = vec![Resources::default(); self.size()];
+        let mut anywhere = in_order.clone();
+        for &node in nodes {
+            let free = self.room.free_for(job, node);
+            if std::mem::replace(anywhere.get_mut(node.index())?, free) != free {
+                let parts = parts_on(shape, &free).min(missing);
+                in_order[node.index()] = each.scaled(parts);
+                missing -= parts;
+            }
+        }
+        let within = |cap: &[Resources]| self.rule.place(job, &self.room, Some(cap));
+        within(&in_order).or_else(|| within(&anywhere))
+    }
+
+    /// The index of the holder of a job that was preempted in this call, if its place is still free.
+    pub(super) fn old_nodes(&self, job: &Pending) -> Option<usize> {
+        if job.submitted != self.now || job.attempt == 1 {
+            return None;
+        }
+        let index = self.holders.iter().position(|holder| holder.id == job.spec.id)?;
+        let placement = &self.holders[index].job.placement;
+        // A job on a node that no longer takes new ones may stay there.
+        let is_draining =
+            |node: NodeId| self.room.nodes().get(node.index()).is_some_and(|node| !node.available);
+        let others = placement.0.iter().filter(|share| !is_draining(share.node));
+        self.room.has_room(job, others).then_some(index)
+    }
+
+    /// Takes back the preemption of a job.
+    pub(super) fn resume(&mut self, index: usize) {
+        let Some(job) = self.dequeue(self.holders[index].id) else { return };
+        let holder = &mut self.holders[index];
+        (holder.status, holder.since) = (Status::Running, self.now);
+        self.room.take(&holder.job.placement);
+        self.room.book(&job, &holder.job.placement, self.now, false);
+    }
+
+    /// Starts a pending job on a placement that has room for it.
+    pub(super) fn begin(&mut self, id: JobId, placement: Placement, has_chosen: bool) {
+        let Some(job) = self.dequeue(id) else { return };
+        for room in std::iter::once(&mut self.room).chain(&mut self.unclaimed) {
+            room.take(&placement);
+            room.book(&job, &placement, self.now, false);
+        }
+        let status = Status::Starting { was: Box::new(job.clone()), has_chosen };
+        self.holders.push(Holder::new(job.into_running(placement, self.now), self.now, status));
+    }
+
+    pub(super) fn stop(&mut self, id: JobId, status: Status) -> Result<(), CustomError> {
+        let index = self.holders.iter().position(|holder| holder.id == id && holder.is_running());
+        let index = index.ok_or_else(|| CustomError::new(format!("job {id} isn't running")))?;
+        let is_suspended = matches!(status, Status::Suspended);
+        let Holder { job, .. } = self.holders[index].clone();
+        self.release(&job);
+        match std::mem::replace(&mut self.holders[index].status, status) {
+            // It hasn't really started yet, so there is nothing to stop.
+            Status::Starting { was, .. } => {
+                self.holders.remove(index);
+                self.enqueue(*was)
+            }
+            _ if job.spec.terms.no_requeue && !is_suspended => Ok(()),
+            _ => self.enqueue(job.to_pending(self.now, is_suspended)),
+        }
+    }
+
+    /// Counts the resources of a job as free.
+    pub(super) fn release(&mut self, job: &Running) {
+        self.unclaimed.get_or_insert_with(|| self.room.clone());
+        self.room.give_back(job.spec.id, &job.placement);
+        self.running.take();
+    }
+
+    /// Puts a job behind all those that have at least its priority.
+    pub(super) fn enqueue(&mut self, job: Pending) -> Result<(), CustomError> {
+        let priority = Some(self.priority(&job)?);
+        let (mut low, mut high) = (0, self.queue.len());
+        while low < high {
+            let middle = low.midpoint(high);
+            if let (other, None) = &self.queue[middle] {
+                self.queue[middle].1 =
+                    self.pending.get(other).map(|other| self.priority(other)).transpose()?;
+            }
+            if self.queue[middle].1 < priority { high = middle } else { low = middle + 1 }
+        }
+        self.queue.insert(low, (job.spec.id, priority));
+        self.pending.insert(job.spec.id, job);
+        Ok(())
+    }
+
+    fn priority(&self, job: &Pending) -> Result<Priority, CustomError> {
+        let built_in = || self.order.as_ref().and_then(|order| score(order, job, self.now));
+        Ok(match &self.ranker {
+            Some(ranker) => (job.tier(), ranker.try_priority(&JobView::pending(job, self.now))?),
+            None => (job.tier(), vec![-built_in().unwrap_or_default()]),
+        })
+    }
+
+    fn dequeue(&mut self, id: JobId) -> Option<Pending> {
+        self.queue.remove(self.queue.iter().position(|(other, _)| *other == id)?);
+        self.running.take();
+        self.pending.remove(&id)
+    }
+}

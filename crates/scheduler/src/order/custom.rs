@@ -1,0 +1,90 @@
+//! Ranks jobs by a custom scheduler's `priority`.
+//!
+//! A rank holds one number. If priorities have several, each pass sorts the queue, and a job's position becomes its rank.
+
+use std::cmp::Ordering;
+
+use switchyard_model::SimTime;
+
+use crate::custom::Runner;
+use crate::{Cluster, CustomError, JobView, Pending};
+
+#[derive(Clone, Debug)]
+pub(super) struct CustomRanks {
+    runner: Runner,
+    /// The priority and the position of each pending job, by its handle.
+    jobs: Vec<(Vec<f64>, f64)>,
+    /// Whether a priority has had more than one number.
+    is_compound: bool,
+    /// Whether the positions account for every priority.
+    is_sorted: bool,
+}
+
+impl CustomRanks {
+    pub(super) const fn new(runner: Runner) -> CustomRanks {
+        CustomRanks { runner, jobs: Vec::new(), is_compound: false, is_sorted: false }
+    }
+
+    pub(super) fn error(&self) -> Option<&CustomError> {
+        self.runner.error()
+    }
+
+    /// The first number of a job's priority. It runs on a copy, so that looking can't make the run fail.
+    pub(super) fn peek(&self, job: &Pending, now: SimTime) -> Option<f64> {
+        self.runner.clone().priority(&JobView::pending(job, now))?.first().copied()
+    }
+
+    /// Computes and keeps a job's priority, and returns a first value for its rank.
+    pub(super) fn arrived(&mut self, job: &Pending, now: SimTime) -> f64 {
+        let (priority, index) = (self.priority(job, now), job.handle.index());
+        let value = value_of(&priority);
+        self.is_compound |= priority.len() > 1;
+        self.is_sorted = false;
+        self.jobs.resize_with(self.jobs.len().max(index + 1), Default::default);
+        self.jobs[index] = (priority, 0.0);
+        value
+    }
+
+    /// Returns whether all ranks have to be taken anew.
+    pub(super) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
+        let has_changed = !self.runner.hooks.priority_is_fixed || self.error().is_some();
+        if !self.is_compound {
+            return has_changed;
+        }
+        for job in cluster.pending().filter(|_| has_changed) {
+            self.arrived(job, now);
+        }
+        if std::mem::replace(&mut self.is_sorted, true) {
+            return false;
+        }
+        let mut sorted: Vec<usize> = cluster.pending().map(|job| job.handle.index()).collect();
+        let compare = |jobs: &[(Vec<f64>, f64)], a: usize, b: usize| {
+            jobs[b].0.partial_cmp(&jobs[a].0).unwrap_or(Ordering::Equal)
+        };
+        sorted.sort_by(|&a, &b| compare(&self.jobs, a, b));
+        let mut first_of_tie = 0;
+        for (position, &job) in sorted.iter().enumerate() {
+            if compare(&self.jobs, sorted[first_of_tie], job).is_ne() {
+                first_of_tie = position;
+            }
+            self.jobs[job].1 = first_of_tie as f64;
+        }
+        true
+    }
+
+    /// The value for the rank of a job that has arrived, lowest first.
+    pub(super) fn value(&self, job: &Pending, now: SimTime) -> f64 {
+        match self.jobs.get(job.handle.index()) {
+            Some((_, position)) if self.is_compound => *position,
+            _ => value_of(&self.priority(job, now)),
+        }
+    }
+
+    fn priority(&self, job: &Pending, now: SimTime) -> Vec<f64> {
+        self.runner.priority(&JobView::pending(job, now)).unwrap_or_default()
+    }
+}
+
+fn value_of(priority: &[f64]) -> f64 {
+    -priority.first().copied().unwrap_or(0.0)
+}
