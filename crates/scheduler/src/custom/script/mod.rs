@@ -157,8 +157,7 @@ impl Script {
     /// Compiles a script that someone is working on.
     ///
     /// # Errors
-    /// As for [`compile`](Self::compile), and when some of the code can't work, even if it might never run. Examples are an
-    /// unknown function, and sorting a temporary copy.
+    /// As for [`compile`](Self::compile), and when some of the code would silently do nothing, such as sorting a temporary copy.
     pub fn compile_strictly(text: &str) -> Result<Script, CustomError> {
         let script = Script::compile(text)?;
         match script.0.mistakes.first().filter(|_| script.0.has_errors) {

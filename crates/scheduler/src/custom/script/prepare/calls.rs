@@ -98,7 +98,7 @@ impl Walk<'_> {
             return true;
         }
         self.facts.mentioned.insert(name.clone());
-        if is_own || may_be_key || self.errors.len() == MISTAKES {
+        if is_own || may_be_key || self.warnings.len() == MISTAKES {
             return false;
         }
         let message = if let Some(function) = named().next() {
@@ -116,7 +116,8 @@ impl Walk<'_> {
             };
             format!("{problem} {name}; {}", advice::for_function(name, "", &own))
         };
-        self.error(position, &message);
+        // The call fails if it is reached, and a script that never reaches it has always worked.
+        self.warn(position, &message);
         false
     }
 

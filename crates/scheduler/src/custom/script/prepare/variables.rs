@@ -105,7 +105,7 @@ impl Walk<'_> {
             return Some((index, true));
         }
         if variable.kind == Kind::Global && self.is_in_helper && !self.facts.lends_scope {
-            self.error(
+            self.warn(
                 position,
                 &format!("a helper function can't see {name}; declare it with const, or pass it in"),
             );
@@ -122,7 +122,7 @@ impl Walk<'_> {
     fn unknown_variable(&mut self, name: &Name, position: Position) {
         if self.functions.iter().any(|function| function.name == *name) {
             self.facts.mentioned.insert(name.clone());
-        } else if !self.facts.lends_scope && self.errors.len() < MISTAKES {
+        } else if !self.facts.lends_scope && self.warnings.len() < MISTAKES {
             let mut known = self.variables.iter().map(|variable| variable.name.as_str());
             let advice = match advice::closest(name.trim_start_matches(constants::PREFIX), &mut known) {
                 _ if name.starts_with(constants::PREFIX) => {
@@ -135,7 +135,7 @@ impl Walk<'_> {
                     .to_owned(),
             };
             let name = name.replace(constants::PREFIX, constants::QUALIFIER);
-            self.error(position, &format!("unknown variable \"{name}\"; {advice}"));
+            self.warn(position, &format!("unknown variable \"{name}\"; {advice}"));
         }
     }
 
