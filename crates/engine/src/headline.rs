@@ -5,7 +5,7 @@
 use switchyard_format::{count, counted};
 use switchyard_scheduler::metrics::Verdict;
 
-use crate::comparison::Comparison;
+use crate::comparison::{Compared, Comparison};
 use crate::metric::Metric;
 use crate::trial::Trial;
 use crate::waits::{SIZE_BANDS, Tally};
@@ -77,10 +77,23 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
         text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
     }
+    if let Some(time) = completion(trials).filter(|_| has_preemptions(trials)) {
+        text +=
+            &format!(" With preemptions, a job finishes {} after its submission on average.", rounded(time));
+    }
     if let Some(served) = mean(trials, &|trial| Metric::Served.of(trial)) {
         text += &format!(" Inference meets {} of its demand.", Metric::Served.text(served));
     }
     text + stopped(trials)
+}
+
+/// A wait says little about a job that starts many times, so the headline then gives the completion time too.
+fn has_preemptions(trials: &[Trial]) -> bool {
+    trials.iter().any(|trial| trial.summary.preemptions > 0)
+}
+
+fn completion(trials: &[Trial]) -> Option<f64> {
+    mean(trials, &|trial| Metric::MeanCompletion.of(trial))
 }
 
 fn stopped<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> &'static str {
@@ -89,7 +102,8 @@ fn stopped<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> &'static str {
 }
 
 impl Comparison<'_> {
-    /// Which policy has the shortest waits, and which jobs pay for that. `titles` has a name for each policy.
+    /// Which policy has the shortest waits, and which jobs pay for that. If any of them preempts, the completion times come
+    /// first. `titles` has a name for each policy.
     pub fn headline(&self, titles: &[String]) -> String {
         let trials = self.trials;
         if let ([name], [trials]) = (titles, trials) {
@@ -112,10 +126,46 @@ impl Comparison<'_> {
             )
         };
         let mut sentences: Vec<String> = others.into_iter().map(unranked).collect();
+        sentences.extend(self.completion_ranking(titles, &ranked));
         sentences.push(
             self.ranking(titles, &ranked).unwrap_or_else(|| of_policy(&titles[fullest], &trials[fullest])),
         );
         sentences.join(" ")
+    }
+
+    /// Like [`ranking`](Self::ranking), by completion time. `None` if no job was preempted.
+    fn completion_ranking(&self, titles: &[String], ranked: &[usize]) -> Option<String> {
+        ranked.iter().find(|policy| has_preemptions(&self.trials[**policy]))?;
+        let is_completion = |compared: &&Compared| compared.quantity.metric() == Some(Metric::MeanCompletion);
+        let rows = &self.additional.iter().find(is_completion)?.rows;
+        let time = |policy: usize| rows[policy].sample.mean;
+        let mut timed = ranked.iter().copied().filter(|policy| rows[*policy].sample.n > 0);
+        let first = timed.next()?;
+        let rival = timed.min_by(|one, other| time(*one).total_cmp(&time(*other)))?;
+        let pair = if time(rival) < time(first) { [rival, first] } else { [first, rival] };
+        let [(name, own), (other, theirs)] = pair.map(|policy| (&titles[policy], rounded(time(policy))));
+        let is_unclear = first == 0 && self.design.replicates.len() > 1 && !rows[rival].is_clear();
+        let doubt = if is_unclear { ", which could be due to chance" } else { "" };
+        let mut text = if own == theirs {
+            format!("A job finishes {own} after its submission on average under both {name} and {other}.")
+        } else {
+            format!(
+                "Jobs finish soonest under {name}: {own} after submission on average, compared with {theirs} under \
+                 {other}{doubt}."
+            )
+        };
+        for policy in pair {
+            let unfinished =
+                self.trials[policy].iter().filter_map(|trial| Some(trial.completion?.unfinished as u64));
+            if let jobs @ 1.. = unfinished.sum() {
+                text += &format!(
+                    " This leaves out {} that didn't finish under {}.",
+                    count(jobs, "job"),
+                    titles[policy]
+                );
+            }
+        }
+        Some(text)
     }
 
     /// Compares the first of the `ranked` policies with the best of the others.

@@ -141,6 +141,11 @@ impl Quantity {
         if let Value::Registry(metric) = self.value { Some(metric) } else { None }
     }
 
+    /// Whether it is a completion time. Lists that were released without those keep their other rows in place.
+    pub const fn is_completion_time(&self) -> bool {
+        matches!(self.metric(), Some(Metric::MeanCompletion | Metric::P95Completion | Metric::P99Completion))
+    }
+
     /// The entry of the registry next to which it is listed.
     pub(crate) const fn place(&self) -> Option<Metric> {
         match self.value {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{JobId, Price};
 use switchyard_queues::Kind;
-use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
+use switchyard_scheduler::metrics::{CompletionTimes, Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
@@ -30,6 +30,8 @@ pub struct Trial {
     pub last_attempts: Summary,
     /// Waits and slowdowns over all of each job's attempts.
     pub all_attempts: Summary,
+    /// `None` if no job finished.
+    pub completion: Option<CompletionTimes>,
     pub allocated: Shares,
     /// The allocated share of the resource that the ledger covers.
     pub utilization: f64,
@@ -248,6 +250,7 @@ impl Trial {
             has_interruptions,
             last_attempts,
             all_attempts,
+            completion: CompletionTimes::of(run),
             allocated,
             utilization: allocated.gpus.unwrap_or(allocated.cpus),
             down_hours: 0.0,

@@ -49,6 +49,8 @@ pub(crate) struct Page<'a> {
     /// Like `figures`, whose length scripts may rely on: fragmentation, and utilization if `figures` has effective
     /// utilization.
     additional_figures: Vec<Quantity<'a>>,
+    /// Like `figures`: the mean completion time, and its 95th and 99th percentiles.
+    completion_figures: Vec<Quantity<'a>>,
     /// What the keys of `runs` mean, as in `replay`.
     #[schemars(with = "serde_json::Value")]
     definitions: BTreeMap<&'static str, Meaning>,
@@ -158,6 +160,11 @@ pub(crate) fn object<'a>(
     let runs = comparison.names().zip(*trials).flat_map(|(name, of_policy)| {
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
+    let added = |is_completion: bool| {
+        let rows =
+            additional.iter().filter(|compared| compared.quantity.is_completion_time() == is_completion);
+        rows.map(|compared| quantity(comparison, compared)).collect()
+    };
     Page {
         version: switchyard_engine::VERSION,
         headline: comparison.headline(&comparison.titles()),
@@ -174,7 +181,8 @@ pub(crate) fn object<'a>(
         interval_rule: INTERVAL_RULE,
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| quantity(comparison, compared)).collect(),
-        additional_figures: additional.iter().map(|compared| quantity(comparison, compared)).collect(),
+        additional_figures: added(false),
+        completion_figures: added(true),
         definitions: Trial::meanings(&trials.iter().flatten().collect::<Vec<_>>()),
         runs: runs.collect(),
         recorded: recorded.map(Check::json),

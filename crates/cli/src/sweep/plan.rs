@@ -183,6 +183,7 @@ impl<'a> Plan<'a> {
                 self.team_columns(),
                 self.service_metrics().iter().map(|metric| metric.id().to_owned()).collect(),
                 self.cost_columns(),
+                Metric::shown_in(Place::Sweep).iter().map(|metric| metric.id().to_owned()).collect(),
             ]
             .concat(),
         )
@@ -280,8 +281,7 @@ impl<'a> Plan<'a> {
         };
         let metrics: Vec<String> = trial.metrics.iter().map(metric).collect();
         let goodput = if self.has_conditions() { goodput::cells(trial).to_vec() } else { Vec::new() };
-        let of_service =
-            |metric: &Metric| metric.of(trial).map(|value| value.to_string()).unwrap_or_default();
+        let value = |metric: &Metric| metric.of(trial).map(|value| value.to_string()).unwrap_or_default();
         table::line(
             &[
                 key.to_vec(),
@@ -290,8 +290,9 @@ impl<'a> Plan<'a> {
                 metrics,
                 goodput,
                 self.team_cells(trial),
-                self.service_metrics().iter().map(of_service).collect(),
+                self.service_metrics().iter().map(value).collect(),
                 self.cost_cells(trial),
+                Metric::shown_in(Place::Sweep).iter().map(value).collect(),
             ]
             .concat(),
         )

@@ -78,12 +78,15 @@ impl Saved {
     fn assert_same_figures(&self) {
         let printed = self.shell("--html cli.html").split_whitespace().collect::<Vec<_>>().join(" ");
         let names = self.finished.command.split(' ').skip_while(|word| *word != "--policies").nth(1).unwrap();
-        for table in &self.finished.results.tables[..4] {
+        for table in &self.finished.results.tables[..7] {
             let rows = table.rows[1..].iter().zip(names.split(','));
             let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
             // The command keeps the label that it was released with.
             let metric = Metric::ALL.iter().find(|metric| metric.title() == table.title).unwrap();
-            let label = table.rows[0][0].replace(metric.name(), ReleasedKey::of(*metric).label);
+            let is_tail = matches!(metric, Metric::P95Completion | Metric::P99Completion);
+            let label =
+                if is_tail { ReleasedKey::distinct_label(*metric) } else { ReleasedKey::of(*metric).label };
+            let label = table.rows[0][0].replace(metric.name(), label);
             let block = format!("{label}{rows}");
             assert!(printed.contains(&block), "{block}\n{printed}");
         }

@@ -39,6 +39,18 @@ fn a_headline_says_who_loses() {
     );
 }
 
+/// Job 2 evicts job 1 at 100 s and runs from 180 s to 480 s, and job 1 ends at 1,080 s. Without that, they end at 600 s and 900 s.
+#[test]
+fn completion_times_lead_when_a_policy_preempts() {
+    let jobs =
+        file("evicted.csv", "submit,runtime,nodes,cpus,gpus,qos_factor\n0,600,1,8,4,0\n100,300,1,8,4,1\n");
+    let replay = figures(&args("replay --nodes 1 --cpus 8 --gpus 4 --policy first-fit-preempt", &[&jobs]));
+    assert_eq!(replay["mean_completion_s"], 730.0);
+    assert_eq!(replay["p99_completion_s"], 1_080.0);
+    let said = headline("compare --nodes 1 --cpus 8 --gpus 4 --policies first-fit-preempt,fcfs", &[&jobs]);
+    assert!(said.starts_with("A job finishes 12 min after its submission"), "{said}");
+}
+
 /// The processes wait 0, 7, 10 and 18 s on one CPU, and 0, 0, 3 and 5 s on two.
 #[test]
 fn a_textbook_gets_its_own_answer() {

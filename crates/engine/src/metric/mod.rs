@@ -26,6 +26,8 @@ pub enum Place {
     ReplayTable,
     /// Comparisons in every front end, after the released rows.
     Comparison,
+    /// The last columns of every sweep table.
+    Sweep,
     /// Every What if answer in which the metric gets worse. Earlier positions are preferred as the trade-off.
     WhatIf,
 }

@@ -94,6 +94,15 @@ metrics! {
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
         "The mean time from submission to start, over all starts so far. A requeued job counts once for each start.",
         measured_elsewhere;
+    MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1],
+        "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",
+        |trial| Some(trial.completion?.mean_secs);
+    P95Completion: "p95_completion_s", "95th percentile completion time", Seconds, Lower, [Export 17, ReplayTable 5, Comparison 9, Sweep 2],
+        "For 95% of the jobs that finished, the time from submission to the last end is this long or less.",
+        |trial| Some(trial.completion?.p95_secs);
+    P99Completion: "p99_completion_s", "99th percentile completion time", Seconds, Lower, [Export 18, ReplayTable 6, Comparison 10, Sweep 3],
+        "For 99% of the jobs that finished, the time from submission to the last end is this long or less.",
+        |trial| Some(trial.completion?.p99_secs);
     Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower, [Export 9],
         "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.last_attempts.mean_bounded_slowdown);

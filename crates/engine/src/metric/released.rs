@@ -102,6 +102,9 @@ impl ReleasedKey {
         match metric {
             CpuUtilization => "CPU utilization with lost work",
             GpuUtilization => "GPU utilization with lost work",
+            // Their names would widen the table's first column.
+            P95Completion => "p95 completion time",
+            P99Completion => "p99 completion time",
             _ => metric.name(),
         }
     }

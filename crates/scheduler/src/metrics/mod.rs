@@ -5,6 +5,7 @@
 
 mod amounts;
 mod attempts;
+mod completion;
 mod cut_off;
 pub mod definition;
 mod fragmentation;
@@ -33,6 +34,7 @@ mod properties;
 mod testing;
 
 pub use amounts::{Resource, ResourceTime};
+pub use completion::CompletionTimes;
 pub use cut_off::CutOff;
 pub use definition::{Definition, Unit};
 pub use fragmentation::{Counted, Fragmentation, Stranded, Structural};

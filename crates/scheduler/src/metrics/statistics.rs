@@ -43,17 +43,17 @@ impl TimeStats {
                 1 => at(count / 2),
                 _ => at((count / 2).saturating_sub(1)).midpoint(at(count / 2)),
             },
-            p95_secs: at(p95_index(count)),
+            p95_secs: at(percentile_index(95, count)),
             p95_nearest_secs: at(nearest_rank(95, count)),
             max_secs: at(count.saturating_sub(1)),
         }
     }
 }
 
-/// In integers: 0.95 n = 19 n / 20.
-const fn p95_index(n: u64) -> u64 {
-    let (whole, rest) = (19 * n / 20, 19 * n % 20);
-    let up = rest > 10 || (rest == 10 && whole % 2 == 1);
+/// The index of a percentile by the method of [`P95_RULE`], computed in integers.
+pub(super) const fn percentile_index(percent: u64, n: u64) -> u64 {
+    let (whole, rest) = (percent * n / 100, percent * n % 100);
+    let up = rest > 50 || (rest == 50 && whole % 2 == 1);
     (whole + up as u64).saturating_sub(1)
 }
 
@@ -86,7 +86,7 @@ mod tests {
     /// 300 -> 284 is the source's own example; 10 (9.5) and 30 (28.5) are halves, which go to the even neighbour.
     #[test]
     fn the_percentile_rounds_halves_to_even() {
-        assert_eq!([300, 10, 30, 20, 1, 0].map(p95_index), [284, 9, 27, 18, 0, 0]);
+        assert_eq!([300, 10, 30, 20, 1, 0].map(|n| percentile_index(95, n)), [284, 9, 27, 18, 0, 0]);
     }
 
     /// 50 x 0.95 = 47.5: the even neighbour is the 48th too; 30 x 0.95 = 28.5 tells the rules apart.

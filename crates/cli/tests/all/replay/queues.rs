@@ -155,10 +155,10 @@ fn compare_sweep_and_what_if_agree_on_each_team() {
         switchyard(&[&["sweep", "--policy", "kai", "--vary", "borrow:a=0,any"], &setup[..]].concat()).out;
     let rows: Vec<&str> = swept.lines().collect();
     assert!(
-        rows[0].ends_with("team_a_lost_gpu_h,team_b_mean_wait_s,team_b_preemptions,team_b_lost_gpu_h"),
+        rows[0].contains("team_a_lost_gpu_h,team_b_mean_wait_s,team_b_preemptions,team_b_lost_gpu_h,"),
         "{swept}"
     );
-    assert!(rows[1].ends_with(",0,0,3600,0,0,0,0,0") && rows[2].ends_with(",2,0,2700,1,2,0,0,0"), "{swept}");
+    assert!(rows[1].contains(",0,0,3600,0,0,0,0,0,") && rows[2].contains(",2,0,2700,1,2,0,0,0,"), "{swept}");
 
     let question = ["compare", "--policies", "kai", "--seeds", "0", "--what-if", "reclaim=off"];
     let answer = figures(&[&question[..], &setup[..]].concat());
