@@ -1,5 +1,7 @@
 // Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
 
+import { toJob } from './columns.js';
+
 /** @import { ClusterView, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
 
@@ -44,8 +46,8 @@ export function adapt(given, exceptions) {
   }
   return [scheduler.name || 'custom', {
     has: (name) => Boolean(scheduler[name]),
-    priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(JSON.parse(job)))),
-    nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(JSON.parse(job), JSON.parse(node)))),
+    priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(toJob(JSON.parse(job))))),
+    nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(toJob(JSON.parse(job)), JSON.parse(node)))),
     schedule: (cluster) => exceptions.record(() => {
       try {
         const result = /** @type {unknown} */ (scheduler.schedule?.(viewOf(cluster)));
@@ -82,8 +84,8 @@ function nodeIds(nodes) {
 /** @param {Native.ClusterView} cluster @returns {ClusterView} */
 function viewOf(cluster) {
   return {
-    get pending() { return JSON.parse(cluster.pending()); },
-    get running() { return JSON.parse(cluster.running()); },
+    get pending() { return JSON.parse(cluster.pending()).map(toJob); },
+    get running() { return JSON.parse(cluster.running()).map(toJob); },
     get nodes() { return JSON.parse(cluster.nodes()); },
     get idle_gpus() { return cluster.idle_gpus(); },
     get idle_cpus() { return cluster.idle_cpus(); },

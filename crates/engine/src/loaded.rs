@@ -6,7 +6,7 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
 use switchyard_sim::{Environment, LateStart, Scenario, World};
-use switchyard_workload::{Workload, WriteFormat, fleet_for, read, write};
+use switchyard_workload::{Keep, Workload, WriteFormat, fleet_for, read_keeping, write};
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
@@ -56,9 +56,10 @@ impl RunSource {
         let trace = self.read_trace(table)?;
         let scenario = with_legacy_environment(self.scenario.clone(), &table.name, &table.bytes)?;
         let (fleet, origin) = (scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace)), trace.origin);
+        let input_table = trace.input_table();
         let (Workload { jobs, .. }, report) = scenario.fit(trace, &fleet.build()?).map_err(invalid)?;
         let environment = scenario.has_environment().then(|| scenario.environment());
-        Ok(Prepared { fleet, environment, policy: None, origin, jobs, live: None, report })
+        Ok(Prepared { fleet, environment, policy: None, origin, jobs, input_table, live: None, report })
     }
 
     /// The jobs that the scenario names as a trace, unless they are in a snapshot.
@@ -73,7 +74,8 @@ impl RunSource {
     }
 
     pub(crate) fn read_trace(&self, file: &InputFile) -> Result<Workload, Error> {
-        let (trace, report) = read(&file.name, &file.bytes, &InputFile::options())?;
+        let (trace, report) =
+            read_keeping(&file.name, Box::new(&file.bytes[..]), &InputFile::options(), Keep::Columns)?;
         Ok(self.for_queues(trace, &report))
     }
 }
@@ -106,7 +108,7 @@ impl Loaded<'_> {
     fn start_of(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, Error> {
         if let Some(contents) = &self.contents {
             return LateStart::new(
-                scenario,
+                &scenario.clone().with_input_table(contents.input_table.clone()),
                 contents.fleet.build().map_err(invalid)?,
                 contents.jobs.clone(),
                 at,

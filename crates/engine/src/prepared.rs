@@ -7,7 +7,7 @@ use switchyard_forecast::LiveCluster;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_inputs::{Error, Session};
-use switchyard_model::{FleetSpec, Job, SimDuration, SimTime};
+use switchyard_model::{FleetSpec, InputTable, Job, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
@@ -28,6 +28,8 @@ pub struct Prepared {
     /// They leave a worker in a form of their own, as does `live`.
     #[serde(skip)]
     pub jobs: Vec<Job>,
+    #[serde(skip)]
+    pub input_table: InputTable,
     #[serde(skip)]
     pub live: Option<Arc<LiveCluster>>,
     /// What was changed for these machines, and what the site has to say.
@@ -81,7 +83,17 @@ impl Prepared {
         }
         // The world would do it, but within a frame.
         trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
-        Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
+        let input_table = trace.input_table();
+        Ok(Prepared {
+            fleet: spec,
+            environment,
+            policy,
+            origin,
+            jobs: trace.jobs,
+            input_table,
+            live: None,
+            report,
+        })
     }
 
     pub fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, Error> {
@@ -106,6 +118,7 @@ impl Prepared {
             policy: Some(live.scene_policy()).filter(|policy| Policy::named(&policy.name).is_err()),
             origin: SimTime::ZERO,
             jobs: live.jobs.clone(),
+            input_table: InputTable::NONE,
             live: Some(Arc::new(live)),
             report: Report::default(),
         }
@@ -133,7 +146,8 @@ impl Prepared {
     }
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
-        World::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone())
+        let scenario = self.completed(scenario).with_input_table(self.input_table.clone());
+        World::new(&scenario, self.fleet.build()?, self.jobs.clone())
     }
 }
 

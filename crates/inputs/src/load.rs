@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::io::BufRead;
 use std::path::Path;
 
-use switchyard_workload::{ReadError, ReadOptions, Report, SkipReason, Workload, read_from};
+use switchyard_workload::{Keep, ReadError, ReadOptions, Report, SkipReason, Workload, read_keeping};
 
 use crate::options::FormatArgs;
 use crate::{Error, Session, open};
@@ -24,9 +24,29 @@ pub fn reported<T>(name: &str, (read, report): (T, impl Display), session: &mut 
 
 /// The jobs of a file that is open already, and what there is to say about them.
 pub fn read(name: &str, input: Box<dyn BufRead>, format: &FormatArgs) -> Result<(Workload, Report), Error> {
+    read_with(name, input, format, Keep::Nothing)
+}
+
+/// Says the report on the jobs of a run. Columns that its custom scheduler can read don't count as unused.
+pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session: &mut Session) {
+    let table = workload.input_table();
+    if session.has_schedulers() && !table.names().is_empty() {
+        report.unmodelled.retain(|column| !table.names().contains(&column.field));
+        report.notes.push(format!("Extra columns for your scheduler: {}.", table.names().join(", ")));
+    }
+    session.say(format!("{name}: {report}"));
+}
+
+/// Like [`read`], and keeps this much of a table.
+pub fn read_with(
+    name: &str,
+    input: Box<dyn BufRead>,
+    format: &FormatArgs,
+    keep: Keep,
+) -> Result<(Workload, Report), Error> {
     let (head, input) = open::peek(Path::new(name), input)?;
     let options = format.options();
-    read_from(name, input, &options).map_err(|source| match source {
+    read_keeping(name, input, &options, keep).map_err(|source| match source {
         _ if source.damaged_line().is_none() => source.into(),
         _ if can_skip_damage(&head, &options) => Error::Row { source },
         ReadError::FieldCount { .. } => Error::MostRows {

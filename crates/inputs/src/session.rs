@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use switchyard_workload::Keep;
+
 use crate::Error;
 
 const BUFFER_BYTES: usize = 1 << 18;
@@ -23,6 +25,8 @@ pub struct Session {
     listener: fn(&str),
     guard: fn(&Path) -> Result<(), Error>,
     should_stop: StopCheck,
+    keep: Keep,
+    has_schedulers: bool,
 }
 
 impl Default for Session {
@@ -33,6 +37,8 @@ impl Default for Session {
             listener: |_| (),
             guard: |_| Ok(()),
             should_stop: Arc::new(|| false),
+            keep: Keep::Nothing,
+            has_schedulers: false,
         }
     }
 }
@@ -56,6 +62,24 @@ impl Session {
 
     pub fn stop_check(&self) -> StopCheck {
         Arc::clone(&self.should_stop)
+    }
+
+    /// Asks for at least this much of the tables that are read from now on.
+    pub fn keep(&mut self, keep: Keep) {
+        self.keep = self.keep.max(keep);
+    }
+
+    /// Says whether a run has a custom scheduler. Only then is it worth the memory to keep a table's extra columns.
+    pub const fn expect_schedulers(&mut self, has_any: bool) {
+        self.has_schedulers |= has_any;
+    }
+
+    pub const fn has_schedulers(&self) -> bool {
+        self.has_schedulers
+    }
+
+    pub const fn kept(&self) -> Keep {
+        if self.has_schedulers { Keep::Columns } else { self.keep }
     }
 
     /// For warnings that are only of use while a long run is under way, and so aren't recorded.

@@ -2,7 +2,9 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use switchyard::{CustomError, CustomScheduler, Hooks, JobId, JobView, NodeId, NodeView, Value, json};
+use switchyard::{
+    ColumnValue, CustomError, CustomScheduler, Hooks, JobId, JobView, NodeId, NodeView, Value, json,
+};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::simulation::with_kind;
@@ -169,7 +171,18 @@ fn job_json(job: &JobView) -> Value {
         "attained_gpu_minutes": job.attained_gpu_minutes,
         "qos": *job.qos,
         "partition": *job.partition,
+        "columns": job.columns.iter().map(|(name, cell)| (name, cell_json(cell))).collect::<Value>(),
+        "hidden": job.columns.hidden(),
     })
+}
+
+fn cell_json(cell: ColumnValue<'_>) -> Value {
+    match cell {
+        ColumnValue::Bool(value) => value.into(),
+        ColumnValue::Text(value) => value.into(),
+        // JSON has no infinity.
+        other => other.as_f64().map(|number| number.clamp(f64::MIN, f64::MAX)).into(),
+    }
 }
 
 fn node_json(node: &NodeView) -> Value {

@@ -38,6 +38,7 @@ mod fleets;
 mod gpu_health;
 mod ids;
 mod initial_state;
+mod input_table;
 mod job;
 mod job_extras;
 mod local_clock;
@@ -71,6 +72,7 @@ pub use fleet::{Domains, Fleet, FleetError, FleetSpec, Naming, Node, NodeClass, 
 pub use gpu_health::{GpuFault, GpuFaults};
 pub use ids::{GpuId, JobId, NodeId, RackId, ReplicaId};
 pub use initial_state::{Assessment, InitialState, StartedJob, UnavailableNode};
+pub use input_table::{ColumnValue, InputRows, InputTable, JobColumns};
 pub use job::{Job, JobSpec, Outcome, PerMille, Shape};
 pub use job_extras::{JobExtras, JobOptions};
 pub use local_clock::LocalClock;

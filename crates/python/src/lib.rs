@@ -2,6 +2,7 @@
 #![cfg(feature = "extension")]
 
 mod caller;
+mod columns;
 mod output;
 mod scheduler;
 mod simulation;

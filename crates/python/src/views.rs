@@ -1,12 +1,14 @@
 //! What a scheduler in Python sees. `_native.pyi` documents the attributes.
 
-use pyo3::exceptions::{PyTypeError, PyValueError};
+use pyo3::exceptions::{PyAttributeError, PyKeyError, PyTypeError, PyValueError};
 use pyo3::prelude::*;
 use switchyard::{CustomError, JobView, NodeId, NodeView};
 
+use crate::columns;
+
 /// Defines a read-only class around a view, with a `repr` that lists its attributes.
 macro_rules! view {
-    ($(#[$doc:meta])* $class:ident($view:ty), |$own:ident| { $($name:ident: $type:ty = $value:expr,)* }) => {
+    ($(#[$doc:meta])* $class:ident($view:ty), |$own:ident| { $($name:ident: $type:ty = $value:expr,)* } $($method:tt)*) => {
         $(#[$doc])*
         #[pyclass(frozen, module = "switchyard")]
         pub(crate) struct $class(pub(crate) $view);
@@ -20,6 +22,8 @@ macro_rules! view {
                     $value
                 }
             )*
+
+            $($method)*
 
             fn __repr__(&self) -> String {
                 let attributes = [$(format!("{}={:?}", stringify!($name), self.$name())),*];
@@ -59,6 +63,20 @@ view! {
         attained_gpu_minutes: f64 = job.attained_gpu_minutes,
         qos: &str = &job.qos,
         partition: &str = &job.partition,
+    }
+
+    #[getter]
+    fn columns<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        columns::all(slf)
+    }
+
+    fn __getattr__(slf: &Bound<'_, Self>, name: &str) -> PyResult<Py<PyAny>> {
+        columns::one(slf, name, PyAttributeError::new_err)
+    }
+
+    fn __getitem__(slf: &Bound<'_, Self>, name: &str) -> PyResult<Py<PyAny>> {
+        let is_field = !name.starts_with('_') && slf.get_type().hasattr(name)? && name != "mro";
+        if is_field { Ok(slf.getattr(name)?.unbind()) } else { columns::one(slf, name, PyKeyError::new_err) }
     }
 }
 

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Price, Reliability, Service};
+use switchyard_model::{InputTable, Price, Reliability, Service};
 use switchyard_queues::Queues;
 
 use crate::{Environment, Scenario, WorkloadSource};
@@ -22,6 +22,7 @@ pub struct HardwareSettings {
     pub(crate) reliability: Option<Reliability>,
     pub(crate) queues: Option<Arc<Queues>>,
     pub(crate) services: Vec<Service>,
+    pub(crate) input_table: InputTable,
 }
 
 impl WorkloadSource {
@@ -78,6 +79,17 @@ impl Scenario {
             self.workload = WorkloadSource::InEnvironment { jobs: Box::new(self.workload), environment };
         }
         self
+    }
+
+    /// The same scenario, in which custom schedulers find the extra columns of jobs in this table. Like the jobs of a trace,
+    /// the table isn't written to the scenario's file.
+    #[must_use]
+    pub fn with_input_table(self, table: InputTable) -> Scenario {
+        self.with_hardware_settings(|settings| settings.input_table = table)
+    }
+
+    pub(crate) fn input_table(&self) -> InputTable {
+        self.hardware_settings().map(|settings| settings.input_table.clone()).unwrap_or_default()
     }
 
     pub(crate) fn hardware_settings(&self) -> Option<&HardwareSettings> {

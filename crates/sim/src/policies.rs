@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::SimDuration;
+use switchyard_model::{InputTable, SimDuration};
 use switchyard_scheduler::{CustomError, PlacementRule, Policy, Preempt, Script};
 use thiserror::Error;
 
@@ -58,6 +58,8 @@ pub struct Policies {
     first: Setting,
     /// The policy that the run begins with.
     start: Policy,
+    /// For the custom scheduler of whichever policy is in force.
+    pub(crate) input_table: InputTable,
 }
 
 impl Policies {
@@ -89,7 +91,7 @@ impl Policies {
         }
         let start = usable(&known, first)?;
         let first = Setting { policy: Arc::clone(first), backfill: start.has_backfill() };
-        Ok(Policies { own: known, scripted: Vec::new(), first, start })
+        Ok(Policies { own: known, scripted: Vec::new(), first, start, input_table: InputTable::NONE })
     }
 
     /// The names of the built-in policies, followed by the scenario's own.
@@ -136,7 +138,7 @@ impl Policies {
     pub fn in_force(&self, setting: &Setting) -> Policy {
         // No setting names a policy that is not there: neither a scenario nor a command could.
         let chosen = self.scripted(&setting.policy).or_else(|| find(&self.own, &setting.policy));
-        let chosen = chosen.unwrap_or_else(|| self.start.clone());
+        let chosen = chosen.unwrap_or_else(|| self.start.clone()).with_input_table(self.input_table.clone());
         if setting.backfill { chosen.backfill_on() } else { chosen.backfill_off() }
     }
 

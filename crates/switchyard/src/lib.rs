@@ -70,7 +70,7 @@ pub use scene::{LOCAL_PAGE, Scene};
 pub use serde_json::{Map, Value, json};
 pub use show::{Chart, Show};
 pub use simulation::Simulation;
-pub use switchyard_model::{JobId, NodeId};
+pub use switchyard_model::{ColumnValue, JobColumns, JobId, NodeId};
 pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 pub use table::Table;
 pub use what_if::WhatIf;

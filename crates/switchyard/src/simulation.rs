@@ -54,6 +54,7 @@ impl Simulation {
     /// [`compare`](Self::compare) runs each policy with and without it, and is the only method that accepts several. A name
     /// that is taken gets a number, as in `custom-2`.
     pub fn scheduler(mut self, name: &str, scheduler: impl CustomScheduler + 'static) -> Simulation {
+        self.session.expect_schedulers(true);
         let (mut unique, mut number) = (name.to_owned(), 1);
         while self.schedulers.iter().any(|other| other.name == unique) {
             number += 1;

@@ -155,3 +155,51 @@ fn errors_name_their_cause() {
         assert!(error.kind() == kind && error.to_string().contains(named), "{error:?}");
     }
 }
+
+/// Three jobs arrive together on one CPU. By their predictions, they run in the order b, c, a.
+fn predicted() -> Simulation {
+    let jobs = json!({
+        "job_id": ["a", "b", "c"], "submit": [0, 0, 0], "runtime": [10, 20, 40], "duration": [10, 20, 40], "cpus": [1, 1, 1],
+        "predicted_runtime": [30, 1.5, 20], "my tag": ["x", null, "y"],
+    });
+    Simulation::new().set("trace", jobs).set("procs", 1).set("policy", "fcfs")
+}
+
+const BY_PREDICTION: &str = "fn priority(job) { -job.predicted_runtime }";
+
+#[test]
+fn a_scheduler_reads_extra_columns_in_every_kind_of_run() {
+    let scripted = predicted().set("script", BY_PREDICTION);
+    assert_eq!(column(&scripted.replay().unwrap().jobs(), "start_s"), json!([60.0, 0.0, 20.0]));
+    assert_eq!(column(&scripted.compare().unwrap().runs, "max_to_last_start_s"), json!([30.0, 60.0]));
+    let sliced = scripted.clone().set("slice", "0..2").replay().unwrap();
+    assert_eq!(column(&sliced.jobs(), "start_s"), json!([20.0, 0.0]));
+
+    let asked = predicted().file("p.rhai", BY_PREDICTION.as_bytes()).what_if("script=p.rhai").unwrap();
+    assert_eq!(asked.summary.column("changed").unwrap()[0].as_f64().map(f64::round), Some(27.0));
+
+    let mut cluster = scripted.cluster().unwrap();
+    cluster.finish().unwrap();
+    assert_eq!(column(&cluster.jobs(), "start_s"), json!([60.0, 0.0, 20.0]));
+
+    let untagged_first = r#"fn schedule(cluster) {
+        let next = cluster.pending.find(|job| job["my tag"] == () && "my tag" in job.columns) ?? cluster.pending[0];
+        if cluster.fits(next) { cluster.start(next) }
+    }"#;
+    let replay = predicted().set("script", untagged_first).replay().unwrap();
+    assert_eq!(column(&replay.jobs(), "start_s"), json!([20.0, 0.0, 30.0]));
+}
+
+#[test]
+fn a_scheduler_never_reads_the_real_runtime() {
+    for (expression, named) in [
+        ("job.runtime", "is hidden"),
+        ("job[\"duration\"]", "is hidden"),
+        ("job.columns.duration", "is hidden"),
+        ("job.predicted", "its extra columns are my tag, predicted_runtime"),
+    ] {
+        let error =
+            predicted().set("script", format!("fn priority(job) {{ {expression} }}")).replay().unwrap_err();
+        assert!(error.to_string().contains(named), "{error}");
+    }
+}

@@ -7,11 +7,12 @@ use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTi
 
 use crate::batsim::{SECONDS, parse_json};
 use crate::error::{ReadError, shown};
+use crate::keep::Keeper;
 use crate::limits::LEAST_LIMIT;
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::source::Source;
-use crate::workload::{Names, Row, Status, Workload, assemble_with_profiles, takes_nothing};
+use crate::workload::{Names, Row, Status, Workload, assemble_with, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
 
 /// The memory for a [`JsonJob`], in a list that grows by doubling.
@@ -47,7 +48,7 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         }
         !skipped
     });
-    let mut workload = assemble_with_profiles(&file, rows, &profiles, report);
+    let mut workload = assemble_with(&file, rows, &profiles, Keeper::default(), report);
     if document.environment.is_some() {
         report.notes.push(
             "The \"environment\" key only applies to the scenario that was exported with this file."

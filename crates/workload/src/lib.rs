@@ -63,6 +63,7 @@ pub mod generate;
 mod gpu_traces;
 mod inflate;
 mod json;
+mod keep;
 mod kind;
 pub mod kubernetes;
 mod limits;
@@ -102,6 +103,7 @@ pub use fewest_nodes::pack_on_fewest_nodes;
 pub use fleet::{RecordedUse, fleet_for, guess_fleet};
 pub use generate::{Generator, Pace, Recipe, RecipeError, UnknownGenerator};
 pub use inflate::{DEMAND_MAX, InflateError, inflate, shuffled};
+pub use keep::Keep;
 pub use kind::{FileKind, kind_of};
 pub use limits::{LimitModel, LimitModelError, limit_by_partition};
 pub use plain_json::plain_json;
@@ -212,7 +214,21 @@ pub fn read_from<'a>(
     input: Box<dyn BufRead + 'a>,
     options: &ReadOptions,
 ) -> Result<(Workload, Report), ReadError> {
+    read_keeping(name, input, options, Keep::Nothing)
+}
+
+/// Like [`read_from`], but a table or a sacct dump also yields an [`input_table`](Workload::input_table).
+///
+/// # Errors
+/// As [`read_from`].
+pub fn read_keeping<'a>(
+    name: &str,
+    input: Box<dyn BufRead + 'a>,
+    options: &ReadOptions,
+    keep: Keep,
+) -> Result<(Workload, Report), ReadError> {
     let mut source = Source::open(name, input)?;
+    source.keep = keep;
     let format = match options {
         ReadOptions { format: Some(format), .. } => *format,
         ReadOptions { columns: Some(columns), .. } if columns.iter().any(|column| column.contains('=')) => {

@@ -4,6 +4,7 @@ use std::io::{BufRead, BufReader, Cursor, Read};
 
 use memchr::{memchr, memchr_iter};
 
+use crate::Keep;
 use crate::error::ReadError;
 use crate::text::{decoded, with_line_feeds};
 use crate::{foreign, unpack, utf16};
@@ -29,6 +30,8 @@ pub(crate) struct Source<'a> {
     number: u64,
     offset: u64,
     not_utf8: Option<(u64, u64)>,
+    /// What the readers of tables keep beside the jobs.
+    pub(crate) keep: Keep,
 }
 
 impl<'a> Source<'a> {
@@ -82,6 +85,7 @@ impl<'a> Source<'a> {
             number: 0,
             offset: if marked { 3 } else { 0 },
             not_utf8: None,
+            keep: Keep::Nothing,
         })
     }
 

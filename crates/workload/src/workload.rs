@@ -3,9 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Profile, Shape, SimDuration, SimTime, Truth};
+use switchyard_model::{
+    FleetSpec, InputTable, Job, JobId, JobSpec, Profile, Shape, SimDuration, SimTime, Truth,
+};
 
 use crate::fleet::{RecordedUse, recorded_use};
+use crate::keep::Keeper;
 use crate::report::{ChangeKind, Place, Report};
 
 /// A list of jobs, and what their source says about the cluster that they ran on.
@@ -30,7 +33,7 @@ pub struct Workload {
     pub history: Vec<Recorded>,
     /// The Unix time of zero on the trace's own clock, if known (`UnixStartTime`, or 0 for a sacct dump).
     pub unix_start: Option<u64>,
-    /// The remaining data of a trace in the Standard Workload Format.
+    /// The remaining data of a trace in the Standard Workload Format, and the [`input_table`](Self::input_table).
     pub swf: Option<Box<SwfRest>>,
 }
 
@@ -55,6 +58,11 @@ impl Workload {
         self.origin + SimDuration::from_secs(self.unix_start.unwrap_or(0))
     }
 
+    /// The rows that the jobs were read from, if [`read_keeping`](crate::read_keeping) kept them.
+    pub fn input_table(&self) -> InputTable {
+        self.swf.as_ref().map(|rest| rest.table.clone()).unwrap_or_default()
+    }
+
     /// The recorded run of the job at `index`.
     pub fn recorded(&self, index: usize) -> Recorded {
         let known = self.history.len() == self.jobs.len();
@@ -77,6 +85,8 @@ pub struct SwfRest {
     pub(crate) nodes: Option<u32>,
     /// For each job the fields that it has no place for; -1 is unknown. Counts only while there are as many as jobs.
     pub(crate) fields: Vec<SwfFields>,
+    /// It is here because the released [`Workload`] can't get another field.
+    pub(crate) table: InputTable,
 }
 
 /// Fields of a row that a job has no place for.
@@ -182,14 +192,15 @@ pub(crate) const JOBS_MAX: u64 = 10_000_000;
 
 /// Orders the rows, gives repeated numbers new ones, and counts time from the first submission.
 pub(crate) fn assemble(name: &str, rows: Vec<Row>, report: &mut Report) -> Workload {
-    assemble_with_profiles(name, rows, &BTreeMap::new(), report)
+    assemble_with(name, rows, &BTreeMap::new(), Keeper::default(), report)
 }
 
-/// Like [`assemble`], for formats in which jobs can have profiles. Those are keyed by the number of the row's line or entry.
-pub(crate) fn assemble_with_profiles(
+/// Like [`assemble`], with the jobs' profiles and kept rows. Profiles are keyed by the number of the row's line or entry.
+pub(crate) fn assemble_with(
     name: &str,
     mut rows: Vec<Row>,
     profiles: &BTreeMap<u64, Profile>,
+    keeper: Keeper,
     report: &mut Report,
 ) -> Workload {
     let mut latest = SimTime::ZERO;
@@ -214,8 +225,10 @@ pub(crate) fn assemble_with_profiles(
     report.jobs = rows.len() as u64;
     let origin = rows.first().map_or(SimTime::ZERO, |row| row.spec.submit);
     let (used, history) = (recorded_use(&rows), rows.iter().map(recorded_of).collect());
+    let table = keeper.finish(&rows);
+    let swf = (!table.is_none()).then(|| Box::new(SwfRest { table, ..SwfRest::default() }));
     let jobs = rows.into_iter().map(|row| job_of(row, origin, profiles)).collect();
-    Workload { origin, history, recorded: Some(used), ..Workload::new(name, jobs) }
+    Workload { origin, history, recorded: Some(used), swf, ..Workload::new(name, jobs) }
 }
 
 fn recorded_of(row: &Row) -> Recorded {

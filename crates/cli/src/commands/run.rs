@@ -101,6 +101,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         LiveRun::of_scenario(scenario, path, &spec, &Ok, &mut session::new())?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
+        let scenario = &scenario.clone().with_input_table(first.input_table().clone());
         match args.from {
             Some(from) => World::starting_at(scenario, fleet, jobs, from),
             None => World::new(scenario, fleet, jobs),

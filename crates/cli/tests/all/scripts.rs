@@ -1,6 +1,13 @@
 //! `--script` in each command, and scripts in scenario files.
 
 use serde_json::json;
+use switchyard_engine::compare::Subject;
+use switchyard_engine::compare::scoreboard::{Entry, Scorer};
+use switchyard_engine::import::{Answer, FleetChoice, Reader, Request};
+use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_model::{InputTable, SimTime};
+use switchyard_sim::Command;
 
 use crate::common::{figures, file, scratch, switchyard};
 
@@ -106,4 +113,37 @@ fn a_mistake_is_an_error_in_a_script_file_and_a_note_in_a_scenario() {
     let stored = json!({"interventions": [{"at": "1 min", "do": {"set_script": text}}]});
     let said = switchyard(&["run", &scenario("script-typo.json", &stored)]);
     assert!(said.code == 0 && said.err.contains("did you mean node_score?"), "{}", said.err);
+}
+
+/// On one CPU, the first job runs while the others arrive. The last one is predicted to be shorter, so the waits are 0, 150 and 80 s.
+const PREDICTED: &str = "submit,runtime,cpus,guess\n0,100,1,1\n10,600,1,500\n20,60,1,90\n";
+const BY_GUESS: &str = "fn priority(job) { -job.guess }";
+
+#[test]
+fn a_scenario_and_a_sweep_pass_extra_columns_to_a_script() {
+    let (table, script) = (file("guessed.csv", PREDICTED), file("guessed.rhai", BY_GUESS));
+    let own = scenario("guessed.json", &json!({"workload": {"trace": {"file": "guessed.csv"}}}));
+    let wait = figures(&["run", &own, "--script", &script, "--from", "30"])["mean_wait_s"].as_f64();
+    assert!(wait.is_some_and(|wait| wait < 100.0), "{wait:?}");
+    let said = switchyard(&["sweep", &table, "--policy", "fcfs", "--vary", &format!("script={script}")]);
+    assert_eq!(said.code, 0, "{}", said.err);
+}
+
+#[test]
+fn a_dropped_table_passes_extra_columns_to_the_editors_script() {
+    let file = InputFile::new("guessed.csv", PREDICTED.as_bytes());
+    let request = Request::Prepare(RunSource::imported(file, FleetChoice::Derived, None, 0));
+    let Answer::Prepared(source) = Reader::default().answer(&request).unwrap() else { unreachable!() };
+    let mut world = source.loaded_world().unwrap();
+    world.run_until(SimTime::from_secs(5), u64::MAX);
+    world.apply(Command::SetScript(BY_GUESS.into())).unwrap();
+    world.run_until(SimTime::from_secs(1_000), u64::MAX);
+    assert_eq!(world.mean_wait().map(|wait| wait.as_micros() / 1_000_000), Some(76));
+
+    let entry = Entry {
+        policy: Some(world.policy().with_input_table(InputTable::NONE)),
+        limits: "as-given".to_owned(),
+    };
+    let scores = Scorer::new(Subject::of(&source)).score(&entry).unwrap();
+    assert_eq!(scores.own.map(|own| own[1] as u64), Some(150));
 }

@@ -7,10 +7,10 @@ use switchyard_format::grouped;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, checksums};
 use switchyard_inputs::slurm_conf::SiteImport;
-use switchyard_workload::{Report, Workload, guess_fleet, read_from};
+use switchyard_workload::{Keep, Report, Workload, guess_fleet, read_keeping};
 
 use super::kind::{Kind, other_than_trace};
-use super::transfer::{Receiver, send_jobs};
+use super::transfer::{Receiver, send_jobs, send_table};
 use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport, refusal};
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
@@ -132,6 +132,7 @@ impl Reader {
             Request::Prepare(source) => {
                 let prepared = self.prepare(source, out)?;
                 send_jobs(&prepared.jobs, &mut |chunk| out(Output::Chunk(chunk)))?;
+                send_table(&prepared.input_table, &mut |chunk| out(Output::Chunk(chunk)))?;
                 match &prepared.live {
                     Some(live) => Reply::Snapshot(live.to_json()),
                     None => Reply::Prepared(Box::new(prepared)),
@@ -177,7 +178,8 @@ impl Reader {
         self.last = None;
         let input =
             BufReader::with_capacity(PIECE, Watched { rest: &file.bytes, all: file.bytes.len(), out });
-        let (trace, report) = read_from(&file.name, Box::new(input), &InputFile::options())?;
+        let (trace, report) =
+            read_keeping(&file.name, Box::new(input), &InputFile::options(), Keep::Columns)?;
         if report.jobs > MOST_JOBS {
             let (jobs, most) = (grouped(report.jobs), grouped(MOST_JOBS));
             return Err(file.invalid(&format!(

@@ -5,13 +5,16 @@ use std::sync::Arc;
 
 use switchyard_forecast::LiveCluster;
 use switchyard_inputs::Error;
-use switchyard_model::{Job, JobSpec, Oracle, Profile, SimDuration, Truth};
+use switchyard_model::{InputTable, Job, JobSpec, Oracle, Profile, SimDuration, Truth};
 
 use super::QueueFiles;
 use super::reader::{Answer, Reply, Request};
 use crate::prepared::Prepared;
 
 const JOBS_PER_CHUNK: usize = 1_000;
+const TABLE_BYTES_PER_CHUNK: usize = 1 << 20;
+/// Starts a chunk of the input table, in place of the number of jobs.
+const TABLE_MARK: [u8; 4] = [u8::MAX; 4];
 
 /// A chunk is the number of all jobs, and then some of them.
 pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(), Error> {
@@ -32,6 +35,17 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
     Ok(())
 }
 
+/// The page only needs the table for scripts, so it gets no rows unless they have extra columns.
+pub(super) fn send_table(table: &InputTable, send: &mut dyn FnMut(&[u8])) -> Result<(), Error> {
+    if table.is_none() {
+        return Ok(());
+    }
+    let table = if table.names().is_empty() { table.without_rows() } else { table.clone() };
+    let packed = postcard::to_stdvec(&table).map_err(|error| Error::Worker(error.to_string()))?;
+    packed.chunks(TABLE_BYTES_PER_CHUNK).for_each(|chunk| send(&[&TABLE_MARK, chunk].concat()));
+    Ok(())
+}
+
 /// The page's end of a request.
 #[derive(Debug)]
 pub struct Receiver {
@@ -40,21 +54,26 @@ pub struct Receiver {
     promised: usize,
     /// Each is kept once, however many jobs have it.
     names: BTreeSet<Arc<str>>,
-    exported: Vec<u8>,
+    /// An exported file, or the input table.
+    bytes: Vec<u8>,
 }
 
 impl Receiver {
     pub const fn new(request: Request) -> Self {
-        Receiver { request, jobs: Vec::new(), promised: 0, names: BTreeSet::new(), exported: Vec::new() }
+        Receiver { request, jobs: Vec::new(), promised: 0, names: BTreeSet::new(), bytes: Vec::new() }
     }
 
     /// Returns the share of the jobs that has come.
     pub fn take(&mut self, chunk: &[u8]) -> Option<f32> {
         if matches!(self.request, Request::Export(_)) {
-            self.exported.extend_from_slice(chunk);
+            self.bytes.extend_from_slice(chunk);
             return None;
         }
         let (count, mut rest) = chunk.split_first_chunk()?;
+        if *count == TABLE_MARK {
+            self.bytes.extend_from_slice(rest);
+            return Some(1.0);
+        }
         self.promised = u32::from_le_bytes(*count) as usize;
         self.jobs.reserve_exact(self.promised.saturating_sub(self.jobs.len()));
         while !rest.is_empty() {
@@ -88,7 +107,7 @@ impl Receiver {
         Ok(match (self.request, reply) {
             (_, Reply::Examined(checksums, kind)) => Answer::Examined(checksums, kind),
             (_, Reply::Described(offer)) => Answer::Described(offer),
-            (_, Reply::Exported) => Answer::Exported(self.exported),
+            (_, Reply::Exported) => Answer::Exported(self.bytes),
             // The files in a reply have no bytes, so they are replaced with those of the request.
             (Request::Queues(files), Reply::Queues(queues)) => Answer::Queues(QueueFiles { files, ..queues }),
             (Request::Sites(files), Reply::Sites(mut sites)) => {
@@ -100,7 +119,9 @@ impl Receiver {
                 Answer::Sites(sites)
             }
             (Request::Prepare(source), Reply::Prepared(prepared)) => {
-                Answer::Prepared(Box::new(source.with(Arc::new(Prepared { jobs: self.jobs, ..*prepared }))))
+                let input_table = postcard::from_bytes(&self.bytes).unwrap_or_default();
+                let prepared = Prepared { jobs: self.jobs, input_table, ..*prepared };
+                Answer::Prepared(Box::new(source.with(Arc::new(prepared))))
             }
             (Request::Prepare(source), Reply::Snapshot(json)) => {
                 let live = LiveCluster::from_json(&json, self.jobs)

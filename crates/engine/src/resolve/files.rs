@@ -15,7 +15,9 @@ use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::RunSpec;
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
-use switchyard_workload::{ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus, fault_trace};
+use switchyard_workload::{
+    Keep, ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus, fault_trace, read_keeping,
+};
 
 use super::{Inputs, Trace};
 use crate::prepared::with_legacy_environment;
@@ -65,8 +67,10 @@ impl Files {
         };
         let path = path.parent().unwrap_or(Path::new("")).join(&**file);
         let (name, bytes) = (open::name_of(&path), session.table_of(&path)?);
-        let (workload, report) = switchyard_workload::read(&name, &bytes, options)?;
-        let mut workload = load::reported(&name, (workload, &report), session);
+        session.expect_schedulers(scenario.policies.iter().any(|policy| policy.script().is_some()));
+        // An intervention can set a script at any time.
+        let (mut workload, mut report) = read_keeping(&name, Box::new(&bytes[..]), options, Keep::Columns)?;
+        load::report_jobs(&name, &workload, &mut report, session);
         fit_to_queues(&mut workload, &report, scenario.queues().map(Arc::as_ref), session);
         let scenario = with_legacy_environment(scenario, &name, &bytes)?;
         Ok(Files { scenario: Some(scenario), conf: None, trace: Some(Arc::new(Trace::of(workload))) })
@@ -221,8 +225,9 @@ fn read_trace(
     input.check_options(spec, has_pods)?;
 
     let (mut workload, report, pods, names) = if let Some(file) = files.pop_if(|_| !has_pods) {
-        let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
-        (load::reported(&file.name, (workload, &report), session), report, None, Names::default())
+        let (workload, mut report) = load::read_with(&file.name, file.reader, &input.format, session.kept())?;
+        load::report_jobs(&file.name, &workload, &mut report, session);
+        (workload, report, None, Names::default())
     } else {
         let request = pod_input::Request {
             args: &input.pods,

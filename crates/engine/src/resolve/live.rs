@@ -76,6 +76,7 @@ impl LiveRun {
         if let Some(policy) = spec.policy.as_ref().filter(|policy| policy.needs_config()) {
             return refuse!("{policy} only works in a replay");
         }
+        session.expect_schedulers(spec.script.is_some());
         let mut files = Files::of_scenario(scenario, path, &ReadOptions::default(), session)?;
         let request = RunRequest::new(
             spec.clone(),
@@ -132,7 +133,8 @@ impl SingleRun {
             run.apply_to(empty.with_environment(environment)).on_clock_of(instance.workload.first_submit());
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
-        let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs.clone())
+        let with_table = scenario.clone().with_input_table(instance.workload.input_table());
+        let world = World::new(&with_table, Fleet::clone(&run.fleet), instance.workload.jobs.clone())
             .map_err(|error| run.request.scenario_error(&error))?;
         Ok(LiveRun { scenario, world, fitted: Report::default(), unused: unused.clone() })
     }

@@ -46,6 +46,7 @@ impl WhatIf {
         let change = if let Question::Change(change) = &question { Some(change) } else { None };
         let asked = change.map(Change::spec).unwrap_or_default();
         session.say_all(asked.load_warning());
+        session.expect_schedulers(asked.script.is_some());
         if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
             return refuse!("with --what-if, --policies must name exactly one policy, the baseline");
         }

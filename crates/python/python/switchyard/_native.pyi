@@ -1,5 +1,5 @@
 from collections.abc import Iterable, Sequence
-from typing import TypeAlias, final
+from typing import Any, TypeAlias, final
 
 from ._scheduler import Scheduler
 
@@ -78,6 +78,13 @@ class Job:
         """The name of its partition, or an empty string."""
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
+    @property
+    def columns(self) -> dict[str, Any]:
+        """Its cells in the columns of the input table that the reader doesn't use."""
+    def __getattr__(self, name: str, /) -> Any:
+        """Return one of the `columns`."""
+    def __getitem__(self, name: str, /) -> Any:
+        """Return a field, or else one of the `columns`."""
 
 @final
 class Node:

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::OnceLock;
 
-use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
+use switchyard_model::{InputTable, JobId, NodeId, SimDuration, SimTime};
 
 use super::decisions::{Holder, Priority, Status};
 use super::views::{gib, minutes};
@@ -25,6 +25,7 @@ pub struct ClusterView {
     pub(super) order: Option<Order>,
     /// The scheduler, if its `priority` replaces that order.
     pub(super) ranker: Option<Runner>,
+    table: InputTable,
     pub(super) room: FreeCapacity,
     /// The part of `room` that no preempted job still holds. It is `None` until a job is preempted.
     pub(super) unclaimed: Option<FreeCapacity>,
@@ -51,6 +52,7 @@ impl ClusterView {
             rule: pass.policy.rule(),
             order: Some(pass.policy.order.clone()),
             ranker: runner.hooks.priority.then(|| runner.clone()),
+            table: runner.table.clone(),
             room: pass.room.clone(),
             queue: eligible.iter().map(|job| (job.spec.id, None)).collect(),
             pending: eligible.iter().map(|&job| (job.spec.id, job.clone())).collect(),
@@ -68,7 +70,9 @@ impl ClusterView {
     pub fn pending(&self) -> Vec<JobView> {
         self.queue
             .iter()
-            .filter_map(|(id, _)| Some(JobView::pending(self.pending.get(id)?, self.now)))
+            .filter_map(|(id, _)| {
+                Some(JobView::pending(self.pending.get(id)?, self.now).in_table(&self.table))
+            })
             .collect()
     }
 
@@ -78,7 +82,10 @@ impl ClusterView {
             let mut holders: Vec<&Holder> =
                 self.holders.iter().filter(|holder| holder.is_running()).collect();
             holders.sort_by_key(|holder| holder.job.expected_end);
-            holders.iter().map(|holder| JobView::running(&holder.job, holder.since, self.now)).collect()
+            holders
+                .iter()
+                .map(|holder| JobView::running(&holder.job, holder.since, self.now).in_table(&self.table))
+                .collect()
         })
     }
 

@@ -25,6 +25,7 @@
 
 mod allowance;
 mod cluster_view;
+mod columns;
 mod decisions;
 mod order;
 mod pass;

@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use switchyard_model::InputTable;
+
 use super::{CustomScheduler, Hooks, Runner, Script};
 use crate::{Discipline, Order, PlacementRule, Policy};
 
@@ -16,6 +18,8 @@ use crate::{Discipline, Order, PlacementRule, Policy};
 pub struct CustomOrder {
     code: Code,
     pub(crate) base: Box<Order>,
+    /// It belongs to the jobs, so it is neither stored nor compared.
+    pub(super) table: InputTable,
 }
 
 #[derive(Clone)]
@@ -39,10 +43,11 @@ impl CustomOrder {
     }
 
     pub(crate) fn runner(&self) -> Runner {
-        Runner::new(match &self.code {
+        let scheduler: Arc<dyn CustomScheduler> = match &self.code {
             Code::Script(script) => Arc::new(script.clone()),
             Code::Native(scheduler) => Arc::clone(scheduler),
-        })
+        };
+        Runner::new(scheduler, self.table.clone())
     }
 }
 
@@ -81,6 +86,15 @@ impl Policy {
         self.with_code(name, Code::Native(scheduler))
     }
 
+    /// The same policy, whose custom scheduler finds the [extra columns](super::JobView::columns) of jobs in this table.
+    #[must_use]
+    pub fn with_input_table(mut self, table: InputTable) -> Policy {
+        if let Order::Custom(custom) = &mut self.order {
+            custom.table = table;
+        }
+        self
+    }
+
     /// The policy's script, if it has one.
     pub fn script(&self) -> Option<&Script> {
         self.order.custom()?.script()
@@ -92,7 +106,11 @@ impl Policy {
     }
 
     fn with_code(self, name: String, code: Code) -> Policy {
-        let order = Order::Custom(CustomOrder { code, base: Box::new(self.order.built_in().clone()) });
+        let order = Order::Custom(CustomOrder {
+            code,
+            base: Box::new(self.order.built_in().clone()),
+            table: InputTable::NONE,
+        });
         Policy { name: name.into(), order, ..self }.following_hooks()
     }
 
@@ -171,6 +189,6 @@ impl<'de> Deserialize<'de> for CustomOrder {
         };
         let script =
             Script::compile(&text).map_err(|error| serde::de::Error::custom(format!("script, {error}")))?;
-        Ok(CustomOrder { code: Code::Script(script), base: Box::new(base) })
+        Ok(CustomOrder { code: Code::Script(script), base: Box::new(base), table: InputTable::NONE })
     }
 }

@@ -1,7 +1,10 @@
 //! Calls a custom scheduler, and remembers its first error.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
+
+use switchyard_model::InputTable;
 
 use super::script::last_lines;
 use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
@@ -11,12 +14,13 @@ use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView}
 pub(crate) struct Runner {
     scheduler: Arc<dyn CustomScheduler>,
     pub(crate) hooks: Hooks,
+    pub(super) table: InputTable,
     error: OnceLock<CustomError>,
 }
 
 impl Runner {
-    pub(super) fn new(scheduler: Arc<dyn CustomScheduler>) -> Runner {
-        Runner { hooks: scheduler.hooks(), scheduler, error: OnceLock::new() }
+    pub(super) fn new(scheduler: Arc<dyn CustomScheduler>, table: InputTable) -> Runner {
+        Runner { hooks: scheduler.hooks(), scheduler, table, error: OnceLock::new() }
     }
 
     pub(crate) fn error(&self) -> Option<&CustomError> {
@@ -29,15 +33,19 @@ impl Runner {
 
     /// Like [`priority`](Self::priority), but returns the error instead of remembering it.
     pub(super) fn try_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
-        let priority = self.scheduler.compound_priority(job);
+        let priority = self.scheduler.compound_priority(&self.with_columns(job));
         let checked =
             priority.and_then(|items| items.into_iter().map(|item| checked("priority", item)).collect());
         checked.map_err(|error| CustomError { job: Some(job.id), ..error })
     }
 
     pub(crate) fn node_score(&self, job: &JobView, node: &NodeView) -> Option<f64> {
-        let score = || checked("node_score", self.scheduler.node_score(job, node)?);
+        let score = || checked("node_score", self.scheduler.node_score(&self.with_columns(job), node)?);
         self.call(|| score().map_err(|error| CustomError { job: Some(job.id), ..error }))
+    }
+
+    fn with_columns<'a>(&self, job: &'a JobView) -> Cow<'a, JobView> {
+        if self.table.is_none() { Cow::Borrowed(job) } else { Cow::Owned(job.clone().in_table(&self.table)) }
     }
 
     pub(super) fn try_schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Node, NodeId, Resources, SimDuration, SimTime};
+use switchyard_model::{
+    InputTable, JobColumns, JobId, JobSpec, Node, NodeId, Resources, SimDuration, SimTime,
+};
 
 use crate::cluster::Rules;
 use crate::{Pending, Running};
@@ -47,6 +49,8 @@ pub struct JobView {
     pub user: Arc<str>,
     /// The attempt number, starting at 1. It goes up when the job is requeued.
     pub attempt: u32,
+    /// Its cells in the columns of the input table that the reader doesn't use.
+    pub columns: JobColumns,
 }
 
 impl JobView {
@@ -101,6 +105,7 @@ impl JobView {
             team: Arc::clone(&spec.account),
             user: Arc::clone(&spec.user),
             attempt: 0,
+            columns: InputTable::NONE.columns_of(spec.id),
         }
     }
 }

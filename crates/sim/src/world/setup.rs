@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use switchyard_fabric::Fabric;
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, ServicePlan, SimTime, Site,
+    Fleet, FleetSpec, InputTable, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, ServicePlan,
+    SimTime, Site,
 };
 use switchyard_scheduler::{Policy, StepwiseReplay};
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
@@ -61,6 +62,11 @@ impl World {
         of_snapshot.or(self.context.services.as_ref().map(|services| &services.names)).unwrap_or(&self.labels)
     }
 
+    /// The rows that the jobs were read from, if the scenario [has them](Scenario::with_input_table).
+    pub fn input_table(&self) -> &InputTable {
+        &self.context.policies.input_table
+    }
+
     /// What a job is called after the word "job": `17`, `4711_3` or `training/j09`.
     pub fn job_name(&self, job: JobId) -> String {
         self.names().job(job)
@@ -76,7 +82,8 @@ impl World {
         fleet: Fleet,
         jobs: Vec<Job>,
     ) -> Result<World, ScenarioError> {
-        let (policies, mut environment) = (scenario.check()?, scenario.environment());
+        let (mut policies, mut environment) = (scenario.check()?, scenario.environment());
+        policies.input_table = scenario.input_table();
         let hardware = live_hardware(scenario, &fleet)?;
         let nodes = fleet.nodes().len();
         let failures = scenario.reliability().map(|settings| {
@@ -268,7 +275,8 @@ impl World {
             None => fleet_for(&workload).build()?,
         };
         let (workload, report) = scenario.fit(workload, &fleet)?;
-        let scenario = scenario.clone().on_clock_of(workload.first_submit());
+        let scenario =
+            scenario.clone().on_clock_of(workload.first_submit()).with_input_table(workload.input_table());
         Ok((World::new(&scenario, fleet, workload.jobs)?, report))
     }
 }

@@ -12,6 +12,7 @@ use switchyard_inputs::options::OverrunArg;
 use switchyard_model::SimTime;
 use switchyard_settings::{FrontEnd, RunSpec, values};
 use switchyard_sim::Scenario;
+use switchyard_workload::Keep;
 
 use super::Cluster;
 use crate::options::Options;
@@ -28,6 +29,8 @@ impl Simulation {
     /// When a setting or an input is invalid.
     pub fn cluster(&self) -> Result<Cluster, Error> {
         let mut options = Options::new(self, "cluster");
+        // A script can be injected at any time.
+        options.session.keep(Keep::Columns);
         let customize = &|policy| self.customize(policy);
         let (LiveRun { scenario, world, .. }, spec) = match options.take("scenario") {
             Some(scenario) => of_scenario(&scenario, customize, &mut options)?,

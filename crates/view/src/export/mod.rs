@@ -66,10 +66,12 @@ impl Export {
             rows.pop();
             return rows;
         }
-        rows.extend(
-            self.has_jobs_file()
-                .then(|| row("Jobs", "Keep this file in the same folder as the scenario.", &[File::Jobs])),
-        );
+        let jobs = if self.world.input_table().names().is_empty() {
+            "Keep this file in the same folder as the scenario."
+        } else {
+            "Keep it next to the scenario. It lacks your table's extra columns, so scripts can't read them."
+        };
+        rows.extend(self.has_jobs_file().then(|| row("Jobs", jobs, &[File::Jobs])));
         rows
     }
 

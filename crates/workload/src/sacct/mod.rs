@@ -25,11 +25,12 @@ use switchyard_site::parse::constraints;
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
+use crate::keep::{Keep, Keeper};
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::Notes;
 use crate::source::Source;
-use crate::workload::{Names, Row, Workload, assemble};
+use crate::workload::{Names, Row, Workload, assemble_with};
 
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
@@ -57,21 +58,21 @@ pub(crate) fn read(
     if let Some(layout) = &layout {
         let columns = Columns::of_names(&file, &layout.names, options.keep_running)?;
         if !saved::is_untouched(source.head(), layout, &columns, options) {
-            let mut dump = Dump::new(&file, &columns);
+            let mut dump = Dump::new(&file, &columns, source.keep);
             saved::read(source, layout, &mut dump, options, report)?;
             return Ok(finish(dump, report));
         }
         report.notes.extend(layout.note());
     }
     let (columns, mut records) = open(source, options, layout.map_or(1, |layout| layout.line))?;
-    let (mut dump, mut vocabulary) = (Dump::new(&file, &columns), Vocabulary::default());
+    let (mut dump, mut vocabulary) = (Dump::new(&file, &columns, source.keep), Vocabulary::default());
     while let Some(record) = records.advance(source, &columns)? {
         report.rows += 1;
         let read = records::fields(&file, record, &columns, &vocabulary).and_then(|(fields, repaired)| {
             if !repaired {
                 vocabulary.learn(&fields, &columns);
             }
-            dump.row(record.line, fields, repaired, report)
+            dump.row(record.line, report.rows - 1, fields, repaired, report)
         });
         read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
@@ -97,7 +98,7 @@ fn finish(mut dump: Dump<'_>, report: &mut Report) -> Workload {
     dump.depend();
     dump.steps.finish(&dump.found, report);
     let rows = rows_of(dump.found, report);
-    Workload { unix_start: Some(0), ..assemble(dump.file, rows, report) }
+    Workload { unix_start: Some(0), ..assemble_with(dump.file, rows, &BTreeMap::new(), dump.keeper, report) }
 }
 
 /// Reads the header, if there is one.
@@ -127,6 +128,7 @@ struct Dump<'c> {
     file: &'c str,
     columns: &'c Columns,
     found: Vec<Found>,
+    keeper: Keeper,
     keys: Keys,
     names: Names,
     steps: Steps,
@@ -152,11 +154,14 @@ struct Found {
 }
 
 impl<'c> Dump<'c> {
-    fn new(file: &'c str, columns: &'c Columns) -> Self {
+    fn new(file: &'c str, columns: &'c Columns, keep: Keep) -> Self {
+        let names: Vec<&str> = (0..columns.len()).map(|index| columns.name(index)).collect();
+        let unused: Vec<usize> = columns.unused().map(|(index, _)| index).collect();
         Dump {
             file,
             columns,
             found: Vec::new(),
+            keeper: Keeper::new(keep, &names, Some(columns.id_index()), &unused),
             keys: Keys::default(),
             names: Names::default(),
             steps: Steps::default(),
@@ -169,6 +174,7 @@ impl<'c> Dump<'c> {
     fn row(
         &mut self,
         line: u64,
+        position: u64,
         mut fields: Vec<&str>,
         repaired: bool,
         report: &mut Report,
@@ -215,6 +221,7 @@ impl<'c> Dump<'c> {
         if !after.is_empty() {
             Arc::make_mut(&mut row.spec).terms.after = after;
         }
+        self.keeper.add(line, position, |index| fields.get(index).copied().unwrap_or(""));
         self.found.push(Found {
             key: self.keys.key(job.cluster, job.raw, job.id_text),
             tasks: (job.tasks > 1).then(|| values::indices(job.id_text).collect()),

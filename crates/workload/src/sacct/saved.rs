@@ -95,7 +95,10 @@ pub(super) fn read(
     while sheet.next(&mut row)? {
         report.rows += 1;
         let before = dump.found.len();
-        let read = sheet.check(&row).and_then(|()| dump.row(row.line, row.iter().collect(), false, report));
+        dump.keeper.look_at(layout, &row, roles.iter().position(|role| *role == Role::Submit));
+        let read = sheet
+            .check(&row)
+            .and_then(|()| dump.row(row.line, row.position, row.iter().collect(), false, report));
         if row.len() == roles.len() && (read.is_err() || dump.found.len() > before) {
             check_widths(&mut sheet, &row, dump.columns, &roles)?;
         }

@@ -39,9 +39,13 @@ impl Split {
 pub(crate) struct Cells {
     /// Its first line, from 1.
     pub(crate) line: u64,
+    /// Its position among the table's rows, from 0.
+    pub(crate) position: u64,
     /// The line, and behind it the cells that don't stand in it as they are.
     text: String,
     spans: Vec<Range<usize>>,
+    /// Where the cells that have been replaced were, by column.
+    replaced: Vec<(usize, Range<usize>)>,
     /// The last cell opens a quote and doesn't close it.
     pub(super) has_open_quote: bool,
     /// Text follows a closing quote within a cell.
@@ -56,6 +60,12 @@ impl Cells {
     /// Empty beyond the last.
     pub(crate) fn get(&self, column: usize) -> &str {
         self.spans.get(column).and_then(|span| self.text.get(span.clone())).unwrap_or("")
+    }
+
+    /// The cell before it was rewritten.
+    pub(crate) fn as_written(&self, column: usize) -> &str {
+        let before = self.replaced.iter().rfind(|(own, _)| *own == column);
+        before.and_then(|(_, span)| self.text.get(span.clone())).unwrap_or_else(|| self.get(column))
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &str> {
@@ -74,7 +84,7 @@ impl Cells {
     pub(super) fn set(&mut self, column: usize, cell: &str) {
         if column < self.len() {
             self.push(cell);
-            self.spans.swap_remove(column);
+            self.replaced.push((column, self.spans.swap_remove(column)));
         }
     }
 
@@ -86,6 +96,7 @@ impl Cells {
     pub(super) fn parse(&mut self, line: &str, split: &Split) {
         line.clone_into(&mut self.text);
         self.spans.clear();
+        self.replaced.clear();
         (self.has_open_quote, self.has_stray_quote) = (false, false);
         match split {
             Split::At(separator) => self.separated(line, *separator),

@@ -120,6 +120,12 @@ fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
     Some(stamp(&format!("{year}-{month}-{day}T0:0:0"))?.as_secs_f64())
 }
 
+/// By how many seconds a date's time zone is ahead of UTC, if it names one.
+pub(crate) fn utc_offset(text: &str) -> Option<i32> {
+    let (_, time) = text.split_once(':').filter(|(_, time)| time.contains(['+', '-', 'Z', 'U', 'G']))?;
+    Some(without_zone(time)?.1 as i32)
+}
+
 /// The time, and by how many seconds its zone is ahead.
 fn without_zone(text: &str) -> Option<(&str, f64)> {
     let (time, offset) = text.split_at(text.find(['+', '-']).unwrap_or(text.len()));

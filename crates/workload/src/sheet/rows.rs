@@ -28,6 +28,8 @@ pub(super) struct Rows<'s, 'a> {
     named: usize,
     /// Columns of moments whose day and time stand apart, and where.
     pairs: Vec<(usize, [usize; 2])>,
+    /// The rows so far, as a data frame would count them: also those that are no jobs, but not blank lines or rules.
+    count: u64,
 }
 
 impl<'s, 'a> Rows<'s, 'a> {
@@ -35,15 +37,20 @@ impl<'s, 'a> Rows<'s, 'a> {
         let named = layout.names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
         let moments = roles.iter().enumerate().filter(|(_, role)| role.is_moment()).take(MOMENTS_MAX);
         let pairs = moments.filter_map(|(column, _)| Some((column, layout.day_and_time(column)?))).collect();
-        Rows { source, layout, roles, text: String::new(), unread: VecDeque::new(), named, pairs }
+        Rows { source, layout, roles, text: String::new(), unread: VecDeque::new(), named, pairs, count: 0 }
     }
 
     /// Puts the next row of data into `row`; false after the last.
     pub(super) fn next(&mut self, row: &mut Cells, notes: &mut Notes) -> Result<bool, ReadError> {
         while let Some(line) = self.next_line()? {
-            if line <= self.layout.above || is_filler(&self.text, &self.layout.header, line, notes) {
+            if line <= self.layout.above {
                 continue;
             }
+            if is_filler(&self.text, &self.layout.header, line, notes) {
+                self.count += u64::from(!self.text.trim().is_empty() && !self.text.contains("--"));
+                continue;
+            }
+            self.count += 1;
             let text = self.text.trim_end_matches(|c| Some(c) == self.layout.padding);
             row.parse(&unwrapped(text), &self.layout.split);
             if self.is_comment(row) {
@@ -56,7 +63,7 @@ impl<'s, 'a> Rows<'s, 'a> {
             if row.len() != self.roles.len() && !row.has_open_quote {
                 self.fit(row, line, notes);
             }
-            row.line = line;
+            (row.line, row.position) = (line, self.count - 1);
             if !self.is_totals(row)? {
                 for &(column, [day, time]) in &self.pairs {
                     if !row.get(time).is_empty() {

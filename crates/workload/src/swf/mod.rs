@@ -191,7 +191,12 @@ impl Reader {
         Workload {
             declared_procs: header.procs.or(header.nodes),
             unix_start: header.unix_start,
-            swf: Some(Box::new(SwfRest { comments: header.comments, nodes: header.nodes, fields })),
+            swf: Some(Box::new(SwfRest {
+                comments: header.comments,
+                nodes: header.nodes,
+                fields,
+                ..SwfRest::default()
+            })),
             ..workload
         }
     }

@@ -14,18 +14,19 @@ use std::collections::BTreeMap;
 use switchyard_model::{Profile, ProfileError};
 
 use crate::error::{ReadError, shown};
+use crate::keep::Keeper;
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
-use crate::workload::{Names, Row, Workload, assemble_with_profiles, number_above_all};
+use crate::workload::{Names, Row, Workload, assemble_with, number_above_all};
 use crate::{ReadOptions, plausible};
 
 use columns::Columns;
 use job::{JobReader, TableRow};
 use names::Meaning;
 
-pub(crate) use names::{is_standard, recognises, resembles};
+pub(crate) use names::{is_outcome, is_standard, recognises, resembles};
 
 /// The note for a request like 0.25 GPUs.
 pub(crate) const FRACTIONS: &str = "fractional GPUs and CPUs are rounded up to whole ones";
@@ -40,8 +41,11 @@ pub(crate) fn read(
     let columns = Columns::of(&file, &layout, options.columns.as_deref().unwrap_or_default())?;
     report.notes.extend(columns.notes());
     let roles = columns.roles();
+    let names: Vec<&str> = layout.names.iter().map(String::as_str).collect();
+    let unused: Vec<usize> = columns.unused().map(|(place, _)| place).collect();
+    let keeper = Keeper::new(source.keep, &names, columns.place(Meaning::Id), &unused);
     let mut sheet = Sheet::open(source, &layout, &roles, columns.dialect())?;
-    let mut table = Table { filled: vec![0; roles.len()], ..Table::default() };
+    let mut table = Table { filled: vec![0; roles.len()], keeper, ..Table::default() };
     table.reader.keeps_running = options.keep_running;
     let mut row = Cells::default();
     while sheet.next(&mut row)? {
@@ -116,6 +120,7 @@ struct Table {
     rows: Vec<Row>,
     names: Names,
     reader: JobReader,
+    keeper: Keeper,
     /// Rows whose job has a name instead of a number.
     unnumbered: Vec<usize>,
     filled: Vec<u64>,
@@ -148,6 +153,8 @@ impl Table {
                 if !has_number {
                     self.unnumbered.push(self.rows.len());
                 }
+                self.keeper.look_at(columns.layout, fields, columns.place(Meaning::Submit));
+                self.keeper.add(line, fields.position, |place| fields.as_written(place));
                 self.rows.push(job);
             }
         }
@@ -173,7 +180,7 @@ impl Table {
         }
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);
-        let workload = assemble_with_profiles(file, self.rows, &self.profiles, report);
+        let workload = assemble_with(file, self.rows, &self.profiles, self.keeper, report);
         let declared_procs =
             (columns.is_textbook && columns.constant(Meaning::Procs) == Some("1")).then_some(1);
         Workload { made_for, unix_start, declared_procs, ..workload }

@@ -170,6 +170,12 @@ pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
     })
 }
 
+/// Whether a column of this name says when a job ran, for how long, or how it ended.
+pub(crate) fn is_outcome(name: &str) -> bool {
+    use Meaning::{End, Runtime, Start, Status, Wait};
+    matches!(meaning_of(name), Some((Runtime | Start | End | Wait | Status, _)))
+}
+
 /// The meaning of a known name with a word added, as in `Job Submit`, `start_ts` or `Used CPUs`.
 fn with_affix(key: &str) -> Option<Meaning> {
     let known = |rest: &str| Some(meaning_of(KEYS.iter().find(|known| *known == rest)?)?.0);

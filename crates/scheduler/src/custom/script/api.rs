@@ -6,13 +6,14 @@ use rhai::{Array, Dynamic, Module};
 use switchyard_model::{JobId, NodeId};
 
 use super::Fallible;
+use super::columns::Columns;
 use super::limits::{BOXED_ITEM, spend};
 use super::math::number;
 use crate::custom::{ClusterView, CustomError, JobView, NodeView};
 
 type Field<T> = (&'static str, fn(&T) -> Dynamic);
 
-const JOB_FIELDS: [Field<JobView>; 18] = [
+const JOB_FIELDS: [Field<JobView>; 19] = [
     ("gpus", |job| int(job.gpus)),
     ("nodes", |job| int(job.nodes)),
     ("pending_minutes", |job| job.pending_minutes.into()),
@@ -31,6 +32,7 @@ const JOB_FIELDS: [Field<JobView>; 18] = [
     ("is_running", |job| job.is_running.into()),
     ("qos", |job| (*job.qos).into()),
     ("partition", |job| (*job.partition).into()),
+    ("columns", |job| Dynamic::from(Columns(job.clone()))),
 ];
 
 const NODE_FIELDS: [Field<NodeView>; 8] = [
@@ -88,6 +90,10 @@ fn node_ids(nodes: &Dynamic) -> Fallible<Vec<NodeId>> {
 
 fn int(value: u32) -> Dynamic {
     i64::from(value).into()
+}
+
+pub(super) fn field_of_job(job: &JobView, name: &str) -> Option<Dynamic> {
+    JOB_FIELDS.iter().find(|(own, _)| *own == name).map(|(_, get)| get(job))
 }
 
 /// The fields of the type that scripts know by this name.

@@ -182,10 +182,8 @@ fn bad_field(message: &str) -> Option<String> {
     };
     Some(if fields.contains(&field) {
         format!("{type_name}.{field} can't be changed; copy it with let, and change the copy")
-    } else if type_name == "job" && ["run", "duration"].iter().any(|word| field.contains(word)) {
-        format!(
-            "a job has no field \"{field}\"; a scheduler can't know a job's real runtime, only its limit_minutes"
-        )
+    } else if type_name == "job" {
+        format!("a job can't be changed, so \"{field}\" can't be set")
     } else {
         format!("a {type_name} has no field \"{field}\"; it has {}", fields.join(", "))
     })

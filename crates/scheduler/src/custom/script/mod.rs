@@ -6,6 +6,7 @@
 mod advice;
 mod api;
 mod arrays;
+mod columns;
 mod constants;
 mod errors;
 mod limits;
@@ -56,6 +57,7 @@ static LIBRARY: LazyLock<Arc<Module>> = LazyLock::new(|| {
     output::register(&mut library);
     constants::register(&mut library);
     api::register(&mut library);
+    columns::register(&mut library);
     library.build_index();
     Arc::new(library)
 });

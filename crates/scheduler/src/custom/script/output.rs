@@ -121,7 +121,10 @@ pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
 }
 
 fn write_fields(text: &mut String, fields: &[(&str, Dynamic)]) {
-    let shown = fields.iter().filter(|(name, value)| *name != "id" && !value.is_variant());
+    let is_shown = |value: &Dynamic| {
+        !value.is_variant() || super::columns::as_map(value).is_some_and(|map| !map.is_empty())
+    };
+    let shown = fields.iter().filter(|(name, value)| *name != "id" && is_shown(value));
     for (at, (name, value)) in shown.enumerate() {
         text.extend([if at == 0 { " (" } else { ", " }, name, ": "]);
         let shorter = if let Ok(items) = value.as_array_ref() {
@@ -155,6 +158,8 @@ fn write_value(text: &mut String, value: &Dynamic, only_shown: bool) {
             write_value(text, item, only_shown);
         }
         text.push('}');
+    } else if let Some(map) = super::columns::as_map(value) {
+        write_value(text, &map.into(), only_shown);
     } else if let Some(name) = name_of(value) {
         text.push_str(&name);
     } else if value.is_fnptr() {

@@ -1,0 +1,30 @@
+"""What a run keeps of its input table: extra columns, IDs and dates. Also its warnings."""
+
+from datetime import timedelta
+
+import pandas as pd
+import pytest
+
+import switchyard
+
+# On one CPU, these jobs start at 0 s, 10 s and 30 s.
+JOBS = {"submit": [0, 0, 0], "runtime": [10, 20, 40], "cpus": [1, 1, 1]}
+
+
+def test_a_scheduler_sees_extra_columns_with_their_types():
+    extra = {"n": [1, 2, 3], "x": [1.5, None, 2], "ok": [True, False, True], "team": list("abc")}
+    frame = pd.DataFrame(JOBS | extra | {"guess": [timedelta(minutes=1)] * 3, "duration": 5})
+    seen = {}
+
+    def priority(job):
+        seen[job.id] = job
+        return job.n
+
+    assert switchyard.replay(frame, procs=1, scheduler=priority).jobs["start_s"] == [60, 40, 0]
+    job = seen[2]
+    assert job.columns == {"n": 2, "x": None, "ok": False, "team": "b", "guess": 60}
+    assert (job["n"], job["cpus"], job.team, job.columns.get("none")) == (2, 1, "unknown", None)
+    with pytest.raises(AttributeError, match="its extra columns are guess, n, ok, team, x"):
+        job.m  # noqa: B018
+    with pytest.raises(KeyError, match="is hidden"):
+        job.columns["duration"]

@@ -1,0 +1,30 @@
+//! The extra columns of a job, as every language presents them.
+
+use switchyard_model::InputTable;
+
+use super::JobView;
+
+impl JobView {
+    pub(super) fn in_table(mut self, table: &InputTable) -> JobView {
+        self.columns = table.columns_of(self.id);
+        self
+    }
+
+    /// The error message for a name that is neither one of the job's `fields` nor one of its columns.
+    pub fn unknown_field(&self, name: &str, fields: &[&str]) -> String {
+        let fields: Vec<&str> = fields.iter().copied().filter(|field| *field != "columns").collect();
+        let (columns, fields) = (self.columns.names(), fields.join(", "));
+        let reason = if self.columns.hidden().iter().any(|hidden| hidden == name) {
+            "that column is hidden, because it records how the job really ran; a scheduler can't know a job's real \
+             runtime, only its limit_minutes"
+                .to_owned()
+        } else if !columns.is_empty() {
+            format!("its extra columns are {}, and its fields are {fields}", columns.join(", "))
+        } else if ["run", "duration"].iter().any(|word| name.contains(word)) && !name.contains("predict") {
+            "a scheduler can't know a job's real runtime, only its limit_minutes".to_owned()
+        } else {
+            format!("it has {fields}")
+        };
+        format!("a job has no field \"{name}\"; {reason}")
+    }
+}
