@@ -28,3 +28,26 @@ def test_a_scheduler_sees_extra_columns_with_their_types():
         job.m  # noqa: B018
     with pytest.raises(KeyError, match="is hidden"):
         job.columns["duration"]
+
+
+@pytest.mark.parametrize("ids", [[7, 7, 5], ["7", "08", "9"], ["a", "b", "c"]])
+def test_results_join_by_id_and_by_index(ids):
+    frame = pd.DataFrame(JOBS | {"id": ids}, index=[30, 20, 10])
+    jobs = pd.DataFrame(switchyard.replay(frame, procs=1).jobs).sort_values("input_row")
+    assert jobs.input_id.tolist() == ids
+    joined = jobs.merge(frame, left_on="input_index", right_index=True)
+    assert (joined.end_s - joined.start_s).tolist() == joined.runtime.tolist()
+
+
+@pytest.mark.parametrize("zone", [None, "UTC", "Europe/Paris"])
+def test_dates_keep_their_time_zone(zone):
+    # In Paris, the clocks go forward between these jobs.
+    submit = pd.date_range("2026-03-28", periods=3, freq="D", tz=zone)
+    frame = pd.DataFrame(JOBS | {"submit": submit})
+    cluster = switchyard.Cluster(frame, procs=1)
+    cluster.advance(1)
+    assert cluster.copy().jobs()["ended_at"] == [None]
+    for table in [switchyard.replay(frame, procs=1).jobs, switchyard.jobs(frame).table]:
+        joined = pd.DataFrame(table).merge(frame, left_on="submitted_at", right_on="submit")
+        assert len(joined) == 3
+        assert str(joined.submitted_at.dt.tz) == str(zone)

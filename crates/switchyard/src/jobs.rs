@@ -4,9 +4,10 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::RunRequest;
 use switchyard_engine::resolve::SingleRun;
-use switchyard_workload::{WriteFormat, write};
+use switchyard_workload::{Keep, WriteFormat, write};
 
 use crate::options::Options;
+use crate::origin::Origin;
 use crate::{Error, ErrorKind, Simulation, Table};
 
 /// The result of [`Simulation::jobs`].
@@ -29,6 +30,7 @@ impl Simulation {
         let mut options = Options::new(self, "jobs");
         let input = options.input()?;
         let spec = options.spec_with_policy(&input)?;
+        options.session.keep(Keep::Ids);
         let single = SingleRun::open(RunRequest::new(spec, input), &Ok, &mut options.session)?;
         let internal = |error: &dyn std::error::Error| Error::new(ErrorKind::Internal, error.to_string());
         let mut text = Vec::new();
@@ -36,7 +38,10 @@ impl Simulation {
             .map_err(|error| internal(&error))?;
         // The first line counts the jobs, and the others say what the table has no column for.
         report.to_string().lines().skip(1).for_each(|note| options.session.say(note.to_owned()));
-        let table = table_of(&text).map_err(|error| internal(&error))?;
+        let mut table = table_of(&text).map_err(|error| internal(&error))?;
+        let (origin, jobs) = (Origin::of(&single.instance.workload, self), &single.instance.workload.jobs);
+        origin.add_keys(&mut table, jobs, &|job| job.spec.id);
+        origin.add_dates(&mut table, "submitted_at", jobs, &|job| Some(job.spec.submit));
         Ok(Jobs { table, notes: options.session.into_notes() })
     }
 }

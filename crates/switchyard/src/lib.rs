@@ -53,6 +53,7 @@ mod error;
 mod forecast;
 mod jobs;
 mod options;
+mod origin;
 mod replay;
 mod scene;
 mod show;

@@ -17,6 +17,7 @@ use switchyard_scheduler::Span;
 use switchyard_scheduler::metrics::Curves;
 
 use crate::options::Options;
+use crate::origin::Origin;
 use crate::{Error, Simulation, Table, show};
 
 /// The result of [`Simulation::replay`].
@@ -29,6 +30,7 @@ pub struct Replay {
     pub(crate) recorded: Option<Check>,
     pub(crate) curves: OnceLock<Curves>,
     pub(crate) call: String,
+    origin: Origin,
 }
 
 impl Simulation {
@@ -41,6 +43,7 @@ impl Simulation {
         let (input, slowdown) = (options.input()?, options.slowdown()?);
         let spec = options.spec_with_policy(&input)?;
         let mut session = options.session;
+        session.keep(switchyard_workload::Keep::Ids);
         let mut single =
             SingleRun::open(RunRequest::new(spec, input), &|policy| self.customize(policy), &mut session)?;
         notes::before_replay(&single, &mut session);
@@ -54,6 +57,7 @@ impl Simulation {
         say_recorded(recorded.as_ref(), &mut session);
         Ok(Replay {
             metrics: metrics_of(&trial),
+            origin: Origin::of(&single.instance.workload, self),
             notes: session.into_notes(),
             single,
             replayed,
@@ -88,6 +92,9 @@ impl Replay {
     }
 
     /// One row for each attempt of a job, in the order of submission. Times are in seconds on the trace's clock.
+    ///
+    /// `input_id` and `input_row` identify the job in an input table. If the input has dates, `submitted_at`, `started_at` and
+    /// `ended_at` are the times in ISO 8601.
     pub fn jobs(&self) -> Table {
         let mut spans: Vec<&Span> = self.replayed.run.spans.iter().collect();
         spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
@@ -115,6 +122,10 @@ impl Replay {
         add("backfilled", &|span| span.backfilled.into());
         add("state", &|span| if span.end == SimTime::MAX { "running" } else { state(span.outcome) }.into());
         add("node_list", &|span| span.placement.to_string().into());
+        self.origin.add_keys(&mut table, &spans, &|span| span.job);
+        self.origin.add_dates(&mut table, "submitted_at", &spans, &|span| Some(span.submit));
+        self.origin.add_dates(&mut table, "started_at", &spans, &|span| Some(span.start));
+        self.origin.add_dates(&mut table, "ended_at", &spans, &|span| Some(span.end));
         table
     }
 
@@ -123,6 +134,10 @@ impl Replay {
         let (mut table, jobs) = (Table::default(), &self.replayed.run.never_started);
         table.add("job_id", jobs, &|(job, _)| job.0.into());
         table.add("reason", jobs, &|(_, reason)| format!("{reason} {}", reason.evidence()).trim_end().into());
+        self.origin.add_keys(&mut table, jobs, &|(job, _)| *job);
+        let submits: BTreeMap<_, _> =
+            self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, job.spec.submit)).collect();
+        self.origin.add_dates(&mut table, "submitted_at", jobs, &|(job, _)| submits.get(job).copied());
         table
     }
 }

@@ -75,7 +75,10 @@ fn a_table_of_jobs_can_be_passed_back() {
     let generated = Simulation::new().set("generate", "yard:40:3").set("fleet", "yard");
     let table = generated.jobs().unwrap().table;
     let again = Simulation::new().set("trace", table).set("fleet", "yard");
-    assert_eq!(again.replay().unwrap().jobs(), generated.replay().unwrap().jobs());
+    let again = again.replay().unwrap().jobs();
+    for (name, values) in generated.replay().unwrap().jobs().columns() {
+        assert_eq!(again.column(name), Some(values));
+    }
 }
 
 #[test]
@@ -202,4 +205,19 @@ fn a_scheduler_never_reads_the_real_runtime() {
             predicted().set("script", format!("fn priority(job) {{ {expression} }}")).replay().unwrap_err();
         assert!(error.to_string().contains(named), "{error}");
     }
+}
+
+#[test]
+fn results_have_the_ids_rows_and_dates_of_the_input() {
+    let text = "job_id,submit,runtime,cpus\n\
+                b,2026-03-02T00:00:30+01:00,5,1\n,,,\nc,2026-03-02T00:00:00+01:00,,1\n007,2026-03-02T00:00:00+01:00,60.5,1\n";
+    let simulation = Simulation::new().file("t.csv", text.as_bytes()).set("trace", "t.csv").set("procs", 1);
+    let mut cluster = simulation.cluster().unwrap();
+    cluster.finish().unwrap();
+    for table in [simulation.replay().unwrap().jobs(), simulation.jobs().unwrap().table, cluster.jobs()] {
+        assert_eq!(column(&table, "input_id"), json!(["007", "b"]));
+        assert_eq!(column(&table, "input_row"), json!([3, 0]));
+        assert_eq!(column(&table, "submitted_at")[0], "2026-03-02T00:00:00+01:00");
+    }
+    assert_eq!(column(&cluster.jobs(), "started_at")[1], "2026-03-02T00:01:00.500000+01:00");
 }

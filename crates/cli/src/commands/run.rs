@@ -97,7 +97,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         // Harm may come late: with the last job.
         scenario.until = until;
     }
-    let LiveRun { scenario, world: first, fitted, unused } =
+    let LiveRun { scenario, world: first, fitted, unused, .. } =
         LiveRun::of_scenario(scenario, path, &spec, &Ok, &mut session::new())?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());

@@ -22,6 +22,8 @@ pub struct LiveRun {
     pub world: World,
     /// How the jobs were changed to fit the cluster.
     pub fitted: Report,
+    /// The workload without its jobs, if there is one apart from the scenario. It has their calendar and their input table.
+    pub source: Option<Workload>,
     pub unused: Vec<Unused>,
 }
 
@@ -103,7 +105,8 @@ impl LiveRun {
         let (world, fitted) = run.world_of(&scenario)?;
         let unused = unused_in(&scenario, spec, &world);
         unused::say(&unused, session);
-        Ok(LiveRun { scenario, world, fitted, unused })
+        let source = run.trace.as_ref().map(|trace| without_jobs(&trace.workload));
+        Ok(LiveRun { scenario, world, fitted, source, unused })
     }
 }
 
@@ -133,11 +136,16 @@ impl SingleRun {
             run.apply_to(empty.with_environment(environment)).on_clock_of(instance.workload.first_submit());
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
+        let source = Some(without_jobs(&instance.workload));
         let with_table = scenario.clone().with_input_table(instance.workload.input_table());
         let world = World::new(&with_table, Fleet::clone(&run.fleet), instance.workload.jobs.clone())
             .map_err(|error| run.request.scenario_error(&error))?;
-        Ok(LiveRun { scenario, world, fitted: Report::default(), unused: unused.clone() })
+        Ok(LiveRun { scenario, world, fitted: Report::default(), source, unused: unused.clone() })
     }
+}
+
+fn without_jobs(Workload { name, origin, unix_start, swf, .. }: &Workload) -> Workload {
+    Workload { origin: *origin, unix_start: *unix_start, swf: swf.clone(), ..Workload::new(name, Vec::new()) }
 }
 
 /// Makes the scenario start with this policy.

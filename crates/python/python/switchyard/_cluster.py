@@ -7,6 +7,7 @@ from typing import Any, NoReturn, TypedDict, cast
 
 from ._convert import FilePath, Table, Trace, to_json
 from ._display import Output, Plotted
+from ._origin import Origin
 from ._scheduler import AnyScheduler, simulation
 
 
@@ -45,6 +46,7 @@ class Cluster(Plotted):
     ) -> None:
         given = {"trace": trace, "scenario": scenario, **settings}
         self._native = simulation(given, scheduler).cluster()
+        self._origin = Origin(trace)
 
     def advance(self, duration: float | str | timedelta) -> None:
         """Run for a number of seconds, or for a duration such as `"10min"`."""
@@ -66,6 +68,7 @@ class Cluster(Plotted):
         """Return a cluster that continues independently from this moment."""
         other = object.__new__(Cluster)
         other._native = self._native.copy()
+        other._origin = self._origin
         return other
 
     __copy__ = copy
@@ -85,7 +88,7 @@ class Cluster(Plotted):
 
     def jobs(self) -> Table:
         """Return one row for each accepted job. A pending job has a `reason`."""
-        return cast(Table, json.loads(self._native.jobs()))
+        return self._origin.complete(json.loads(self._native.jobs()))
 
     def nodes(self) -> Table:
         """Return one row for each node, as the control plane sees it."""

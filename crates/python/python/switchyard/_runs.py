@@ -4,11 +4,12 @@ import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, TypeVar, cast
+from typing import Any, TypeVar
 
 from . import _native
 from ._convert import Paths, Table, Trace
 from ._display import Displayed, Output, Reported
+from ._origin import Origin
 from ._scheduler import AnyScheduler, Schedulers, simulation
 
 Result = TypeVar("Result", bound=Displayed)
@@ -34,9 +35,10 @@ class Replay(Reported):
     notes: list[str]
     """What was assumed, skipped or ignored."""
 
-    def __init__(self, native: _native.Replay) -> None:
+    def __init__(self, native: _native.Replay, origin: Origin) -> None:
         self._native = native
         self._output = Output(native.output())
+        self._origin = origin
         self.policy = native.policy()
         self.metrics = json.loads(native.metrics())
         self.notes = native.notes()
@@ -44,12 +46,12 @@ class Replay(Reported):
     @cached_property
     def jobs(self) -> Table:
         """One row for each attempt of a job, with times in seconds."""
-        return cast(Table, json.loads(self._native.jobs()))
+        return self._origin.complete(json.loads(self._native.jobs()))
 
     @cached_property
     def never_started(self) -> Table:
         """One row for each job that never started, with the reason."""
-        return cast(Table, json.loads(self._native.never_started()))
+        return self._origin.complete(json.loads(self._native.never_started()))
 
     def __getstate__(self) -> dict[str, object]:
         names = ("policy", "metrics", "notes", "jobs", "never_started", "_output")
@@ -103,7 +105,9 @@ def _result(kind: type[Result], returned: tuple[str, _native.Output]) -> Result:
 
 def jobs(trace: Trace | None = None, **settings: object) -> Jobs:
     """Load the jobs of a trace, or generate them, as in `jobs(generate="yard:500:1")`."""
-    return _result(Jobs, simulation({"trace": trace, **settings}).jobs())
+    result = _result(Jobs, simulation({"trace": trace, **settings}).jobs())
+    Origin(trace).complete(result.table)
+    return result
 
 
 def replay(
@@ -118,7 +122,7 @@ def replay(
         **settings: The command's flags, such as `policy="fcfs"`, `nodes=16` or `script="my.rhai"`.
             The default policy is `easy`.
     """
-    return Replay(simulation({"trace": trace, **settings}, scheduler).replay())
+    return Replay(simulation({"trace": trace, **settings}, scheduler).replay(), Origin(trace))
 
 
 def compare(

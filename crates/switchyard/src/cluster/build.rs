@@ -16,6 +16,7 @@ use switchyard_workload::Keep;
 
 use super::Cluster;
 use crate::options::Options;
+use crate::origin::Origin;
 use crate::table::text;
 use crate::{Error, Simulation};
 
@@ -32,7 +33,7 @@ impl Simulation {
         // A script can be injected at any time.
         options.session.keep(Keep::Columns);
         let customize = &|policy| self.customize(policy);
-        let (LiveRun { scenario, world, .. }, spec) = match options.take("scenario") {
+        let (LiveRun { scenario, world, source, .. }, spec) = match options.take("scenario") {
             Some(scenario) => of_scenario(&scenario, customize, &mut options)?,
             None => of_jobs(customize, &mut options)?,
         };
@@ -44,6 +45,7 @@ impl Simulation {
             should_stop: options.session.stop_check(),
             reported: None,
             script_notes: 0,
+            origin: source.map(|workload| Origin::of(&workload, self)).unwrap_or_default(),
             notes: options.session.into_notes(),
             start: Arc::new(Portable { names: world.names().clone(), scenario, start: world }),
         })

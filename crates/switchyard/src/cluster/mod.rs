@@ -19,6 +19,7 @@ use switchyard_sim::{Command, World};
 
 use crate::Error;
 use crate::options::invalid;
+use crate::origin::Origin;
 use crate::table::text;
 
 /// A simulated cluster with replicas, node agents and a network between them. [`Simulation::cluster`](crate::Simulation::cluster)
@@ -36,6 +37,7 @@ pub struct Cluster {
     should_stop: StopCheck,
     /// The scheduler's error that has been returned already.
     reported: Option<CustomError>,
+    origin: Origin,
     notes: Vec<String>,
     /// How many of the notes, at their end, are about the script.
     script_notes: usize,

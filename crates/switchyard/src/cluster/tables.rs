@@ -44,6 +44,13 @@ impl Cluster {
             let waiter = waiters.place_of(job.spec.id).and_then(|place| waiters.get(place));
             waiter.map(|waiter| waiter.reason()).into()
         });
+        self.origin.add_keys(&mut table, &jobs, &|job| job.spec.id);
+        self.origin.add_dates(&mut table, "submitted_at", &jobs, &|job| Some(job.spec.submit));
+        self.origin
+            .add_dates(&mut table, "started_at", &jobs, &|job| has_started(job).then_some(job.started_at));
+        self.origin.add_dates(&mut table, "ended_at", &jobs, &|job| {
+            matches!(job.state, JobState::Finished(_)).then_some(job.ended_at)
+        });
         table
     }
 
