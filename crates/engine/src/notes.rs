@@ -1,7 +1,7 @@
 //! Sentences that go with a result: which jobs never started, what the numbers leave out, and what would help.
 
 use switchyard_format::{counted, quoted};
-use switchyard_inputs::Session;
+use switchyard_inputs::{Session, WarningKind};
 use switchyard_model::{Fleet, Names};
 use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_scheduler::{Reason, Run, Stopped};
@@ -85,6 +85,10 @@ pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Sessi
         (&single.run.fleet, &single.instance.workload, single.run.pods(), &replayed.run);
     session.say_all(replayed.script_notes.clone());
     if let Some(why) = given_up(replayed.stopped) {
+        if let count @ 1.. = run.never_started.len() {
+            session
+                .warn(WarningKind::NeverStarted, &format!("{} never started. {why}", counted(count, "job")));
+        }
         session.say(why);
     } else if replayed.stopped.is_none() {
         say_never_started(run, &single.names, pods.is_some(), session);
@@ -141,5 +145,7 @@ fn say_never_started(run: &Run, names: &Names, is_of_pods: bool, session: &mut S
     } else {
         format!("{count} jobs never started, including")
     };
-    session.say(format!("{jobs} {}", never_started(&names.job(*job), reason, is_of_pods)));
+    let note = format!("{jobs} {}", never_started(&names.job(*job), reason, is_of_pods));
+    session.warn(WarningKind::NeverStarted, &note);
+    session.say(note);
 }

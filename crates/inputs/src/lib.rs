@@ -19,6 +19,8 @@ mod session;
 pub mod site_files;
 pub mod slurm_conf;
 pub mod values;
+mod warning;
 
 pub use error::{Cause, Error};
 pub use session::{Session, StopCheck};
+pub use warning::{WarningKind, WarningListener};

@@ -7,7 +7,7 @@ use std::path::Path;
 use switchyard_workload::{Keep, ReadError, ReadOptions, Report, SkipReason, Workload, read_keeping};
 
 use crate::options::FormatArgs;
-use crate::{Error, Session, open};
+use crate::{Error, Session, WarningKind, open};
 
 /// The jobs of a file.
 pub fn file(path: &Path, format: &FormatArgs, session: &mut Session) -> Result<Workload, Error> {
@@ -35,6 +35,26 @@ pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session
         report.notes.push(format!("Extra columns for your scheduler: {}.", table.names().join(", ")));
     }
     session.say(format!("{name}: {report}"));
+    warn_of_dropped_jobs(name, report, session);
+}
+
+fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {
+    use SkipReason::{Burst, EarlierAttempt, RepeatedRow, Revoked, Step};
+    // The job of such a row has another row, or ran on another cluster.
+    let dropped = || {
+        report
+            .skipped
+            .iter()
+            .filter(|(reason, _)| !matches!(reason, Step | EarlierAttempt | RepeatedRow | Burst | Revoked))
+    };
+    let count: u64 = dropped().map(|(_, entry)| entry.count).sum();
+    if count > 0 {
+        let reasons: Vec<_> =
+            dropped().map(|(reason, entry)| format!("{} ({})", reason.sentence(), entry.count)).collect();
+        let message =
+            format!("{name}: skipped {count} of {} jobs: {}.", count + report.jobs, reasons.join(", "));
+        session.warn(WarningKind::DroppedJobs, &message);
+    }
 }
 
 /// Like [`read`], and keeps this much of a table.

@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use switchyard_workload::Keep;
 
-use crate::Error;
+use crate::{Error, WarningKind, WarningListener};
 
 const BUFFER_BYTES: usize = 1 << 18;
 const HAS_SYSTEM: bool = cfg!(not(target_family = "wasm"));
@@ -25,6 +25,7 @@ pub struct Session {
     listener: fn(&str),
     guard: fn(&Path) -> Result<(), Error>,
     should_stop: StopCheck,
+    on_warning: WarningListener,
     keep: Keep,
     has_schedulers: bool,
 }
@@ -37,6 +38,7 @@ impl Default for Session {
             listener: |_| (),
             guard: |_| Ok(()),
             should_stop: Arc::new(|| false),
+            on_warning: Arc::new(|_, _| ()),
             keep: Keep::Nothing,
             has_schedulers: false,
         }
@@ -93,6 +95,19 @@ impl Session {
             (self.listener)(&note);
             self.notes.push(note);
         }
+    }
+
+    pub fn set_warning_listener(&mut self, listener: WarningListener) {
+        self.on_warning = listener;
+    }
+
+    pub fn warning_listener(&self) -> WarningListener {
+        Arc::clone(&self.on_warning)
+    }
+
+    /// Tells a program what the notes or the results tell people. The command doesn't listen.
+    pub fn warn(&self, kind: WarningKind, message: &str) {
+        (self.on_warning)(kind, message);
     }
 
     pub fn say_all(&mut self, notes: impl IntoIterator<Item = String>) {

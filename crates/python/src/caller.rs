@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use pyo3::exceptions::{PyRuntimeError, PyValueError};
 use pyo3::prelude::*;
-use switchyard::{Error, ErrorKind};
+use switchyard::{Error, ErrorKind, WarningKind};
 
 /// Checking for signals needs the GIL, which a busy thread gives up only after 5 ms.
 const SIGNAL_INTERVAL: Duration = Duration::from_millis(100);
@@ -18,16 +18,26 @@ pub(crate) struct Caller {
     pub(crate) keeps_gil: bool,
     /// What a scheduler or a signal handler raised.
     exception: Arc<Mutex<Option<PyErr>>>,
+    /// The warnings of the call that is under way.
+    warnings: Arc<Mutex<Vec<(WarningKind, String)>>>,
 }
 
 impl Caller {
     pub(crate) fn new(keeps_gil: bool) -> Caller {
-        Caller { keeps_gil, exception: Arc::default() }
+        Caller { keeps_gil, exception: Arc::default(), warnings: Arc::default() }
     }
 
     /// Keeps an exception, to be raised when the run has ended.
     pub(crate) fn raise_later(&self, exception: PyErr) {
         self.exception.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(exception);
+    }
+
+    /// A listener that keeps each warning until the run has ended.
+    pub(crate) fn warning_listener(&self) -> impl Fn(WarningKind, &str) + Send + Sync + use<> {
+        let warnings = Arc::clone(&self.warnings);
+        move |kind, message| {
+            warnings.lock().unwrap_or_else(PoisonError::into_inner).push((kind, message.to_owned()))
+        }
     }
 
     /// A stop check that runs Python's signal handlers now and then.
@@ -56,7 +66,22 @@ impl Caller {
     ) -> PyResult<T> {
         let result = if self.keeps_gil { work() } else { py.detach(work) };
         let raised = self.exception.lock().unwrap_or_else(PoisonError::into_inner).take();
-        raised.map_or_else(|| result.map_err(|error| exception(&error)), Err)
+        let warnings = std::mem::take(&mut *self.warnings.lock().unwrap_or_else(PoisonError::into_inner));
+        let value = raised.map_or_else(|| result.map_err(|error| exception(&error)), Err)?;
+        for (kind, message) in warnings {
+            py.import("switchyard._warnings")?.call_method1("warn", (class_of(kind), message))?;
+        }
+        Ok(value)
+    }
+}
+
+/// The name of a class in `_warnings.py`.
+const fn class_of(kind: WarningKind) -> &'static str {
+    match kind {
+        WarningKind::DroppedJobs => "DroppedJobsWarning",
+        WarningKind::NeverStarted => "NeverStartedWarning",
+        WarningKind::PoorFit => "PoorFitWarning",
+        _ => "SwitchyardWarning",
     }
 }
 

@@ -23,7 +23,8 @@ impl Simulation {
     #[new]
     fn new(settings: &str, schedulers: Vec<Functions>) -> PyResult<Simulation> {
         let caller = Caller::new(!schedulers.is_empty());
-        let mut inner = switchyard::Simulation::new().stop_if(caller.stop_check());
+        let mut inner =
+            switchyard::Simulation::new().stop_if(caller.stop_check()).on_warning(caller.warning_listener());
         for (key, value) in parse::<Map<String, Value>>(settings)? {
             inner = inner.set(&key, value);
         }

@@ -51,3 +51,35 @@ def test_dates_keep_their_time_zone(zone):
         joined = pd.DataFrame(table).merge(frame, left_on="submitted_at", right_on="submit")
         assert len(joined) == 3
         assert str(joined.submitted_at.dt.tz) == str(zone)
+
+
+RUNS = [
+    lambda jobs: switchyard.replay(jobs, procs=1),
+    lambda jobs: switchyard.compare(jobs, procs=1, policies=["fcfs", "easy"]),
+    lambda jobs: switchyard.what_if(jobs, procs=1, changes="policy=fcfs"),
+    lambda jobs: switchyard.Cluster(jobs, procs=1).finish(),
+    switchyard.jobs,
+]
+# The replay makes most of these jobs wait for hours, but the trace says that they didn't.
+UNFIT = {"submit": range(200), "runtime": [3600] * 200, "cpus": [1] * 200, "wait": [60] * 200}
+
+
+@pytest.mark.parametrize(
+    ("jobs", "category", "runs"),
+    [
+        (JOBS | {"runtime": [10, None, 40]}, switchyard.DroppedJobsWarning, RUNS),
+        (JOBS | {"cpus": [1, 2, 1]}, switchyard.NeverStartedWarning, RUNS[:4]),
+        (UNFIT, switchyard.PoorFitWarning, RUNS[:3]),
+    ],
+)
+def test_a_warning_comes_once_and_points_at_the_caller(jobs, category, runs):
+    for run in runs:
+        with pytest.warns(category) as caught:
+            run(jobs)
+        assert [warning.filename for warning in caught] == [__file__]
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_clean_run_has_no_warning():
+    for run in RUNS:
+        run(JOBS)

@@ -59,6 +59,7 @@ mod scene;
 mod show;
 mod simulation;
 mod table;
+mod warnings;
 mod what_if;
 
 pub use cluster::{Cluster, State};
@@ -71,6 +72,7 @@ pub use scene::{LOCAL_PAGE, Scene};
 pub use serde_json::{Map, Value, json};
 pub use show::{Chart, Show};
 pub use simulation::Simulation;
+pub use switchyard_inputs::WarningKind;
 pub use switchyard_model::{ColumnValue, JobColumns, JobId, NodeId};
 pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 pub use table::Table;

@@ -178,6 +178,7 @@ pub(crate) fn metrics_of(trial: &Trial) -> Map<String, Value> {
 
 /// Says how the run compares with the waits that its trace recorded.
 pub(crate) fn say_recorded(check: Option<&Check>, session: &mut Session) {
+    crate::warnings::about_fit(check, session);
     let Some(check) = check else { return };
     session.say(check.warning().unwrap_or_else(|| check.headline()));
     check.calibration_note().into_iter().for_each(|note| session.say(note));

@@ -51,6 +51,7 @@ impl Simulation {
         let asked = what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;
         let answer = asked.study.answer(&asked.question, &mut |count, task| pool.run(count, task))?;
 
+        crate::warnings::about_answer(&answer, asked.study.seeds.len(), &session);
         let is_new = |worse: &&Bar| answer.bars.iter().all(|bar| bar.metric != worse.metric);
         let bars: Vec<&Bar> = answer.bars.iter().chain(answer.worse.iter().filter(is_new)).collect();
         let mut summary = Table::default();

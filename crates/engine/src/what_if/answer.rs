@@ -39,6 +39,9 @@ pub struct Answer {
     pub down_share: [f64; 2],
     /// How many runs on each side were given up on before their jobs finished.
     pub stopped_runs: [usize; 2],
+    /// The most jobs that never started in one run, on each side. Only the library reads it.
+    #[serde(skip)]
+    pub never_started: [usize; 2],
     /// What a GPU-hour costs, if there is a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price_usd: Option<Price>,

@@ -48,6 +48,7 @@ impl Answer {
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
             price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
+            never_started: runs.map(|runs| runs.iter().map(|run| run.never_started.len()).max().unwrap_or(0)),
             ..Answer::default()
         };
         answer.method = answer.method_of(study, runs);

@@ -11,6 +11,7 @@ in a notebook, and `plot()` draws their charts.
 
 An invalid setting or input raises `ValueError`, a file that can't be read raises `OSError`, and a
 script that fails raises `RuntimeError`. An exception in your scheduler ends the run and propagates.
+A result that may mislead comes with a `SwitchyardWarning`.
 """
 
 from ._cluster import Cluster, State
@@ -30,6 +31,7 @@ from ._runs import (
     what_if,
 )
 from ._scheduler import Scheduler
+from ._warnings import DroppedJobsWarning, NeverStartedWarning, PoorFitWarning, SwitchyardWarning
 
 __version__ = VERSION
 
@@ -38,13 +40,17 @@ __all__ = [
     "Cluster",
     "ClusterView",
     "Comparison",
+    "DroppedJobsWarning",
     "Forecast",
     "Job",
     "Jobs",
+    "NeverStartedWarning",
     "Node",
+    "PoorFitWarning",
     "Replay",
     "Scheduler",
     "State",
+    "SwitchyardWarning",
     "Table",
     "WhatIf",
     "compare",

@@ -45,6 +45,7 @@ impl Simulation {
             should_stop: options.session.stop_check(),
             reported: None,
             script_notes: 0,
+            warn: options.session.warning_listener(),
             origin: source.map(|workload| Origin::of(&workload, self)).unwrap_or_default(),
             notes: options.session.into_notes(),
             start: Arc::new(Portable { names: world.names().clone(), scenario, start: world }),

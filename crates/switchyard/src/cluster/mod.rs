@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::portable::Portable;
 use switchyard_engine::scenario;
-use switchyard_inputs::{Error as SetupError, StopCheck};
+use switchyard_inputs::{Error as SetupError, StopCheck, WarningListener};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{CustomError, ReplayError};
@@ -38,6 +38,7 @@ pub struct Cluster {
     /// The scheduler's error that has been returned already.
     reported: Option<CustomError>,
     origin: Origin,
+    warn: WarningListener,
     notes: Vec<String>,
     /// How many of the notes, at their end, are about the script.
     script_notes: usize,
@@ -92,7 +93,11 @@ impl Cluster {
     /// # Errors
     /// When a custom scheduler fails.
     pub fn finish(&mut self) -> Result<(), Error> {
-        self.run(self.end(), None)
+        self.run(self.end(), None)?;
+        if self.until.is_none() {
+            crate::warnings::about_finished(&self.world, &self.warn);
+        }
+        Ok(())
     }
 
     /// Runs until the scheduler has made its next pass over the queue. Returns false if the run finished without one.
