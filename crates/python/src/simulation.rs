@@ -22,6 +22,7 @@ pub(crate) struct Simulation {
 impl Simulation {
     #[new]
     fn new(settings: &str, schedulers: Vec<Functions>) -> PyResult<Simulation> {
+        switchyard::spell_true_as("True");
         let caller = Caller::new(!schedulers.is_empty());
         let mut inner =
             switchyard::Simulation::new().stop_if(caller.stop_check()).on_warning(caller.warning_listener());

@@ -85,7 +85,7 @@ impl Simulation {
         let names =
             compare.experiment.run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
         let kept = Arc::new(ComparedRuns { runs, names, call: show::call("compare", self, &[]) });
-        Ok(Comparison { summary, runs: table, notes: session.into_notes(), kept })
+        Ok(Comparison { summary, runs: table, notes: crate::keywords::in_notes(session.into_notes()), kept })
     }
 
     /// The threads for a batch of replays. A custom scheduler may not expect calls from several of them.

@@ -5,6 +5,8 @@ use std::{fmt, io};
 use switchyard_inputs::{Cause, Error as SetupError};
 use switchyard_scheduler::ReplayError;
 
+use crate::keywords;
+
 /// An error with a message that names its cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
@@ -34,7 +36,12 @@ pub enum ErrorKind {
 
 impl Error {
     pub(crate) fn new(kind: ErrorKind, message: impl Into<String>) -> Error {
-        Error { kind, message: message.into() }
+        let message = message.into();
+        // A scheduler's message is the user's own text.
+        Error {
+            kind,
+            message: if kind == ErrorKind::Scheduler { message } else { keywords::in_message(&message) },
+        }
     }
 
     pub(crate) fn setting(message: impl Into<String>) -> Error {

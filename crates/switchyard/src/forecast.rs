@@ -89,7 +89,9 @@ impl Simulation {
         for (name, pointer) in COLUMNS {
             jobs.add(name, rows, &|job| job.pointer(pointer).cloned().unwrap_or_default());
         }
-        let notes = answer.cautions.iter().chain(&live.assumptions).map(ToString::to_string).collect();
+        let notes = crate::keywords::in_notes(
+            answer.cautions.iter().chain(&live.assumptions).map(ToString::to_string),
+        );
         Ok(Forecast { jobs, details, notes })
     }
 }

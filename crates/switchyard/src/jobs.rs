@@ -42,7 +42,7 @@ impl Simulation {
         let (origin, jobs) = (Origin::of(&single.instance.workload, self), &single.instance.workload.jobs);
         origin.add_keys(&mut table, jobs, &|job| job.spec.id);
         origin.add_dates(&mut table, "submitted_at", jobs, &|job| Some(job.spec.submit));
-        Ok(Jobs { table, notes: options.session.into_notes() })
+        Ok(Jobs { table, notes: crate::keywords::in_notes(options.session.into_notes()) })
     }
 }
 

@@ -52,6 +52,7 @@ mod compare;
 mod error;
 mod forecast;
 mod jobs;
+mod keywords;
 mod options;
 mod origin;
 mod replay;
@@ -67,6 +68,8 @@ pub use compare::Comparison;
 pub use error::{Error, ErrorKind};
 pub use forecast::Forecast;
 pub use jobs::Jobs;
+#[doc(hidden)]
+pub use keywords::spell_true_as;
 pub use replay::Replay;
 pub use scene::{LOCAL_PAGE, Scene};
 pub use serde_json::{Map, Value, json};

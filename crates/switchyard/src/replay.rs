@@ -58,7 +58,7 @@ impl Simulation {
         Ok(Replay {
             metrics: metrics_of(&trial),
             origin: Origin::of(&single.instance.workload, self),
-            notes: session.into_notes(),
+            notes: crate::keywords::in_notes(session.into_notes()),
             single,
             replayed,
             trial,

@@ -9,13 +9,15 @@ use switchyard_inputs::{Session, WarningKind, WarningListener};
 use switchyard_scheduler::Stopped;
 use switchyard_sim::{JobState, World};
 
-use crate::Simulation;
+use crate::{Simulation, keywords};
 
 impl Simulation {
     /// Calls `listener` with each warning that a result may mislead: jobs were dropped or never started, or the simulation
     /// fits the recorded waits poorly. A [`Cluster`](crate::Cluster) keeps calling it.
     pub fn on_warning(mut self, listener: impl Fn(WarningKind, &str) + Send + Sync + 'static) -> Simulation {
-        self.session.set_warning_listener(Arc::new(move |kind, message| listener(kind, message)));
+        self.session.set_warning_listener(Arc::new(move |kind, message| {
+            listener(kind, &keywords::in_message(message))
+        }));
         self
     }
 }

@@ -10,7 +10,7 @@ use switchyard_engine::what_if::{self, Bar};
 use crate::compare::replicates;
 use crate::options::{Options, items};
 use crate::show::{self, AskedRuns};
-use crate::{Error, Simulation, Table};
+use crate::{Error, Simulation, Table, keywords};
 
 /// The result of [`Simulation::what_if`].
 #[derive(Clone, Debug, Serialize)]
@@ -69,9 +69,9 @@ impl Simulation {
                 .collect();
         notes.extend(answer.notes.iter().cloned().chain(session.into_notes()));
         notes.retain(|note| !note.is_empty());
-        let (headline, change) = (answer.headline.clone(), answer.change.clone());
+        let (headline, change) = (keywords::in_message(&answer.headline), answer.change.clone());
         let call = show::call("what_if", self, &changes);
         let kept = Arc::new(AskedRuns { asked, answer, pool, call, sides: OnceLock::new() });
-        Ok(WhatIf { headline, change, summary, notes, kept })
+        Ok(WhatIf { headline, change, summary, notes: keywords::in_notes(notes), kept })
     }
 }

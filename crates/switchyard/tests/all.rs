@@ -149,7 +149,7 @@ fn errors_name_their_cause() {
         (Simulation::new(), ErrorKind::Setting, "exactly one of trace, generate and mix"),
         (three_jobs().set("nodez", 2), ErrorKind::Setting, "no setting \"nodez\""),
         (three_jobs().set("seeds", 2), ErrorKind::Setting, "no setting \"seeds\""),
-        (three_jobs().set("nodes", "many"), ErrorKind::Setting, "\"many\" for --nodes"),
+        (three_jobs().set("nodes", "many"), ErrorKind::Setting, "\"many\" for nodes"),
         (three_jobs().set("trace", "none.csv"), ErrorKind::Io(std::io::ErrorKind::NotFound), "none.csv"),
         (three_jobs().set("trace", json!({"a": [1], "b": [1, 2]})), ErrorKind::Input, "column \"b\""),
         (three_jobs().set("script", "fn priority(job) {\n job.size }"), ErrorKind::Scheduler, "line 2"),

@@ -47,7 +47,7 @@ impl Simulation {
             script_notes: 0,
             warn: options.session.warning_listener(),
             origin: source.map(|workload| Origin::of(&workload, self)).unwrap_or_default(),
-            notes: options.session.into_notes(),
+            notes: crate::keywords::in_notes(options.session.into_notes()),
             start: Arc::new(Portable { names: world.names().clone(), scenario, start: world }),
         })
     }

@@ -8,7 +8,7 @@ use switchyard_format::{listed_up_to, wrap};
 use switchyard_report::{brief, notebook};
 
 pub(crate) use self::results::{AskedRuns, ComparedRuns, call};
-use crate::{Error, Table};
+use crate::{Error, Table, keywords};
 
 /// More notes than this are only counted in text.
 const MOST_NOTES: usize = 8;
@@ -134,8 +134,9 @@ pub struct Chart {
     pub html: String,
 }
 
-/// Leaves out the notes that the sentences already have.
+/// Words the sentences like the notes, and leaves out the notes that they already have.
 fn without_repeats(mut brief: brief::Brief) -> brief::Brief {
+    (brief.above, brief.below) = (keywords::in_notes(brief.above), keywords::in_notes(brief.below));
     let said = [&brief.above[..], &brief.below].concat().join(" ");
     brief.cautions.retain(|note| !said.contains(note.as_str()));
     brief

@@ -1,0 +1,149 @@
+//! Rewrites the engine's messages, which name flags, for callers that pass keywords.
+
+use std::sync::OnceLock;
+
+use switchyard_settings::Setting;
+
+/// The library's keywords that aren't in the table of settings, as flags.
+const OPTIONS: &str = "generate overrun scenario resize events reservations scheduler-config slurm-conf topology-conf gres-conf \
+    partitions slice demand last-days from columns delimiter seeds slices repeats policies slowdown bsld-threshold what-if \
+    utc-offset draws effort drain resume cancel hold release top time-limit move jobs";
+/// Those that take no value.
+const SWITCHES: &str = "scale calibrate keep-running skip-damaged no-remedies";
+/// The plain words that messages give as values. Any other such word after a flag continues the sentence.
+const WORDS: &str = "on off extend kill typical mixed yard training qos multifactor";
+/// The flags that follow these words belong to another program.
+const PROGRAMS: &str = "sacct sacctmgr squeue scontrol sinfo sbatch srun qhist kubectl kube-scheduler flag";
+/// Advice that takes more than another name.
+const PHRASES: [(&str, &str); 9] = [
+    ("or on the command line, pass --", "or pass --"),
+    ("--columns on the command line", "the columns setting"),
+    ("gpu_tres=ID on the command line", "gpu_tres=ID"),
+    ("--site on the command line", "--site"),
+    ("are replaced by the ones on the command line", "are replaced by the ones in the settings"),
+    ("use `compare --calibrate --what-if load=1.3`", "use what_if with the change load=1.3"),
+    ("Use `switchyard run` for those", "Use a live cluster for those"),
+    ("For exact results, use --json, or remove", "For exact results, use the metrics, or remove"),
+    ("with --what-if, --policies must", "in what_if, --policies must"),
+];
+
+static TRUE: OnceLock<&str> = OnceLock::new();
+
+/// Sets how messages spell `true`, for a binding whose language doesn't spell it that way.
+#[doc(hidden)]
+pub fn spell_true_as(word: &'static str) {
+    TRUE.get_or_init(|| word);
+}
+
+fn is_among(word: &str, words: &str) -> bool {
+    words.split(' ').any(|known| known == word)
+}
+
+pub(crate) fn in_notes(notes: impl IntoIterator<Item = String>) -> Vec<String> {
+    let is_users = |note: &str| note.starts_with("Your script printed");
+    notes.into_iter().map(|note| if is_users(&note) { note } else { in_message(&note) }).collect()
+}
+
+/// Turns `--nodes 16` into `nodes=16`, and `--slurm-conf` into `slurm_conf`. Quoted text and other programs' flags stay.
+pub(crate) fn in_message(message: &str) -> String {
+    let mut message = PHRASES.iter().fold(message.to_owned(), |text, (old, new)| text.replace(old, new));
+    for key in Setting::all().map(|setting| setting.key).filter(|key| key.contains('-')) {
+        message = message.replace(&format!(" {key} setting"), &format!(" {} setting", key.replace('-', "_")));
+    }
+    let (mut done, mut rest) = (String::new(), message.as_str());
+    while let Some(at) = rest.find("--") {
+        done += &rest[..at];
+        rest = &rest[at + 2..];
+        let (flag, after) = rest.split_at(rest.find(|c: char| !is_in_name(c)).unwrap_or(rest.len()));
+        if !is_keyword(flag) || !is_ours(&done) {
+            done += "--";
+            continue;
+        }
+        let is_advice = ["use ", "Use ", "Add "].iter().any(|verb| done.ends_with(verb));
+        done += &if flag == "from" { "format".to_owned() } else { flag.replace('-', "_") };
+        rest = after;
+        if is_among(flag, SWITCHES) {
+            done.extend(["=", TRUE.get().unwrap_or(&"true")].into_iter().filter(|_| is_advice));
+        } else if let Some((value, after)) = value_at(rest).filter(|_| flag != "what-if") {
+            let is_number = value.parse::<f64>().is_ok();
+            done += &if is_number { format!("={value}") } else { format!("=\"{value}\"") };
+            done += if after.starts_with(" --") { "," } else { "" };
+            rest = after;
+        }
+    }
+    done + rest
+}
+
+const fn is_in_name(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_')
+}
+
+fn is_keyword(flag: &str) -> bool {
+    is_among(flag, OPTIONS) || is_among(flag, SWITCHES) || !flag.is_empty() && Setting::resolve(flag).is_ok()
+}
+
+/// Whether a flag that follows this text is one of Switchyard's.
+fn is_ours(before: &str) -> bool {
+    let line = before.rsplit('\n').next().unwrap_or("");
+    let is_quoted = ['"', '`'].iter().any(|quote| line.matches(*quote).count() % 2 == 1);
+    let mut earlier =
+        line.split_whitespace().rev().skip_while(|word| word.starts_with("--") && !word.ends_with(','));
+    (line.is_empty() || line.ends_with([' ', '(']))
+        && !is_quoted
+        && earlier.next().is_none_or(|word| !is_among(word, PROGRAMS))
+}
+
+/// The value that follows a flag, if any does, and the text after it.
+fn value_at(text: &str) -> Option<(&str, &str)> {
+    let text = text.strip_prefix([' ', '='])?;
+    if let Some(quoted) = text.strip_prefix('\'') {
+        return quoted.split_once('\'');
+    }
+    let word = text.split(char::is_whitespace).next()?.trim_end_matches(['.', ',', ';', ':', ')']);
+    let is_value = word.contains(|c: char| c.is_ascii_digit() || matches!(c, '=' | ','))
+        || word.len() > 1 && word.bytes().all(|byte| byte.is_ascii_uppercase())
+        || is_among(word, WORDS);
+    (is_value && !word.starts_with(['(', '"']) && !word.starts_with("--")).then(|| text.split_at(word.len()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::in_message;
+
+    #[test]
+    fn flags_become_keywords() {
+        for (message, expected) in [
+            (
+                "--nodes requires --cpus, as in --nodes 16 --cpus 8.",
+                "nodes requires cpus, as in nodes=16, cpus=8.",
+            ),
+            (
+                "Use --scale, or --slurm-conf FILE (--repair 0)",
+                "Use scale=true, or slurm_conf=\"FILE\" (repair=0)",
+            ),
+            (
+                "use --overrun extend to go on, or --seeds 0..9.",
+                "use overrun=\"extend\" to go on, or seeds=\"0..9\".",
+            ),
+            ("Use --partitions '*=NAME' or --load 90%gpu", "Use partitions=\"*=NAME\" or load=\"90%gpu\""),
+            (
+                "invalid value \"a --nodes\" for --failure_rate: no",
+                "invalid value \"a --nodes\" for failure_rate: no",
+            ),
+            ("sacct --parsable2, or set it with --delimiter", "sacct --parsable2, or set it with delimiter"),
+        ] {
+            assert_eq!(in_message(message), expected);
+        }
+    }
+
+    #[test]
+    fn other_flags_stay() {
+        for message in [
+            "export it with sacct --allusers --delimiter=, --format=ALL",
+            "With --switches=2, it would fit. Or change --segment.",
+            "can't read my--nodes.csv; use `switchyard sweep --vary --nodes` -- or ---",
+        ] {
+            assert_eq!(in_message(message), message);
+        }
+    }
+}
