@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_format::grouped;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Dependency, Job, JobId, JobSpec, Names, Oracle, Shape};
-use switchyard_sim::{DetailedJob, Scenario, WorkloadSource, World};
+use switchyard_sim::{Command, DetailedJob, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
 use crate::loaded::jobs_file;
@@ -28,8 +28,14 @@ pub struct Portable {
 }
 
 impl Portable {
-    /// Fails if the run has a scheduler that no file can hold.
+    /// Fails if the run has a scheduler that no file can hold, or one that needs the input table.
     pub fn check_policies(&self) -> Result<(), String> {
+        if let Some(column) = self.column_in_scripts() {
+            return Err(format!(
+                "its script uses the table's column \"{column}\", which a link or a scenario can't hold; drop the table on \
+                 the page, and paste the script into the editor"
+            ));
+        }
         let is_code = |policy: &&switchyard_scheduler::Policy| {
             policy.order.custom().is_some() && policy.script().is_none()
         };
@@ -39,6 +45,25 @@ impl Portable {
                 policy.name
             ))
         })
+    }
+
+    /// An extra column of the input table that one of the scripts may read.
+    fn column_in_scripts(&self) -> Option<&str> {
+        let stored = self.scenario.policies.iter().filter_map(|policy| Some(policy.script()?.text()));
+        let set = self.scenario.interventions.iter().filter_map(|intervention| match &intervention.command {
+            Command::SetScript(text) => Some(&**text),
+            _ => None,
+        });
+        let scripts: Vec<&str> = stored.chain(set).collect();
+        let is_read = |name: &str| {
+            let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
+            let is_field = |text: &str| {
+                text.split(&format!(".{name}")).skip(1).any(|rest| !rest.starts_with(is_in_word))
+            };
+            scripts.iter().any(|text| is_field(text) || text.contains(&format!("\"{name}\"")))
+        };
+        let mut names = self.start.input_table().names().iter().map(String::as_str);
+        names.clone().find(|name| is_read(name)).or_else(|| names.next().filter(|_| is_read("columns")))
     }
 
     /// A scenario that generates or lists its jobs. Listed jobs count from 1, so other IDs need `may_renumber`, and become labels.

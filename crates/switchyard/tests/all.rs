@@ -175,6 +175,9 @@ fn a_scheduler_reads_extra_columns_in_every_kind_of_run() {
     let scripted = predicted().set("script", BY_PREDICTION);
     assert_eq!(column(&scripted.replay().unwrap().jobs(), "start_s"), json!([60.0, 0.0, 20.0]));
     assert_eq!(column(&scripted.compare().unwrap().runs, "max_to_last_start_s"), json!([30.0, 60.0]));
+    assert!(
+        scripted.replay().unwrap().scene().unwrap_err().to_string().contains("column \"predicted_runtime\"")
+    );
     let sliced = scripted.clone().set("slice", "0..2").replay().unwrap();
     assert_eq!(column(&sliced.jobs(), "start_s"), json!([20.0, 0.0]));
 
