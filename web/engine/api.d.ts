@@ -112,7 +112,7 @@ export interface Job {
   qos: string;
   partition: string;
   /** Its cells in the columns of the input table that the reader doesn't use. `job.name` stands for `job.columns.name`. */
-  columns: Record<string, any>;
+  columns: Record<string, number | string | boolean | null>;
 }
 
 interface Idle {

@@ -202,6 +202,7 @@ fn a_scheduler_never_reads_the_real_runtime() {
         ("job.runtime", "is hidden"),
         ("job[\"duration\"]", "is hidden"),
         ("job.columns.duration", "is hidden"),
+        ("throw `${job.columns}`", r#"#{"my tag": "x", "predicted_runtime": 30.0}"#),
         ("job.predicted", "its extra columns are my tag, predicted_runtime"),
     ] {
         let error =

@@ -81,8 +81,8 @@ class Job:
     @property
     def columns(self) -> dict[str, Any]:
         """Its cells in the columns of the input table that the reader doesn't use."""
-    def __getattr__(self, name: str, /) -> Any:
-        """Return one of the `columns`."""
+    def __getattribute__(self, name: str, /) -> Any:
+        """Return a field, or else one of the `columns`."""
     def __getitem__(self, name: str, /) -> Any:
         """Return a field, or else one of the `columns`."""
 

@@ -102,7 +102,7 @@ pub(super) fn register(library: &mut Module) {
         ("print debug", "", |value, _| Ok(describe(value, true).into())),
         ("to_string to_debug", "", |value, _| Ok(describe(value, false).into())),
     ];
-    table::register(library, "array map job node cluster", Pass::ByReference, &functions);
+    table::register(library, "array map job columns node cluster", Pass::ByReference, &functions);
 }
 
 /// A value as text. If it is `only_shown`, any long array is cut short, and otherwise only one of jobs or nodes.

@@ -14,6 +14,7 @@ use rhai::{
 
 use super::Fallible;
 use super::api::SharedCluster;
+use super::columns::Columns;
 use super::errors::kind_of;
 use super::limits::spend_on;
 use crate::custom::{JobView, NodeView};
@@ -24,7 +25,7 @@ pub(super) type Function<T> = (&'static str, &'static str, Code<T>);
 type Code<T> = fn(&mut T, &mut Call<'_>) -> Fallible<Dynamic>;
 
 /// The names of types, in tables and in errors.
-pub(super) fn types() -> [(&'static str, TypeId); 14] {
+pub(super) fn types() -> [(&'static str, TypeId); 15] {
     [
         ("value", TypeId::of::<Dynamic>()),
         ("integer", TypeId::of::<i64>()),
@@ -38,6 +39,7 @@ pub(super) fn types() -> [(&'static str, TypeId); 14] {
         ("range", TypeId::of::<Range<i64>>()),
         ("range", TypeId::of::<RangeInclusive<i64>>()),
         ("job", TypeId::of::<JobView>()),
+        ("columns", TypeId::of::<Columns>()),
         ("node", TypeId::of::<NodeView>()),
         ("cluster", TypeId::of::<SharedCluster>()),
     ]
