@@ -1,6 +1,7 @@
 //! The results of one policy on one workload.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use switchyard_model::{JobId, Price};
 use switchyard_queues::Kind;
@@ -8,10 +9,12 @@ use switchyard_scheduler::metrics::{CompletionTimes, Curves, Definition, Goodput
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
+use switchyard_workload::Workload;
 
 use crate::attempts;
 use crate::metric::{Meaning, Metric, ReleasedKey};
 use crate::recorded::Waits;
+use crate::replay::Replayed;
 use crate::teams::TeamResult;
 use crate::waits::{SIZE_BANDS, Tally};
 
@@ -54,6 +57,8 @@ pub struct Trial {
     pub metrics: Vec<Row>,
     /// Empty unless requested.
     pub curves: Option<Curves>,
+    /// The jobs and their schedule. Empty unless requested.
+    pub replay: Option<Arc<(Workload, Replayed)>>,
     pub pod_hours: PodHours,
     /// In a run with hardware, failures or checkpoints.
     pub goodput: Option<Goodput>,
@@ -264,6 +269,7 @@ impl Trial {
             size_bands: Default::default(),
             metrics: Vec::new(),
             curves: None,
+            replay: None,
             pod_hours: PodHours::default(),
             goodput: None,
             serving: None,

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
-use serde_json::json;
 use switchyard::{Error, Scene, Show};
 
 use crate::caller::Caller;
+use crate::simulation::json;
 
 type SceneOf = Box<dyn Fn() -> Result<Scene, Error> + Send + Sync>;
 
@@ -41,18 +41,18 @@ impl Output {
         let result = &self.result;
         let part = self.caller.run(py, || {
             Ok(Some(match (name, &self.scene) {
-                ("text", _) => json!(result.to_text()),
-                ("html", _) => json!(result.to_html()?),
-                ("charts", _) => json!(result.charts()?),
-                ("series", _) => result.series()?.into(),
-                ("report", _) => json!(result.report()?),
-                ("link", Some(scene)) => json!(scene()?.link("")?),
-                ("files", Some(scene)) => json!(scene()?.files("jobs.json")?),
+                ("text", _) => json(&result.to_text()),
+                ("html", _) => json(&result.to_html()?),
+                ("charts", _) => json(&result.charts()?),
+                ("series", _) => json(&result.series()?),
+                ("report", _) => json(&result.report()?),
+                ("link", Some(scene)) => json(&scene()?.link("")?),
+                ("files", Some(scene)) => json(&scene()?.files("jobs.json")?),
                 ("link" | "files", None) => return Ok(None),
-                (chart, _) => json!(result.plot(Some(chart))?),
+                (chart, _) => json(&result.plot(Some(chart))?),
             }))
         })?;
         let several = "only a single run can be opened in 3D; call replay() with the policy and settings that you want to see";
-        part.map(|part| part.to_string()).ok_or_else(|| PyValueError::new_err(several))
+        part.ok_or_else(|| PyValueError::new_err(several))?
     }
 }

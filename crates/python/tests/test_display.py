@@ -97,6 +97,7 @@ def test_names_are_escaped():
 
 def test_series():
     series = RUNS["replay"]().series
+    assert list(series)[:2] == ["time_s", "duration_s"]
     assert series["time_s"] == [0, 10, 20, 50, 100, 150]
     assert series["duration_s"] == [10, 10, 30, 50, 50, 0]
     assert series["pending_jobs"] == [0, 1, 1, 1, 0, 0]
@@ -134,7 +135,7 @@ def finished(scenario):
 @pytest.mark.parametrize(
     ("settings", "files"),
     [
-        ({"generate": "poisson:3:1", "procs": 2, "policy": "fcfs"}, 1),
+        ({"generate": "poisson:2:1", "procs": 1, "policy": "fcfs"}, 1),
         ({"trace": JOBS, "script": "fn priority(job) { job.gpus }", **CLUSTER}, 1),
         ({"trace": JOBS | {"job_id": [70, 80, 90]}, "policy": "slurm", **CLUSTER}, 2),
     ],

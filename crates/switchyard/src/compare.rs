@@ -1,6 +1,6 @@
 //! The same jobs under several policies.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use serde::Serialize;
 use serde_json::Value;
@@ -84,7 +84,7 @@ impl Simulation {
         let (summary, table) = (summary(&compared), table_of(&runs));
         let names =
             compare.experiment.run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
-        let kept = Arc::new(ComparedRuns { runs, names, call: show::call("compare", self, &[]) });
+        let kept = Arc::new(ComparedRuns { runs, names, call: show::call("compare", self, &[]), with_curves: OnceLock::new() });
         Ok(Comparison { summary, runs: table, notes: crate::keywords::in_notes(session.into_notes()), kept })
     }
 

@@ -46,8 +46,8 @@ pub struct Keep {
     /// The detailed metrics.
     pub metrics: bool,
     pub breakdowns: bool,
-    /// The breakdowns of the first workload alone, for their schedules.
-    pub schedules: bool,
+    /// The whole [replay](Trial::replay) of the first workload, unless `breakdowns` is set.
+    pub replays: bool,
 }
 
 /// Which jobs waited or were cut off in one replay.
@@ -171,8 +171,11 @@ impl Compare {
             };
             let mut trial = experiment.measure(&result, wanted);
             trial.script_notes.retain(|_| workload == 0);
-            let keeps_breakdown = keep.breakdowns || keep.schedules && workload == 0;
-            Ok((trial, keeps_breakdown.then(|| Breakdown::of(&result.0, result.1, workload == 0))))
+            if keep.breakdowns {
+                return Ok((trial, Some(Breakdown::of(&result.0, result.1, workload == 0))));
+            }
+            trial.replay = (keep.replays && workload == 0).then(|| Arc::new(result));
+            Ok((trial, None))
         };
         let outcomes = execute(self.variants.len() * replicates.len(), &task)?;
         let (mut trials, mut breakdowns): (Vec<_>, Vec<_>) =

@@ -47,7 +47,7 @@ pub(super) fn draw(canvas: &mut Canvas, plots: &Plots<'_>, prefers_jobs: bool) -
         // Every side gets the same rows and colors, even if some of its jobs never started.
         let all: BTreeSet<_> = jobs.iter().flat_map(BTreeMap::keys).collect();
         let items = [(BarStyle::Solid, "Running"), (BarStyle::Pale, "Pending")];
-        let items = items.map(|(style, name)| (Swatch::Bar(Color::Series(7), style), name));
+        let items = items.map(|(style, name)| (Swatch::Bar(Color::Series(0), style), name));
         legend(canvas, Rect::new(WIDTH - 186.0, 3.0, 186.0, 20.0), &items);
         for ((name, _), jobs) in runs().zip(&jobs) {
             plots.title(canvas, top, name, None);

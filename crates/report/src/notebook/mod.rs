@@ -7,7 +7,7 @@ mod gantt;
 mod plots;
 
 pub use plots::{Plots, Side};
-use switchyard_drawing::Color;
+use switchyard_drawing::{Canvas, Color, svg};
 use switchyard_format::counted;
 use switchyard_format::html::escaped;
 
@@ -17,8 +17,12 @@ use crate::brief::{Brief, Headings};
 const MOST_NOTES: usize = 3;
 const RULE: &str = "1px solid rgba(128,128,128,.25)";
 
-/// The sentences, the table beside or above the chart, and the notes. `chart` comes from [`figure`].
-pub fn html(brief: &Brief, chart: &str) -> String {
+/// The sentences, the table beside or above the main chart, and the notes.
+pub fn html(brief: &Brief, plots: &Plots<'_>) -> String {
+    let name = plots.charts().first().copied().unwrap_or_default();
+    let chart = plots.draw(name).map(|(title, canvas)| figure(title, canvas)).unwrap_or_default();
+    // The colors of a schedule stand for jobs, so they must not also stand for the columns.
+    let headings = if name == "gantt" && brief.headings != Headings::None { Headings::Columns } else { brief.headings };
     let lead = brief.above.first().map_or("", String::as_str);
     let (answer, rest) = lead.split_at(first_sentence(lead));
     let rest = [rest.to_owned()].into_iter().chain(brief.above.iter().skip(1).cloned());
@@ -31,14 +35,15 @@ pub fn html(brief: &Brief, chart: &str) -> String {
          <div style=\"max-width:66em;font-size:12.5px;opacity:.8\"><div>{}</div>{}</div></div>",
         escaped(answer),
         escaped(rest.trim()),
-        table(brief),
+        table(&brief.rows, headings),
         escaped(&brief.below.join(" ")),
         notes(&brief.cautions),
     )
 }
 
-/// Wraps an inline SVG. Jupyter removes its tags from an untrusted notebook, and the font size hides the labels that remain.
-pub fn figure(svg: &str) -> String {
+/// A chart on its own. Jupyter removes SVG tags from an untrusted notebook, and the font size hides the labels that remain.
+pub fn figure(title: &str, canvas: Canvas) -> String {
+    let svg = svg::inline(title, canvas);
     format!(
         "<div class=\"tex2jax_ignore mathjax_ignore\" style=\"flex:1 1 540px;min-width:0;font-size:0\">{svg}</div>"
     )
@@ -64,14 +69,14 @@ fn notes(notes: &[String]) -> String {
     )
 }
 
-fn table(brief: &Brief) -> String {
+fn table(texts: &[Vec<String>], headings: Headings) -> String {
     let mut rows = String::new();
-    for part in brief.rows.split(Vec::is_empty) {
+    for part in texts.split(Vec::is_empty) {
         let has_sentences = |column: usize| {
             part.iter().skip(1).filter_map(|row| row.get(column)).any(|text| text.ends_with('.'))
         };
         for (index, row) in part.iter().enumerate() {
-            let headings = if index == 0 { brief.headings } else { Headings::None };
+            let headings = if index == 0 { headings } else { Headings::None };
             let cells = row
                 .iter()
                 .enumerate()

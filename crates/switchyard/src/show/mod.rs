@@ -68,10 +68,7 @@ pub trait Show: sealed::Parts {
     /// # Errors
     /// When the replay for a What if's chart fails.
     fn to_html(&self) -> Result<String, Error> {
-        let plots = self.plots()?;
-        let chart = plots.charts().first().and_then(|name| plots.draw(name));
-        let chart = chart.map(|(title, canvas)| notebook::figure(&svg::inline(title, canvas)));
-        Ok(notebook::html(&without_repeats(self.brief()), &chart.unwrap_or_default()))
+        Ok(notebook::html(&without_repeats(self.brief()), &self.plots()?))
     }
 
     /// The names that [`plot`](Self::plot) takes for this result, starting with its default.
@@ -98,7 +95,7 @@ pub trait Show: sealed::Parts {
         Ok(Chart {
             title: title.to_owned(),
             svg: svg::picture(title, alone, Theme::Light),
-            html: notebook::figure(&svg::inline(title, inline)),
+            html: notebook::figure(title, inline),
         })
     }
 

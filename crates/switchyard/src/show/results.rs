@@ -73,13 +73,25 @@ pub(crate) struct ComparedRuns {
     pub(crate) runs: Runs,
     pub(crate) names: Names,
     pub(crate) call: String,
+    pub(crate) with_curves: OnceLock<Vec<Vec<Trial>>>,
 }
 
 impl ComparedRuns {
-    pub(crate) const KEEP: Keep = Keep { curves: true, metrics: false, breakdowns: false, schedules: true };
+    /// Curves can take almost as long as the replay, so they are left until something is drawn.
+    pub(crate) const KEEP: Keep = Keep { curves: false, metrics: false, breakdowns: false, replays: true };
 
-    fn comparison(&self) -> comparison::Comparison<'_> {
-        let Runs { design, trials, recorded, .. } = &self.runs;
+    fn trials_with_curves(&self) -> &[Vec<Trial>] {
+        self.with_curves.get_or_init(|| {
+            let mut trials = self.runs.trials.clone();
+            for trial in trials.iter_mut().flatten() {
+                trial.curves = trial.replay.as_deref().map(|(workload, replayed)| replayed.curves(&workload.jobs));
+            }
+            trials
+        })
+    }
+
+    fn comparison<'a>(&'a self, trials: &'a [Vec<Trial>]) -> comparison::Comparison<'a> {
+        let Runs { design, recorded, .. } = &self.runs;
         comparison::Comparison { recorded: recorded.as_ref(), ..comparison::Comparison::new(design, trials) }
     }
 }
@@ -100,21 +112,22 @@ fn first_curves(trials: &[Trial]) -> Cow<'_, Curves> {
 
 impl Parts for Comparison {
     fn brief(&self) -> Brief {
-        Brief { cautions: self.notes.clone(), ..brief::comparison(&self.kept.comparison()) }
+        Brief { cautions: self.notes.clone(), ..brief::comparison(&self.kept.comparison(&self.kept.runs.trials)) }
     }
 
     fn plots(&self) -> Result<Plots<'_>, Error> {
-        let Runs { design, trials, breakdowns, .. } = &self.kept.runs;
+        let (design, trials) = (&self.kept.runs.design, self.kept.trials_with_curves());
+        let first = |index: usize| trials.get(index)?.first()?.replay.as_deref();
         let side = |index: usize| Side {
             name: design.policies[index].name.to_string(),
             curves: first_curves(&trials[index]),
             capacity: design.fleet.capacity(),
-            schedule: breakdowns[index].first().map(|first| [&first.schedule; 2]),
+            schedule: first(index).map(|(_, replayed)| [&replayed.run, replayed.occupancy()]),
         };
         Ok(Plots {
             sides: (0..trials.len()).map(side).collect(),
             workload: first_workload(design),
-            origin: breakdowns.iter().flatten().next().map_or(SimTime::ZERO, |first| first.origin),
+            origin: first(0).map_or(SimTime::ZERO, |(workload, _)| workload.origin),
             fleet: Some(&design.fleet),
             names: self.kept.names.clone(),
             ..Plots::default()
@@ -122,7 +135,7 @@ impl Parts for Comparison {
     }
 
     fn page(&self) -> Result<String, Error> {
-        Ok(report::page(&self.kept.comparison(), &self.kept.call))
+        Ok(report::page(&self.kept.comparison(self.kept.trials_with_curves()), &self.kept.call))
     }
 }
 
