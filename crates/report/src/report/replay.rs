@@ -10,7 +10,9 @@ use crate::notebook::Plots;
 
 /// The report; `command` is the call that gives the same.
 pub fn replay_page(title: &str, brief: &Brief, plots: &Plots<'_>, command: &str) -> String {
-    let rows = [vec![vec!["Metric".to_owned(), "Value".to_owned()]], brief.rows.clone()].concat();
+    let mut rows = [vec![vec!["Metric".to_owned(), "Value".to_owned()]], brief.rows.clone()].concat();
+    // HTML would ignore the spaces that indent a row.
+    rows.iter_mut().flatten().for_each(|text| *text = text.replace("  ", "\u{2003}"));
     let mut body = vec![
         Tag("h1").with(title),
         format!("<p class=\"sub\">{}</p>", escaped(&[&brief.above[..], &brief.below].concat().join(" "))),
