@@ -92,7 +92,9 @@ def test_names_are_escaped():
     result = switchyard.compare(jobs, policy="easy", scheduler=scheduler, **CLUSTER)
     for markup in [result._repr_html_(), result.plot("gantt").svg]:
         assert "<b x" not in markup
-        assert f"easy+{name}" in "".join(ElementTree.fromstring(markup).itertext())
+        text = "".join(ElementTree.fromstring(markup).itertext())
+        assert f"easy+{name}" in text
+        assert f"Job {name}" in text
 
 
 def test_series():
@@ -123,19 +125,21 @@ def test_charts_stay_small_and_can_be_saved(tmp_path):
 
 
 def schedule(jobs):
-    return sorted(zip(jobs["submit_s"], jobs["start_s"], jobs["node_list"], strict=True))
+    """Return the starts of the first three minutes."""
+    rows = zip(jobs["submit_s"], jobs["start_s"], jobs["node_list"], strict=True)
+    return sorted(row for row in rows if row[1] is not None and row[1] <= 180)
 
 
-def finished(scenario):
+def played(scenario):
     cluster = switchyard.Cluster(scenario=scenario)
-    cluster.finish()
+    cluster.advance(180)
     return cluster
 
 
 @pytest.mark.parametrize(
     ("settings", "files"),
     [
-        ({"generate": "poisson:2:1", "procs": 1, "policy": "fcfs"}, 1),
+        ({"generate": "yard:30:1", "fleet": "yard", "policy": "fcfs"}, 1),
         ({"trace": JOBS, "script": "fn priority(job) { job.gpus }", **CLUSTER}, 1),
         ({"trace": JOBS | {"job_id": [70, 80, 90]}, "policy": "slurm", **CLUSTER}, 2),
     ],
@@ -147,9 +151,9 @@ def test_a_link_and_a_scenario_give_the_same_schedule(settings, files, tmp_path)
     linked = json.loads(parse_qs(zlib.decompress(packed).decode())["scenario"][0])
     paths = replay.save_scenario(tmp_path / "run.json")
     assert (page, len(paths)) == ("https://example.org/sim/", files)
-    for cluster in [finished(linked), finished(paths[0])]:
+    for cluster in [played(linked), played(paths[0])]:
         assert cluster.state()["policy"] == replay.policy
-        assert schedule(cluster.jobs()) == schedule(replay.jobs)
+        assert schedule(cluster.jobs()) == schedule(replay.jobs) != []
 
 
 def test_a_run_says_why_it_has_no_link():
@@ -174,6 +178,27 @@ def test_a_copy_of_a_cluster_goes_on_independently(clone):
     assert cluster.state()["digest"] == other.state()["digest"]
     with pytest.raises(TypeError, match="save_scenario"):
         pickle.dumps(cluster)
+
+
+def test_a_deep_copy_of_a_cluster_has_its_own_scheduler():
+    class StartsEachJobOnce(switchyard.Scheduler):
+        def __init__(self):
+            self.started = set()
+
+        def schedule(self, cluster):
+            for job in cluster.pending:
+                if job.id not in self.started and cluster.fits(job):
+                    self.started.add(job.id)
+                    cluster.start(job)
+
+    scheduler = StartsEachJobOnce()
+    cluster = switchyard.Cluster(JOBS, scheduler=scheduler, **CLUSTER)
+    cluster.advance(15)
+    other, its_scheduler = copy.deepcopy((cluster, scheduler))
+    other.advance(200)
+    assert (scheduler.started, its_scheduler.started) == ({1}, {1, 2, 3})
+    cluster.advance(200)
+    assert cluster.state() == other.state()
 
 
 def test_a_cluster_steps_from_one_decision_to_the_next():

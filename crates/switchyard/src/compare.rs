@@ -56,6 +56,7 @@ impl Simulation {
             ));
         }
         let mut session = options.session;
+        session.keep(switchyard_workload::Keep::Ids);
         let request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
         let mut files = Files::open(&request.input, &mut session)?;
         let mut variants = compare::variants(&request, &files, &session)?;
@@ -84,7 +85,12 @@ impl Simulation {
         let (summary, table) = (summary(&compared), table_of(&runs));
         let names =
             compare.experiment.run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
-        let kept = Arc::new(ComparedRuns { runs, names, call: show::call("compare", self, &[]), with_curves: OnceLock::new() });
+        let kept = Arc::new(ComparedRuns {
+            runs,
+            names,
+            call: show::call("compare", self, &[]),
+            with_curves: OnceLock::new(),
+        });
         Ok(Comparison { summary, runs: table, notes: crate::keywords::in_notes(session.into_notes()), kept })
     }
 

@@ -8,7 +8,7 @@ use switchyard_link::{Base, Link, LinkError, Writer};
 use switchyard_model::SimTime;
 use switchyard_sim::Scenario;
 
-use crate::{Cluster, Error, Replay};
+use crate::{Cluster, Error, Replay, show};
 
 /// Where `cargo xtask serve` serves the page.
 pub const LOCAL_PAGE: &str = "http://127.0.0.1:8080/";
@@ -87,7 +87,8 @@ impl Replay {
         }
         let live = self.single.live().map_err(refusal)?;
         let scenario = Scenario { until: run.cluster.conditions.until, ..live.scenario };
-        Scene::new(Portable { scenario, start: live.world, names: self.single.names.clone() }, None)
+        let names = show::job_names(&self.single.names, &self.single.instance.workload);
+        Scene::new(Portable { scenario, start: live.world, names }, None)
     }
 }
 

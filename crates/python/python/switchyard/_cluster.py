@@ -1,5 +1,6 @@
 """A live cluster that runs step by step."""
 
+import copy
 import json
 from collections.abc import Mapping
 from datetime import timedelta
@@ -8,7 +9,8 @@ from typing import Any, NoReturn, TypedDict, cast
 from ._convert import FilePath, Table, Trace, to_json
 from ._display import Output, Plotted
 from ._origin import Origin
-from ._scheduler import AnyScheduler, simulation
+from ._relay import relay, using
+from ._scheduler import AnyScheduler, _scheduler, simulation
 
 
 class State(TypedDict):
@@ -45,36 +47,48 @@ class Cluster(Plotted):
         **settings: object,
     ) -> None:
         given = {"trace": trace, "scenario": scenario, **settings}
-        self._native = simulation(given, scheduler).cluster()
+        self._scheduler = None if scheduler is None else _scheduler(scheduler)
+        with using(self._scheduler):
+            self._native = simulation(given, self._scheduler and relay(self._scheduler)).cluster()
         self._origin = Origin(trace)
 
     def advance(self, duration: float | str | timedelta) -> None:
         """Run for a number of seconds, or for a duration such as `"10min"`."""
-        self._native.advance(to_json(duration))
+        with using(self._scheduler):
+            self._native.advance(to_json(duration))
 
     def finish(self) -> None:
         """Run until all jobs have ended, or nothing makes progress any more."""
-        self._native.finish()
+        with using(self._scheduler):
+            self._native.finish()
 
     def step(self) -> bool:
         """Run through the scheduler's next pass. Return `False` if the run ends without one."""
-        return self._native.step()
+        with using(self._scheduler):
+            return self._native.step()
 
     def inject(self, action: str | Mapping[str, object]) -> None:
         """Apply a scenario's intervention now, such as `{"crash_node": "n3"}` or `"heal"`."""
-        self._native.inject(to_json(action))
+        with using(self._scheduler):
+            self._native.inject(to_json(action))
 
     def copy(self) -> "Cluster":
-        """Return a cluster that continues independently from this moment."""
+        """Return a cluster that continues independently from this moment.
+
+        Both call the same scheduler. If it keeps state, use `copy.deepcopy` to copy that too.
+        """
         other = object.__new__(Cluster)
+        other._scheduler = self._scheduler
         other._native = self._native.copy()
         other._origin = self._origin
         return other
 
     __copy__ = copy
 
-    def __deepcopy__(self, memo: object) -> "Cluster":
-        return self.copy()
+    def __deepcopy__(self, memo: dict[int, Any]) -> "Cluster":
+        other = memo[id(self)] = self.copy()
+        other._scheduler = copy.deepcopy(self._scheduler, memo)
+        return other
 
     def __reduce__(self) -> NoReturn:
         raise TypeError(
@@ -88,7 +102,8 @@ class Cluster(Plotted):
 
     def jobs(self) -> Table:
         """Return one row for each accepted job. A pending job has a `reason`."""
-        return self._origin.complete(json.loads(self._native.jobs()))
+        with using(self._scheduler):
+            return self._origin.complete(json.loads(self._native.jobs()))
 
     def nodes(self) -> Table:
         """Return one row for each node, as the control plane sees it."""
@@ -108,4 +123,5 @@ class Cluster(Plotted):
         return self._native.notes()
 
     def _part(self, name: str) -> Any:
-        return Output(self._native.output()).get(name)
+        with using(self._scheduler):
+            return Output(self._native.output()).get(name)

@@ -22,7 +22,8 @@ pub fn html(brief: &Brief, plots: &Plots<'_>) -> String {
     let name = plots.charts().first().copied().unwrap_or_default();
     let chart = plots.draw(name).map(|(title, canvas)| figure(title, canvas)).unwrap_or_default();
     // The colors of a schedule stand for jobs, so they must not also stand for the columns.
-    let headings = if name == "gantt" && brief.headings != Headings::None { Headings::Columns } else { brief.headings };
+    let headings =
+        if name == "gantt" && brief.headings != Headings::None { Headings::Columns } else { brief.headings };
     let lead = brief.above.first().map_or("", String::as_str);
     let (answer, rest) = lead.split_at(first_sentence(lead));
     let rest = [rest.to_owned()].into_iter().chain(brief.above.iter().skip(1).cloned());

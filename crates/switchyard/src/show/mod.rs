@@ -7,7 +7,7 @@ use switchyard_drawing::svg::{self, Theme};
 use switchyard_format::{listed_up_to, wrap};
 use switchyard_report::{brief, notebook};
 
-pub(crate) use self::results::{AskedRuns, ComparedRuns, call};
+pub(crate) use self::results::{AskedRuns, ComparedRuns, call, job_names};
 use crate::{Error, Table, keywords};
 
 /// More notes than this are only counted in text.

@@ -11,12 +11,13 @@ use switchyard_engine::trial::Trial;
 use switchyard_engine::what_if::{self, Answer};
 use switchyard_format::{count, described, percent, span};
 use switchyard_inputs::pool::Pool;
-use switchyard_model::{Names, Resources, SimTime};
+use switchyard_model::{ColumnValue, Job, Names, Resources, SimTime};
 use switchyard_report::brief::{self, Brief, Headings};
 use switchyard_report::notebook::{Plots, Side};
 use switchyard_report::report;
 use switchyard_scheduler::metrics::{Curves, Series};
 use switchyard_sim::Sample;
+use switchyard_workload::Workload;
 
 use super::sealed::Parts;
 use crate::table::text;
@@ -24,6 +25,8 @@ use crate::{Cluster, Comparison, Error, Forecast, Jobs, Replay, Simulation, Tabl
 
 /// How many rows of a long table are shown.
 const FIRST_ROWS: usize = 8;
+/// Neither a chart nor a link has room for the names of more jobs.
+const MOST_NAMED: usize = 5_000;
 
 /// A call with its settings, for a report to say how to reproduce it.
 pub(crate) fn call(name: &str, simulation: &Simulation, changes: &[String]) -> String {
@@ -35,6 +38,20 @@ pub(crate) fn call(name: &str, simulation: &Simulation, changes: &[String]) -> S
     settings.extend((!changes.is_empty()).then(|| format!("changes={}", Value::from(changes))));
     settings.extend(simulation.schedulers.iter().map(|own| format!("scheduler=<{}>", own.name)));
     format!("switchyard.{name}({})", settings.join(", "))
+}
+
+/// What to call the jobs: their names in a dump, or else their IDs in the input table.
+pub(crate) fn job_names(names: &Names, workload: &Workload) -> Names {
+    let table = workload.input_table();
+    if names.jobs().next().is_some() || table.id_column().is_none() || workload.jobs.len() > MOST_NAMED {
+        return names.clone();
+    }
+    let name = |job: &Job| match table.id(job.spec.id) {
+        ColumnValue::Text(id) => Some((job.spec.id, id.into())),
+        ColumnValue::Integer(id) => Some((job.spec.id, id.to_string().into())),
+        _ => None,
+    };
+    Names::new(workload.jobs.iter().filter_map(name), None)
 }
 
 impl Parts for Replay {
@@ -57,14 +74,14 @@ impl Parts for Replay {
             sides: vec![side],
             origin: single.instance.workload.origin,
             fleet: Some(&single.run.fleet),
-            names: single.names.clone(),
+            names: job_names(&single.names, &single.instance.workload),
             ..Plots::default()
         })
     }
 
     fn page(&self) -> Result<String, Error> {
         let title = format!("{} under {}", self.single.instance.workload.name, self.policy());
-        Ok(report::replay_page(&title, &self.brief(), &self.plots()?, &self.call))
+        Ok(report::replay_page(&title, &super::without_repeats(self.brief()), &self.plots()?, &self.call))
     }
 }
 
@@ -84,7 +101,8 @@ impl ComparedRuns {
         self.with_curves.get_or_init(|| {
             let mut trials = self.runs.trials.clone();
             for trial in trials.iter_mut().flatten() {
-                trial.curves = trial.replay.as_deref().map(|(workload, replayed)| replayed.curves(&workload.jobs));
+                trial.curves =
+                    trial.replay.as_deref().map(|(workload, replayed)| replayed.curves(&workload.jobs));
             }
             trials
         })
@@ -112,7 +130,10 @@ fn first_curves(trials: &[Trial]) -> Cow<'_, Curves> {
 
 impl Parts for Comparison {
     fn brief(&self) -> Brief {
-        Brief { cautions: self.notes.clone(), ..brief::comparison(&self.kept.comparison(&self.kept.runs.trials)) }
+        Brief {
+            cautions: self.notes.clone(),
+            ..brief::comparison(&self.kept.comparison(&self.kept.runs.trials))
+        }
     }
 
     fn plots(&self) -> Result<Plots<'_>, Error> {
@@ -129,7 +150,7 @@ impl Parts for Comparison {
             workload: first_workload(design),
             origin: first(0).map_or(SimTime::ZERO, |(workload, _)| workload.origin),
             fleet: Some(&design.fleet),
-            names: self.kept.names.clone(),
+            names: first(0).map(|(workload, _)| job_names(&self.kept.names, workload)).unwrap_or_default(),
             ..Plots::default()
         })
     }
