@@ -21,7 +21,8 @@ const MOST_IN_ROW: usize = 300;
 /// The size of the grid of shades.
 const COLUMNS: usize = 120;
 const ROWS: usize = 32;
-const SHADES: f64 = 5.0;
+/// Halves, thirds and quarters each have their own shade, so that a steady share doesn't alternate between two.
+const SHADES: f64 = 12.0;
 
 /// The attempts of each job, in the order of submission. `None` if there are more than `most` jobs.
 fn by_job(run: &Run, most: usize) -> Option<BTreeMap<(SimTime, JobId), Vec<&Span>>> {

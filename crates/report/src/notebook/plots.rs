@@ -20,8 +20,8 @@ pub(super) const WIDTH: f64 = 720.0;
 /// The left edge is fixed, so that the time axes of stacked charts line up.
 const LEFT: f64 = 46.0;
 pub(super) const MARGIN: f64 = 8.0;
-/// If a line would have more steps than this, all of them show means instead.
-const MOST_STEPS: usize = 400;
+/// If the lines of a chart would have about this many steps together, they show means instead.
+const MOST_STEPS: usize = 700;
 /// The points of a distribution.
 const QUANTILES: usize = 200;
 
@@ -170,7 +170,7 @@ impl Plots<'_> {
     fn lines(&self, series: &[(&Series, f64)], scale: f64) -> (Vec<Vec<(f64, f64)>>, Option<String>) {
         let until = self.until();
         let mut all = self.sides.iter().flat_map(|side| [side.busy(self.is_gpus()).0, &side.curves.pending]);
-        let is_dense = all.any(|series| series.steps().len() > MOST_STEPS);
+        let is_dense = all.any(|series| series.steps().len() * self.sides.len() > MOST_STEPS);
         let length = is_dense.then(|| match until.as_micros() {
             ..3_600_000_000 => {
                 SimDuration::from_secs(switchyard_drawing::time_step(until.as_secs_f64() / 200.0) as u64)
