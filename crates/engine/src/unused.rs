@@ -36,7 +36,10 @@ impl PriorityColumn {
     /// Why none of the policies uses the column, if none does.
     pub fn unused<'a>(self, mut policies: impl Iterator<Item = &'a Policy>) -> Option<Unused> {
         let uses_qos = |policy: &Policy| {
-            weighs_qos(policy) || policy.preempt.is_some() || policy.discipline.binds_pods()
+            weighs_qos(policy)
+                || policy.order.custom().is_some()
+                || policy.preempt.is_some()
+                || policy.discipline.binds_pods()
         };
         let reason = match self {
             PriorityColumn::Skipped => {

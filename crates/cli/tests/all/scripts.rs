@@ -147,3 +147,23 @@ fn a_dropped_table_passes_extra_columns_to_the_editors_script() {
     let scores = Scorer::new(Subject::of(&source)).score(&entry).unwrap();
     assert_eq!(scores.own.map(|own| own[1] as u64), Some(150));
 }
+
+/// Job 2 preempts job 1 at second 600, and waits for its grace period. Job 1 then starts over.
+#[test]
+fn a_script_preempts_with_the_grace_period_of_the_command() {
+    let jobs =
+        file("urgent.csv", "submit,runtime,gpus,qos,partition\n0,3600,8,low,batch\n600,600,8,high,debug\n");
+    let script = file(
+        "urgent.rhai",
+        r#"fn schedule(cluster) {
+            let job = cluster.pending[0];
+            if job.qos == "high" && job.partition == "debug" { cluster.preempt(cluster.running[0]); }
+            if cluster.fits(job) { cluster.start(job); }
+        }"#,
+    );
+    let run = [&jobs, "--nodes", "1", "--cpus", "8", "--gpus", "8", "--policy", "fcfs", "--script", &script];
+    let makespan = |more: &[&str]| figures(&[&["replay"], &run[..], more].concat())["makespan_s"].clone();
+    assert_eq!([makespan(&[]), makespan(&["--grace", "2min"])], [json!(4800.0), json!(4920.0)]);
+    let what_if = switchyard(&[&["compare"], &run[..], &["--what-if", "grace=2min"]].concat());
+    assert_eq!(what_if.code, 0, "{}", what_if.err);
+}

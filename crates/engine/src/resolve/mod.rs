@@ -101,6 +101,9 @@ impl ResolvedRun {
         let trace = inputs.trace(&request, described.as_ref(), queues.as_deref_mut(), session)?;
         if let Some(queues) = queues {
             spec.apply_to_queues(queues).map_err(|(setting, problem)| Error::Value { setting, problem })?;
+        } else if let Some(grace) = spec.grace {
+            // The victims of a custom scheduler have a grace period too.
+            Arc::make_mut(&mut conditions.queues).grace_secs = Some(grace.as_secs_f64() as u32);
         }
 
         // 2. The nodes.

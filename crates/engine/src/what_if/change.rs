@@ -144,7 +144,9 @@ impl Cluster {
         if !spec.has_any(Group::Queues) {
             return Ok(());
         }
-        if self.policy.discipline.queue_kind().is_none() {
+        let mut others = spec.clone();
+        others.grace = others.grace.filter(|_| !self.policy.hooks().schedule);
+        if self.policy.discipline.queue_kind().is_none() && others.has_any(Group::Queues) {
             return refuse!("only Kueue, Volcano and KAI have quotas; choose one of them as the scheduler");
         }
         if spec.reclaim.is_some() && team_names(&self.conditions.queues).len() < 2 {

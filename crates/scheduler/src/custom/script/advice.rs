@@ -95,6 +95,8 @@ pub(super) fn for_function(name: &str, receiver: &str, own: &[&str]) -> String {
     }
     if !forms.is_empty() && (forms.len() <= 4 || alternative.is_none()) {
         let form = |types: &&[&str]| match types {
+            ["cluster", "job", "value"] => format!("cluster.{name}(job, nodes)"),
+            ["cluster", "value"] => format!("cluster.{name}(minutes)"),
             [owner @ ("cluster" | "array" | "map" | "string"), rest @ ..] => {
                 format!("{owner}.{name}({})", rest.join(", "))
             }
