@@ -167,3 +167,16 @@ fn a_script_preempts_with_the_grace_period_of_the_command() {
     let what_if = switchyard(&[&["compare"], &run[..], &["--what-if", "grace=2min"]].concat());
     assert_eq!(what_if.code, 0, "{}", what_if.err);
 }
+
+/// Job 2 suspends job 1 from second 100 to second 160.
+#[test]
+fn the_scoreboard_counts_only_the_time_that_a_preempted_job_is_pending() {
+    let file = InputFile::new("turns.csv", &b"submit,runtime,cpus\n0,600,1\n100,60,1\n"[..]);
+    let request = Request::Prepare(RunSource::imported(file, FleetChoice::Derived, None, 0));
+    let Answer::Prepared(source) = Reader::default().answer(&request).unwrap() else { unreachable!() };
+    let shortest_remaining = switchyard_scheduler::Script::PREEMPTIVE_EXAMPLES[1].text;
+    let policy = source.loaded_world().unwrap().policies().for_script(shortest_remaining, false).unwrap();
+    let entry = Entry { policy: Some(policy), limits: "as-given".to_owned() };
+    let scores = Scorer::new(Subject::of(&source)).score(&entry).unwrap();
+    assert_eq!(scores.own.map(|[mean, max, _]| [mean as u64, max as u64]), Some([30, 60]));
+}

@@ -14,6 +14,8 @@ use crate::recorded::Calibration;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
+/// The same columns for a script that preempts, whose jobs run during some of the time before their last start.
+const METRICS_WITH_PREEMPTION: [Metric; 3] = [Metric::MeanPending, Metric::MaxPending, Metric::Utilization];
 /// The policies that a script is compared with, and their titles.
 pub const RIVALS: [(&str, &str); 3] =
     [("fcfs", "FCFS"), ("easy-machine", "EASY backfill"), ("slurm", "Slurm backfill")];
@@ -136,14 +138,17 @@ impl Scorer {
 }
 
 fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Result<Played, Error> {
+    let has_schedule = policy.hooks().schedule;
     let variant = switchyard_settings::Variant::new(policy, variants[0].job_changes.clone());
     let (workload, replayed) =
         experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
     let trial = replayed.trial(experiment.slowdown);
     let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
+    let takes_turns = has_schedule && trial.summary.preemptions > 0;
+    let metrics = if takes_turns { METRICS_WITH_PREEMPTION } else { METRICS };
     Ok(Played {
         jobs: workload.jobs.len(),
-        score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),
+        score: metrics.map(|metric| metric.of(&trial).unwrap_or_default()),
         waits: replayed.waits().spans.iter().map(wait).collect(),
         never_started: replayed.run.never_started.len(),
         notes: trial.script_notes,
