@@ -5,7 +5,7 @@ use switchyard_format::count;
 use switchyard_inputs::Error;
 use switchyard_model::{JobId, SimDuration, SimTime};
 pub use switchyard_scheduler::CustomError;
-use switchyard_scheduler::{Policy, ReplayError, Span};
+use switchyard_scheduler::{Policy, ReplayError, Run, Span};
 
 use super::{Plan, Subject};
 use crate::compare::Compare;
@@ -51,6 +51,7 @@ pub struct Scores {
 pub struct LongestWait {
     pub job: JobId,
     pub submit: SimTime,
+    /// Its last start.
     pub start: SimTime,
     /// Its wait under the baseline, in seconds.
     pub baseline_wait: f64,
@@ -63,7 +64,7 @@ struct Played {
     score: Score,
     /// Each job with its submit time and its wait.
     waits: Vec<(JobId, SimTime, SimDuration)>,
-    never_started: usize,
+    run: Run,
     notes: Vec<String>,
 }
 
@@ -108,7 +109,7 @@ impl Scorer {
         let mut longest = None;
         if let Some(own) = &own {
             // Waits only cover the jobs that started, so a script that starts nothing would otherwise win.
-            let more = own.never_started.saturating_sub(baseline.never_started);
+            let more = own.run.never_started.len().saturating_sub(baseline.run.never_started.len());
             if more > 0 {
                 let jobs = count(more as u64, "job");
                 let mut error = CustomError::new(format!(
@@ -117,11 +118,11 @@ impl Scorer {
                 error.printed = own.notes.join("\n");
                 return Err(ReplayError::Custom(error).into());
             }
-            longest = own.waits.iter().max_by_key(|(.., wait)| *wait).and_then(|&(job, submit, wait)| {
+            longest = own.waits.iter().max_by_key(|(.., wait)| *wait).and_then(|&(job, submit, _)| {
                 Some(LongestWait {
                     job,
                     submit,
-                    start: submit + wait,
+                    start: own.run.spans.iter().rfind(|span| span.job == job)?.start,
                     baseline_wait: wait_there(job)?.as_secs_f64(),
                 })
             });
@@ -144,13 +145,14 @@ fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Resul
         experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
     let trial = replayed.trial(experiment.slowdown);
     let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
+    let waits = replayed.waits().spans.iter().map(wait).collect();
     let takes_turns = has_schedule && trial.summary.preemptions > 0;
     let metrics = if takes_turns { METRICS_WITH_PREEMPTION } else { METRICS };
     Ok(Played {
         jobs: workload.jobs.len(),
         score: metrics.map(|metric| metric.of(&trial).unwrap_or_default()),
-        waits: replayed.waits().spans.iter().map(wait).collect(),
-        never_started: replayed.run.never_started.len(),
+        waits,
         notes: trial.script_notes,
+        run: replayed.run,
     })
 }

@@ -104,7 +104,8 @@ impl Follow {
                 .filter_map(|index| world.attempts().get(index))
                 .take_while(|attempt| attempt.from >= submit)
         };
-        let started = attempts().find(|attempt| attempt.job == job).map(|attempt| attempt.from);
+        let own: Vec<_> = attempts().filter(|attempt| attempt.job == job).collect();
+        let started = own.first().map(|attempt| attempt.from);
         let passed = attempts()
             .filter(|attempt| started.is_none_or(|at| attempt.from < at) && later.remove(&attempt.job))
             .count();
@@ -114,7 +115,21 @@ impl Follow {
         );
         let needs = format!("It needs {} for up to {}.", shape(&spec.shape), span(spec.limit));
         // The title is read aloud whenever it changes, so the numbers that count up are in the supporting line.
-        let (title, body, label) = if started.is_some() {
+        let stops = own.iter().filter(|attempt| attempt.lost.is_some()).count() as u64;
+        let (title, body, label) = if stops > 0 {
+            let ran = own
+                .iter()
+                .map(|attempt| attempt.until.unwrap_or(world.now()).since(attempt.from).as_secs_f64());
+            let wait = spelled(world.now().since(submit).as_secs_f64() - ran.sum::<f64>());
+            (
+                format!("Job {name} takes turns with other jobs."),
+                format!(
+                    "{needs} It has been stopped {}, and has waited {wait} in all.",
+                    counted(stops, "time")
+                ),
+                format!("Job {name}: stopped {}", counted(stops, "time")),
+            )
+        } else if started.is_some() {
             (
                 format!("Job {name} started after {wait}. It was passed by {passed}."),
                 needs,
