@@ -274,13 +274,24 @@ fn a_followed_job_starts_when_it_did_in_the_replay() {
 }
 
 #[test]
+fn a_followed_job_that_takes_turns_is_followed_to_its_last_start() {
+    let mut page = Page::open();
+    page.run(switchyard_scheduler::Script::PREEMPTIVE_EXAMPLES[0].text);
+    let follow = page.state.replay.unwrap();
+    let mut world = follow.start(&page.source).unwrap().finish().unwrap();
+    world.run_until(follow.end(), u64::MAX);
+    assert_eq!(world.cluster_state().job(follow.longest.job).unwrap().started_at, follow.longest.start);
+    assert!(follow.caption(&world).unwrap().title.ends_with("takes turns with other jobs."));
+}
+
+#[test]
 fn the_editor_shows_what_a_script_printed() {
     let mut page = Page::open();
     page.run("fn priority(job) { print(7); 0 }");
     assert!(page.state.view()["output"].as_str().unwrap().starts_with("Your script printed:\n7\n"));
     page.run("fn priority(job) { print(8); throw 0 }");
     assert_eq!(page.state.view()["output"], "8");
-    page.run("fn priority(job) { if false { sqr(2) } else { 0 } }");
+    page.run("fn priority(job) { sqr(2) }");
     let view = page.state.view();
     assert_eq!(view["error"]["message"], "Unknown function sqr. Did you mean sqrt?");
     assert_eq!(view["output"], "");
