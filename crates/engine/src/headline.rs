@@ -228,7 +228,7 @@ fn losses(own: &[Trial], others: &[Trial]) -> Vec<String> {
         let [own, other] = [own, other].map(|share| Metric::Served.text(share));
         clauses.push(format!("inference meets {own} of its demand instead of {other}"));
     }
-    if let Some((own, other)) = both(&|trial| Metric::Interrupted.of(trial))
+    if let Some((own, other)) = both(&|trial| Some(Metric::Interrupted.of(trial)? - trial.pod_hours.saved))
         && own > 1.1 * other + 1.0
     {
         clauses.push("more work is interrupted".to_owned());

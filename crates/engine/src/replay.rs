@@ -59,6 +59,8 @@ pub struct Replayed {
     fleet: Arc<Fleet>,
     /// See [`Trial::combines_attempts`].
     combines_attempts: bool,
+    /// See [`Trial::takes_turns`].
+    takes_turns: bool,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
     /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
@@ -187,10 +189,7 @@ pub fn replay_unless(
             Replayed { script_notes, ..Replayed::of_finished(replay) }
         }
     };
-    // A job that takes turns with others hasn't waited all the time until its last turn.
-    let takes_turns =
-        policy.hooks().schedule && replayed.run.spans.iter().any(|span| span.preempted_at.is_some());
-    let combines_attempts = takes_turns
+    let combines_attempts = replayed.takes_turns
         || conditions
             .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
     Ok(Replayed { combines_attempts, ..replayed })
@@ -245,6 +244,7 @@ fn replay_pods(
         stopped: results.stopped,
         fleet: Arc::new(Fleet::clone(&trace.fleet)),
         combines_attempts: false,
+        takes_turns: false,
         pods: Some(results.pods),
         pod_cpu_utilization: Some(results.cpu_utilization),
         stranded: schedule.stranded(&trace),
@@ -354,6 +354,7 @@ impl Replayed {
         }
         let (fleet, plan, serving) =
             (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
+        let takes_turns = replay.takes_turns();
         let mut run = replay.finish();
         let with_replicas = plan.map(|plan| {
             let all = run.clone();
@@ -369,7 +370,8 @@ impl Replayed {
             serving,
             with_replicas,
             stopped,
-            combines_attempts: false,
+            combines_attempts: takes_turns,
+            takes_turns,
             pods: None,
             pod_cpu_utilization: None,
             stranded: ledger.stranded,
@@ -424,7 +426,9 @@ impl Replayed {
                 is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
                 stranded,
                 lost,
+                saved: self.ledger.saved.as_hours_f64(),
             },
+            takes_turns: self.takes_turns,
             size_bands: crate::waits::by_size_band(&self.waits()),
             capacity_hours: self.ledger.capacity.as_hours_f64(),
             down_hours: self.ledger.down.as_hours_f64(),

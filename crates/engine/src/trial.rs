@@ -25,8 +25,11 @@ pub struct Trial {
     pub summary: Summary,
     /// The same for GPUs, if the cluster has any.
     pub gpu_utilisation: Option<f64>,
-    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop.
+    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop,
+    /// and when jobs take turns.
     pub combines_attempts: bool,
+    /// Whether a custom scheduler has preempted jobs. The time until a job's last start then says little about its wait.
+    pub takes_turns: bool,
     /// Whether any attempt was cut short.
     pub has_interruptions: bool,
     /// Waits and slowdowns up to each job's last attempt.
@@ -126,6 +129,8 @@ pub struct PodHours {
     pub is_by_pod: bool,
     pub stranded: f64,
     pub lost: f64,
+    /// The part of `lost` that checkpoints or a suspension saved.
+    pub saved: f64,
 }
 
 /// The main metrics of a run, by their keys in JSON.
@@ -252,6 +257,7 @@ impl Trial {
             summary: last_attempts.clone(),
             gpu_utilisation: effective.gpus,
             combines_attempts: false,
+            takes_turns: false,
             has_interruptions,
             last_attempts,
             all_attempts,

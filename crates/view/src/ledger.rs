@@ -54,10 +54,11 @@ impl LedgerView {
             .sum();
         let entries = [
             ("Completed jobs", Fate::Completed, ledger.completed + serving - ledger.inference),
+            ("Saved before an interruption", Fate::Completed, ledger.saved),
             ("Running jobs", Fate::Running, ledger.running - serving),
             ("Model replicas", Fate::Inference, ledger.inference),
             ("Failed jobs", Fate::Lost, ledger.failed),
-            ("Lost to node failures or preemption", Fate::Lost, ledger.interrupted),
+            ("Lost to node failures or preemption", Fate::Lost, ledger.interrupted - ledger.saved),
             ("Canceled jobs", Fate::Lost, ledger.canceled),
             ("Jobs that reached their time limit", Fate::Lost, ledger.timed_out),
             ("Held by partially scheduled jobs", Fate::Held, ledger.stranded),

@@ -101,9 +101,10 @@ fn caveats(world: &World) -> String {
         let (jobs, share) = (counted(ledger.cut_off.jobs, "job"), 100.0 * ledger.cut_off.share());
         sentences.push(format!("{jobs} timed out, so {share:.1}% of the requested work never ran."));
     }
-    let lost = ledger.interrupted.as_hours_f64().round() as u64;
+    let unsaved = (ledger.interrupted - ledger.saved).as_hours_f64();
+    let lost = unsaved.round() as u64;
     if lost > 0 {
-        let unit = hours_unit(world, ledger.interrupted.as_hours_f64());
+        let unit = hours_unit(world, unsaved);
         sentences.push(format!("Requeued jobs lost {} {unit}.", grouped(lost)));
     }
     if world.policy().discipline.is_kubernetes() {

@@ -181,7 +181,12 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("mean wait", wait),
     ]);
     if figures.requeued > 0 {
-        rows.push(("", "(per start, so a requeued job counts more than once)".to_owned()));
+        let note = if world.policy().hooks().schedule {
+            "(all of a preempted job's time pending counts as one wait)"
+        } else {
+            "(per start, so a requeued job counts more than once)"
+        };
+        rows.push(("", note.to_owned()));
     }
     rows.extend(ledger::rows(&usage, world.fleet(), world.price()));
     rows.extend([

@@ -139,15 +139,13 @@ impl Scorer {
 }
 
 fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Result<Played, Error> {
-    let has_schedule = policy.hooks().schedule;
     let variant = switchyard_settings::Variant::new(policy, variants[0].job_changes.clone());
     let (workload, replayed) =
         experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
     let trial = replayed.trial(experiment.slowdown);
     let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
     let waits = replayed.waits().spans.iter().map(wait).collect();
-    let takes_turns = has_schedule && trial.summary.preemptions > 0;
-    let metrics = if takes_turns { METRICS_WITH_PREEMPTION } else { METRICS };
+    let metrics = if trial.takes_turns { METRICS_WITH_PREEMPTION } else { METRICS };
     Ok(Played {
         jobs: workload.jobs.len(),
         score: metrics.map(|metric| metric.of(&trial).unwrap_or_default()),

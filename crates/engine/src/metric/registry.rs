@@ -92,7 +92,7 @@ metrics! {
         "The longest total time that a job is pending.",
         |trial| Some(trial.all_attempts.max_wait_secs);
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
-        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start.",
+        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending.",
         measured_elsewhere;
     MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1],
         "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",

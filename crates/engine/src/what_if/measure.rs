@@ -26,6 +26,8 @@ pub struct Measures {
     pub values: BTreeMap<Metric, f64>,
     /// Whether failures or checkpoints make [`Metric::MeanPending`] the wait that matters.
     pub is_time_pending: bool,
+    /// Whether a custom scheduler has preempted jobs, so that the same goes for the longest wait.
+    pub takes_turns: bool,
     /// Whether nodes can fail in this run.
     pub has_failures: bool,
     /// `None` on a cluster without GPUs.
@@ -85,9 +87,11 @@ pub struct Training {
 
 /// The metric that stands for `metric` in these runs. Both sides of a question have to use the same one.
 pub(super) fn applicable<'a>(metric: Metric, runs: impl IntoIterator<Item = &'a Measures>) -> Metric {
-    match (metric, runs.into_iter().any(|run| run.is_time_pending)) {
-        (Metric::MeanWait, true) => Metric::MeanPending,
-        (Metric::P95Wait, true) => Metric::P95Pending,
+    let mut runs = runs.into_iter();
+    match metric {
+        Metric::MeanWait if runs.any(|run| run.is_time_pending) => Metric::MeanPending,
+        Metric::P95Wait if runs.any(|run| run.is_time_pending) => Metric::P95Pending,
+        Metric::MaxWait if runs.any(|run| run.takes_turns) => Metric::MaxPending,
         _ => metric,
     }
 }
@@ -162,6 +166,7 @@ impl Measures {
             jobs: workload.jobs.len(),
             values,
             is_time_pending: ReleasedKey::MEAN_WAIT.metric(&trial) == Metric::MeanPending,
+            takes_turns: trial.takes_turns,
             has_failures: conditions.reliability.has_failures(),
             price: cluster.price.filter(|_| run.capacity.gpus > 0),
             interruptions: run.spans.iter().filter(|span| span.outcome == Outcome::NodeFail).count(),

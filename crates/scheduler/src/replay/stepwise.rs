@@ -96,6 +96,11 @@ impl<'a> StepwiseReplay<'a> {
         &self.driver.saved_by_victims
     }
 
+    /// Whether a custom scheduler has preempted any job so far.
+    pub fn takes_turns(&self) -> bool {
+        self.driver.policy().hooks().schedule && self.spans().iter().any(|span| span.preempted_at.is_some())
+    }
+
     /// Why a replay [`under`](Self::under) conditions has ended before its jobs did, if it has.
     pub fn stopped(&self) -> Option<Stopped> {
         self.driver.stopped()
