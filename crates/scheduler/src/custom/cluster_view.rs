@@ -36,7 +36,9 @@ pub struct ClusterView {
     /// Built on demand from `holders`.
     pub(super) running: OnceLock<Vec<JobView>>,
     pub(super) wake_at: Option<SimTime>,
-    /// What a script has spent on this call.
+    /// How many times a job has been stopped in this call.
+    pub(super) stops: usize,
+    /// What a script has spent in this pass.
     pub(super) operations: i64,
 }
 
@@ -122,8 +124,7 @@ impl ClusterView {
 
     /// Whether the job is pending, and the nodes have room for it now.
     pub fn fits(&self, job: JobId) -> bool {
-        // Scores only choose among the nodes that have room, so they needn't be computed.
-        let rule = if self.rule == PlacementRule::Custom { PlacementRule::FirstFit } else { self.rule };
+        let rule = self.rule_without_scores();
         self.pending
             .get(&job)
             .is_some_and(|job| self.old_nodes(job).is_some() || rule.place(job, &self.room, None).is_some())
@@ -131,7 +132,9 @@ impl ClusterView {
 
     /// Whether the job is pending, and these nodes have room for it now.
     pub fn fits_on(&self, job: JobId, nodes: &[NodeId]) -> bool {
-        self.pending.get(&job).is_some_and(|job| self.place_on(job, nodes).is_some())
+        self.pending
+            .get(&job)
+            .is_some_and(|job| self.place_on(job, nodes, self.rule_without_scores()).is_some())
     }
 
     /// Starts a pending job on the nodes that `node_score` or the policy's placement rule chooses.
@@ -165,7 +168,7 @@ impl ClusterView {
             let (node, last) = (node.0, self.size() - 1);
             return Err(CustomError::new(format!("there is no node {node}; their IDs go from 0 to {last}")));
         }
-        let placement = self.place_on(job, nodes).ok_or_else(|| {
+        let placement = self.place_on(job, nodes, self.rule).ok_or_else(|| {
             CustomError::new(format!(
                 "job {id} doesn't fit on those nodes now; check cluster.fits(job, nodes) first"
             ))
@@ -216,6 +219,16 @@ impl ClusterView {
             let state = if is_running { "is already running" } else { "isn't pending" };
             CustomError::new(format!("job {id} {state}"))
         })
+    }
+
+    /// Scores only choose among the nodes that have room, so they don't decide whether a job fits.
+    fn rule_without_scores(&self) -> PlacementRule {
+        if self.rule == PlacementRule::Custom { PlacementRule::FirstFit } else { self.rule }
+    }
+
+    /// About how many jobs are pending or running. One that was just stopped counts twice.
+    pub(super) fn jobs(&self) -> usize {
+        self.pending.len() + self.holders.len()
     }
 
     /// The number of nodes, which is roughly what one call of `fits` or `start` costs.

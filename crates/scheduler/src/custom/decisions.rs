@@ -5,7 +5,7 @@ use switchyard_model::{JobId, NodeId, Placement, Resources, SimTime};
 use super::{ClusterView, CustomError, JobView};
 use crate::order::score;
 use crate::request::parts_on;
-use crate::{Pending, Running};
+use crate::{Pending, PlacementRule, Running};
 
 /// The tier of a job's partition, and its priority within that tier. The highest goes first.
 pub(super) type Priority = (u16, Vec<f64>);
@@ -63,7 +63,7 @@ impl ClusterView {
     }
 
     /// Fills the nodes in the order given. If the job's topology rules that out, any of the nodes will do.
-    pub(super) fn place_on(&self, job: &Pending, nodes: &[NodeId]) -> Option<Placement> {
+    pub(super) fn place_on(&self, job: &Pending, nodes: &[NodeId], rule: PlacementRule) -> Option<Placement> {
         let shape = &job.request.shape;
         let (mut missing, each) = shape.parts();
         let mut in_order = vec![Resources::default(); self.size()];
@@ -76,7 +76,7 @@ impl ClusterView {
                 missing -= parts;
             }
         }
-        let within = |cap: &[Resources]| self.rule.place(job, &self.room, Some(cap));
+        let within = |cap: &[Resources]| rule.place(job, &self.room, Some(cap));
         within(&in_order).or_else(|| within(&anywhere))
     }
 
@@ -117,6 +117,7 @@ impl ClusterView {
     pub(super) fn stop(&mut self, id: JobId, status: Status) -> Result<(), CustomError> {
         let index = self.holders.iter().position(|holder| holder.id == id && holder.is_running());
         let index = index.ok_or_else(|| CustomError::new(format!("job {id} isn't running")))?;
+        self.stops += 1;
         let is_suspended = matches!(status, Status::Suspended);
         let Holder { job, .. } = self.holders[index].clone();
         self.release(&job);

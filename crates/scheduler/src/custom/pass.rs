@@ -143,11 +143,12 @@ impl CustomPass {
     fn set_timer(&mut self, view: &ClusterView, is_self_caused: bool) -> Result<(), CustomError> {
         let is_idle = view.holders.is_empty();
         let mut may_wake = !is_idle || !view.queue.is_empty();
+        let operations = view.operations.max(view.jobs() as i64);
         if is_self_caused && is_idle {
-            may_wake &= self.allowance.pay_while_idle(view.operations);
+            may_wake &= self.allowance.pay_while_idle(operations);
         } else if is_self_caused {
             let victims = view.holders.iter().filter(|holder| !holder.is_running());
-            self.allowance.pay(view.operations, victims.map(|holder| &holder.job))?;
+            self.allowance.pay(operations, victims.map(|holder| &holder.job))?;
         }
         self.wake_at = view.wake_at.or(self.wake_at).filter(|at| may_wake && *at < SimTime::MAX);
         Ok(())

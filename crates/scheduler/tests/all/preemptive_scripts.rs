@@ -196,6 +196,13 @@ fn a_scheduler_that_preempts_forever_gets_an_error() {
 }
 
 #[test]
+fn a_script_cannot_stop_and_start_a_job_without_end() {
+    let script = "fn schedule(c) { let job = c.pending[0]; loop { c.start(job); c.suspend(job); } }";
+    let error = begin(&nodes(1, 1), &jobs(&[(0, 5, 1)]), script, None).unwrap_err();
+    insta::assert_snapshot!(error, @"your scheduler failed: line 1: schedule keeps stopping and starting the same jobs; look for an endless loop");
+}
+
+#[test]
 fn a_scheduler_that_only_wakes_up_never_starts_its_jobs() {
     let run = run(&nodes(1, 1), &jobs(&[(0, 5, 1)]), "fn schedule(cluster) { cluster.wake_in(1) }");
     assert_eq!(run.never_started.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(1)]);

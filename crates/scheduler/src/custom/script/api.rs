@@ -7,7 +7,7 @@ use switchyard_model::{JobId, NodeId};
 
 use super::Fallible;
 use super::columns::Columns;
-use super::limits::{BOXED_ITEM, spend};
+use super::limits::{BOXED_ITEM, STOPS_PER_JOB, spend};
 use super::math::number;
 use crate::custom::{ClusterView, CustomError, JobView, NodeView};
 
@@ -141,6 +141,9 @@ impl SharedCluster {
     fn call(&self, method: impl FnOnce(&mut ClusterView) -> Outcome) -> Fallible<Dynamic> {
         let mut cluster = self.lock();
         spend(cluster.size() as i64 / 16)?;
+        if cluster.stops > STOPS_PER_JOB * cluster.jobs() {
+            return Err("schedule keeps stopping and starting the same jobs; look for an endless loop".into());
+        }
         method(&mut cluster).map_err(|error| error.message.into())
     }
 

@@ -16,6 +16,8 @@ pub(super) const SCHEDULE_OPERATIONS: i64 = 1_000_000;
 /// A pass can score thousands of jobs and nodes. Together, they may take this many operations each, plus a reserve.
 pub(super) const MEAN_SCORE_OPERATIONS: i64 = 300;
 const PASS_RESERVE: i64 = 200_000;
+/// One call of `schedule` can stop each job this often on average. Each stop allows more calls of `priority` and `node_score`.
+pub(super) const STOPS_PER_JOB: usize = 10;
 /// The meter counts items, and an operation takes about as long as copying this many.
 const OPERATION: i64 = 5;
 /// A job, a string or an entry of a map takes this many times as long to copy as a number.
@@ -39,23 +41,28 @@ thread_local! {
     static LEFT: Cell<i64> = const { Cell::new(0) };
     /// What the scores of this pass may still spend beyond their mean.
     static RESERVE: Cell<i64> = const { Cell::new(PASS_RESERVE * OPERATION) };
+    /// What all calls of this pass have spent.
+    static SPENT: Cell<i64> = const { Cell::new(0) };
 }
 
 /// Refills the reserve, so that the outcome of a pass doesn't depend on what ran before it.
 pub(crate) fn begin_pass() {
     RESERVE.set(PASS_RESERVE * OPERATION);
+    SPENT.set(0);
 }
 
 /// Makes one call within a limit. `schedule` can cause calls of `node_score`, which have their own.
 pub(super) fn metered<T>(operations: i64, call: impl FnOnce() -> T) -> (T, i64) {
     let outer = LEFT.replace(operations * OPERATION);
     let result = call();
-    (result, operations * OPERATION - LEFT.replace(outer))
+    let spent = operations * OPERATION - LEFT.replace(outer);
+    SPENT.set(SPENT.get().saturating_add(spent));
+    (result, spent)
 }
 
-/// What [`metered`] has counted, in operations.
-pub(super) const fn operations(spent: i64) -> i64 {
-    spent / OPERATION
+/// The operations of all calls in this pass so far.
+pub(super) fn operations_of_pass() -> i64 {
+    SPENT.get() / OPERATION
 }
 
 /// Charges what one score has spent to the pass, and returns whether the pass can afford it.

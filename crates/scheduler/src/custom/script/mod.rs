@@ -258,8 +258,8 @@ impl CustomScheduler for Script {
         let fallback = self.0.schedule.unwrap_or(Position::START);
         let result = self.call("schedule", (shared.clone(),), SCHEDULE_OPERATIONS, fallback);
         *cluster = shared.take();
-        cluster.operations = limits::operations(result?.1);
-        Ok(())
+        cluster.operations = limits::operations_of_pass();
+        result.map(drop)
     }
 }
 
