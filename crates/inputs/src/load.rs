@@ -27,7 +27,7 @@ pub fn read(name: &str, input: Box<dyn BufRead>, format: &FormatArgs) -> Result<
     read_with(name, input, format, Keep::Nothing)
 }
 
-/// Says the report on the jobs of a run. Columns that its custom scheduler can read don't count as unused.
+/// Adds the reader's report to the session's notes. Columns that a custom scheduler can read don't count as unused.
 pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session: &mut Session) {
     let table = workload.input_table();
     if session.has_schedulers() && !table.names().is_empty() {

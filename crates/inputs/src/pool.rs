@@ -1,4 +1,4 @@
-//! Many tasks on several threads; what comes of them is handled by the caller's thread, as it comes.
+//! Runs tasks on several threads. The calling thread handles each result as it arrives.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -10,7 +10,7 @@ use crate::{Error, Session, StopCheck};
 /// How often a [`Pool`] asks whether to stop.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// As many as are given, or as there are cores.
+/// The number of threads to use, which defaults to the number of cores.
 pub fn threads(given: Option<u16>) -> usize {
     given.map_or_else(|| std::thread::available_parallelism().map_or(1, usize::from), usize::from)
 }
@@ -47,7 +47,7 @@ pub fn each<T: Send, E: Send>(
     })
 }
 
-/// What `work` makes of each of `0..count`, in that order. `tick` is called whenever one is done.
+/// The results of `work` for `0..count`, in that order. `tick` is called after each task.
 pub fn map<T: Send, E: Send>(
     threads: usize,
     count: usize,

@@ -105,7 +105,7 @@ impl Session {
         Arc::clone(&self.on_warning)
     }
 
-    /// Tells a program what the notes or the results tell people. The command doesn't listen.
+    /// Passes a warning to the library's listener. The command has none, because its notes and results say the same.
     pub fn warn(&self, kind: WarningKind, message: &str) {
         (self.on_warning)(kind, message);
     }

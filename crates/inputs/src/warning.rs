@@ -1,4 +1,4 @@
-//! What can make a result misleading, so that a program must not miss it.
+//! Warnings that a result may be misleading, in a form that programs can check.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What a table of jobs says beyond the jobs themselves: their own IDs, and the columns that the reader doesn't use.
+//! The parts of a job table that the jobs don't keep: the original IDs, and the columns that the reader doesn't use.
 //!
 //! The cells stay text until something asks for them, so they cost about as much memory as they take in the file.
 
@@ -196,7 +196,7 @@ impl InputTable {
         self.row(job).and_then(|(rows, row)| Some(rows.rows.get(row)?.0))
     }
 
-    /// What the table calls a job.
+    /// A job's ID in the table.
     pub fn id(&self, job: JobId) -> ColumnValue<'_> {
         self.value(job, 0)
     }

@@ -31,7 +31,7 @@ pub struct Brief {
     pub headings: Headings,
     /// What the answer is based on.
     pub below: Vec<String>,
-    /// Why to be careful with it.
+    /// Reasons to treat the answer with caution.
     pub cautions: Vec<String>,
 }
 

@@ -16,7 +16,7 @@ const OUTCOMES: &str = "turnaround turnaroundtime tat jct ct wt rt response resp
 /// The beginnings of the names of measured usage in Slurm, PBS and Grid Engine.
 const USAGE: &str = "maxrss maxvmsize maxpages maxdisk averss avecpu avevmsize avepages avedisk tresusage consumedenergy \
     resourcesused ruutime rustime";
-/// Words that leave a name's meaning as it is, unlike "predicted".
+/// Words that don't change a name's meaning, unlike "predicted".
 const REAL: [&str; 7] = ["actual", "true", "real", "recorded", "measured", "observed", "total"];
 
 /// How much of a table [`read_keeping`](crate::read_keeping) keeps, apart from the jobs.

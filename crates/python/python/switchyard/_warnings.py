@@ -5,7 +5,7 @@ import warnings
 
 
 class SwitchyardWarning(UserWarning):
-    """A result may mislead. All of the package's warnings are subclasses of this one."""
+    """A result may be misleading. This is the base class of the warnings about results."""
 
 
 class DroppedJobsWarning(SwitchyardWarning):

@@ -9,13 +9,13 @@ use switchyard_model::{JobId, SimDuration};
 use super::CustomError;
 use crate::{Cluster, Running};
 
-/// The operations that those calls can save up, and what each arrival or end adds.
+/// The budget of operations for self-caused calls, and how much of it each arrival or end of a job restores.
 const RESERVE: i64 = 100_000_000;
 const REFILL: i64 = 1_000_000;
-/// A call costs at least this much, also if it isn't a script's. Waiting on an idle cluster is given up sooner.
+/// The minimum cost of a call, in any language. It is higher on an idle cluster, so that a stalled run ends sooner.
 const CALL: i64 = 100;
 const IDLE_CALL: i64 = 1_000;
-/// Those calls can preempt a job this many times in a row without its saving any work.
+/// It is an error to preempt a job this many times in a row if the job saves no work in between.
 const FRUITLESS_PREEMPTIONS: u32 = 100;
 
 #[derive(Clone, Debug, Default)]
@@ -43,13 +43,13 @@ impl Allowance {
         true
     }
 
-    /// Pays for a call on an idle cluster, and returns whether there may be another.
+    /// Charges for a call on an idle cluster, and returns whether the budget allows another.
     pub(super) fn pay_while_idle(&mut self, operations: i64) -> bool {
         self.spent += operations.max(IDLE_CALL);
         self.spent < RESERVE
     }
 
-    /// Pays for any other call, which has preempted `victims`.
+    /// Charges for a call on a busy cluster. `victims` are the jobs that the call preempted.
     pub(super) fn pay<'a>(
         &mut self,
         operations: i64,

@@ -181,8 +181,8 @@ impl ClusterView {
         Ok(())
     }
 
-    /// Stops a running job, and puts it at the back of the queue. It has its grace period, loses the work that no checkpoint has
-    /// saved, and needs its restart time. A job that must not be requeued is canceled instead.
+    /// Stops a running job, and queues it behind the jobs with the same priority. It gets its grace period, loses the work since
+    /// its last checkpoint, and needs its restart time. A job that must not be requeued is canceled instead.
     ///
     /// # Errors
     /// When the job isn't running, or `priority` fails for it.
@@ -190,7 +190,7 @@ impl ClusterView {
         self.stop(job, Status::Preempted)
     }
 
-    /// Like [`preempt`](Self::preempt), but free of cost, as in textbooks: the job stops at once, and later resumes where it left off.
+    /// Like [`preempt`](Self::preempt), but at no cost, as in textbooks: the job stops at once, and later resumes where it left off.
     ///
     /// # Errors
     /// When the job isn't running, or `priority` fails for it.

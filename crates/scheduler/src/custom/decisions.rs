@@ -44,7 +44,7 @@ impl Holder {
     }
 }
 
-/// A cap for each of a cluster's `nodes` that only lets a job have the amounts of `placement`.
+/// A cap for each of a cluster's `nodes`, which limits a job to the resources in `placement`.
 pub(super) fn cap_of(placement: &Placement, nodes: usize) -> Vec<Resources> {
     let mut cap = vec![Resources::default(); nodes];
     for share in &placement.0 {
@@ -54,7 +54,7 @@ pub(super) fn cap_of(placement: &Placement, nodes: usize) -> Vec<Resources> {
 }
 
 impl ClusterView {
-    /// Prefers resources that are really free, so that the job needn't wait and preempted jobs can get theirs back.
+    /// Prefers resources that are already free, so that the job doesn't wait and preempted jobs can get theirs back.
     pub(super) fn place(&self, job: &Pending) -> Option<Placement> {
         let unclaimed = self.unclaimed.as_ref().and_then(|room| self.rule.place(job, room, None));
         unclaimed
@@ -94,7 +94,7 @@ impl ClusterView {
         self.room.has_room(job, others).then_some(index)
     }
 
-    /// Takes back the preemption of a job.
+    /// Undoes the preemption of a job.
     pub(super) fn resume(&mut self, index: usize) {
         let Some(job) = self.dequeue(self.holders[index].id) else { return };
         let holder = &mut self.holders[index];

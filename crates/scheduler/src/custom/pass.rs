@@ -25,7 +25,7 @@ pub(crate) struct CustomPass {
     deferred: Vec<(JobId, Placement)>,
     /// What the scheduler last saw, while jobs are leaving. It isn't called just because its own decisions take effect.
     last_seen: Option<Outline>,
-    /// When jobs were preempted and started again within one call, so that they kept running.
+    /// For each job that kept running because one call stopped and restarted it, the time of that call.
     resumed: BTreeMap<JobId, SimTime>,
     wake_at: Option<SimTime>,
     allowance: Allowance,
@@ -37,7 +37,7 @@ struct Leaving {
     /// The end of its grace period.
     until: SimTime,
     is_suspended: bool,
-    /// How it will return to the queue, unless it is canceled.
+    /// The job as it will be when it is requeued. `None` if it will be canceled.
     returns: Option<Pending>,
 }
 
@@ -115,7 +115,7 @@ impl CustomPass {
         eligible: &[&Pending],
         runner: &Runner,
     ) -> Result<ClusterView, CustomError> {
-        // A driver that has refused a preemption hasn't moved the job's end.
+        // If the driver refused a preemption, the job's expected end is unchanged, and the job isn't leaving.
         self.leaving.retain(|&id, leaving| {
             let job = pass.cluster.running_job(id);
             job.is_some_and(|job| job.attempt == leaving.attempt && job.expected_end <= leaving.until)
@@ -139,7 +139,7 @@ impl CustomPass {
         Ok(view)
     }
 
-    /// Follows a call. If the scheduler has caused it itself, it has to pay for it.
+    /// Sets the timer after a call, and charges for the call if the scheduler's own wake-up or preemption caused it.
     fn set_timer(&mut self, view: &ClusterView, is_self_caused: bool) -> Result<(), CustomError> {
         let is_idle = view.holders.is_empty();
         let mut may_wake = !is_idle || !view.queue.is_empty();
@@ -182,7 +182,7 @@ impl CustomPass {
         for Holder { id, job: Running { placement, .. }, status, .. } in &view.holders {
             let Status::Starting { has_chosen, .. } = status else { continue };
             let position = eligible.iter().position(|job| job.spec.id == *id);
-            // Otherwise, the placement rule finds the same nodes again, or better ones for the site's limits.
+            // Without a cap, the placement rule finds the same nodes again, or others that meet the site's limits.
             let cap = (*has_chosen || view.unclaimed.is_some()).then(|| cap_of(placement, view.size()));
             // The scheduler doesn't see a site's limits and licenses, so they can still hold the job back.
             if let Some(position) = position

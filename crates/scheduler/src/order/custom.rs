@@ -29,7 +29,7 @@ impl CustomRanks {
         self.runner.error()
     }
 
-    /// The first number of a job's priority. It runs on a copy, so that looking can't make the run fail.
+    /// The first number of a job's priority. It uses a copy of the runner, so an error here doesn't fail the run.
     pub(super) fn peek(&self, job: &Pending, now: SimTime) -> Option<f64> {
         self.runner.clone().priority(&JobView::pending(job, now))?.first().copied()
     }
@@ -45,7 +45,7 @@ impl CustomRanks {
         value
     }
 
-    /// Returns whether all ranks have to be taken anew.
+    /// Returns whether all ranks have to be recomputed.
     pub(super) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         let has_changed = !self.runner.hooks.priority_is_fixed || self.error().is_some();
         if !self.is_compound {

@@ -83,7 +83,7 @@ impl Key {
         Key { rank, submitted: job.submitted, job: job.spec.id }
     }
 
-    /// Whether only their numbers tell the two jobs apart.
+    /// Whether the two keys differ only in their job IDs.
     pub(crate) fn ties_with(self, other: Key) -> bool {
         (self.rank, self.submitted) == (other.rank, other.submitted)
     }

@@ -31,7 +31,7 @@ pub(super) struct Live {
     pub(super) evicted_for: Option<JobId>,
     /// The work that it has saved by then.
     pub(super) checkpoint: SimDuration,
-    /// A custom scheduler has preempted it free of cost.
+    /// Whether a custom scheduler has suspended it.
     pub(super) is_suspended: bool,
 }
 

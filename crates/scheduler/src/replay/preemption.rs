@@ -24,7 +24,7 @@ impl Driver {
         Some(live)
     }
 
-    /// A job has to make room. Whether it does so at once.
+    /// Preempts a job, and returns whether it has released its nodes immediately.
     pub(super) fn preempt(&mut self, preemption: Preemption) -> Result<bool, ReplayError> {
         let Preemption { victim, by, mode, grace } = preemption;
         let now = self.now;
@@ -41,13 +41,13 @@ impl Driver {
             self.release(victim, live)?;
             return Ok(true);
         }
-        // What the scheduler hears is the end of the grace time, not when the job would end by itself.
+        // The scheduler only learns when the grace period ends, not when the job would end by itself.
         self.cluster.shorten(victim, now + grace).map_err(|source| self.impossible(source))?;
         self.ends.push(Reverse((live.end, victim)));
         Ok(false)
     }
 
-    /// A job leaves its nodes now: for good, or to go back to the queue.
+    /// Releases a job's nodes now, and either finishes or requeues the job.
     pub(super) fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
         let now = self.now;
         self.note_service_eviction(job, live);

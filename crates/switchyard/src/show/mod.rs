@@ -131,7 +131,7 @@ pub struct Chart {
     pub html: String,
 }
 
-/// Words the sentences like the notes, and leaves out the notes that they already have.
+/// Replaces flags with keywords in the sentences, and leaves out the notes that repeat them.
 fn without_repeats(mut brief: brief::Brief) -> brief::Brief {
     (brief.above, brief.below) = (keywords::in_notes(brief.above), keywords::in_notes(brief.below));
     let said = [&brief.above[..], &brief.below].concat().join(" ");

@@ -28,7 +28,7 @@ pub(super) struct Rows<'s, 'a> {
     named: usize,
     /// Columns of moments whose day and time stand apart, and where.
     pairs: Vec<(usize, [usize; 2])>,
-    /// The rows so far, as a data frame would count them: also those that are no jobs, but not blank lines or rules.
+    /// The rows so far, counted as a data frame would: including rows that aren't jobs, but not blank lines or rules.
     count: u64,
 }
 

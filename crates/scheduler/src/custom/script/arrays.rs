@@ -1,6 +1,6 @@
 //! Functions on arrays for scripts, under the names that Rhai's standard library uses.
 //!
-//! The [limits](super::limits) on variables bound their cost, so only those that create items charge for them.
+//! Reading a variable is already [charged](super::limits) by its size, so only the functions that create items charge more.
 
 use std::cmp::Ordering;
 

@@ -156,7 +156,7 @@ impl Script {
         })))
     }
 
-    /// Compiles a script that someone is working on.
+    /// Compiles a script that is being edited, as opposed to one from a stored file or link.
     ///
     /// # Errors
     /// As for [`compile`](Self::compile), and when some of the code would silently do nothing, such as sorting a temporary copy.
@@ -226,7 +226,7 @@ impl CustomScheduler for Script {
     fn hooks(&self) -> Hooks {
         Hooks {
             priority: self.0.priority.is_some(),
-            // No other field of a pending job changes, and a script can't read a field without naming it.
+            // No other field of a pending job changes. This misses a script that computes the field's name.
             priority_is_fixed: !self.text().contains("pending_minutes"),
             node_score: self.0.node_score.is_some(),
             schedule: self.0.schedule.is_some(),

@@ -105,7 +105,7 @@ pub(super) fn register(library: &mut Module) {
     table::register(library, "array map job columns node cluster", Pass::ByReference, &functions);
 }
 
-/// A value as text. If it is `only_shown`, any long array is cut short, and otherwise only one of jobs or nodes.
+/// A value as text. A long array of jobs or nodes is truncated. With `only_shown`, every long array is.
 pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
     if !(value.is_array() || value.is_map() || value.is_variant()) {
         return value.to_string();

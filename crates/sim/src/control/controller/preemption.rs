@@ -77,7 +77,7 @@ pub(super) fn note_grace(cluster: &mut Cluster, record: &JobRecord, cluster_stat
     }
 }
 
-/// Tells the scheduler what a pending job has saved, if a custom scheduler has ever preempted it.
+/// Tells the scheduler what a pending job has saved, if its last preemption was by a custom scheduler.
 pub(super) fn note_saved(
     cluster: &mut Cluster,
     record: &JobRecord,
