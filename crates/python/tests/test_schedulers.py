@@ -114,7 +114,7 @@ def test_sorting_the_queue_in_place_is_not_silent():
         cluster.pending.sort(key=lambda job: job.gpus)
         cluster.start(cluster.pending[0])
 
-    with pytest.warns(RuntimeWarning, match=r"sorted\(cluster.pending"):
+    with pytest.warns(switchyard.SwitchyardWarning, match=r"sorted\(cluster.pending"):
         switchyard.replay(
             jobs((0, 1)), scheduler=switchyard.Scheduler(schedule=schedule), **ONE_GPU
         )

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_engine::compare::Runs;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::what_if::Answer;
+use switchyard_format::counted;
 use switchyard_inputs::{Session, WarningKind, WarningListener};
 use switchyard_scheduler::Stopped;
 use switchyard_sim::{JobState, World};
@@ -22,10 +23,6 @@ impl Simulation {
     }
 }
 
-fn jobs(count: usize) -> String {
-    if count == 1 { "1 job".to_owned() } else { format!("{count} jobs") }
-}
-
 pub(crate) fn about_fit(check: Option<&Check>, session: &Session) {
     if let Some(warning) = check.and_then(Check::warning) {
         session.warn(WarningKind::PoorFit, &warning);
@@ -37,7 +34,7 @@ fn about_sides<'a>(sides: impl Iterator<Item = (&'a str, usize)>, runs: usize, s
     let (most, each) = if runs > 1 { ("up to ", " per run") } else { ("", "") };
     let sides = sides.filter(|(_, count)| *count > 0);
     let sides: Vec<_> =
-        sides.map(|(name, count)| format!("{most}{}{each} with {name}", jobs(count))).collect();
+        sides.map(|(name, count)| format!("{most}{}{each} with {name}", counted(count, "job"))).collect();
     if !sides.is_empty() {
         let message =
             format!("Some jobs never started, so the metrics leave them out: {}.", sides.join(", "));
@@ -66,7 +63,7 @@ pub(crate) fn about_finished(world: &World, warn: &WarningListener) {
     if count > 0 {
         warn(
             WarningKind::NeverStarted,
-            &format!("{} never started. The table of jobs has the reasons.", jobs(count)),
+            &format!("{} never started. The table of jobs has the reasons.", counted(count, "job")),
         );
     }
 }

@@ -9,6 +9,7 @@ from typing import TypeAlias
 
 from ._convert import settings_to_json
 from ._native import ClusterView, Job, Node, Simulation
+from ._warnings import SwitchyardWarning
 
 _FUNCTIONS = {"priority", "node_score", "schedule"}
 
@@ -95,7 +96,7 @@ def _warn_about_lost_sorting(schedule: object) -> None:
             warnings.warn_explicit(
                 f"cluster.{read.argval} is a new list each time, so {call.argval}() has no effect "
                 f"on it; loop over sorted(cluster.{read.argval}, key=...) instead",
-                RuntimeWarning,
+                SwitchyardWarning,
                 code.co_filename,
                 code.co_firstlineno,
             )

@@ -37,10 +37,15 @@ impl Cluster {
 }
 
 impl Pending {
+    /// The part of its time limit that it may still use.
+    pub(crate) fn time_left(&self) -> SimDuration {
+        self.spec.limit - self.history.saved
+    }
+
     /// The same job once it has started.
     pub(crate) fn into_running(self, placement: Placement, now: SimTime) -> Running {
         Running {
-            expected_end: now + (self.spec.limit - self.history.saved),
+            expected_end: now + self.time_left(),
             spec: self.spec,
             submitted: self.submitted,
             attempt: self.attempt,

@@ -125,9 +125,9 @@ impl ClusterView {
     /// Whether the job is pending, and the nodes have room for it now.
     pub fn fits(&self, job: JobId) -> bool {
         let rule = self.rule_without_scores();
-        self.pending
-            .get(&job)
-            .is_some_and(|job| self.old_nodes(job).is_some() || rule.place(job, &self.room, None).is_some())
+        self.pending.get(&job).is_some_and(|job| {
+            self.old_nodes(job).is_some() || self.can_move(job) && rule.place(job, &self.room, None).is_some()
+        })
     }
 
     /// Whether the job is pending, and these nodes have room for it now.
@@ -149,7 +149,7 @@ impl ClusterView {
             self.resume(holder);
             return Ok(());
         }
-        let placement = self.place(job).ok_or_else(|| {
+        let placement = self.place(job).filter(|_| self.can_move(job)).ok_or_else(|| {
             CustomError::new(format!(
                 "job {id} doesn't fit on the cluster now; check cluster.fits(job) first"
             ))
@@ -173,8 +173,7 @@ impl ClusterView {
                 "job {id} doesn't fit on those nodes now; check cluster.fits(job, nodes) first"
             ))
         })?;
-        let is_unmoved = |&holder: &usize| self.holders[holder].job.placement.nodes().eq(placement.nodes());
-        match self.old_nodes(job).filter(is_unmoved) {
+        match self.old_nodes_at(job, &placement) {
             Some(holder) => self.resume(holder),
             None => self.begin(id, placement, true),
         }
@@ -224,6 +223,11 @@ impl ClusterView {
     /// Scores only choose among the nodes that have room, so they don't decide whether a job fits.
     fn rule_without_scores(&self) -> PlacementRule {
         if self.rule == PlacementRule::Custom { PlacementRule::FirstFit } else { self.rule }
+    }
+
+    /// The running jobs that this call has stopped and not started again in their place.
+    pub(super) fn victims(&self) -> impl Iterator<Item = &Holder> {
+        self.holders.iter().filter(|holder| !holder.is_running())
     }
 
     /// About how many jobs are pending or running. One that was just stopped counts twice.

@@ -58,7 +58,7 @@ impl ClusterView {
     pub(super) fn place(&self, job: &Pending) -> Option<Placement> {
         let unclaimed = self.unclaimed.as_ref().and_then(|room| self.rule.place(job, room, None));
         unclaimed
-            .filter(|placement| self.room.has_room(job, &placement.0))
+            .filter(|placement| self.room.has_room(job, placement))
             .or_else(|| self.rule.place(job, &self.room, None))
     }
 
@@ -77,7 +77,8 @@ impl ClusterView {
             }
         }
         let within = |cap: &[Resources]| rule.place(job, &self.room, Some(cap));
-        within(&in_order).or_else(|| within(&anywhere))
+        let placement = within(&in_order).or_else(|| within(&anywhere))?;
+        (self.can_move(job) || self.old_nodes_at(job, &placement).is_some()).then_some(placement)
     }
 
     /// The index of the holder of a job that was preempted in this call, if its place is still free.
@@ -86,12 +87,19 @@ impl ClusterView {
             return None;
         }
         let index = self.holders.iter().position(|holder| holder.id == job.spec.id)?;
-        let placement = &self.holders[index].job.placement;
-        // A job on a node that no longer takes new ones may stay there.
-        let is_draining =
-            |node: NodeId| self.room.nodes().get(node.index()).is_some_and(|node| !node.available);
-        let others = placement.0.iter().filter(|share| !is_draining(share.node));
-        self.room.has_room(job, others).then_some(index)
+        self.room.has_room(job, &self.holders[index].job.placement).then_some(index)
+    }
+
+    /// Like [`old_nodes`](Self::old_nodes), if `placement` has the same nodes.
+    pub(super) fn old_nodes_at(&self, job: &Pending, placement: &Placement) -> Option<usize> {
+        self.old_nodes(job).filter(|&index| self.holders[index].job.placement.nodes().eq(placement.nodes()))
+    }
+
+    /// Whether a pending job can start on new nodes. One that must not be requeued can only get its old place back.
+    pub(super) fn can_move(&self, job: &Pending) -> bool {
+        let is_preempted =
+            |holder: &Holder| holder.id == job.spec.id && matches!(holder.status, Status::Preempted);
+        !(job.spec.terms.no_requeue && self.holders.iter().any(is_preempted))
     }
 
     /// Undoes the preemption of a job.
@@ -127,7 +135,6 @@ impl ClusterView {
                 self.holders.remove(index);
                 self.enqueue(*was)
             }
-            _ if job.spec.terms.no_requeue && !is_suspended => Ok(()),
             _ => self.enqueue(job.to_pending(self.now, is_suspended)),
         }
     }

@@ -43,7 +43,9 @@ pub use order::CustomOrder;
 pub(crate) use pass::CustomPass;
 pub(crate) use runner::Runner;
 pub(crate) use script::begin_pass;
-pub use script::{Example, Script, edit_distance, with_script_notes};
+#[doc(hidden)]
+pub use script::edit_distance;
+pub use script::{Example, Script, with_script_notes};
 pub use views::{JobView, NodeView};
 
 /// A scheduler of your own. Implement any of its three functions, and list them in [`hooks`](Self::hooks).

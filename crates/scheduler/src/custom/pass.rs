@@ -28,6 +28,8 @@ pub(crate) struct CustomPass {
     /// For each job that kept running because one call stopped and restarted it, the time of that call.
     resumed: BTreeMap<JobId, SimTime>,
     wake_at: Option<SimTime>,
+    /// The time of the last pass, if another is due at once.
+    again_at: Option<SimTime>,
     allowance: Allowance,
 }
 
@@ -54,9 +56,9 @@ impl CustomPass {
         self.runner.as_ref()?.error()
     }
 
-    /// When the scheduler has asked to be called.
-    pub(crate) const fn wake_at(&self) -> Option<SimTime> {
-        self.wake_at
+    /// When a pass is due even if nothing happens.
+    pub(crate) fn wake_at(&self) -> Option<SimTime> {
+        self.again_at.or(self.wake_at)
     }
 
     /// Whether the job is leaving because it was suspended.
@@ -89,6 +91,7 @@ impl CustomPass {
         if eligible.is_empty() && !is_woken && last_seen.is_none() {
             return Some(());
         }
+        let had_deferred = !self.deferred.is_empty();
         let runner = self.runner.clone().filter(|runner| runner.error().is_none())?;
         let result = self.view(pass, eligible, &runner).and_then(|mut view| {
             if is_woken
@@ -101,8 +104,10 @@ impl CustomPass {
         });
         let view = self.runner.as_ref()?.call(|| result)?;
         self.preempt(pass, &view);
-        self.start(pass, eligible, &view);
-        self.last_seen = (!self.leaving.is_empty()).then(|| outline(&view));
+        let is_refused = !self.start(pass, eligible, &view);
+        // The site has refused a start that jobs were preempted for, so the scheduler may have another use for their resources.
+        self.again_at = (is_refused && had_deferred).then_some(pass.now);
+        self.last_seen = (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
         self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect();
         Some(())
@@ -147,15 +152,14 @@ impl CustomPass {
         if is_self_caused && is_idle {
             may_wake &= self.allowance.pay_while_idle(operations);
         } else if is_self_caused {
-            let victims = view.holders.iter().filter(|holder| !holder.is_running());
-            self.allowance.pay(operations, victims.map(|holder| &holder.job))?;
+            self.allowance.pay(operations, view.victims().map(|holder| &holder.job))?;
         }
         self.wake_at = view.wake_at.or(self.wake_at).filter(|at| may_wake && *at < SimTime::MAX);
         Ok(())
     }
 
     fn preempt(&mut self, pass: &mut Pass<'_>, view: &ClusterView) {
-        for Holder { id, job, status, .. } in view.holders.iter().filter(|holder| !holder.is_running()) {
+        for Holder { id, job, status, .. } in view.victims() {
             let is_suspended = matches!(status, Status::Suspended);
             let of_site =
                 pass.policy.preempt.as_ref().map(|rules| Rights::new(rules, pass.cluster).grace(&job.spec));
@@ -174,11 +178,12 @@ impl CustomPass {
         }
     }
 
-    fn start<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending], view: &ClusterView) {
+    /// Carries out the starts or defers them. Returns `false` if the site has refused any.
+    fn start<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending], view: &ClusterView) -> bool {
         let leaving = self.leaving.keys().filter_map(|&id| pass.cluster.running_job(id));
         let clearing: BTreeSet<NodeId> = leaving.flat_map(|job| job.placement.nodes()).collect();
         let mut has_started = vec![false; eligible.len()];
-        let mut first_pending = 0;
+        let (mut first_pending, mut is_accepted) = (0, true);
         for Holder { id, job: Running { placement, .. }, status, .. } in &view.holders {
             let Status::Starting { has_chosen, .. } = status else { continue };
             let position = eligible.iter().position(|job| job.spec.id == *id);
@@ -194,6 +199,7 @@ impl CustomPass {
             {
                 self.deferred.push((*id, placement.clone()));
             } else {
+                is_accepted = false;
                 continue;
             }
             position.into_iter().for_each(|position| has_started[position] = true);
@@ -201,6 +207,7 @@ impl CustomPass {
                 first_pending += 1;
             }
         }
+        is_accepted
     }
 }
 

@@ -58,7 +58,7 @@ impl JobView {
         JobView {
             nodes: job.machines.least_nodes(&job.request),
             pending_minutes: minutes(now.since(job.submitted)),
-            remaining_minutes: minutes(job.spec.limit - job.history.saved),
+            remaining_minutes: minutes(job.time_left()),
             attempt: job.attempt,
             ..JobView::new(&job.spec, job.rules.as_deref(), job.request.total, job.history.ran)
         }

@@ -12,7 +12,7 @@ use crate::{Cluster, CustomError, JobView, Pending};
 #[derive(Clone, Debug)]
 pub(super) struct CustomRanks {
     runner: Runner,
-    /// The priority and the position of each pending job, by its handle.
+    /// The priority of each pending job and the value for its rank, by its handle.
     jobs: Vec<(Vec<f64>, f64)>,
     /// Whether a priority has had more than one number.
     is_compound: bool,
@@ -34,25 +34,24 @@ impl CustomRanks {
         self.runner.clone().priority(&JobView::pending(job, now))?.first().copied()
     }
 
-    /// Computes and keeps a job's priority, and returns a first value for its rank.
-    pub(super) fn arrived(&mut self, job: &Pending, now: SimTime) -> f64 {
-        let (priority, index) = (self.priority(job, now), job.handle.index());
-        let value = value_of(&priority);
+    /// Computes a job's priority. Until the next pass begins, only its first number counts.
+    pub(super) fn update(&mut self, job: &Pending, now: SimTime) {
+        let priority = self.runner.priority(&JobView::pending(job, now)).unwrap_or_default();
+        let (value, index) = (-priority.first().copied().unwrap_or(0.0), job.handle.index());
         self.is_compound |= priority.len() > 1;
         self.is_sorted = false;
         self.jobs.resize_with(self.jobs.len().max(index + 1), Default::default);
-        self.jobs[index] = (priority, 0.0);
-        value
+        self.jobs[index] = (priority, value);
     }
 
     /// Returns whether all ranks have to be recomputed.
     pub(super) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         let has_changed = !self.runner.hooks.priority_is_fixed || self.error().is_some();
+        if has_changed {
+            cluster.pending().for_each(|job| self.update(job, now));
+        }
         if !self.is_compound {
             return has_changed;
-        }
-        for job in cluster.pending().filter(|_| has_changed) {
-            self.arrived(job, now);
         }
         if std::mem::replace(&mut self.is_sorted, true) {
             return false;
@@ -72,19 +71,8 @@ impl CustomRanks {
         true
     }
 
-    /// The value for the rank of a job that has arrived, lowest first.
-    pub(super) fn value(&self, job: &Pending, now: SimTime) -> f64 {
-        match self.jobs.get(job.handle.index()) {
-            Some((_, position)) if self.is_compound => *position,
-            _ => value_of(&self.priority(job, now)),
-        }
+    /// The value for the rank of a pending job, lowest first.
+    pub(super) fn value(&self, job: &Pending) -> f64 {
+        self.jobs.get(job.handle.index()).map_or(0.0, |(_, value)| *value)
     }
-
-    fn priority(&self, job: &Pending, now: SimTime) -> Vec<f64> {
-        self.runner.priority(&JobView::pending(job, now)).unwrap_or_default()
-    }
-}
-
-fn value_of(priority: &[f64]) -> f64 {
-    -priority.first().copied().unwrap_or(0.0)
 }

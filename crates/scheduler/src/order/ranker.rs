@@ -156,7 +156,7 @@ impl Ranker {
         }
         self.note_static_factors(cluster, job);
         if let Some(custom) = &mut self.custom {
-            return Rank::new(job.tier(), custom.arrived(job, now));
+            custom.update(job, now);
         }
         self.rank(job.spec.id, job, now)
     }
@@ -197,7 +197,7 @@ impl Ranker {
     /// longer than all the rest.
     pub(crate) fn rank(&self, id: JobId, job: &Pending, now: SimTime) -> Rank {
         if let Some(custom) = &self.custom {
-            return Rank::new(job.tier(), custom.value(job, now));
+            return Rank::new(job.tier(), custom.value(job));
         }
         match self.order.multifactor() {
             Some(rules) => {

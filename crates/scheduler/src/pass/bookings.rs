@@ -121,7 +121,7 @@ impl Bookings {
         at: SimTime,
         evicted: &[JobId],
     ) -> Option<(Resources, GpuSet)> {
-        let until = at + planned_length(job.spec.limit);
+        let until = at + planned_length(job.time_left());
         let overlaps =
             |other: &&Booking| other.from < until && at < other.until && !evicted.contains(&other.job);
         let others = self
@@ -199,7 +199,7 @@ fn peaks<'a>(
     job: &Pending,
     at: SimTime,
 ) -> impl Iterator<Item = SimTime> {
-    let until = at + planned_length(job.spec.limit);
+    let until = at + planned_length(job.time_left());
     bookings.map(|booking| booking.from).filter(move |from| at < *from && *from < until).chain([at])
 }
 
@@ -207,7 +207,7 @@ impl FreeCapacity {
     /// Books a job that starts at `from`, or has a reservation for then.
     pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
         if let Some(bookings) = &mut self.bookings {
-            let until = from + planned_length(job.spec.limit);
+            let until = from + planned_length(job.time_left());
             bookings.add(&job.spec, job.extras(), &job.rules, placement, (from, until), is_reservation);
         }
     }

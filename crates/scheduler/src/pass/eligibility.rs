@@ -124,7 +124,7 @@ impl Pass<'_> {
         } else if self.now >= reservation.deadline {
             Some(Ineligible::ReservationGone)
         } else {
-            (self.now + job.spec.limit > reservation.deadline).then_some(Ineligible::ReservationClosing)
+            (self.now + job.time_left() > reservation.deadline).then_some(Ineligible::ReservationClosing)
         }
     }
 

@@ -64,7 +64,7 @@ impl FreeCapacity {
                 .restricting(job)
                 .map(|_| (job.options().segments, job.max_nodes(), self.topology.index_of(job))),
             reservation: job.reservation(),
-            meets: self.kept.during(self.now, self.now + job.spec.limit).count(),
+            meets: self.kept.during(self.now, self.now + job.time_left()).count(),
         }
     }
 
@@ -237,7 +237,7 @@ impl FreeCapacity {
         job: &Pending,
     ) -> impl Iterator<Item = (usize, &ReservedWindow)> + use<'_> {
         let own = job.reservation();
-        self.kept.during(start, start + job.spec.limit).filter(move |(place, _)| own != Some(*place))
+        self.kept.during(start, start + job.time_left()).filter(move |(place, _)| own != Some(*place))
     }
 
     /// Whether any advance reservation overlaps the time from now until then.
@@ -248,7 +248,7 @@ impl FreeCapacity {
     /// Whether a job that starts then runs within the advance reservation that it asks for, if it asks for one.
     pub(crate) fn in_its_reservation(&self, start: SimTime, job: &Pending) -> bool {
         let own = job.reservation().and_then(|place| self.kept.get(place));
-        own.is_none_or(|own| own.start <= start && start + job.spec.limit <= own.deadline)
+        own.is_none_or(|own| own.start <= start && start + job.time_left() <= own.deadline)
     }
 
     /// The moments at which nodes come back from advance reservations.
@@ -359,14 +359,15 @@ impl FreeCapacity {
         }
     }
 
-    /// Whether a job could start on exactly these nodes and GPUs.
-    pub(crate) fn has_room<'a>(
-        &self,
-        job: &Pending,
-        shares: impl IntoIterator<Item = &'a NodeShare>,
-    ) -> bool {
-        shares.into_iter().all(|share| {
-            self.usable_by(job, share.node).is_some_and(|(free, gpus)| {
+    /// Whether these very resources are free for a job. It doesn't ask whether the nodes take new jobs, since the job may be on them.
+    pub(crate) fn has_room(&self, job: &Pending, placement: &Placement) -> bool {
+        placement.0.iter().all(|share| {
+            let Some(state) = self.nodes.get(share.node.index()) else { return false };
+            let usable = match self.bookings.is_some() && self.is_open_to(job, share.node) {
+                true => self.usable_beside_bookings(job, share.node, state),
+                false => Some((state.free, state.free_gpus)),
+            };
+            usable.is_some_and(|(free, gpus)| {
                 free.covers(&share.resources()) && share.gpus.minus(gpus).is_empty()
             })
         })

@@ -219,6 +219,8 @@ impl Driver {
             return Err(self.impossible(ClusterError::NotRunning { job }));
         };
         let (attempt, start, is_requeued) = (running.attempt, running.start, !running.spec.terms.no_requeue);
+        // A custom scheduler's preemption has given the job a later submit time.
+        let takes_turns = self.policy().hooks().schedule && running.submitted > running.spec.submit;
         self.stirred = now;
         if let Some(span) = self.spans.get_mut(live.span) {
             span.end = now;
@@ -249,6 +251,9 @@ impl Driver {
         }
         self.cluster.requeue(job).map_err(|source| self.impossible(source))?;
         self.cluster.add_attained(job, now.since(start));
+        if takes_turns {
+            self.cluster.set_saved(job, saved);
+        }
         Ok(())
     }
 

@@ -3,9 +3,13 @@
 use std::sync::Arc;
 
 use rand::RngExt as _;
-use switchyard_model::{FleetSpec, Job, JobId, Outcome, Resources, SimDuration, SimTime, Truth, stream};
+use switchyard_model::{
+    ArrayTask, FleetSpec, Job, JobId, Outcome, Resources, SimDuration, SimTime, Site, Truth, stream,
+};
 use switchyard_queues::Queues;
-use switchyard_scheduler::{Conditions, Policy, ReplayError, ReplayOptions, Run, Script, StepwiseReplay};
+use switchyard_scheduler::{
+    Conditions, Policy, ReplayError, ReplayOptions, Run, Script, StepwiseReplay, replay,
+};
 use switchyard_workload::generate::yard;
 
 use crate::harness::{gpu_nodes, job};
@@ -185,6 +189,53 @@ fn a_job_that_must_not_be_requeued_can_only_be_suspended() {
     assert_eq!(
         (chart(&preempted), preempted.spans[0].outcome),
         ("1:0-25 2:25-35".to_owned(), Outcome::Preempted)
+    );
+}
+
+#[test]
+fn a_job_that_must_not_be_requeued_keeps_running_if_it_is_started_again() {
+    let mut jobs = jobs(&[(0, 60, 1), (25, 10, 1)]);
+    Arc::make_mut(&mut jobs[0].spec).terms.no_requeue = true;
+    let script = SHORTEST_REMAINING.replace("cluster.suspend", "cluster.preempt");
+    assert_eq!(chart(&run(&nodes(2, 1), &jobs, &script)), "1:0-60 2:25-35");
+}
+
+fn at_site(site: Site, fleet: &FleetSpec, jobs: &[Job], script: &str) -> String {
+    let policy = Policy::named("fcfs").unwrap().with_script(Script::compile(script).unwrap());
+    let options = ReplayOptions { site: Arc::new(site), ..ReplayOptions::default() };
+    chart(&replay(Arc::new(fleet.build().unwrap()), jobs, &policy, options).unwrap())
+}
+
+#[test]
+fn a_suspended_job_only_needs_the_rest_of_its_limit_before_a_reservation() {
+    let site = || {
+        serde_json::from_str(
+            r#"{"reservations": [{"name": "m", "start": 4200000000, "end": 60000000000, "nodes": [0]}]}"#,
+        )
+        .unwrap()
+    };
+    let chart = |rows| at_site(site(), &nodes(1, 1), &jobs(rows), &round_robin(30.0));
+    assert_eq!(chart(&[(0, 60, 1)]), "1:0-60");
+    assert_eq!(chart(&[(0, 60, 1), (1, 10, 1)]), "1:0-30 2:30-40 1:40-70");
+}
+
+/// Only one of jobs 3 and 4 may run at a time. When the site refuses job 4, job 1 gets its GPU back.
+#[test]
+fn the_scheduler_is_called_again_if_the_site_refuses_a_deferred_start() {
+    let mut jobs = jobs(&[(0, 50, 1), (0, 50, 1), (5, 10, 1), (5, 10, 1)]);
+    for (index, job) in (0..).zip(&mut jobs[2..]) {
+        Arc::make_mut(&mut job.spec).terms.array = Some(ArrayTask { array: JobId(3), index, throttle: 1 });
+    }
+    let chart = at_site(Site::default(), &nodes(2, 1), &jobs, &round_robin(30.0));
+    assert_eq!(chart, "1:0-30 2:0-30 3:30-40 1:30-50 4:40-50 2:50-70");
+}
+
+#[test]
+fn a_priority_can_become_an_array_while_a_job_is_pending() {
+    let script = "fn priority(job) { if job.pending_minutes < 0.5 { 0 } else { [1, job.id] } }";
+    assert_eq!(
+        chart(&run(&nodes(1, 1), &jobs(&[(0, 5, 1), (1, 1, 1), (1, 1, 1)]), script)),
+        "1:0-5 3:5-6 2:6-7"
     );
 }
 

@@ -18,6 +18,8 @@ pub(super) const MEAN_SCORE_OPERATIONS: i64 = 300;
 const PASS_RESERVE: i64 = 200_000;
 /// One call of `schedule` can stop each job this often on average. Each stop allows more calls of `priority` and `node_score`.
 pub(super) const STOPS_PER_JOB: usize = 10;
+/// A run remembers every attempt, so a preemption counts as this many operations toward the reserve for wake-ups.
+pub(super) const VICTIM_OPERATIONS: i64 = 1_000;
 /// The meter counts items, and an operation takes about as long as copying this many.
 const OPERATION: i64 = 5;
 /// A job, a string or an entry of a map takes this many times as long to copy as a number.

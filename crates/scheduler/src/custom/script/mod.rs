@@ -30,7 +30,7 @@ pub use self::advice::edit_distance;
 use self::api::SharedCluster;
 use self::errors::at;
 pub(crate) use self::limits::begin_pass;
-use self::limits::{MEAN_SCORE_OPERATIONS, SCHEDULE_OPERATIONS, SCORE_OPERATIONS};
+use self::limits::{MEAN_SCORE_OPERATIONS, SCHEDULE_OPERATIONS, SCORE_OPERATIONS, VICTIM_OPERATIONS};
 pub(super) use self::output::last_lines;
 pub use self::output::with_script_notes;
 use self::prepare::{Prepared, prepare};
@@ -258,7 +258,8 @@ impl CustomScheduler for Script {
         let fallback = self.0.schedule.unwrap_or(Position::START);
         let result = self.call("schedule", (shared.clone(),), SCHEDULE_OPERATIONS, fallback);
         *cluster = shared.take();
-        cluster.operations = limits::operations_of_pass();
+        cluster.operations =
+            limits::operations_of_pass() + VICTIM_OPERATIONS * cluster.victims().count() as i64;
         result.map(drop)
     }
 }

@@ -112,11 +112,11 @@ pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
     }
     let mut text = String::new();
     write_value(&mut text, value, only_shown);
-    match values_of(value) {
-        Some(fields) => write_fields(&mut text, &fields),
-        // If this is too much, the script's next operation fails.
-        None => drop(spend(text.len() as i64 / 8)),
+    if let Some(fields) = values_of(value) {
+        write_fields(&mut text, &fields);
     }
+    // If this is too much, the script's next operation fails.
+    drop(spend(text.len() as i64 / 8));
     text
 }
 
