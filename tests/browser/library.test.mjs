@@ -85,6 +85,7 @@ test('a scheduler can be a function, a script or an object', BUILT, async () => 
 });
 
 test('a scheduler can preempt jobs, wake up and choose nodes', BUILT, async () => {
+  const { replay } = await library();
   const trace = [{ submit: 0, runtime: 300, gpus: 1 }, { submit: 60, runtime: 120, gpus: 1 }];
   /** @type {Api.Scheduler} */
   const scheduler = {
