@@ -115,11 +115,11 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
 });
 
 test('selecting a node explains it, panels keep their clicks', async (t) => {
-  const visited = await busyYard(t);
-  await visited.act('pause');
+  // A click on a reserved node explains the reservation instead, so this needs a fixed moment.
+  const visited = await visitReady(t, { hash: 'v=1&t=1800&paused=1' });
   await visited.settle();
   await visited.page.keyboard.down('Shift');
-  await visited.click(566, 237);
+  await visited.click(566, 200);
   await visited.page.keyboard.up('Shift');
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');

@@ -101,6 +101,21 @@ test('a scheduler can preempt jobs, wake up and choose nodes', BUILT, async () =
   assert.deepEqual(jobs.map((job) => [job.job_id, job.start_s, job.end_s]), [[1, 0, 120], [1, 240, 420], [2, 120, 240]]);
 });
 
+test('a scheduler gets a warning about code that does nothing', BUILT, async (t) => {
+  const { replay } = await library();
+  const warn = t.mock.method(console, 'warn', () => {});
+  const scheduler = {
+    node_score: () => 0,
+    /** @param {any} cluster */
+    schedule(cluster) {
+      cluster.pending.sort(() => 0);
+      return cluster.nowMinutes;
+    },
+  };
+  await replay({ ...THREE_JOBS, scheduler });
+  assert.match(warn.mock.calls.map((call) => call.arguments[0]).join('\n'), /mean nodeScore.*mean now_minutes.*has no effect/s);
+});
+
 test("errors name their cause, and a scheduler's own exception propagates", BUILT, async () => {
   const { cluster, replay } = await library();
   await assert.rejects(replay({ ...THREE_JOBS, nodez: 2 }), { kind: 'setting', message: /nodez/ });

@@ -1,6 +1,7 @@
 // Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
 
 import { toJob } from './columns.js';
+import { warnAboutMistakes } from './mistakes.js';
 
 /** @import { ClusterView, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
@@ -44,6 +45,7 @@ export function adapt(given, exceptions) {
   if (!(scheduler?.priority || scheduler?.nodeScore || scheduler?.schedule)) {
     throw new TypeError('scheduler must be a function, or an object with priority, nodeScore or schedule');
   }
+  warnAboutMistakes(scheduler);
   return [scheduler.name || 'custom', {
     has: (name) => Boolean(scheduler[name]),
     priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(toJob(JSON.parse(job))))),
@@ -51,7 +53,10 @@ export function adapt(given, exceptions) {
     schedule: (cluster) => exceptions.record(() => {
       try {
         const result = /** @type {unknown} */ (scheduler.schedule?.(viewOf(cluster)));
-        if (result instanceof Promise) throw new TypeError("schedule can't be an async function");
+        if (!(result instanceof Promise)) return;
+        // The rest of the function finds the cluster gone, which must not end the process.
+        result.catch(() => {});
+        throw new TypeError("schedule can't be an async function");
       } finally {
         cluster.free();
       }

@@ -16,6 +16,8 @@ pub(crate) struct Functions {
     node_score: Option<Py<PyAny>>,
     schedule: Option<Py<PyAny>>,
     priority_is_fixed: bool,
+    #[pyo3(default)]
+    begin_replay: Option<Py<PyAny>>,
 }
 
 pub(crate) struct Scheduler {
@@ -48,6 +50,10 @@ impl CustomScheduler for Scheduler {
             node_score: node_score.is_some(),
             schedule: schedule.is_some(),
         }
+    }
+
+    fn begin_replay(&self) -> Result<(), CustomError> {
+        self.call(self.functions.begin_replay.as_ref(), |begin| begin.call0().map(drop))
     }
 
     fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {

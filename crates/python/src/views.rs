@@ -2,6 +2,7 @@
 
 use pyo3::exceptions::{PyAttributeError, PyKeyError, PyTypeError, PyValueError};
 use pyo3::prelude::*;
+use pyo3::types::PyString;
 use switchyard::{CustomError, JobView, NodeId, NodeView};
 
 use crate::columns;
@@ -25,9 +26,15 @@ macro_rules! view {
 
             $($method)*
 
-            fn __repr__(&self) -> String {
-                let attributes = [$(format!("{}={:?}", stringify!($name), self.$name())),*];
-                format!("{}({})", stringify!($class), attributes.join(", "))
+            fn __repr__(own: &Bound<'_, Self>) -> PyResult<String> {
+                let attributes = [$(format!("{}={:?}", stringify!($name), own.getattr(stringify!($name))?)),*];
+                Ok(format!("{}({})", stringify!($class), attributes.join(", ")))
+            }
+
+            // It is immutable, so a scheduler that holds one can be copied.
+            #[pyo3(signature = (_memo, /))]
+            fn __deepcopy__<'py>(own: Bound<'py, Self>, _memo: &Bound<'py, PyAny>) -> Bound<'py, Self> {
+                own
             }
 
             // Each read of the cluster makes new objects, so `in`, sets and dicts have to go by ID.
@@ -181,7 +188,7 @@ fn node_ids(nodes: &Bound<'_, PyAny>) -> PyResult<Vec<NodeId>> {
         }),
     };
     match nodes.try_iter() {
-        Ok(nodes) => nodes.map(|node| id(&node?)).collect(),
-        Err(_) => Ok(vec![id(nodes)?]),
+        Ok(each) if !nodes.is_instance_of::<PyString>() => each.map(|node| id(&node?)).collect(),
+        _ => Ok(vec![id(nodes)?]),
     }
 }

@@ -50,7 +50,7 @@ def test_a_subclass_runs_round_robin():
     replay = switchyard.replay(trace, scheduler=copy.deepcopy(RoundRobin(2)), **ONE_GPU)
     assert turns(replay) == [(1, 0, 2), (2, 2, 4), (1, 4, 6), (2, 6, 7), (1, 7, 8)]
     assert replay.policy == "fcfs+RoundRobin"
-    with pytest.raises(RuntimeError, match="would preempt forever"):
+    with pytest.raises(RuntimeError, match="seems to preempt forever"):
         switchyard.replay(trace, scheduler=RoundRobin(2, "preempt"), **ONE_GPU)
 
 
@@ -118,3 +118,48 @@ def test_sorting_the_queue_in_place_is_not_silent():
         switchyard.replay(
             jobs((0, 1)), scheduler=switchyard.Scheduler(schedule=schedule), **ONE_GPU
         )
+
+
+def test_each_run_of_a_comparison_gets_its_own_copy():
+    class Remembers(switchyard.Scheduler):
+        def __init__(self):
+            self.first = {}
+
+        def priority(self, job):
+            return -self.first.setdefault(job.id, job).limit_minutes
+
+    given = {"generate": "yard:60:0", "nodes": 16, "cpus": 64, "gpus": 8, "seeds": range(3)}
+    schedulers = [Remembers(), lambda job: -job.limit_minutes]
+    waits = switchyard.compare(scheduler=schedulers, **given).runs["mean_pending_s"]
+    assert waits[3:6] == waits[6:] != waits[:3]
+
+
+def test_a_misspelled_method_is_not_silent():
+    class Misspelled(switchyard.Scheduler):
+        def priority(self, job):
+            return 0
+
+        def shedule(self, cluster):
+            pass
+
+    with pytest.warns(switchyard.SwitchyardWarning, match="did you mean schedule"):
+        switchyard.replay(jobs((0, 1)), scheduler=Misspelled(), **ONE_GPU)
+
+
+def test_preempting_forever_within_one_call_is_an_error():
+    def schedule(cluster):
+        while cluster.pending:
+            job = cluster.pending[0]
+            if not cluster.fits(job):
+                cluster.suspend(cluster.running[0])
+            cluster.start(job)
+
+    scheduler = switchyard.Scheduler(schedule=schedule)
+    with pytest.raises(ValueError, match="endless loop"):
+        switchyard.replay(jobs((0, 2), (1, 2)), scheduler=scheduler, **ONE_GPU)
+
+
+def test_a_team_column_is_the_jobs_team():
+    trace = jobs((0, 1), (0, 1), team=["a", "b"])
+    replay = switchyard.replay(trace, scheduler=lambda job: job.team == "b", **ONE_GPU)
+    assert turns(replay)[0][0] == 2

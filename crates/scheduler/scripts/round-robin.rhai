@@ -10,11 +10,14 @@ fn schedule(cluster) {
         }
     }
     for job in cluster.pending {
-        if cluster.fits(job) {
-            cluster.start(job);
+        // Skipping a large job would cost it its turn.
+        if !cluster.fits(job) {
+            break;
         }
+        cluster.start(job);
     }
     for job in cluster.running {
-        cluster.wake_in(QUANTUM_MINUTES - job.running_minutes);
+        let left = QUANTUM_MINUTES - job.running_minutes;
+        cluster.wake_in(left);
     }
 }

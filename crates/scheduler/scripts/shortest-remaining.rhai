@@ -5,14 +5,14 @@ fn priority(job) {
 }
 
 fn schedule(cluster) {
-    let shortest = cluster.pending[0];
+    let shortest = cluster.pending[0].remaining_minutes;
     for job in cluster.running {
-        if job.remaining_minutes > shortest.remaining_minutes {
+        if job.remaining_minutes > shortest {
             // Unlike preempt, suspend loses no work.
             cluster.suspend(job);
         }
     }
-    // A suspended job that starts again just keeps running.
+    // A job that starts again at once just keeps running.
     for job in cluster.pending {
         if cluster.fits(job) {
             cluster.start(job);

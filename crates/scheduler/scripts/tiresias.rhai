@@ -2,9 +2,10 @@
 // queue once it has had this much service.
 const GPU_MINUTES = 240.0;
 
-// The upper queue goes first, and each is in arrival order.
+// The upper queue goes first, each in arrival order.
 fn priority(job) {
-    [job.attained_gpu_minutes < GPU_MINUTES, -job.submit_minutes]
+    let is_new = job.attained_gpu_minutes < GPU_MINUTES;
+    [is_new, -job.submit_minutes]
 }
 
 fn schedule(cluster) {
@@ -12,14 +13,16 @@ fn schedule(cluster) {
         // Unlike preempt, suspend loses no work.
         cluster.suspend(job);
     }
-    // A suspended job that starts again just keeps running.
+    // A job that starts again at once just keeps running.
     for job in cluster.pending {
         if cluster.fits(job) {
             cluster.start(job);
-            let left = GPU_MINUTES - job.attained_gpu_minutes;
-            if left > 0.0 && job.gpus > 0 {
-                cluster.wake_in(left / job.gpus);
-            }
+        }
+    }
+    for job in cluster.running {
+        let left = GPU_MINUTES - job.attained_gpu_minutes;
+        if left > 0.0 && job.gpus > 0 {
+            cluster.wake_in(left / job.gpus);
         }
     }
 }

@@ -202,7 +202,7 @@ impl Scheduler {
     }
 
     /// The priority that a [custom scheduler](crate::custom) gives a pending job at `now`. `None` if the job isn't pending, or
-    /// the scheduler has no working `priority`.
+    /// the scheduler has no working `priority` that returns a single number.
     pub fn score_of(&self, cluster: &Cluster, job: JobId, now: SimTime) -> Option<f64> {
         custom::begin_pass();
         self.ranker.custom_priority(cluster.pending_job(job)?, now)

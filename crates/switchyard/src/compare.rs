@@ -49,7 +49,10 @@ impl Simulation {
         let replicates = replicates(&mut options, &input)?;
         let pool = self.pool(&mut options)?;
         let policies: Vec<PolicySpec> = options.list("policies")?.unwrap_or_default();
-        let spec = options.spec(FrontEnd::Replay)?;
+        let spec = match policies.is_empty() && !self.schedulers.is_empty() {
+            true => options.spec_with_policy(&input)?,
+            false => options.spec(FrontEnd::Replay)?,
+        };
         if policies.is_empty() == spec.policy.is_none() {
             return Err(Error::setting(
                 "compare needs either policies, such as fcfs and easy, or one policy and a scheduler",

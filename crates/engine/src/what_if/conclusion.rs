@@ -92,6 +92,9 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     if mean_of(Metric::CpuUtilization, before) > 2.0 * mean_of(Metric::Utilization, before) {
         bars.push(bar(Metric::CpuUtilization));
     }
+    if before.iter().chain(after).any(|run| run.takes_turns) {
+        bars.extend([Metric::MeanCompletion, Metric::P95Completion].map(bar));
+    }
     let is_complete = stopped(before) + stopped(after) == 0;
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.

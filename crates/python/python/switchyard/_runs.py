@@ -143,7 +143,7 @@ def compare(
             scheduler, the runs use all cores, or as many as `jobs` says.
     """
     given = {"trace": trace, "policies": policies, **settings}
-    return _result(Comparison, simulation(given, scheduler).compare())
+    return _result(Comparison, simulation(given, scheduler, repeats=True).compare())
 
 
 def what_if(
@@ -165,7 +165,7 @@ def what_if(
         raise TypeError('changes must be a string or a list of strings, such as ["nodes=+8"]')
     listed = [changes] if isinstance(changes, str) else list(changes)
     given = {"trace": trace, **settings}
-    return _result(WhatIf, simulation(given, scheduler).what_if(listed))
+    return _result(WhatIf, simulation(given, scheduler, repeats=True).what_if(listed))
 
 
 def forecast(snapshot: Paths, **settings: object) -> Forecast:

@@ -1,17 +1,15 @@
 """Schedulers that are written in Python."""
 
-import dis
-import warnings
+import copy
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
-from itertools import pairwise
-from typing import TypeAlias
+from typing import Any, TypeAlias
 
 from ._convert import settings_to_json
+from ._mistakes import warn_about_lost_sorting, warn_about_misspellings
 from ._native import ClusterView, Job, Node, Simulation
-from ._warnings import SwitchyardWarning
 
-_FUNCTIONS = {"priority", "node_score", "schedule"}
+_FUNCTIONS = ("priority", "node_score", "schedule")
 
 Priority: TypeAlias = float | Sequence[float | str]
 """In a tuple, each item breaks the ties of those before it."""
@@ -55,14 +53,22 @@ Schedulers: TypeAlias = AnyScheduler | Iterable[AnyScheduler] | Mapping[str, Any
 """The keys of a mapping are the schedulers' names."""
 
 
-def simulation(settings: Mapping[str, object], scheduler: Schedulers | None = None) -> Simulation:
-    """Return the native description of a run."""
+@dataclass(frozen=True, kw_only=True)
+class _Renewed(Scheduler):
+    begin_replay: Callable[[], None]
+
+
+def simulation(
+    settings: Mapping[str, object], scheduler: Schedulers | None = None, *, repeats: bool = False
+) -> Simulation:
+    """Return the native description of a run. With `repeats`, it has several replays."""
+    convert = _for_each_replay if repeats else _scheduler
     if isinstance(scheduler, Mapping):
-        schedulers = [replace(_scheduler(one), name=str(name)) for name, one in scheduler.items()]
+        schedulers = [replace(convert(one), name=str(name)) for name, one in scheduler.items()]
     elif isinstance(scheduler, Iterable) and not isinstance(scheduler, str):
-        schedulers = [_scheduler(one) for one in scheduler]
+        schedulers = [convert(one) for one in scheduler]
     else:
-        schedulers = [] if scheduler is None else [_scheduler(scheduler)]
+        schedulers = [] if scheduler is None else [convert(scheduler)]
     return Simulation(settings_to_json(settings), schedulers)
 
 
@@ -74,29 +80,37 @@ def _scheduler(given: object) -> Scheduler:
         name = getattr(given, "__name__", "")
         return Scheduler(priority=given, name=name if name.isidentifier() else "custom")
     names = [field.name for field in fields(Scheduler) if hasattr(given, field.name)]
-    if not _FUNCTIONS.intersection(names):
+    if not any(name in names for name in _FUNCTIONS):
         raise TypeError(
             f"scheduler must be a function or a Scheduler, not {type(given).__name__}; "
             "use policy for a built-in policy, and script for a Rhai script"
         )
     scheduler = Scheduler(**{name: getattr(given, name) for name in names})
-    _warn_about_lost_sorting(scheduler.schedule)
-    has_methods = any(getattr(type(given), name, None) for name in _FUNCTIONS)
-    is_unnamed = has_methods and scheduler.name == Scheduler.name
+    warn_about_lost_sorting(scheduler.schedule)
+    warn_about_misspellings(given, [name for name in _FUNCTIONS if not getattr(scheduler, name)])
+    is_unnamed = _has_methods(given) and scheduler.name == Scheduler.name
     return replace(scheduler, name=type(given).__name__) if is_unnamed else scheduler
 
 
-def _warn_about_lost_sorting(schedule: object) -> None:
-    """Warn about `cluster.pending.sort()`, which sorts a new list that nothing else refers to."""
-    code = getattr(schedule, "__code__", None)
-    for read, call in pairwise(dis.get_instructions(code) if code else []):
-        is_list = read.opname == "LOAD_ATTR" and read.argval in ("pending", "running", "nodes")
-        is_method = call.opname in ("LOAD_ATTR", "LOAD_METHOD")
-        if code and is_list and is_method and call.argval in ("sort", "reverse"):
-            warnings.warn_explicit(
-                f"cluster.{read.argval} is a new list each time, so {call.argval}() has no effect "
-                f"on it; loop over sorted(cluster.{read.argval}, key=...) instead",
-                SwitchyardWarning,
-                code.co_filename,
-                code.co_firstlineno,
-            )
+def _has_methods(given: object) -> bool:
+    is_function = callable(given) and not isinstance(given, Scheduler)
+    return not is_function and any(getattr(type(given), name, None) for name in _FUNCTIONS)
+
+
+def _for_each_replay(given: object) -> Scheduler:
+    """Like `_scheduler`, but each replay gets its own copy of an object, which may have state."""
+    original = current = _scheduler(given)
+    if not _has_methods(given):
+        return original
+
+    def begin_replay() -> None:
+        nonlocal current
+        current = copy.deepcopy(original)
+
+    def function(name: str) -> Callable[..., Any]:
+        return lambda *arguments: getattr(current, name)(*arguments)
+
+    functions: dict[str, Any] = {
+        name: function(name) for name in _FUNCTIONS if getattr(original, name)
+    }
+    return _Renewed(**(vars(original) | functions), begin_replay=begin_replay)

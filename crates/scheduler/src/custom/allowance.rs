@@ -16,7 +16,7 @@ const REFILL: i64 = 1_000_000;
 const CALL: i64 = 100;
 const IDLE_CALL: i64 = 1_000;
 /// It is an error to preempt a job this many times in a row if the job saves no work in between.
-const FRUITLESS_PREEMPTIONS: u32 = 100;
+const FRUITLESS_PREEMPTIONS: u32 = 20;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Allowance {
@@ -81,7 +81,7 @@ impl Allowance {
 
 fn preempts_forever(job: JobId, count: u32) -> CustomError {
     CustomError::new(format!(
-        "schedule would preempt forever, because job {job} was preempted {count} times in a row without saving any work; \
+        "schedule seems to preempt forever, because job {job} was preempted {count} times in a row without saving any work; \
          use cluster.suspend(job) to keep a job's work, or checkpoint more often than you preempt"
     ))
 }

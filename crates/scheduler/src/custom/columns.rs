@@ -1,12 +1,18 @@
 //! The extra columns of a job, as every language presents them.
 
-use switchyard_model::InputTable;
+use switchyard_model::{ColumnValue, InputTable};
 
 use super::JobView;
 
 impl JobView {
     pub(super) fn in_table(mut self, table: &InputTable) -> JobView {
         self.columns = table.columns_of(self.id);
+        // The table reader doesn't take a `team` column for the account, and the field would otherwise hide that column.
+        if matches!(&*self.team, "" | "unknown")
+            && let Some(ColumnValue::Text(team)) = self.columns.get("team")
+        {
+            self.team = team.into();
+        }
         self
     }
 
@@ -14,7 +20,9 @@ impl JobView {
     pub fn unknown_field(&self, name: &str, fields: &[&str]) -> String {
         let fields: Vec<&str> = fields.iter().copied().filter(|field| *field != "columns").collect();
         let (columns, fields) = (self.columns.names(), fields.join(", "));
-        let reason = if self.columns.hidden().iter().any(|hidden| hidden == name) {
+        let reason = if ["pending", "running", "fits"].contains(&name) {
+            "only a schedule function gets the cluster, and a function by itself is a priority".to_owned()
+        } else if self.columns.hidden().iter().any(|hidden| hidden == name) {
             "that column is hidden, because it records how the job really ran; a scheduler can't know a job's real \
              runtime, only its limit_minutes"
                 .to_owned()

@@ -7,6 +7,9 @@ use crate::order::score;
 use crate::request::parts_on;
 use crate::{Pending, PlacementRule, Running};
 
+/// One call can stop each job this often on average, which leaves room to search for the best victims.
+const STOPS_PER_JOB: usize = 1_000;
+
 /// The tier of a job's partition, and its priority within that tier. The highest goes first.
 pub(super) type Priority = (u16, Vec<f64>);
 
@@ -125,6 +128,7 @@ impl ClusterView {
     pub(super) fn stop(&mut self, id: JobId, status: Status) -> Result<(), CustomError> {
         let index = self.holders.iter().position(|holder| holder.id == id && holder.is_running());
         let index = index.ok_or_else(|| CustomError::new(format!("job {id} isn't running")))?;
+        self.check_stops(STOPS_PER_JOB)?;
         self.stops += 1;
         let is_suspended = matches!(status, Status::Suspended);
         let Holder { job, .. } = self.holders[index].clone();
@@ -137,6 +141,15 @@ impl ClusterView {
             }
             _ => self.enqueue(job.to_pending(self.now, is_suspended)),
         }
+    }
+
+    /// Fails if this call has stopped each job more than `per_job` times on average.
+    pub(super) fn check_stops(&self, per_job: usize) -> Result<(), CustomError> {
+        if self.stops > per_job * self.jobs() {
+            let message = "schedule keeps stopping and starting the same jobs; a stopped job is pending again, so look for an endless loop";
+            return Err(CustomError::new(message));
+        }
+        Ok(())
     }
 
     /// Counts the resources of a job as free.

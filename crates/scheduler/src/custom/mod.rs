@@ -56,6 +56,14 @@ pub trait CustomScheduler: Send + Sync {
     /// Which of the other functions to call.
     fn hooks(&self) -> Hooks;
 
+    /// Called before each replay, of which a comparison has many. A scheduler that remembers anything should forget it here.
+    ///
+    /// # Errors
+    /// When the scheduler can't go on.
+    fn begin_replay(&self) -> Result<(), CustomError> {
+        Ok(())
+    }
+
     /// Orders the queue, highest first. Ties go to the job that arrived first.
     ///
     /// # Errors

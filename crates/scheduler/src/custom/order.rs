@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use switchyard_model::InputTable;
 
-use super::{CustomScheduler, Hooks, Runner, Script};
+use super::{CustomError, CustomScheduler, Hooks, Runner, Script};
 use crate::{Discipline, Order, PlacementRule, Policy};
 
 /// A custom scheduler, and the order that applies if it has no `priority`.
@@ -40,6 +40,10 @@ impl CustomOrder {
             Code::Script(script) => script.hooks(),
             Code::Native(scheduler) => scheduler.hooks(),
         }
+    }
+
+    pub(crate) fn begin_replay(&self) -> Result<(), CustomError> {
+        if let Code::Native(scheduler) = &self.code { scheduler.begin_replay() } else { Ok(()) }
     }
 
     pub(crate) fn runner(&self) -> Runner {

@@ -29,9 +29,10 @@ impl CustomRanks {
         self.runner.error()
     }
 
-    /// The first number of a job's priority. It uses a copy of the runner, so an error here doesn't fail the run.
+    /// A job's priority, if it is a single number. It uses a copy of the runner, so an error here doesn't fail the run.
     pub(super) fn peek(&self, job: &Pending, now: SimTime) -> Option<f64> {
-        self.runner.clone().priority(&JobView::pending(job, now))?.first().copied()
+        let priority = self.runner.clone().priority(&JobView::pending(job, now))?;
+        priority.first().copied().filter(|_| priority.len() == 1)
     }
 
     /// Computes a job's priority. Until the next pass begins, only its first number counts.

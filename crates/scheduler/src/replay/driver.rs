@@ -15,7 +15,7 @@ use super::overrun::Planned;
 use super::services::Services;
 use super::{EvictionLoop, ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
-use crate::custom::CustomPass;
+use crate::custom::{CustomOrder, CustomPass};
 use crate::{Charge, Cluster, ClusterError, Plan, Policy, Scheduler, Start};
 
 /// A running job, as only the driver knows it.
@@ -77,6 +77,7 @@ impl Driver {
         policy: &Policy,
         options: &ReplayOptions<'_>,
     ) -> Result<Self, ReplayError> {
+        policy.order.custom().map_or(Ok(()), CustomOrder::begin_replay).map_err(ReplayError::Custom)?;
         let plan = |job: &Job| {
             let spec = options.site.with_limit(Arc::clone(&job.spec));
             options.overrun.plan(Job { spec, truth: job.truth })

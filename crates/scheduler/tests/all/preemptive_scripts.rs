@@ -74,6 +74,12 @@ fn round_robin_gives_the_textbook_schedule() {
     assert_eq!(chart(2.0, &[(0, 7, 1), (3, 1, 1)]), "1:0-4 2:4-5 1:5-8");
 }
 
+#[test]
+fn round_robin_gives_a_large_job_its_turn() {
+    let jobs = jobs(&[(0, 6, 1), (1, 6, 1), (2, 1, 2)]);
+    assert_eq!(chart(&run(&nodes(1, 2), &jobs, &round_robin(4.0))), "1:0-4 2:1-5 3:5-6 1:6-8 2:6-8");
+}
+
 /// The example of the same book's section 5.3.2.
 #[test]
 fn shortest_remaining_time_gives_the_textbook_schedule() {
@@ -243,14 +249,14 @@ fn a_priority_can_become_an_array_while_a_job_is_pending() {
 fn a_scheduler_that_preempts_forever_gets_an_error() {
     let script = round_robin(2.0).replace("cluster.suspend", "cluster.preempt");
     let error = begin(&nodes(1, 1), &jobs(&[(0, 5, 1), (1, 3, 1)]), &script, None).unwrap_err();
-    insta::assert_snapshot!(error, @"your scheduler failed: schedule would preempt forever, because job 1 was preempted 100 times in a row without saving any work; use cluster.suspend(job) to keep a job's work, or checkpoint more often than you preempt");
+    insta::assert_snapshot!(error, @"your scheduler failed: schedule seems to preempt forever, because job 1 was preempted 20 times in a row without saving any work; use cluster.suspend(job) to keep a job's work, or checkpoint more often than you preempt");
 }
 
 #[test]
 fn a_script_cannot_stop_and_start_a_job_without_end() {
     let script = "fn schedule(c) { let job = c.pending[0]; loop { c.start(job); c.suspend(job); } }";
     let error = begin(&nodes(1, 1), &jobs(&[(0, 5, 1)]), script, None).unwrap_err();
-    insta::assert_snapshot!(error, @"your scheduler failed: line 1: schedule keeps stopping and starting the same jobs; look for an endless loop");
+    insta::assert_snapshot!(error, @"your scheduler failed: line 1: schedule keeps stopping and starting the same jobs; a stopped job is pending again, so look for an endless loop");
 }
 
 #[test]

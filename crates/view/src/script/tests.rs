@@ -276,7 +276,7 @@ fn a_followed_job_starts_when_it_did_in_the_replay() {
 #[test]
 fn a_followed_job_that_takes_turns_is_followed_to_its_last_start() {
     let mut page = Page::open();
-    page.run(switchyard_scheduler::Script::PREEMPTIVE_EXAMPLES[0].text);
+    page.run(Script::PREEMPTIVE_EXAMPLES[0].text);
     let follow = page.state.replay.unwrap();
     let mut world = follow.start(&page.source).unwrap().finish().unwrap();
     world.run_until(follow.end(), u64::MAX);

@@ -106,7 +106,9 @@ fn failures(page: &str) -> Vec<String> {
         fs::remove_dir_all(&folder).unwrap();
     }
     fs::create_dir_all(&folder).unwrap();
-    std::os::unix::fs::symlink(root().join("traces"), folder.join("traces")).unwrap();
+    for name in ["traces", "crates"] {
+        std::os::unix::fs::symlink(root().join(name), folder.join(name)).unwrap();
+    }
     for file in fs::read_dir(root().join("docs/samples")).unwrap().map(Result::unwrap) {
         fs::copy(file.path(), folder.join(file.file_name())).unwrap();
     }

@@ -21,6 +21,8 @@ const ALTERNATIVES: &[(&str, &str)] = &[
     ("sorted to_sorted", "use order or order_by_key, which return a sorted copy"),
     ("first last", "use an index, as in jobs[0] or jobs[-1]"),
     ("length size count bytes", "use len"),
+    ("resume restart run launch", "use cluster.start(job), also for a job that was stopped"),
+    ("pause evict kill stop", "use cluster.suspend(job) or cluster.preempt(job)"),
     ("any", "use some"),
     ("every", "use all"),
     ("fold", "use reduce"),

@@ -141,9 +141,7 @@ impl SharedCluster {
     fn call(&self, method: impl FnOnce(&mut ClusterView) -> Outcome) -> Fallible<Dynamic> {
         let mut cluster = self.lock();
         spend(cluster.size() as i64 / 16)?;
-        if cluster.stops > STOPS_PER_JOB * cluster.jobs() {
-            return Err("schedule keeps stopping and starting the same jobs; look for an endless loop".into());
-        }
+        cluster.check_stops(STOPS_PER_JOB).map_err(|error| error.message)?;
         method(&mut cluster).map_err(|error| error.message.into())
     }
 

@@ -42,6 +42,9 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
         ParseErrorType::ExprTooDeep => {
             "this is nested too deeply; split it into variables or functions".to_owned()
         }
+        ParseErrorType::MissingToken(token, _) if token == ")" && is_at_comma(error.position(), text) => {
+            "Rhai has no tuples; use an array, as in [a, b]".to_owned()
+        }
         other => {
             let message = lowercase_first(&other.to_string());
             let alternative = KEYWORDS.iter().find(|(words, _)| {
@@ -58,6 +61,11 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
     // An unexpected end of the script has no position.
     error.line = error.line.or(Some(text.lines().count().max(1) as u32));
     error
+}
+
+fn is_at_comma(position: Position, text: &str) -> bool {
+    let found = || text.lines().nth(position.line()? - 1)?.chars().nth(position.position()? - 1);
+    found() == Some(',')
 }
 
 /// Describes an error in a call of the function `name`. It is reported at `fallback` if Rhai gives no position.

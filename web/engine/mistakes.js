@@ -1,0 +1,28 @@
+// Warns about mistakes in a scheduler that would otherwise silently do nothing.
+
+/** @import { Scheduler } from './api.js' */
+
+const FUNCTIONS = /** @type {const} */ (['priority', 'nodeScore', 'schedule']);
+const FIELD_IN_CAMEL_CASE = /\.((?:pending|limit|remaining|submit|running|attained(?:Gpu)?|now)Minutes|idle[GC]pus|(?:idleM|m)emoryGib|isRunning|wakeIn|nodesOf)\b/;
+const UNUSED_SORT = /[;{}]\s*\w+\.(pending|running|nodes)\.(?:sort|reverse)\(/;
+
+/** @param {Scheduler} scheduler */
+export function warnAboutMistakes(scheduler) {
+  const names = [scheduler, Object.getPrototypeOf(scheduler) ?? {}].flatMap(Object.getOwnPropertyNames);
+  for (const name of FUNCTIONS) {
+    const source = String(scheduler[name] ?? '');
+    const misspelled = source ? undefined : names.find((other) => other !== name && isClose(other.toLowerCase(), name.toLowerCase()));
+    if (misspelled) console.warn(`Switchyard doesn't call ${misspelled}; did you mean ${name}?`);
+    const field = source.match(FIELD_IN_CAMEL_CASE)?.[1];
+    if (field) console.warn(`Switchyard has no ${field}; did you mean ${field.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}?`);
+    const list = source.match(UNUSED_SORT)?.[1];
+    if (list) console.warn(`cluster.${list} is a new array each time, so sorting it has no effect; loop over the result of sort instead`);
+  }
+}
+
+/** Whether two words differ by at most one letter that is added, removed or replaced. @param {string} one @param {string} other */
+function isClose(one, other) {
+  const at = [...one].findIndex((letter, index) => letter !== other[index]);
+  if (at < 0) return other.length <= one.length + 1;
+  return [[1, 0], [0, 1], [1, 1]].some(([own, theirs]) => one.slice(at + own) === other.slice(at + theirs));
+}
