@@ -248,7 +248,8 @@ fn a_page_without_the_bytes_gets_the_same_jobs_in_chunks() {
             shares.extend(receiver.take(chunk));
         }
     });
-    assert_eq!(shares, [0.4, 0.8, 1.0]);
+    // The last chunk has the table's extra columns.
+    assert_eq!(shares, [0.4, 0.8, 1.0, 1.0]);
     let reply = serde_json::from_str(&serde_json::to_string(&reply.unwrap()).unwrap()).unwrap();
     let Ok(Answer::Prepared(source)) = receiver.finish(reply) else { panic!() };
     let [here, there] = [source.loaded_world().unwrap(), unread.world().unwrap()];

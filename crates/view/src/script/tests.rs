@@ -293,6 +293,6 @@ fn the_editor_shows_what_a_script_printed() {
     assert_eq!(page.state.view()["output"], "8");
     page.run("fn priority(job) { sqr(2) }");
     let view = page.state.view();
-    assert_eq!(view["error"]["message"], "Unknown function sqr. Did you mean sqrt?");
+    assert_eq!(view["error"]["message"], "Unknown function sqr. Did you mean sqrt? This happened for job 1.");
     assert_eq!(view["output"], "");
 }
