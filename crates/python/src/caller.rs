@@ -36,7 +36,7 @@ impl Caller {
     pub(crate) fn warning_listener(&self) -> impl Fn(WarningKind, &str) + Send + Sync + use<> {
         let warnings = Arc::clone(&self.warnings);
         move |kind, message| {
-            warnings.lock().unwrap_or_else(PoisonError::into_inner).push((kind, message.to_owned()))
+            warnings.lock().unwrap_or_else(PoisonError::into_inner).push((kind, message.to_owned()));
         }
     }
 

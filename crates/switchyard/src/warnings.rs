@@ -17,7 +17,7 @@ impl Simulation {
     /// fits the recorded waits poorly. A [`Cluster`](crate::Cluster) keeps calling it.
     pub fn on_warning(mut self, listener: impl Fn(WarningKind, &str) + Send + Sync + 'static) -> Simulation {
         self.session.set_warning_listener(Arc::new(move |kind, message| {
-            listener(kind, &keywords::in_message(message))
+            listener(kind, &keywords::in_message(message));
         }));
         self
     }

@@ -3,6 +3,7 @@
 use serde_json::Value;
 use switchyard_model::SimTime;
 use switchyard_report::notebook::{Plots, Side};
+use switchyard_scheduler::metrics::Series;
 
 use crate::Table;
 
@@ -17,8 +18,7 @@ pub(super) fn table(plots: &Plots<'_>) -> Table {
     let mut rows = Vec::new();
     for side in &plots.sides {
         let curves = &side.curves;
-        let steps =
-            [&curves.pending, &curves.running, &curves.gpus, &curves.cpus].map(|series| series.steps());
+        let steps = [&curves.pending, &curves.running, &curves.gpus, &curves.cpus].map(Series::steps);
         let changes = steps.into_iter().flatten().map(|step| step.at).filter(|at| *at < SimTime::MAX);
         let mut moments: Vec<SimTime> = changes.chain([SimTime::ZERO]).chain(plots.now).collect();
         moments.sort();

@@ -314,9 +314,9 @@ impl Walk<'_> {
     /// Walks the value that a variable gets.
     fn value_for(&mut self, variable: &Name, value: &mut Expr) {
         if self.facts.optional.contains(variable) {
-            self.optional(value)
+            self.optional(value);
         } else {
-            self.expression(value, true)
+            self.expression(value, true);
         }
     }
 
