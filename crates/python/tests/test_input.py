@@ -23,7 +23,7 @@ def test_a_scheduler_sees_extra_columns_with_their_types():
     assert switchyard.replay(frame, procs=1, scheduler=priority).jobs["start_s"] == [60, 40, 0]
     job = seen[2]
     assert job.columns == {"n": 2, "x": None, "ok": False, "team": "b", "guess": 60}
-    assert (job["n"], job["cpus"], job.team, job.columns.get("none")) == (2, 1, "unknown", None)
+    assert (job["n"], job["cpus"], job.team, job.columns.get("none")) == (2, 1, "b", None)
     with pytest.raises(AttributeError, match="its extra columns are guess, n, ok, team, x"):
         job.m  # noqa: B018
     with pytest.raises(KeyError, match="is hidden"):
