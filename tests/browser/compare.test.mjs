@@ -84,9 +84,10 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.press('Copy command');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');
-  for (const [[figure], [, ...strict], [, ...easy]] of tables.slice(0, 5)) {
-    // The command's table keeps the row labels that it was released with.
-    const label = figure.replace('CPU utilization', 'utilisation').replace('GPU utilization', 'GPU utilisation');
+  for (const [[figure], [, ...strict], [, ...easy]] of tables.slice(0, 8)) {
+    // The command's table keeps the row labels that it was released with, and no new label starts like one of those.
+    const label = figure.replace('CPU utilization', 'utilisation').replace('GPU utilization', 'GPU utilisation')
+      .replace(/^(\d+)th percentile completion/, 'p$1 completion');
     const block = [label, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
     assert.ok(printed.includes(block), `${block} in ${printed}`);
   }
