@@ -24,6 +24,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "files": partial(native.timed, cases.FILES),
     "simulators": partial(peers.side_by_side, peers.SIMULATORS),
     "libraries": partial(peers.side_by_side, peers.LIBRARIES),
+    "tiresias": partial(peers.side_by_side, peers.TIRESIAS),
     "consensus": peers.consensus,
     "etcd": peers.etcd,
     "wasm": web.wasm,

@@ -64,9 +64,12 @@ LIBRARIES: Rows = [
     ("Command, Rhai priority with aging", with_command, f"{RHAI}/aging.rhai"),
     ("Python, built-in order", with_python, f"{PYTHON} easy+order=shortest"),
     ("Python, Python priority", with_python, f"{PYTHON} easy shortest"),
-    ("Python, Tiresias at 90% load", with_python, "tiresias 90%gpu"),
-    ("The same at 100% load", with_python, "tiresias 100%gpu"),
-    ("The same at 90% load, suspending every job", with_python, "tiresias 90%gpu all"),
+]
+TIRESIAS: Rows = [
+    ("90% load", with_python, "tiresias 90%gpu"),
+    ("100% load", with_python, "tiresias 100%gpu"),
+    ("90% load, suspending every job in each call", with_python, "tiresias 90%gpu all"),
+    ("100% load, suspending every job in each call", with_python, "tiresias 100%gpu all"),
 ]
 SIMULATORS: Rows = [
     ("KTH-SP2: the command", with_command, f"{ON_KTH} --policy fcfs+order=shortest"),
