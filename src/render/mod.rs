@@ -1,6 +1,6 @@
 //! The [`Picture`], which holds the scene as draw lists, and the renderer that paints it.
 //!
-//! Bevy provides the window, input and the order of a frame, but it doesn't draw. Its renderer would add 1.7 MB to the
+//! Bevy provides the window, input and the order of a frame, but it doesn't draw. Its renderer would enlarge the
 //! download, and on WebGL2 it batches only about 23 instances per draw call.
 
 mod arena;
