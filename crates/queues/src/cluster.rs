@@ -212,7 +212,7 @@ impl Cluster {
         self.count_job(id, 1);
     }
 
-    pub(crate) fn remove_job(&mut self, id: JobId) -> Option<JobEntry> {
+    pub(crate) fn remove_job(&mut self, id: JobId) -> Option<Arc<JobEntry>> {
         self.count_job(id, -1);
         self.jobs.remove(&id)
     }

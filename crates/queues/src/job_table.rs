@@ -1,6 +1,7 @@
 //! The jobs of a cluster, by ID. A search for victims looks up millions of them, so most lookups take constant time.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use switchyard_model::JobId;
 
@@ -12,8 +13,9 @@ const HINTS_PER_JOB: usize = 8;
 /// A map from IDs to jobs that iterates in ascending order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct JobTable {
-    /// In no particular order.
-    entries: Vec<JobEntry>,
+    /// In no particular order. Every explanation and forecast works on a copy of the table, so copies share a job until
+    /// one of them changes it.
+    entries: Vec<Arc<JobEntry>>,
     /// Each job's index in `entries`.
     places: BTreeMap<JobId, usize>,
     /// A cache of `places`, indexed by the low bits of the ID. A hint is checked before use, so it may be out of date.
@@ -23,13 +25,13 @@ pub(crate) struct JobTable {
 impl JobTable {
     #[inline]
     pub(crate) fn get(&self, id: &JobId) -> Option<&JobEntry> {
-        self.entries.get(self.place(*id)?)
+        self.entries.get(self.place(*id)?).map(Arc::as_ref)
     }
 
     #[inline]
     pub(crate) fn get_mut(&mut self, id: &JobId) -> Option<&mut JobEntry> {
         let place = self.place(*id)?;
-        self.entries.get_mut(place)
+        self.entries.get_mut(place).map(Arc::make_mut)
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
@@ -38,18 +40,18 @@ impl JobTable {
 
     /// All jobs, by ID.
     pub(crate) fn values(&self) -> impl Iterator<Item = &JobEntry> {
-        self.places.values().map(|&place| &self.entries[place])
+        self.places.values().map(|&place| &*self.entries[place])
     }
 
     /// All jobs, for a caller whose result doesn't depend on their order.
-    pub(crate) fn unordered(&self) -> &[JobEntry] {
-        &self.entries
+    pub(crate) fn unordered(&self) -> impl Iterator<Item = &JobEntry> {
+        self.entries.iter().map(Arc::as_ref)
     }
 
     /// Adds a job whose ID isn't in the table.
     pub(crate) fn insert(&mut self, entry: JobEntry) {
         debug_assert!(self.get(&entry.job.id).is_none(), "a job is removed before it is replaced");
-        self.entries.push(entry);
+        self.entries.push(Arc::new(entry));
         self.register(self.entries.len() - 1);
         if self.hints.len() < HINTS_PER_JOB * self.entries.len() {
             self.hints = vec![0; (HINTS_PER_JOB * self.entries.len()).next_power_of_two()];
@@ -57,7 +59,7 @@ impl JobTable {
         }
     }
 
-    pub(crate) fn remove(&mut self, id: &JobId) -> Option<JobEntry> {
+    pub(crate) fn remove(&mut self, id: &JobId) -> Option<Arc<JobEntry>> {
         let place = self.places.remove(id)?;
         let entry = self.entries.swap_remove(place);
         if place < self.entries.len() {

@@ -223,7 +223,17 @@ impl QueueScheduler {
 
     /// Why each job with pending pods is waiting, from a cycle on a copy of this scheduler.
     pub fn explain_pending(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
-        let mut log = Log { explains: true, explains_pending: true, budget: self.budget, ..Log::default() };
+        self.explain(Log::of_pending(true), now, draws)
+    }
+
+    /// The last of each job's steps in [`explain_pending`](Self::explain_pending), which takes less time to find.
+    pub fn last_steps(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Step> {
+        let steps = self.explain(Log::of_pending(false), now, draws);
+        steps.into_iter().filter_map(|(job, mut steps)| Some((job, steps.pop()?))).collect()
+    }
+
+    fn explain(&self, mut log: Log, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
+        log.budget = self.budget;
         self.engine.clone().explain_pending(&mut self.cluster.clone(), now, draws, &mut log);
         let mut steps: BTreeMap<JobId, Vec<Step>> = BTreeMap::new();
         let decided = log.decisions.into_iter().filter(|decision| decision.action != Action::Enqueue);

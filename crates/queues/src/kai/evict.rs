@@ -45,7 +45,7 @@ impl Session<'_> {
             (action != Eviction::Reclaim || self.may_reclaim(asker))
                 && self.early_failure(action, asker).is_none()
         };
-        if !self.log.explains_pending && !self.roster.waiting.iter().flatten().any(might_succeed) {
+        if !self.log.explains_failures && !self.roster.waiting.iter().flatten().any(might_succeed) {
             return;
         }
         let mut line = Line::of_pending(&self.transaction.tree, &askers);

@@ -322,9 +322,15 @@ impl Session<'_> {
 
     fn describe_shortage(&self, pod: &Request) -> String {
         let filter = NodeFilter::new(&pod.spec);
-        let suitable = self.nodes.all.iter().filter(|&&node| self.suits(pod, &filter, node));
-        let free = |&node: &u32| Amount::from(self.transaction.nodes[node as usize].future_idle());
-        let Some(most) = suitable.map(free).reduce(Amount::max) else {
+        let mut most: Option<Amount> = None;
+        for &node in &self.nodes.all {
+            let free = Amount::from(self.transaction.nodes[node as usize].future_idle());
+            // The filter is the expensive part, and few nodes could raise the maximum.
+            if most.is_none_or(|most| !free.is_within(most)) && self.suits(pod, &filter, node) {
+                most = Some(most.map_or(free, |most| most.max(free)));
+            }
+        }
+        let Some(most) = most else {
             let why = self
                 .transaction
                 .why_no_node(&pod.spec)

@@ -148,7 +148,7 @@ impl Session<'_> {
 
     /// Adds a step about something that failed. Ordinary cycles skip these, since nothing would read them.
     pub(super) fn note_failure(&mut self, job: JobId, step: &dyn Fn(&Self) -> Step) {
-        if self.log.explains_pending {
+        if self.log.explains_failures {
             self.note(job, step);
         }
     }

@@ -282,7 +282,7 @@ impl Session<'_> {
         if scope == Scope::OwnJob {
             return add(own);
         }
-        for entry in self.cluster.jobs.unordered().iter().filter(|entry| entry.held.pods > 0) {
+        for entry in self.cluster.jobs.unordered().filter(|entry| entry.held.pods > 0) {
             let is_in_reach = match scope {
                 Scope::OtherQueues => self.engine.specs[entry.queue].is_reclaimable,
                 _ => entry.queue == own.queue,

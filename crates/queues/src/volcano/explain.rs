@@ -343,7 +343,7 @@ impl<'s> Session<'s> {
     }
 
     pub(super) fn note_failure(&mut self, job: JobId, scope: Scope, failure: Failure) {
-        if !self.log.explains_pending {
+        if !self.log.explains_failures {
             return;
         }
         self.note(job, StepKind::Check, job, &|session, name| {

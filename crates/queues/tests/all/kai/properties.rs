@@ -99,6 +99,8 @@ fn check_nothing_is_overcommitted(scheduler: &QueueScheduler) {
 /// Runs a cycle, and checks it against the explanation, which takes none of the allocate action's shortcuts.
 fn checked_cycle(scheduler: &mut QueueScheduler, now: SimTime, draws: &mut Stream) -> Vec<Decision> {
     let explanations = scheduler.explain_pending(now, &mut draws.clone());
+    let last_steps = scheduler.last_steps(now, &mut draws.clone());
+    assert!(explanations.values().filter_map(|steps| steps.last()).eq(last_steps.values()));
     let decisions = scheduler.cycle(now, draws);
     for job in scheduler.jobs() {
         let steps = explanations.get(&job.id).map_or(&[][..], Vec::as_slice);

@@ -144,6 +144,8 @@ fn check_nodes(scheduler: &QueueScheduler) {
 
 fn check_pending_jobs(scheduler: &QueueScheduler, now: SimTime) {
     let steps = scheduler.explain_pending(now, &mut stream(0, "explain"));
+    let last_steps = scheduler.last_steps(now, &mut stream(0, "explain"));
+    assert!(steps.values().filter_map(|steps| steps.last()).eq(last_steps.values()));
     for job in scheduler.jobs().filter(|job| job.pods.iter().any(Pod::is_pending)) {
         let last = steps[&job.id].last().unwrap();
         // Other draws may start the job.

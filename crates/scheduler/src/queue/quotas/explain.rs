@@ -49,11 +49,9 @@ impl State {
 
     fn find_reasons(&self, pass: &Pass<'_>) -> BTreeMap<JobId, Reason> {
         // Explaining must not change the choices that follow, so it draws from a copy.
-        let steps = self.scheduler.explain_pending(pass.now, &mut self.draws.clone());
-        let reason = |(job, mut steps): (JobId, Vec<Step>)| {
-            Some((job, self.reason(job, steps.pop()?, dump::contains(pass.cluster, job))))
-        };
-        steps.into_iter().filter_map(reason).collect()
+        let steps = self.scheduler.last_steps(pass.now, &mut self.draws.clone());
+        let reason = |(job, last)| (job, self.reason(job, last, dump::contains(pass.cluster, job)));
+        steps.into_iter().map(reason).collect()
     }
 
     fn reason(&self, id: JobId, last: Step, is_dumped: bool) -> Reason {
