@@ -102,6 +102,7 @@ FORECASTS: Cases = [
     ("Slurm, 50th", "now snapshot.txt --job 100050"),
     ("Slurm, 5,000th", "now snapshot.txt --job 105000"),
     ("Kueue", "now kueue.json --job pending-21"),
+    ("Kueue with `--no-remedies`", "now kueue.json --job pending-21 --no-remedies"),
     ("Volcano", "now volcano.json --job pending-21"),
     ("Volcano with `--no-remedies`", "now volcano.json --job pending-21 --no-remedies"),
     ("KAI", "now kai.json --job pending-21"),

@@ -75,6 +75,8 @@ pub struct Forecaster {
     calibration: Option<Calibration>,
     /// The last question that got as far as its remedies, with the runs that it needs and their budget.
     planned: Option<(Question, Vec<Key>, Budget)>,
+    /// The last question, and its answer without remedies. Callers show that answer first, and it is expensive to word.
+    answered: Option<(Question, Answer)>,
 }
 
 /// The pending jobs in the scheduler's order, with held ones last.
@@ -105,6 +107,7 @@ impl Forecaster {
             calibrator: Calibrator::default(),
             calibration: None,
             planned: None,
+            answered: None,
         })
     }
 
@@ -154,11 +157,9 @@ impl Forecaster {
             self.planned = Some((question.clone(), keys, budget));
             return Ok(step);
         }
-        let findings = self.findings(question);
-        let what_ifs: Vec<_> =
-            question.what_ifs.iter().map(|changes| (&changes[..], self.played(changes, None))).collect();
-        let mut answer = findings.answer(&what_ifs);
+        let mut answer = self.answer_without_remedies(question);
         if question.remedies {
+            let findings = self.findings(question);
             let tried =
                 candidates.iter().map(|one| (one, self.played(std::slice::from_ref(&one.change), target)));
             answer.remedies = remedies::judged(&findings, &tried.collect::<Vec<_>>());
@@ -166,6 +167,18 @@ impl Forecaster {
             answer.has_untried_remedies = !skipped.is_empty();
         }
         Ok(Step::Done(Box::new(answer)))
+    }
+
+    /// Call it once all runs of the question have been played.
+    fn answer_without_remedies(&mut self, question: &Question) -> Answer {
+        let question = Question { remedies: false, ..question.clone() };
+        let known = self.answered.take().filter(|(asked, _)| *asked == question);
+        let answer = known.map(|(_, answer)| answer).unwrap_or_else(|| {
+            let what_ifs = question.what_ifs.iter().map(|changes| (&changes[..], self.played(changes, None)));
+            self.findings(&question).answer(&what_ifs.collect::<Vec<_>>())
+        });
+        self.answered = Some((question, answer.clone()));
+        answer
     }
 
     /// Makes one more of the past forecasts that calibrate the ranges, if any is missing.

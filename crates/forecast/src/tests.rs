@@ -159,6 +159,18 @@ fn a_remedy_gains_what_the_same_what_if_gains() {
 }
 
 #[test]
+fn an_answer_does_not_depend_on_earlier_questions() {
+    let live = blocked(Some(100));
+    let new = || Forecaster::new(Arc::clone(&live)).unwrap();
+    let mut forecaster = new();
+    for (find, remedies) in [("2", false), ("2", true), ("2", false), ("3", true)] {
+        let question =
+            Question { find: find.into(), remedies, rows: 9, draws: Some(1), ..Question::default() };
+        assert_eq!(forecaster.answer(&question).unwrap(), new().answer(&question).unwrap());
+    }
+}
+
+#[test]
 fn a_limit_that_only_the_reason_tells_of_still_holds() {
     let with =
         |user, reason| cluster(&[job(2, user, 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));

@@ -29,6 +29,8 @@ pub(crate) struct Resident {
 #[derive(Clone, Debug)]
 pub(crate) struct NodeInfo {
     pub(crate) node: DecodedNode,
+    /// A copy of the node's allocatable GPUs, so that a search can pass over full nodes without loading them.
+    gpus: u64,
     pub(crate) requested: Amounts,
     pub(crate) scored: Amounts,
     /// The extended resources that its pods request.
@@ -39,6 +41,17 @@ pub(crate) struct NodeInfo {
 }
 
 impl NodeInfo {
+    /// Replaces the node, and returns the old one.
+    pub(crate) fn replace_node(&mut self, node: Node) -> DecodedNode {
+        self.gpus = node.allocatable.gpus;
+        std::mem::replace(&mut self.node, Arc::new(node).into())
+    }
+
+    /// A quick check that every feasible node passes.
+    pub(crate) const fn has_gpus_for(&self, requests: &Amounts) -> bool {
+        self.gpus.saturating_sub(self.requested.gpus) >= requests.gpus
+    }
+
     /// The resources that are free for a pod, and whether the node is below its pod limit.
     pub(crate) fn room_for(&self, id: Option<PodId>, priority: i32) -> (Amounts, bool) {
         let (mut taken, mut pods) = (self.requested, self.pods.len());
@@ -75,6 +88,7 @@ impl Cluster {
     pub(crate) fn add_node(&mut self, node: Node) {
         let nothing = Amounts::default();
         self.nodes.push(NodeInfo {
+            gpus: node.allocatable.gpus,
             node: Arc::new(node).into(),
             requested: nothing,
             scored: nothing,

@@ -84,6 +84,12 @@ impl<'a> Filter<'a> {
         Filter { id, pod, extended: pod.extended_resources(), others }
     }
 
+    /// Whether [`reject`](Self::reject) would find nothing. On a busy cluster, this is several times faster.
+    #[inline]
+    pub(crate) fn passes(&self, place: u32, info: &NodeInfo) -> bool {
+        info.has_gpus_for(&self.pod.requests) && self.reject(place, info).is_empty()
+    }
+
     pub(crate) fn reject(&self, place: u32, info: &NodeInfo) -> Rejections {
         let (pod, node) = (self.pod, &*info.node);
         if node.unschedulable && !pod.tolerates_cordon() {

@@ -13,10 +13,7 @@ use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
 use crate::preempt::Preemptor;
 use crate::queue::Queue;
-use crate::{
-    Amounts, DecodedNode, DecodedPod, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, compat,
-    message,
-};
+use crate::{Amounts, DecodedPod, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, compat, message};
 
 /// Picks one of a pod's best nodes, by its index among them.
 type Choose<'a> = &'a mut dyn FnMut(PodId, &[u32]) -> usize;
@@ -115,7 +112,7 @@ impl KubeScheduler {
     /// Replaces the node with this index, and retries the unschedulable pods that the change might help.
     pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
         let Some(info) = self.cluster.node_mut(place) else { return };
-        let old = std::mem::replace(&mut info.node, DecodedNode::from(Arc::new(node)));
+        let old = info.replace_node(node);
         self.forget_failures();
         let new = &self.cluster.nodes[place as usize].node;
         let has_grown = !old.allocatable.covers(&new.allocatable)
@@ -318,9 +315,7 @@ impl KubeScheduler {
     fn search(&self, id: PodId) -> Result<(Vec<u32>, usize), Rejections> {
         let pod = self.pods.get(id.index()).ok_or(Rejections::NONE)?;
         let filter = Filter::new(&self.cluster, Some(id), &pod.spec);
-        let passes = |place: &u32| {
-            self.cluster.node(*place).is_some_and(|info| filter.reject(*place, info).is_empty())
-        };
+        let passes = |place: &u32| self.cluster.node(*place).is_some_and(|info| filter.passes(*place, info));
         if let Some((mut gains, by)) = self.gains_since_failure(pod)
             && !gains.any(passes)
         {
@@ -343,19 +338,21 @@ impl KubeScheduler {
     fn feasible(&self, filter: &Filter<'_>) -> Result<(Vec<u32>, usize), Rejections> {
         let nodes = self.cluster.nodes.len();
         let enough = self.profile.nodes_to_find(nodes);
-        let (mut feasible, mut looked_at, mut reasons) = (Vec::new(), 0, Rejections::NONE);
+        let (mut feasible, mut looked_at) = (Vec::new(), 0);
         for (place, info) in
             self.cluster.all().skip(self.next_node).chain(self.cluster.all().take(self.next_node))
         {
-            let by = filter.reject(place, info);
-            reasons = reasons.with(by);
-            feasible.extend(by.is_empty().then_some(place));
             looked_at += 1;
+            feasible.extend(filter.passes(place, info).then_some(place));
             if feasible.len() == enough {
                 break;
             }
         }
-        if feasible.is_empty() { Err(reasons) } else { Ok((feasible, looked_at)) }
+        if feasible.is_empty() {
+            let reasons = self.cluster.all().map(|(place, info)| filter.reject(place, info));
+            return Err(reasons.fold(Rejections::NONE, Rejections::with));
+        }
+        Ok((feasible, looked_at))
     }
 
     /// One of the best nodes, each as likely as the others.

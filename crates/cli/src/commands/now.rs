@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use switchyard_engine::snapshot;
 use switchyard_engine::snapshot::{WhatIfArgs, find_job, offset};
-use switchyard_forecast::{Forecaster, LiveCluster, Question, Step};
+use switchyard_forecast::{Answer, Forecaster, LiveCluster, Question, Step};
 use switchyard_inputs::options::SlurmArgs;
 use switchyard_model::Price;
 use switchyard_workload::snapshot::SCRIPT;
@@ -115,25 +115,38 @@ pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
     let live = Arc::new(read(args)?);
     let question = question(args, &live).map_err(Failure::Question)?;
     let mut forecaster = Forecaster::new(Arc::clone(&live))?;
+    if args.json {
+        let answer = answer(&mut forecaster, &question)?;
+        show::result(&show::json(&snapshot::json::forecast(&live, &question, &answer)))?;
+        return Ok(Exit::Ok);
+    }
+    // Remedies take most of the time, so the forecast is printed before they are tried.
+    let first = answer(&mut forecaster, &Question { remedies: false, ..question.clone() })?;
+    show::result(&now_page::forecast(&live, &first))?;
+    let rest = now_page::remedies_and_assumptions(&live, &answer(&mut forecaster, &question)?);
+    if !rest.is_empty() {
+        show::result(&format!("\n{rest}"))?;
+    }
+    Ok(Exit::Ok)
+}
+
+/// Plays the runs that a question needs, and shows their progress.
+fn answer(forecaster: &mut Forecaster, question: &Question) -> Result<Answer, Failure> {
     let mut bar = (0, Bar::new("runs", 0));
-    let answer = loop {
-        match forecaster.step(&question)? {
+    loop {
+        match forecaster.step(question)? {
             Step::Working(done, runs) => {
                 if bar.0 != runs {
                     std::mem::replace(&mut bar, (runs, Bar::new("runs", runs as u64))).1.clear();
                 }
                 bar.1.at(done as u64);
             }
-            Step::Done(answer) => break answer,
+            Step::Done(answer) => {
+                bar.1.clear();
+                return Ok(*answer);
+            }
         }
-    };
-    bar.1.clear();
-    show::result(&if args.json {
-        show::json(&snapshot::json::forecast(&live, &question, &answer))
-    } else {
-        now_page::page(&live, &answer)
-    })?;
-    Ok(Exit::Ok)
+    }
 }
 
 fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {

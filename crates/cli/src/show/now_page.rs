@@ -6,17 +6,14 @@ use switchyard_queues::{JobState, QueueStatus};
 
 use super::{WIDTH, wrapped};
 
-pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
+/// Everything that doesn't depend on the remedies.
+pub(crate) fn forecast(live: &LiveCluster, answer: &Answer) -> String {
     let further = match answer.reached {
         Some(_) => "Use a higher --effort to look further ahead.",
         None if answer.approximate_after.is_some() => {
             "Use a higher --effort to skip fewer scheduling passes."
         }
-        None if answer.has_untried_remedies => "Use a higher --effort to try more remedies.",
         None => "",
-    };
-    let told = |lines: &[Line]| {
-        lines.iter().map(|line| format!("{} {}", line.words, line.detail)).collect::<Vec<_>>()
     };
     let mut forecast =
         [&answer.headline, &answer.calibration, &answer.spread].map(|text| wrapped(text)).to_vec();
@@ -44,12 +41,25 @@ pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
     if answer.job.is_none() && answer.found > 0 {
         parts.push(section("Longest waits", &told(&answer.starved)));
     }
-    parts.extend([
-        section("What would help", &told(&answer.remedies)),
-        section("Assumptions", &live.assumptions),
-    ]);
+    paragraphs(parts)
+}
+
+/// The sections that follow the [`forecast`].
+pub(crate) fn remedies_and_assumptions(live: &LiveCluster, answer: &Answer) -> String {
+    let mut remedies = told(&answer.remedies);
+    if let Some(untried) = remedies.last_mut().filter(|_| answer.has_untried_remedies) {
+        untried.push_str(" Use a higher --effort to try more remedies.");
+    }
+    paragraphs(vec![section("What would help", &remedies), section("Assumptions", &live.assumptions)])
+}
+
+fn paragraphs(mut parts: Vec<String>) -> String {
     parts.retain(|part| !part.is_empty());
     parts.join("\n\n")
+}
+
+fn told(lines: &[Line]) -> Vec<String> {
+    lines.iter().map(|line| format!("{} {}", line.words, line.detail)).collect()
 }
 
 fn what_if(answer: &Answer, place: usize) -> String {

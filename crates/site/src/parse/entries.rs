@@ -1,5 +1,6 @@
 //! Cuts a JSON document into the entries of its long lists, so that only one job or node is in memory at a time.
 
+use std::borrow::Cow;
 use std::io::{self, BufRead};
 
 use serde_json::Value;
@@ -45,8 +46,10 @@ pub fn each(file: &str, input: &mut dyn BufRead, take: &mut Take<'_>) -> Result<
         if length == 0 {
             break;
         }
-        for &byte in &bytes[..length] {
-            cutter.byte(byte, take)?;
+        let mut rest = &bytes[..length];
+        while let [byte, after @ ..] = cutter.skip_ordinary(rest) {
+            cutter.byte(*byte, take)?;
+            rest = after;
         }
         input.consume(length);
         if cutter.text.len() - cutter.entry.map_or(0, |(from, _)| from) > ENTRY_MAX_MIB << 20 {
@@ -84,6 +87,21 @@ struct Cutter<'a> {
 }
 
 impl Cutter<'_> {
+    /// Takes the leading bytes that can't affect the structure, all at once, and returns the rest.
+    fn skip_ordinary<'b>(&mut self, bytes: &'b [u8]) -> &'b [u8] {
+        // At the outermost level, any byte could show that the line is a prompt.
+        if self.depth < 2 || self.escaped {
+            return bytes;
+        }
+        let is_special = |byte: &u8| matches!(byte, b'\n' | b'"' | b'\\' | b'{' | b'}' | b'[' | b']');
+        let (ordinary, rest) = bytes.split_at(bytes.iter().position(is_special).unwrap_or(bytes.len()));
+        self.at.1 += ordinary.len() as u64;
+        if self.unused.is_none() {
+            self.text.extend_from_slice(ordinary);
+        }
+        rest
+    }
+
     fn byte(&mut self, byte: u8, take: &mut Take<'_>) -> Result<(), EntriesError> {
         self.at = if byte == b'\n' { (self.at.0 + 1, 0) } else { (self.at.0, self.at.1 + 1) };
         if self.depth == 0 {
@@ -166,7 +184,8 @@ impl Cutter<'_> {
     }
 
     fn parse(&self, from: usize, begin: Position, cut: &[(u64, u64)]) -> Result<Value, EntriesError> {
-        let text = String::from_utf8_lossy(self.text.get(from..).unwrap_or_default());
+        let bytes = self.text.get(from..).unwrap_or_default();
+        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
         serde_json::from_str(&text).map_err(|error| {
             let line = begin.0 + error.line().saturating_sub(1) as u64;
             let column = error.column() as u64 + if line == begin.0 { begin.1 - 1 } else { 0 };
@@ -180,5 +199,35 @@ impl Cutter<'_> {
 
     fn error(&self, (line, column): Position, problem: String) -> EntriesError {
         EntriesError::Json { file: self.file.to_owned(), line, column, problem }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Reads the text in pieces of this size.
+    fn read(text: &str, size: usize) -> Result<Vec<String>, String> {
+        let mut found = Vec::new();
+        let mut take = |entry: &Value, line: u64| {
+            found.push(format!("{line} {entry}"));
+            Ok(())
+        };
+        let mut input = io::BufReader::with_capacity(size, text.as_bytes());
+        each("a.json", &mut input, &mut take).map_err(|error| error.to_string())?;
+        Ok(found)
+    }
+
+    #[test]
+    fn entries_and_positions_do_not_depend_on_how_the_input_arrives() {
+        let text = r#"{"items": [
+            {"a": "x\ny\"}]\\", "images": [ {"b": 1} ]},
+            {"c": 2}]}"#;
+        let entries = [r#"2 {"a":"x\ny\"}]\\","images":[]}"#, r#"3 {"c":2}"#, r#"1 {"items":[0,0]}"#];
+        for size in [1, 2, 3, 1_000] {
+            assert_eq!(read(text, size), Ok(entries.map(str::to_owned).to_vec()));
+            let broken = read(&text.replace("2}", "?}"), size);
+            assert!(broken.is_err_and(|error| error.starts_with("a.json, line 3, column 19:")));
+        }
     }
 }

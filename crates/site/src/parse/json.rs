@@ -8,7 +8,12 @@ const NO_VALUE: i64 = 0xffff_fffe;
 
 /// The member at a path like `time.limit`; null if there is none.
 pub fn at<'v>(value: &'v Value, path: &str) -> &'v Value {
-    path.split('.').fold(value, |value, name| &value[name])
+    let (mut value, mut rest) = (value, path);
+    // A large dump needs millions of lookups, and `split` is slow for such short strings.
+    while let Some(dot) = rest.bytes().position(|byte| byte == b'.') {
+        (value, rest) = (&value[&rest[..dot]], &rest[dot + 1..]);
+    }
+    &value[rest]
 }
 
 /// The entries of the list at a path.
