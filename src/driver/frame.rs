@@ -7,8 +7,8 @@ use crate::render::Painting;
 
 /// What a frame may cost: enough is left of a sixtieth of a second for the browser, the graphics driver and slower machines.
 const FRAME_SECS: f64 = 0.0035;
-/// The same on a cluster so large that distant racks are drawn as tiles.
-const LARGE_FRAME_SECS: f64 = 0.0075;
+/// The same for a run that takes much more work to simulate.
+const HEAVY_FRAME_SECS: f64 = 0.0075;
 /// The simulation gets this much in any case.
 const LEAST_SECS: f64 = 0.000_6;
 /// While the visitor waits for a moment to be reached, smoothness counts less.
@@ -16,8 +16,6 @@ const HASTE_SECS: f64 = 0.04;
 /// A machine that draws more slowly than this has time to compute meanwhile: half of what it takes longer, up to a limit.
 const SLOW_SECS: f64 = 0.025;
 const SLOW_MOST_SECS: f64 = 0.3;
-/// Skipping more frames in a row than this would slow the simulation down too much.
-const MOST_RESTS: u32 = 2;
 /// The cost of the page follows the last so many frames.
 const FRAMES: f64 = 30.0;
 
@@ -33,8 +31,6 @@ pub(crate) struct FrameCost {
     owed: f64,
     /// How much unused time it may save up for such a pass, which makes `owed` negative.
     most_saved: f64,
-    /// How many frames in a row it has skipped.
-    rests: u32,
     /// All the rest, on average.
     page: f64,
     /// The whole of this frame up to its painting, which may have to wait for the graphics hardware.
@@ -47,25 +43,18 @@ impl FrameCost {
     }
 
     /// What the simulation may take of a frame that comes `interval` after the last one.
-    pub(super) fn budget(&mut self, interval: f64, is_large: bool, in_haste: bool) -> f64 {
-        let frame = if is_large { LARGE_FRAME_SECS } else { FRAME_SECS };
+    pub(super) fn budget(&mut self, interval: f64, is_heavy: bool, in_haste: bool) -> f64 {
+        let frame = if is_heavy { HEAVY_FRAME_SECS } else { FRAME_SECS };
         let meanwhile = ((interval - self.before - SLOW_SECS) / 2.0).min(SLOW_MOST_SECS);
         self.due = (frame - self.page).max(meanwhile).max(LEAST_SECS);
-        self.most_saved = if is_large { LARGE_FRAME_SECS } else { 0.0 };
+        self.most_saved = if is_heavy { HEAVY_FRAME_SECS } else { 0.0 };
         (self.due - self.owed).max(if in_haste { HASTE_SECS } else { LEAST_SECS })
-    }
-
-    /// Whether the simulation should skip this frame, because earlier ones have used up its share. Call it after
-    /// [`budget`](Self::budget).
-    pub(super) fn should_rest(&mut self) -> bool {
-        self.rests = if self.owed > self.due && self.rests < MOST_RESTS { self.rests + 1 } else { 0 };
-        self.rests > 0
     }
 
     /// The simulation took so much of this frame.
     pub(super) fn simulated(&mut self, secs: f64) {
         self.simulated = secs;
-        self.owed = (self.owed + secs - self.due).clamp(-self.most_saved, LARGE_FRAME_SECS);
+        self.owed = (self.owed + secs - self.due).clamp(-self.most_saved, HEAVY_FRAME_SECS);
     }
 }
 
@@ -78,7 +67,6 @@ pub(super) fn plugin(app: &mut App) {
         due: 0.0,
         owed: 0.0,
         most_saved: 0.0,
-        rests: 0,
         page,
         computed: 0.0,
     });

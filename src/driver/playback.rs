@@ -217,21 +217,16 @@ pub(crate) fn advance(
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
-    let budget = cost.budget(real_secs, is_large, playback.seek.is_some());
-    // A cycle of Kueue, Volcano or KAI can't be split, so a long one is made up for by skipping frames. At the default
-    // speed, that would look like a stutter.
-    let may_rest = line.world().queue_scheduler().is_some()
-        && studio.is_none()
-        && speed > FIRST_SPEED
-        && playback.seek.is_none();
-    let until = if may_rest && cost.should_rest() { before } else { until };
+    // Kueue, Volcano and KAI take several times as much work as the other policies, so fast playback needs more of the frame.
+    let hurries_queues = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED;
+    let budget = cost.budget(real_secs, is_large || hurries_queues, playback.seek.is_some());
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = match playback.slow {
         Some(_) => u64::MAX,
         // A clip must be the same on a slow machine.
         None if studio.is_some() => u64::MAX,
-        None if may_rest => QUEUES_SLICE,
+        None if hurries_queues => QUEUES_SLICE,
         None => SLICE,
     };
     // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.

@@ -7,7 +7,9 @@ import { timeFrames } from '../harness/clock.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-const FRAMES = 400;
+/** How long each speed is measured. A paused page does the same in every frame, so it needs less time. */
+const PLAYING_MS = 10_000;
+const PAUSED_MS = 3000;
 /** @type {(nodes: number, keys?: string) => typeof dropped} */
 const yard = (nodes, keys = '') => async (visited) => {
   await visited.page.evaluate((link) => window.wasmBindings.switchyard_open_link(link), `v=1&hardware=dgx-h100&nodes=${nodes}${keys}`);
@@ -79,21 +81,30 @@ for (const [run, begin, look] of RUNS.filter(([name]) => name.includes(wanted ??
     await visited.frames(60);
     // What was under way when time stopped comes to an end: news, glides, glowing links.
     if (intent === 'pause') await page.waitForTimeout(8000);
+    const from = await clocks(page);
     await page.evaluate(() => { window.timedFrames = []; });
-    // Asked by a timer: whoever asks with every frame is timed, too.
-    await page.waitForFunction((frames) => window.timedFrames.length >= frames, FRAMES, { timeout: 120_000, polling: 200 });
+    await page.waitForTimeout(intent === 'pause' ? PAUSED_MS : PLAYING_MS);
     const frames = await page.evaluate(() => window.timedFrames);
+    const to = await clocks(page);
     const times = frames.map((frame) => frame.ms).sort((a, b) => a - b);
     /** @param {number} part */
     const share = (part) => times[Math.floor(part * (times.length - 1))].toFixed(1);
     const calls = frames.map((frame) => frame.calls).sort((a, b) => a - b)[frames.length >> 1];
-    const { reached } = await visited.state();
+    const reached = (to.simulated - from.simulated) / (to.wall - from.wall);
     console.log(`| ${run} | ${pace} | ${share(0.5)} | ${share(0.95)} | ${calls} | ${Math.round(reached)}x |`);
   }
   await context.close();
 }
 await browser.close();
 site.stop();
+
+/**
+ * The simulated time and the wall-clock time, in milliseconds.
+ * @param {import('playwright-core').Page} page
+ */
+function clocks(page) {
+  return page.evaluate(() => ({ simulated: JSON.parse(window.wasmBindings.switchyard_state()).now_micros / 1000, wall: performance.now() }));
+}
 
 /**
  * A trace in the standard workload format: jobs of 1 to 64 processors for up to four hours, one a minute.
