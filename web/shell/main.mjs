@@ -28,12 +28,12 @@ import * as stored from './stored.mjs';
 import * as studio from './studio/main.mjs';
 import { isCaptionHovered } from './text/main.mjs';
 import { rasterize } from './text/rasterize.mjs';
-import { hasWebGl2 } from './webgl.mjs';
+import { openWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
 
 /** Whether the app can run here; if not, the page has said so. */
 function mayStart() {
-  if (!hasWebGl2()) fail('no-webgl2');
+  if (!openWebGl2(canvas)) fail('no-webgl2');
   return !('failed' in document.documentElement.dataset);
 }
 

@@ -1,10 +1,18 @@
-// Whether this browser can draw the app.
+// Creates the WebGL2 context that the app draws with.
 
-/** Tries to create a WebGL2 context. */
-export function hasWebGl2() {
-  const context = document.createElement('canvas').getContext('webgl2');
-  // Most browsers allow only a few contexts, so release this one right away. Firefox allows hundreds, and would log
-  // "WebGL context was lost", which looks like a failure.
-  if (!navigator.userAgent.includes('Firefox/')) context?.getExtension('WEBGL_lose_context')?.loseContext();
+/** @type {WebGL2RenderingContext | null | undefined} */
+let context;
+
+/**
+ * Returns whether the browser has WebGL2. Allocating a multisampled canvas blocks the page, and so does each resize, so this
+ * allocates it at its final size while the app is still downloading.
+ * @param {HTMLCanvasElement} canvas
+ */
+export function openWebGl2(canvas) {
+  if (context === undefined) {
+    canvas.width = Math.max(1, Math.round(canvas.clientWidth * devicePixelRatio));
+    canvas.height = Math.max(1, Math.round(canvas.clientHeight * devicePixelRatio));
+    context = canvas.getContext('webgl2', { antialias: true, powerPreference: 'high-performance' });
+  }
   return context !== null;
 }

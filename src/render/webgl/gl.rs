@@ -2,10 +2,7 @@
 
 use bevy::prelude::UVec2;
 use wasm_bindgen::JsCast as _;
-use web_sys::{
-    HtmlCanvasElement, WebGl2RenderingContext as Context, WebGlBuffer, WebGlContextAttributes,
-    WebGlPowerPreference, WebGlProgram, WebGlShader,
-};
+use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram, WebGlShader};
 
 use crate::render::record::Field;
 
@@ -31,26 +28,27 @@ impl Field {
 }
 
 impl Gl {
-    /// Takes the canvas with this id.
+    /// Takes the canvas with this ID, and the context that `web/shell/webgl.mjs` has created for it.
     pub(super) fn open(id: &str) -> Result<Self, String> {
         let document = web_sys::window().and_then(|window| window.document());
         let element = document.and_then(|document| document.get_element_by_id(id));
         let canvas = element
             .and_then(|element| element.dyn_into::<HtmlCanvasElement>().ok())
             .ok_or_else(|| format!("the page has no canvas #{id}"))?;
-        let attributes = WebGlContextAttributes::new();
-        attributes.set_antialias(true);
-        attributes.set_power_preference(WebGlPowerPreference::HighPerformance);
-        let context = canvas.get_context_with_context_options("webgl2", &attributes);
-        let context = context.ok().flatten().and_then(|context| context.dyn_into().ok());
+        let context = canvas.get_context("webgl2").ok().flatten().and_then(|context| context.dyn_into().ok());
         Ok(Self { context: context.ok_or("the browser does not support WebGL2")?, canvas })
+    }
+
+    /// The canvas's size in pixels.
+    pub(super) fn size(&self) -> UVec2 {
+        UVec2::new(self.canvas.width(), self.canvas.height())
     }
 
     /// Gives the picture as many pixels as the window has, within reason; answers how many.
     pub(super) fn fit(&self, window: UVec2) -> UVec2 {
         let longest = window.max_element().max(1);
         let size = (window * longest.min(MOST_PIXELS) / longest).max(UVec2::ONE);
-        if (self.canvas.width(), self.canvas.height()) != (size.x, size.y) {
+        if self.size() != size {
             self.canvas.set_width(size.x);
             self.canvas.set_height(size.y);
         }

@@ -33,6 +33,7 @@ pub(super) struct List {
 }
 
 impl List {
+    /// Until the list follows an arena, it has one record of zeros, which covers no pixels.
     pub(super) fn new<T: Record>(gl: &Gl, shape: Shape) -> Result<Self, String> {
         let context = &gl.context;
         let array = context.create_vertex_array().ok_or("the WebGL context was lost")?;
@@ -52,9 +53,10 @@ impl List {
         }
         let buffer = gl.buffer()?;
         context.bind_buffer(Context::ARRAY_BUFFER, Some(&buffer));
+        context.buffer_data_with_i32(Context::ARRAY_BUFFER, size_of::<T>() as i32, Context::DYNAMIC_DRAW);
         gl.describe(first, T::FIELDS, shape != Shape::Triangle);
         context.bind_vertex_array(None);
-        Ok(Self { buffer, array, shape, corners, room: 0, count: 0 })
+        Ok(Self { buffer, array, shape, corners, room: 0, count: 1 })
     }
 
     /// Writes what changed.

@@ -49,6 +49,7 @@ fn open() -> Result<Painters, (&'static str, String)> {
     let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
     let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));
     let (scene, panels) = painters().map_err(|why| ("start", why))?;
+    scene.warm_up(&gl);
     let level = js_sys::Reflect::get(&js_sys::global(), &"switchyardQuality".into())
         .ok()
         .and_then(|level| level.as_f64());
@@ -76,11 +77,11 @@ fn paint(
         }
     });
     let share = (quality.density() / window.resolution.base_scale_factor()).min(1.0);
-    let size = gl.fit(
-        studio
-            .as_ref()
-            .map_or((window.physical_size().as_vec2() * share).round().as_uvec2(), |studio| studio.pixels()),
-    );
+    let wanted = studio
+        .as_ref()
+        .map_or((window.physical_size().as_vec2() * share).round().as_uvec2(), |studio| studio.pixels());
+    // The window doesn't know its size at first, and resizing the canvas is slow.
+    let size = if painted.is_shown() { gl.fit(wanted) } else { gl.size() };
     if painted.is_shown() && !studio.is_some_and(|studio| studio.is_settling()) {
         scene.paint(gl, &mut picture, &sight, size, quality);
     }

@@ -101,6 +101,13 @@ impl ScenePainter {
         })
     }
 
+    /// Draws every pass once with nothing visible. Drivers compile a pipeline on its first use, and this lets them do so
+    /// while the app is still starting.
+    pub(super) fn warm_up(&self, gl: &Gl) {
+        self.draw_passes(gl, [0.0; 4], Quality::Full);
+        gl.context.flush();
+    }
+
     /// Paints all of it onto an empty canvas of this size.
     pub(super) fn paint(
         &mut self,
@@ -111,17 +118,20 @@ impl ScenePainter {
         quality: Quality,
     ) {
         self.follow(gl, picture, sight, size);
+        gl.context.viewport(0, 0, size.x as i32, size.y as i32);
+        self.draw_passes(gl, picture.materials.background, quality);
+    }
+
+    fn draw_passes(&self, gl: &Gl, [red, green, blue, alpha]: [f32; 4], quality: Quality) {
         let (context, programs) = (&gl.context, &self.programs);
         let draw = |program, list: &List| {
             context.use_program(Some(program));
             list.draw(gl);
         };
-        context.viewport(0, 0, size.x as i32, size.y as i32);
         context.enable(Context::DEPTH_TEST);
         // The nearest point has the greatest depth.
         context.depth_func(Context::GEQUAL);
         context.clear_depth(0.0);
-        let [red, green, blue, alpha] = picture.materials.background;
         context.clear_color(red, green, blue, alpha);
         opaque(context);
         context.clear(Context::COLOR_BUFFER_BIT | Context::DEPTH_BUFFER_BIT);
