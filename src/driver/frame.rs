@@ -7,7 +7,7 @@ use crate::render::Painting;
 
 /// What a frame may cost: enough is left of a sixtieth of a second for the browser, the graphics driver and slower machines.
 const FRAME_SECS: f64 = 0.0035;
-/// The same for a run that takes much more work to simulate.
+/// The same on a large cluster, and for fast playback under Kueue, Volcano or KAI.
 const HEAVY_FRAME_SECS: f64 = 0.0075;
 /// The simulation gets this much in any case.
 const LEAST_SECS: f64 = 0.000_6;
@@ -27,7 +27,7 @@ pub(crate) struct FrameCost {
     simulated: f64,
     before: f64,
     due: f64,
-    /// What it took beyond that so far: a scheduling pass of a large yard can't be split. It is made up for later.
+    /// What it took beyond that so far: a scheduling pass of a large cluster can't be split. It is made up for later.
     owed: f64,
     /// How much unused time it may save up for such a pass, which makes `owed` negative.
     most_saved: f64,

@@ -218,15 +218,15 @@ pub(crate) fn advance(
     let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
     // Kueue, Volcano and KAI take several times as much work as the other policies, so fast playback needs more of the frame.
-    let hurries_queues = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED;
-    let budget = cost.budget(real_secs, is_large || hurries_queues, playback.seek.is_some());
+    let is_fast_queue_run = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED;
+    let budget = cost.budget(real_secs, is_large || is_fast_queue_run, playback.seek.is_some());
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = match playback.slow {
         Some(_) => u64::MAX,
         // A clip must be the same on a slow machine.
         None if studio.is_some() => u64::MAX,
-        None if hurries_queues => QUEUES_SLICE,
+        None if is_fast_queue_run => QUEUES_SLICE,
         None => SLICE,
     };
     // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.

@@ -1,5 +1,8 @@
 // Creates the WebGL2 context that the app draws with.
 
+/** The longest edge that the app draws, as in `src/render/webgl/gl.rs`. */
+const MOST_PIXELS = 3840;
+
 /** @type {WebGL2RenderingContext | null | undefined} */
 let context;
 
@@ -10,8 +13,9 @@ let context;
  */
 export function openWebGl2(canvas) {
   if (context === undefined) {
-    canvas.width = Math.max(1, Math.round(canvas.clientWidth * devicePixelRatio));
-    canvas.height = Math.max(1, Math.round(canvas.clientHeight * devicePixelRatio));
+    const [width, height] = [canvas.clientWidth, canvas.clientHeight].map((length) => Math.max(1, Math.round(length * devicePixelRatio)));
+    const longest = Math.max(width, height);
+    [canvas.width, canvas.height] = [width, height].map((pixels) => Math.max(1, Math.floor((pixels * Math.min(longest, MOST_PIXELS)) / longest)));
     context = canvas.getContext('webgl2', { antialias: true, powerPreference: 'high-performance' });
   }
   return context !== null;

@@ -75,7 +75,7 @@ pub struct Forecaster {
     calibration: Option<Calibration>,
     /// The last question that got as far as its remedies, with the runs that it needs and their budget.
     planned: Option<(Question, Vec<Key>, Budget)>,
-    /// The last question, and its answer without remedies. Callers show that answer first, and it is expensive to word.
+    /// The last question, and its answer without remedies. Callers show that answer first, and it is expensive to build.
     answered: Option<(Question, Answer)>,
 }
 

@@ -133,7 +133,7 @@ pub(crate) struct Log {
     pub(crate) explains: bool,
     /// The cycle only runs to find out why jobs are pending.
     pub(crate) explains_pending: bool,
-    /// It also records why each search for victims failed. Such a step is never a job's last one.
+    /// Whether to also record why each search for victims failed. Such a step is never a job's last one.
     pub(crate) explains_failures: bool,
     /// The latest reason why each job is pending, which becomes its last step. Empty unless `explains_pending` is set.
     pub(crate) verdicts: BTreeMap<JobId, Step>,
@@ -145,8 +145,8 @@ pub(crate) struct Log {
 
 impl Log {
     /// For a cycle that only runs to find out why jobs are pending.
-    pub(crate) fn of_pending(explains_failures: bool) -> Log {
-        Log { explains: true, explains_pending: true, explains_failures, ..Log::default() }
+    pub(crate) fn of_pending() -> Log {
+        Log { explains: true, explains_pending: true, ..Log::default() }
     }
 
     /// Adds a step to a job's reasoning. `step` is only called when explaining.

@@ -223,12 +223,12 @@ impl QueueScheduler {
 
     /// Why each job with pending pods is waiting, from a cycle on a copy of this scheduler.
     pub fn explain_pending(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
-        self.explain(Log::of_pending(true), now, draws)
+        self.explain(Log { explains_failures: true, ..Log::of_pending() }, now, draws)
     }
 
     /// The last of each job's steps in [`explain_pending`](Self::explain_pending), which takes less time to find.
     pub fn last_steps(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Step> {
-        let steps = self.explain(Log::of_pending(false), now, draws);
+        let steps = self.explain(Log::of_pending(), now, draws);
         steps.into_iter().filter_map(|(job, mut steps)| Some((job, steps.pop()?))).collect()
     }
 

@@ -44,7 +44,7 @@ impl Gl {
         UVec2::new(self.canvas.width(), self.canvas.height())
     }
 
-    /// Gives the picture as many pixels as the window has, within reason; answers how many.
+    /// Resizes the canvas to the window, within reason, and returns its size.
     pub(super) fn fit(&self, window: UVec2) -> UVec2 {
         let longest = window.max_element().max(1);
         let size = (window * longest.min(MOST_PIXELS) / longest).max(UVec2::ONE);

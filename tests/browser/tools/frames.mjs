@@ -81,11 +81,11 @@ for (const [run, begin, look] of RUNS.filter(([name]) => name.includes(wanted ??
     await visited.frames(60);
     // What was under way when time stopped comes to an end: news, glides, glowing links.
     if (intent === 'pause') await page.waitForTimeout(8000);
-    const from = await clocks(page);
+    const from = await clocks(visited);
     await page.evaluate(() => { window.timedFrames = []; });
     await page.waitForTimeout(intent === 'pause' ? PAUSED_MS : PLAYING_MS);
     const frames = await page.evaluate(() => window.timedFrames);
-    const to = await clocks(page);
+    const to = await clocks(visited);
     const times = frames.map((frame) => frame.ms).sort((a, b) => a - b);
     /** @param {number} part */
     const share = (part) => times[Math.floor(part * (times.length - 1))].toFixed(1);
@@ -100,10 +100,11 @@ site.stop();
 
 /**
  * The simulated time and the wall-clock time, in milliseconds.
- * @param {import('playwright-core').Page} page
+ * @param {Visit} visited
  */
-function clocks(page) {
-  return page.evaluate(() => ({ simulated: JSON.parse(window.wasmBindings.switchyard_state()).now_micros / 1000, wall: performance.now() }));
+async function clocks(visited) {
+  const { now_micros } = await visited.state();
+  return { simulated: now_micros / 1000, wall: performance.now() };
 }
 
 /**

@@ -47,7 +47,8 @@ pub(crate) fn forecast(live: &LiveCluster, answer: &Answer) -> String {
 /// The sections that follow the [`forecast`].
 pub(crate) fn remedies_and_assumptions(live: &LiveCluster, answer: &Answer) -> String {
     let mut remedies = told(&answer.remedies);
-    if let Some(untried) = remedies.last_mut().filter(|_| answer.has_untried_remedies) {
+    let has_named_effort = answer.reached.is_some() || answer.approximate_after.is_some();
+    if let Some(untried) = remedies.last_mut().filter(|_| answer.has_untried_remedies && !has_named_effort) {
         untried.push_str(" Use a higher --effort to try more remedies.");
     }
     paragraphs(vec![section("What would help", &remedies), section("Assumptions", &live.assumptions)])

@@ -234,7 +234,7 @@ impl Engine for Volcano {
         // A job that has just been enqueued gets its pods now, and only the next cycle shows what becomes of them.
         jobs.retain(|id| !awaits_pods(cluster, id));
         if !jobs.is_empty() {
-            let mut next = Log::of_pending(log.explains_failures);
+            let mut next = Log { explains_failures: log.explains_failures, ..Log::of_pending() };
             self.cycle(cluster, now, draws, &mut next);
             log.steps.retain(|id, _| !jobs.contains(id));
             log.steps.extend(next.steps.into_iter().filter(|(id, _)| jobs.contains(id)));
