@@ -7,7 +7,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 
 use super::Rules;
 use super::amount::{Amount, ONE_GPU, Resource, UNLIMITED};
-use super::config::Stage;
+use super::config::{Eviction, Stage};
 use super::dead_ends::{DeadEnds, FailedSearches};
 use super::nodes::{FreeGpus, NodeTable};
 use super::roster::Roster;
@@ -143,6 +143,11 @@ impl Engine for Kai {
         let shares = self.shares(cluster, &nodes);
         // A limited budget has to pay for every search, or its results would depend on what is remembered.
         let failed = self.failed.take().filter(|(before, _)| *before == shares && log.budget.is_unlimited());
+        // Until another cycle is due, reclaim and preempt would only fail again, which changes no job's last step.
+        let skips_searches = log.explains_pending
+            && !log.explains_failures
+            && failed.is_some()
+            && self.next_cycle.is_none_or(|due| due > now);
         let mut session = Session {
             shares,
             free: FreeGpus::new(cluster, &nodes),
@@ -163,7 +168,8 @@ impl Engine for Kai {
         let mut unlucky = Vec::new();
         for stage in &self.rules.config.stages {
             let would_repeat =
-                standstill.as_ref().is_some_and(|standstill| !standstill.unlucky.contains(stage));
+                standstill.as_ref().is_some_and(|standstill| !standstill.unlucky.contains(stage))
+                    || skips_searches && matches!(stage, Stage::Evict(Eviction::Reclaim | Eviction::Preempt));
             if would_repeat && !session.has_changes() {
                 continue;
             }

@@ -96,12 +96,18 @@ fn check_nothing_is_overcommitted(scheduler: &QueueScheduler) {
     }
 }
 
+fn check_last_steps(scheduler: &QueueScheduler, now: SimTime, draws: &Stream) {
+    let steps = scheduler.explain_pending(now, &mut draws.clone());
+    let expected: Vec<_> = steps.into_values().filter_map(|mut steps| steps.pop()).collect();
+    assert_eq!(scheduler.last_steps(now, &mut draws.clone()).into_values().collect::<Vec<_>>(), expected);
+}
+
 /// Runs a cycle, and checks it against the explanation, which takes none of the allocate action's shortcuts.
 fn checked_cycle(scheduler: &mut QueueScheduler, now: SimTime, draws: &mut Stream) -> Vec<Decision> {
     let explanations = scheduler.explain_pending(now, &mut draws.clone());
-    let last_steps = scheduler.last_steps(now, &mut draws.clone());
-    assert!(explanations.values().filter_map(|steps| steps.last()).eq(last_steps.values()));
+    check_last_steps(scheduler, now, draws);
     let decisions = scheduler.cycle(now, draws);
+    check_last_steps(scheduler, now, draws);
     for job in scheduler.jobs() {
         let steps = explanations.get(&job.id).map_or(&[][..], Vec::as_slice);
         let starts =
