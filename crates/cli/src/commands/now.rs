@@ -120,7 +120,7 @@ pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
         show::result(&show::json(&snapshot::json::forecast(&live, &question, &answer)))?;
         return Ok(Exit::Ok);
     }
-    // Remedies take most of the time, so the forecast is printed before they are tried.
+    // Each remedy repeats all the runs, so the forecast is printed before they are tried.
     let first = answer(&mut forecaster, &Question { remedies: false, ..question.clone() })?;
     show::result(&now_page::forecast(&live, &first))?;
     let rest = now_page::remedies_and_assumptions(&live, &answer(&mut forecaster, &question)?);
