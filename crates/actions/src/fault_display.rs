@@ -1,7 +1,7 @@
 //! Maps the fault catalog (`switchyard_sim::faults`) to the page: which object a fault belongs to, and its text for a target.
 
 use switchyard_fabric::Part;
-use switchyard_model::{Fleet, Names, Node};
+use switchyard_model::{Fleet, Names, Node, SharedSort};
 use switchyard_sim::World;
 use switchyard_sim::faults::{Component, Fault, FaultKind, Scope};
 
@@ -85,7 +85,7 @@ pub fn offered(world: &World, thing: Thing, announced: bool) -> Vec<Fault> {
         FaultKind::CATALOG.iter().filter(|kind| kind.entry().in_menu && kind.entry().announced == announced);
     let mut faults: Vec<Fault> = kinds.filter_map(|kind| aimed_at(world, *kind, thing)).collect();
     // A job's own faults come before those of its account.
-    faults.sort_by_key(|fault| fault.account.is_some());
+    faults.shared_sort_by_key(|fault| fault.account.is_some());
     faults
 }
 

@@ -1,6 +1,6 @@
 //! Rules that the terminal and the page's forms share when they submit a job, reserve nodes or change a priority.
 
-use switchyard_model::{JobId, NodeId, SimTime};
+use switchyard_model::{JobId, NodeId, SharedSort, SimTime};
 use switchyard_sim::{DetailedJob, JobState, Order, World};
 
 /// The user that owns the jobs and reservations of the page's visitor.
@@ -57,7 +57,7 @@ impl Availability {
             },
         );
         let mut nodes: Vec<_> = in_service.collect();
-        nodes.sort();
+        nodes.shared_sort();
         let reservations = world.site().reservations.iter();
         Availability {
             nodes,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use switchyard_actions::words::counted;
+use switchyard_model::SharedSort;
 
 use crate::check::Checked;
 use crate::score::{Kind, LabScore, Response};
@@ -90,12 +91,12 @@ impl Class {
             (&file.rows[0].assignment, labs.collect::<Vec<_>>())
         });
         let mut classes: Vec<Class> = assignments.into_iter().map(Class::of).collect();
-        classes.sort_by_key(|class| Reverse(class.students.len()));
+        classes.shared_sort_by_key(|class| Reverse(class.students.len()));
         classes
     }
 
     fn of(mut files: Vec<&Checked>) -> Class {
-        files.sort_by_key(|file| (&file.date, &file.rows[0].file));
+        files.shared_sort_by_key(|file| (&file.date, &file.rows[0].file));
         let first = files[0];
         let owners = grouped(files.iter().copied(), |file| {
             folded(if file.version > 1 { &file.id } else { &file.rows[0].name })
@@ -103,7 +104,7 @@ impl Class {
         let students: Vec<Student> = owners.iter().map(|files| Student::of(files)).collect();
         // The charts take their wording and correct answers from the most common lab files.
         let mut wordings = grouped(files.into_iter(), |file| &file.rows[0].labs_id);
-        wordings.sort_by_key(|files| Reverse(files.len()));
+        wordings.shared_sort_by_key(|files| Reverse(files.len()));
         let files = wordings.concat();
         let labs: Vec<LabSummary> =
             (0..first.labs.len()).map(|index| LabSummary::of(index, &files, &students)).collect();
@@ -186,7 +187,7 @@ impl Chart {
         let mut bars: Vec<Bar> = options
             .map(|(index, (text, is_correct))| Bar { text, is_correct, students: who_chose(Some(index)) })
             .collect();
-        bars.sort_by_key(|bar| Reverse((bar.is_correct, bar.students.len())));
+        bars.shared_sort_by_key(|bar| Reverse((bar.is_correct, bar.students.len())));
         Chart { kind: question.kind, text: question.text.clone(), bars, missing: who_chose(None) }
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_format::csv::rows;
+use switchyard_model::CollectTree;
 use switchyard_workload::text_of;
 
 use crate::class::{Student, folded};
@@ -43,7 +44,7 @@ fn table(bytes: &[u8]) -> Result<(Vec<String>, Vec<Vec<String>>), String> {
 
 /// "Lovelace, Ada" and "Ada Lovelace" have the same key, which no trimmed ID can have.
 fn name_key(name: &str) -> String {
-    let words: BTreeSet<String> = name.replace(',', " ").split_whitespace().map(folded).collect();
+    let words: BTreeSet<String> = name.replace(',', " ").split_whitespace().map(folded).collect_tree();
     words.iter().flat_map(|word| [" ", word]).collect()
 }
 

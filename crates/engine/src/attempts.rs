@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Outcome, SimTime};
+use switchyard_model::{Fleet, Outcome, SharedSort, SimTime};
 use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
 use switchyard_scheduler::{Run, Span};
 
@@ -49,7 +49,7 @@ pub(crate) fn combined(run: &Run) -> Run {
         }
         job.preempted_at = None;
     }
-    spans.sort_by_key(|span| span.start);
+    spans.shared_sort_by_key(|span| span.start);
     Run {
         policy: Arc::clone(&run.policy),
         capacity: run.capacity,
@@ -64,7 +64,7 @@ pub(crate) fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
         return None;
     }
     let mut spans: Vec<&Span> = occupancy.spans.iter().collect();
-    spans.sort_by_key(|span| span.start);
+    spans.shared_sort_by_key(|span| span.start);
     let mut busy_until = vec![SimTime::ZERO; fleet.nodes().len()];
     let (mut on_busy_nodes, mut allocated) = (ResourceTime::default(), ResourceTime::default());
     for span in spans {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_format::counted;
-use switchyard_model::{Fleet, Price};
+use switchyard_model::{Fleet, Price, SharedSort};
 use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
@@ -191,7 +191,7 @@ impl<'a> Comparison<'a> {
     /// The rows for the page and the HTML report, in the order of the registry.
     pub fn shown(&self) -> Vec<&Compared> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
-        rows.sort_by_key(|compared| compared.quantity.place());
+        rows.shared_sort_by_key(|compared| compared.quantity.place());
         rows
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_format::grouped;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_model::{Dependency, Job, JobId, JobSpec, Names, Oracle, Shape};
+use switchyard_model::{CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Shape, SharedSort};
 use switchyard_sim::{Command, DetailedJob, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
@@ -77,8 +77,8 @@ impl Portable {
             return Err(format!("it has {count} jobs, and a link can list at most {most}"));
         }
         let mut by_id: Vec<&Job> = jobs.iter().collect();
-        by_id.sort_by_key(|job| job.spec.id);
-        let numbers: Numbers = by_id.iter().map(|job| job.spec.id).zip((1..).map(JobId)).collect();
+        by_id.shared_sort_by_key(|job| job.spec.id);
+        let numbers: Numbers = by_id.iter().map(|job| job.spec.id).zip((1..).map(JobId)).collect_tree();
         if numbers.iter().any(|(id, number)| id != number) && (!may_renumber || self.depends_on_ids()) {
             return Err("a link numbers its jobs from 1, but this run depends on their own IDs".to_owned());
         }

@@ -7,7 +7,7 @@ use switchyard_forecast::LiveCluster;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::SiteFiles;
 use switchyard_inputs::{Error, Session};
-use switchyard_model::{FleetSpec, InputTable, Job, SimDuration, SimTime};
+use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
@@ -82,7 +82,7 @@ impl Prepared {
             }
         }
         // The world would do it, but within a frame.
-        trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        trace.jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         let input_table = trace.input_table();
         Ok(Prepared {
             fleet: spec,

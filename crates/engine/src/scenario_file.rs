@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use switchyard_format::grouped;
 use switchyard_inputs::input_file::{InputFile, base_name};
-use switchyard_model::SimTime;
+use switchyard_model::{CollectTree, SharedSort, SimTime};
 use switchyard_sim::{Endpoint, Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
@@ -112,10 +112,10 @@ pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
 /// The speed at which a scenario's interventions come about two seconds apart; nothing if it plans none.
 pub fn speed(scenario: &Scenario) -> Option<f64> {
     let moments: BTreeSet<_> =
-        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
+        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect_tree();
     let mut gaps: Vec<_> =
         moments.iter().zip(moments.iter().skip(1)).map(|(one, next)| next.since(*one)).collect();
-    gaps.sort();
+    gaps.shared_sort();
     let least =
         (gaps.get(gaps.len() / 2)?.as_secs_f64() / 2.0).max(moments.last()?.as_secs_f64() / WATCH_SECS);
     Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))

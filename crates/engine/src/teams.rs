@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use switchyard_format::{amount, grouped};
-use switchyard_model::{Job, JobId, Outcome, Price, with_cost};
+use switchyard_model::{Job, JobId, Outcome, Price, SharedSort, with_cost};
 use switchyard_scheduler::Run;
 
 use crate::attempts;
@@ -228,7 +228,7 @@ pub fn names<'a>(runs: &[&'a [TeamResult]]) -> Vec<&'a str> {
         *jobs.entry(&team.team).or_default() += team.jobs + team.never_started;
     }
     let mut names: Vec<&str> = jobs.keys().copied().collect();
-    names.sort_by_key(|name| std::cmp::Reverse(jobs[name]));
+    names.shared_sort_by_key(|name| std::cmp::Reverse(jobs[name]));
     names
 }
 

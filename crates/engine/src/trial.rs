@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Price};
+use switchyard_model::{CollectTree, JobId, Price, SharedSort};
 use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{CompletionTimes, Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
@@ -189,7 +189,7 @@ impl Trial {
             gpu_utilisation: self.gpu_utilisation,
             makespan_s: summary.makespan_secs,
             costs: self.costs(),
-            by_id: Metric::in_json().filter_map(|metric| Some((metric, metric.of(self)?))).collect(),
+            by_id: Metric::in_json().filter_map(|metric| Some((metric, metric.of(self)?))).collect_tree(),
         }
     }
 
@@ -203,7 +203,7 @@ impl Trial {
             .chain(by_id)
             .filter(applies)
             .map(|(key, metric)| (key, metric.meaning()))
-            .collect()
+            .collect_tree()
     }
 
     /// The formula that one of the detailed [`metrics`](Self::metrics) was computed with.
@@ -252,7 +252,7 @@ impl Trial {
             (effective, last_attempts.clone())
         };
         let mut unstarted: Vec<JobId> = run.never_started.iter().map(|(job, _)| *job).collect();
-        unstarted.sort_unstable();
+        unstarted.shared_sort();
         Trial {
             summary: last_attempts.clone(),
             gpu_utilisation: effective.gpus,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use switchyard_format::{counted, grouped};
-use switchyard_model::{Job, JobId, JobSpec, SimDuration};
+use switchyard_model::{Job, JobId, JobSpec, SharedSort, SimDuration};
 use switchyard_scheduler::Run;
 
 use crate::compare::Breakdown;
@@ -126,7 +126,7 @@ impl<K: Ord + Clone> GroupWaits<K> {
     /// The groups with the most jobs first.
     pub fn by_job_count(&self) -> Vec<(&K, &[Tally])> {
         let mut groups = self.in_order();
-        groups.sort_by_key(|(_, tallies)| std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)));
+        groups.shared_sort_by_key(|(_, tallies)| std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)));
         groups
     }
 }

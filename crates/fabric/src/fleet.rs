@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    Domains, Fleet, FleetSpec, NamedResources, Node, NodeClass, NodeId, RackSpec, Resources,
+    CollectTree, Domains, Fleet, FleetSpec, NamedResources, Node, NodeClass, NodeId, RackSpec, Resources,
+    SharedSort,
 };
 
 use crate::document::excerpt;
@@ -65,8 +66,9 @@ impl Hardware {
             return Ok(BTreeMap::new());
         }
         let with_gpus = || fleet.nodes().iter().filter(|node| node.capacity.gpus > 0);
-        let exact: BTreeMap<&str, &Node> = with_gpus().map(|node| (&*node.name, node)).collect();
-        let loose: BTreeMap<String, &Node> = with_gpus().map(|node| (unpadded(&node.name), node)).collect();
+        let exact: BTreeMap<&str, &Node> = with_gpus().map(|node| (&*node.name, node)).collect_tree();
+        let loose: BTreeMap<String, &Node> =
+            with_gpus().map(|node| (unpadded(&node.name), node)).collect_tree();
         for (index, entry) in self.mig.iter().enumerate() {
             let invalid =
                 |key, problem| HardwareError::Field { field: format!("mig[{index}].{key}"), problem };
@@ -90,7 +92,7 @@ impl Hardware {
                 }
             }
         }
-        Ok(gpus.into_iter().map(|(node, layouts)| (node, devices(&layouts))).collect())
+        Ok(gpus.into_iter().map(|(node, layouts)| (node, devices(&layouts))).collect_tree())
     }
 
     /// Splits the classes wherever the devices change. Nodes keep their numbers, names, and racks.
@@ -152,8 +154,9 @@ fn devices(layouts: &[Option<&MigLayout>]) -> Vec<Device> {
             None => devices.push(Device { gpu, mig: None }),
         }
     }
-    devices
-        .sort_by_cached_key(|device| (device.mig.is_none(), device.mig.map(|mig| mig.profile.to_string())));
+    devices.shared_sort_by_cached_key(|device| {
+        (device.mig.is_none(), device.mig.map(|mig| mig.profile.to_string()))
+    });
     devices
 }
 

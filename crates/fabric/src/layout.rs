@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, NodeId};
+use switchyard_model::{Fleet, NodeId, SharedSort};
 
 use crate::fleet::has_devices;
 use crate::{Device, Hardware, HardwareError, Part, PartError};
@@ -59,7 +59,7 @@ impl Layout {
     fn connect(&mut self, fleet: &Fleet) {
         let per_leaf = self.hardware.network.nodes_per_leaf as usize;
         let mut racks: Vec<_> = fleet.racks().iter().collect();
-        racks.sort_by_key(|rack| rack.switch);
+        racks.shared_sort_by_key(|rack| rack.switch);
         let (mut switch, mut free_ports) = (None, 0);
         for rack in racks {
             let mut nodes = rack.nodes.clone();

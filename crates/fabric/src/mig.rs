@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Serialize, Serializer};
+use switchyard_model::SharedSort;
 
 use crate::document::{Field, Invalid};
 use crate::spec::HardwareSpec;
@@ -122,7 +123,7 @@ impl MigLayout {
                 field.invalid("doesn't fit on one GPU: the instances overlap in every legal placement")
             );
         };
-        layout.sort_by_key(|instance| instance.start);
+        layout.shared_sort_by_key(|instance| instance.start);
         Ok(MigLayout {
             nodes: entry.get("nodes").list(65_536, |node| node.text().map(str::to_owned))?,
             gpus: entry.get("gpus").list(64, |gpu| gpu.count(0..=spec.node.gpus - 1))?,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, JobSpec, SimTime};
+use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 
 use super::backtest::{CalibratedRange, Calibration};
 use super::budget::HORIZON;
@@ -142,7 +142,7 @@ impl<'a> Findings<'a> {
             let by_limits = runs.first().map_or(super::Start::Never, |run| run.start(one.spec.id));
             (one.spec.id, evidence::unknowns(live, one, by_limits))
         });
-        let unknowns = unknowns.filter(|(_, all)| !all.is_empty()).collect();
+        let unknowns = unknowns.filter(|(_, all)| !all.is_empty()).collect_tree();
         let mut findings =
             Findings { live, queue, runs, question, found, focus: None, unknowns, calibration: None };
         findings.focus = match question.job {
@@ -214,7 +214,7 @@ impl<'a> Findings<'a> {
         }
         let all = self.found.iter().flat_map(|(_, one)| self.unknowns_of(one.spec.id));
         let distinct: BTreeMap<_, _> =
-            all.map(|unknown| ((unknown.kind, &unknown.sentence), unknown)).collect();
+            all.map(|unknown| ((unknown.kind, &unknown.sentence), unknown)).collect_tree();
         distinct.into_values().cloned().collect()
     }
 

@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
+    CollectTree, DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth,
+    UnavailableNode,
 };
 use switchyard_scheduler::Policy;
 use switchyard_settings::duration::parse_time_limit;
@@ -258,14 +259,14 @@ fn nodes(live: &LiveCluster, list: &str) -> Result<BTreeSet<NodeId>, String> {
     let names = expand_hosts(&list.replace(", ", ",").replace(' ', ",")).filter(|names| !names.is_empty());
     let names =
         names.ok_or_else(|| format!("expected a host list, such as n[01-04,07]; found \"{list}\""))?;
-    let known: BTreeMap<&str, NodeId> = all.iter().map(|node| (&*node.name, node.id)).collect();
+    let known: BTreeMap<&str, NodeId> = all.iter().map(|node| (&*node.name, node.id)).collect_tree();
     let [first, last] = [all.first(), all.last()].map(|node| node.map_or("", |node| &node.name));
     let unknown = |name| format!("unknown node \"{name}\"; the nodes are {first} to {last}");
     names.iter().map(|name| known.get(name.as_str()).copied().ok_or_else(|| unknown(name))).collect()
 }
 
 fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
-    let mut unseen: BTreeSet<&str> = ids.split([',', ' ']).filter(|id| !id.is_empty()).collect();
+    let mut unseen: BTreeSet<&str> = ids.split([',', ' ']).filter(|id| !id.is_empty()).collect_tree();
     let (wanted, mut jobs) = (unseen.clone(), BTreeSet::new());
     for one in &live.reported {
         for id in one.id.split(['_', '+']).take(1).chain([&*one.id]).filter(|id| wanted.contains(id)) {

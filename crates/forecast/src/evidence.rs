@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, JobSpec, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, JobSpec, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_workload::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, PartitionAccess, ReportedJob};
 
@@ -119,7 +119,8 @@ pub(super) struct Evidence {
 
 impl Evidence {
     pub(super) fn of(snapshot: &ClusterSnapshot) -> Self {
-        let limits: BTreeMap<_, _> = snapshot.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
+        let limits: BTreeMap<_, _> =
+            snapshot.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect_tree();
         let ends = snapshot.initial.running.iter().filter_map(|one| Some(one.start + *limits.get(&one.job)?));
         let jobs_where = |test: fn(&ReportedJob) -> bool| -> Vec<JobId> {
             let jobs = snapshot.reported.iter().filter(|(_, job)| !snapshot.kubernetes && test(job));
@@ -186,7 +187,7 @@ impl Evidence {
         let refusals: Vec<_> =
             jobs.iter().filter_map(|job| Some((*job, self.limit(*job)?.words().into()))).collect();
         self.refusals.extend(refusals);
-        self.refusals.sort_by_key(|(job, _)| *job);
+        self.refusals.shared_sort_by_key(|(job, _)| *job);
     }
 
     /// The limit that Slurm holds the job back for.
@@ -217,7 +218,7 @@ impl Evidence {
     }
 
     pub(super) fn add(&mut self, unknown: Unknown, mut jobs: Vec<JobId>) {
-        jobs.sort();
+        jobs.shared_sort();
         self.unknowns.push((unknown, jobs));
     }
 
@@ -315,7 +316,7 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
     if !live.evidence.is_kubernetes && all.iter().all(|unknown| unknown.kind != UnknownKind::Reason) {
         all.extend(check(live, queued, starts_at_once(live, by_limits)));
     }
-    all.sort_by_key(|unknown| unknown.kind);
+    all.shared_sort_by_key(|unknown| unknown.kind);
     // The files' own gap names the missing facts more precisely than a reason can, unless only the reason is about volumes.
     let asks_for_volumes =
         |unknown: &Unknown| unknown.command.as_ref().is_some_and(|command| command.contains("pvc,pv"));
@@ -429,7 +430,7 @@ pub(super) fn unexplained(live: &LiveCluster, job: JobId) -> Unknown {
 /// When the jobs that are running on the nodes of this job's partition reach their time limits, if all of them have one.
 pub(super) fn last_end(live: &LiveCluster, spec: &JobSpec) -> Option<SimTime> {
     let members = partition_of(&live.site, spec).and_then(|partition| partition.nodes.as_ref());
-    let limits: BTreeMap<_, _> = live.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
+    let limits: BTreeMap<_, _> = live.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect_tree();
     let mut last = None;
     for one in &live.initial.running {
         if one.placement.nodes().any(|node| members.is_none_or(|all| all.binary_search(&node).is_ok())) {

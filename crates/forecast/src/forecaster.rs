@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, JobSpec, Price};
+use switchyard_model::{CollectTree, JobId, JobSpec, Price};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -85,7 +85,7 @@ pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, NowError> 
         return Ok(kubernetes::queue(live, pods));
     }
     let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
-    let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
+    let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect_tree();
     let plan = replay.explain();
     let starting = plan.starts.iter().map(|start| (start.job, None));
     let all = starting.chain(plan.waiting.into_iter().map(|one| (one.job, Some(one.reason))));

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimDuration};
+use switchyard_model::{JobId, SharedSort, SimDuration};
 use switchyard_scheduler::{Discipline, Multifactor, Order, Policy, Scheduler};
 use switchyard_workload::snapshot::ReportedJob;
 
@@ -29,7 +29,7 @@ pub(super) fn keep_reported(
     if levels.is_empty() {
         return Ok(());
     }
-    levels.sort();
+    levels.shared_sort();
     levels.dedup();
     let mut rules =
         live.policy.order.multifactor().filter(|_| !by_rows).cloned().unwrap_or_else(Multifactor::slurm);

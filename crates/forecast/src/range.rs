@@ -1,7 +1,7 @@
 //! A job's start in one run, and over all runs.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SharedSort, SimDuration, SimTime};
 
 use super::{LiveCluster, NO_NEW_JOBS};
 
@@ -118,7 +118,7 @@ pub(super) fn draws<T>(runs: &[T]) -> &[T] {
 /// The start at this place in rising order. It is only a bound if a run was stopped before it.
 fn nth(starts: &[Start], place: usize) -> Start {
     let mut bounds: Vec<SimTime> = starts.iter().map(|start| start.bound()).collect();
-    bounds.sort();
+    bounds.shared_sort();
     let Some(bound) = bounds.get(place).copied().filter(|at| *at < SimTime::MAX) else {
         return Start::Never;
     };

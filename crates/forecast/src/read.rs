@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_inputs::site_files::{SiteFiles, fit};
-use switchyard_model::{Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth};
+use switchyard_model::{
+    CollectTree, Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth,
+};
 use switchyard_scheduler::{Discipline, PlacementRule, Policy, SlurmSettings};
 use switchyard_settings::OF_CONF;
 use switchyard_settings::job_changes::JobChanges;
@@ -191,7 +193,7 @@ pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> R
 
 fn reported(snapshot: &ClusterSnapshot) -> Vec<Reported> {
     let starts: BTreeMap<JobId, SimTime> =
-        snapshot.initial.running.iter().map(|one| (one.job, one.start)).collect();
+        snapshot.initial.running.iter().map(|one| (one.job, one.start)).collect_tree();
     let mut all = Vec::new();
     for (&job, said) in &snapshot.reported {
         all.push(Reported {

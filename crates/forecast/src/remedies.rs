@@ -1,7 +1,7 @@
 //! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
 
 use switchyard_format::capital;
-use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
+use switchyard_model::{Destination, JobOption, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -113,7 +113,7 @@ pub(super) fn within(
     let affordable = budget.remedies(spent);
     if affordable < all.len() {
         // A job with top priority usually starts early, which makes its runs cheap.
-        all.sort_by_key(|one| one.change.0 != ChangeKind::Top);
+        all.shared_sort_by_key(|one| one.change.0 != ChangeKind::Top);
         skipped.splice(..0, all.split_off(affordable.max(budget.allows_brief(spent).into())));
     }
     (skipped, if affordable == 0 { budget.brief() } else { budget })

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rand::Rng as _;
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobSpec, SimDuration, stream};
+use switchyard_model::{JobSpec, SharedSort, SimDuration, stream};
 use switchyard_workload::{Recorded, Status};
 
 use super::words::counted;
@@ -43,7 +43,7 @@ impl LimitUse {
         }
         used.jobs = ended.len();
         for shares in used.by_user.values_mut().chain([&mut used.all]) {
-            shares.sort();
+            shares.shared_sort();
             let step = shares.len().div_ceil(QUANTILES);
             *shares = shares.iter().skip(step / 2).step_by(step).copied().collect();
         }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Assessment, JobId, SimTime};
+use switchyard_model::{Assessment, CollectTree, JobId, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Reason};
 
@@ -36,7 +36,7 @@ impl LiveCluster {
     /// A world runs the same Slurm scheduler as a forecast, so that is only needed for what Slurm itself reported. Pods are
     /// forecast with their grace periods and kube-scheduler's timing, so all of them get one.
     pub fn assess_pending_jobs(&mut self) -> Result<(), NowError> {
-        let (starts, held) = (self.early_starts()?, self.initial.held.iter().collect::<BTreeSet<_>>());
+        let (starts, held) = (self.early_starts()?, self.initial.held.iter().collect_tree::<BTreeSet<_>>());
         let mut assessments = BTreeMap::new();
         for queued in pending_jobs(self)? {
             let job = queued.spec.id;
@@ -66,6 +66,6 @@ impl LiveCluster {
         let mut replay = self.resume(&case.jobs(self, 0, 0), &case.policy, &case.initial)?;
         let running = replay.spans().len();
         while replay.advance(evidence::end_of_first_passes(self)).map_err(NowError::of)? {}
-        Ok(replay.spans().iter().skip(running).map(|span| (span.job, span.start)).collect())
+        Ok(replay.spans().iter().skip(running).map(|span| (span.job, span.start)).collect_tree())
     }
 }

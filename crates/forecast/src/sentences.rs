@@ -1,6 +1,6 @@
 //! The sentences about starts.
 
-use switchyard_model::{JobId, JobSpec, SimTime};
+use switchyard_model::{JobId, JobSpec, SharedSort, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_workload::snapshot::is_caution;
 
@@ -152,7 +152,7 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
     let Findings { live, queue, .. } = findings;
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<SimTime> = abouts.iter().filter_map(|about| about.at()).collect();
-    known.sort();
+    known.shared_sort();
     let time = |at: &SimTime| live.time(*at);
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
         _ if queue.is_empty() && live.evidence.stuck_pods.count_starting() > 0 => {

@@ -10,6 +10,7 @@ use switchyard_engine::planned::Planned;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::{Lab, LabList};
+use switchyard_model::SharedSort;
 use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::{ClusterPlan, stored_key};
 use switchyard_settings::{FrontEnd, Setting, table};
@@ -258,7 +259,7 @@ impl Link {
             });
         }
         let mut acts = keys.list("i", "an action, such as 600:crash_node:n3", act)?;
-        acts.iter_mut().for_each(|acts| acts.sort_by_key(|act| act.at));
+        acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin()?;
         // A lab's words are written for its own policy and moments.

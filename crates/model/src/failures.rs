@@ -11,7 +11,7 @@ use rand::Rng as _;
 use serde::{Deserialize, Serialize};
 
 use crate::reliability::RATE_UNIT_SECS;
-use crate::{NodeId, RecordedFault, Reliability, Repair, SimDuration, SimTime, Stream, stream};
+use crate::{NodeId, RecordedFault, Reliability, Repair, SharedSort, SimDuration, SimTime, Stream, stream};
 
 /// Why a node failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -239,7 +239,7 @@ impl RandomFailures {
 fn outages(reliability: &Reliability, seed: u64, nodes: u32) -> Vec<RecordedFault> {
     let mut faults: Vec<_> =
         reliability.fault_trace.iter().filter(|fault| fault.node.0 < nodes).copied().collect();
-    faults.sort_by_key(|fault| (fault.node, fault.start, fault.end, fault.cause));
+    faults.shared_sort_by_key(|fault| (fault.node, fault.start, fault.end, fault.cause));
     let mut random = stream(seed, "repairs of recorded faults");
     for of_node in faults.chunk_by_mut(|a, b| a.node == b.node) {
         for (fault, draw) in of_node.iter_mut().zip(0..) {

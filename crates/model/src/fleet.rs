@@ -8,7 +8,7 @@ use thiserror::Error;
 
 use crate::compat::FleetSpecInFile;
 use crate::racks::{RackSpec, places, racks};
-use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, Topology};
+use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, SharedSort, Topology};
 
 /// The maximum number of nodes, so that a typo can't exhaust a browser's memory.
 const NODES_MAX: u64 = 1 << 20;
@@ -374,7 +374,7 @@ impl Fleet {
     /// All nodes in lexicographic order of their names. The model in k8s-gpu-scheduler-lab tries nodes in this order.
     pub fn by_name(&self) -> Vec<NodeId> {
         let mut nodes: Vec<&Node> = self.nodes.iter().collect();
-        nodes.sort_by(|a, b| a.name.cmp(&b.name).then(a.id.cmp(&b.id)));
+        nodes.shared_sort_by(|a, b| a.name.cmp(&b.name).then(a.id.cmp(&b.id)));
         nodes.into_iter().map(|node| node.id).collect()
     }
 

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
 
-use crate::JobId;
+use crate::{JobId, SharedSort};
 
 /// Separates the cells of a stored row.
 const SEPARATOR: char = '\u{1f}';
@@ -86,7 +86,7 @@ impl InputRows {
     /// `jobs` has the index of each job's row.
     pub fn finish(mut self, mut jobs: Vec<(JobId, usize)>) -> InputTable {
         self.text.shrink_to_fit();
-        jobs.sort_unstable();
+        jobs.shared_sort();
         InputTable(Some(Arc::new(Indexed { rows: Arc::new(self), jobs })))
     }
 
@@ -211,7 +211,7 @@ impl InputTable {
     pub fn only(&self, jobs: impl Iterator<Item = JobId>) -> InputTable {
         let Some(table) = &self.0 else { return InputTable::NONE };
         let mut jobs: Vec<_> = jobs.filter_map(|job| Some((job, self.row(job)?.1))).collect();
-        jobs.sort_unstable();
+        jobs.shared_sort();
         InputTable(Some(Arc::new(Indexed { rows: Arc::clone(&table.rows), jobs })))
     }
 

@@ -57,6 +57,7 @@ mod service;
 mod site;
 mod slurm_time;
 mod slurm_topology;
+mod sorting;
 mod spares;
 mod stream;
 mod time;
@@ -97,6 +98,7 @@ pub use site::{
 };
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{PartitionTopology, Topology, TopologyRow, TopologyUnit};
+pub use sorting::{CollectTree, SharedSort, order_by};
 pub use spares::SparePool;
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::{Fleet, GpuSet, JobSpec, NodeClass, NodeId, Resources, Shape};
+use crate::{CollectTree, Fleet, GpuSet, JobSpec, NodeClass, NodeId, Resources, Shape};
 
 /// A count for each name, sorted by name. Counts of zero are left out, and an empty value allocates nothing.
 ///
@@ -102,7 +102,7 @@ impl From<BTreeMap<Arc<str>, u64>> for NamedResources {
 
 impl From<NamedResources> for BTreeMap<Arc<str>, u64> {
     fn from(resources: NamedResources) -> Self {
-        resources.0.into_iter().collect()
+        resources.0.into_iter().collect_tree()
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{JobId, LocalClock};
+use crate::{CollectTree, JobId, LocalClock};
 
 /// The job names and the calendar of a real cluster. The default is that of a simulated one, where a job is known by its number.
 ///
@@ -32,7 +32,7 @@ impl Names {
     /// Names such as `4711_3` or `training/j09`. A job that isn't listed is known by its number.
     pub fn new(jobs: impl IntoIterator<Item = (JobId, Arc<str>)>, clock: Option<LocalClock>) -> Names {
         let named = jobs.into_iter().filter(|(job, name)| **name != *job.to_string());
-        Names { jobs: Arc::new(named.collect()), clock, ..Names::default() }
+        Names { jobs: Arc::new(named.collect_tree()), clock, ..Names::default() }
     }
 
     pub(crate) fn of_model_replicas(replicas: impl IntoIterator<Item = (JobId, Arc<str>)>) -> Names {

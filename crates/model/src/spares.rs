@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::NodeId;
+use crate::{CollectTree, NodeId};
 
 /// Keeps the number of nodes in service constant for as long as there are healthy spares.
 ///
@@ -17,7 +17,7 @@ pub struct SparePool {
 impl SparePool {
     /// Sets aside the last `spares` of `nodes` nodes.
     pub fn new(nodes: u32, spares: u32) -> Self {
-        SparePool { standby: (nodes.saturating_sub(spares)..nodes).map(NodeId).collect(), missing: 0 }
+        SparePool { standby: (nodes.saturating_sub(spares)..nodes).map(NodeId).collect_tree(), missing: 0 }
     }
 
     /// The healthy spares.

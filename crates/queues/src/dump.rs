@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{Node, PodSpec};
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{JobId, SharedSort, SimDuration, SimTime};
 
 use crate::{Job, Kind};
 
@@ -67,7 +67,7 @@ impl DumpedCluster {
         }
         let job = &self.gangs.get(&job)?.job;
         let mut gpus: Vec<u64> = job.pods.iter().map(|pod| pod.spec.requests.gpus).collect();
-        gpus.sort_unstable();
+        gpus.shared_sort();
         Some(gpus.into_iter().take(job.min_pods as usize).fold(0, u64::saturating_add))
     }
 }

@@ -1,6 +1,7 @@
 //! Reads the fields of Kubernetes objects, with errors that name the object and the field.
 
 use serde_json::Value;
+use switchyard_model::SharedSort;
 
 /// The name of the resource for whole GPUs.
 pub(crate) const GPU: &str = "nvidia.com/gpu";
@@ -65,7 +66,9 @@ impl<'a> Field<'a> {
             objects.iter().filter(|object| object["kind"] == kind && api_group(object).ends_with(group));
         let mut fields: Vec<Field<'a>> = matching.map(Field::of).collect();
         // An object that hasn't been applied has no creation time, and comes last.
-        fields.sort_by_key(|field| field.object["metadata"]["creationTimestamp"].as_str().unwrap_or("~"));
+        fields.shared_sort_by_key(|field| {
+            field.object["metadata"]["creationTimestamp"].as_str().unwrap_or("~")
+        });
         fields
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_kube::{DecodedPod, Node, PodSpec};
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{CollectTree, JobId, SharedSort, SimTime};
 
 use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
@@ -229,7 +229,7 @@ impl QueueScheduler {
     /// The last of each job's steps in [`explain_pending`](Self::explain_pending), which takes less time to find.
     pub fn last_steps(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Step> {
         let steps = self.explain(Log::of_pending(), now, draws);
-        steps.into_iter().filter_map(|(job, mut steps)| Some((job, steps.pop()?))).collect()
+        steps.into_iter().filter_map(|(job, mut steps)| Some((job, steps.pop()?))).collect_tree()
     }
 
     fn explain(&self, mut log: Log, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
@@ -264,7 +264,7 @@ impl QueueScheduler {
             })
             .collect();
         let mut entries: Vec<&JobEntry> = self.cluster.jobs.values().collect();
-        entries.sort_by_cached_key(|JobEntry { job, .. }| {
+        entries.shared_sort_by_cached_key(|JobEntry { job, .. }| {
             match job.admission.as_ref().map(|admission| admission.since).or_else(|| job.bound_since()) {
                 Some(since) => (since, 0, job.age()),
                 None => (SimTime::MAX, -i64::from(job.priority), job.age()),

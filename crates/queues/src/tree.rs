@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_model::CollectTree;
+
 use crate::QueueError;
 
 /// Deeper trees are refused, which bounds every walk to the root.
@@ -67,7 +69,7 @@ impl QueueTree {
     pub(crate) fn new(declared: &[Declared]) -> Result<QueueTree, QueueError> {
         let index = |include: fn(&Declared) -> bool| -> BTreeMap<Arc<str>, QueueId> {
             let included = declared.iter().enumerate().filter(|(_, queue)| include(queue));
-            included.map(|(id, queue)| (Arc::clone(&queue.name), id)).collect()
+            included.map(|(id, queue)| (Arc::clone(&queue.name), id)).collect_tree()
         };
         let error = |queue: &Declared, problem: &str| {
             QueueError::in_field(queue.kind, &queue.name, queue.parent_field, problem)

@@ -7,7 +7,7 @@ use switchyard_engine::cost;
 use switchyard_engine::metric::{Metric, Place, ReleasedKey};
 use switchyard_engine::trial::Trial;
 use switchyard_format::seconds;
-use switchyard_model::{Names, SimTime};
+use switchyard_model::{Names, SharedSort, SimTime};
 use switchyard_scheduler::Run;
 use switchyard_workload::text_cell;
 
@@ -22,7 +22,7 @@ pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) ->
         ["job_id", "submit", "start", "end", "nodes"].into_iter().chain(has_names.then_some("name")),
     )?;
     let mut spans: Vec<_> = run.spans.iter().collect();
-    spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
+    spans.shared_sort_by_key(|span| (span.submit, span.job, span.attempt));
     for span in spans {
         let [submit, start, end] =
             [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use switchyard_model::{DependencyKind, JobId, SimTime};
+use switchyard_model::{DependencyKind, JobId, SharedSort, SimTime};
 
 use crate::Pending;
 use crate::cluster::Met;
@@ -95,7 +95,7 @@ pub(crate) fn beside_promises(
         return table.clone();
     }
     let mut table = after_starts(pass, true);
-    promises.sort_by_key(|(at, _)| *at);
+    promises.shared_sort_by_key(|(at, _)| *at);
     for (at, job) in promises.into_iter().take(JOBS_MAX) {
         if let Some(slot) = table.slot_at(job, at) {
             book(&mut table, job, at, &slot);
@@ -147,7 +147,7 @@ fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
         Some((at?.max(job.not_before).max(pass.now), job))
     };
     let mut all: Vec<_> = pass.held_back().filter_map(at).collect();
-    all.sort_by_key(|(at, _)| *at);
+    all.shared_sort_by_key(|(at, _)| *at);
     all
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, SimTime};
+use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 use switchyard_queues::{Admission, Decision, QueueScheduler};
 
 use crate::custom::{self, CustomPass};
@@ -280,7 +280,7 @@ impl Scheduler {
         let (mut copy, cluster) = self.copy_with(cluster);
         copy.forecasts = true;
         let waiting = copy.plan(&cluster, now).waiting.into_iter();
-        waiting.filter_map(|waiting| Some((waiting.job, waiting.expected?))).collect()
+        waiting.filter_map(|waiting| Some((waiting.job, waiting.expected?))).collect_tree()
     }
 
     /// When the next pass is due even if nothing else happens: at the next timer, reservation or begin time. It is due

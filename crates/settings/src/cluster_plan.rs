@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Reliability, Repair, SimDuration};
+use switchyard_model::{CollectTree, Reliability, Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Conditions;
 use switchyard_workload::LoadScale;
@@ -265,7 +265,7 @@ fn durations(spec: &mut RunSpec) -> impl Iterator<Item = &mut SimDuration> {
 
 impl From<ClusterPlan> for BTreeMap<String, String> {
     fn from(plan: ClusterPlan) -> Self {
-        plan.entries().collect()
+        plan.entries().collect_tree()
     }
 }
 

@@ -1,5 +1,7 @@
 //! Lists and ranges as people write them: `1440,2880`, `60..600:60`, `0..9`.
 
+use switchyard_model::SharedSort;
+
 /// A longer list is a mistake.
 const VALUES_MAX: i128 = 100_000;
 
@@ -35,7 +37,7 @@ pub fn values(text: &str) -> Result<Vec<String>, String> {
         }
     }
     let mut sorted: Vec<&String> = all.iter().collect();
-    sorted.sort_unstable();
+    sorted.shared_sort();
     match sorted.windows(2).find(|pair| pair.first() == pair.last()).and_then(|pair| pair.first()) {
         Some(twice) => Err(format!("the value {twice} is listed twice")),
         None => Ok(all),

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use imbl::{OrdMap, OrdSet, Vector};
-use switchyard_model::{JobId, JobSpec, Placement, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, Placement, SharedSort, SimDuration, SimTime};
 
 /// One attempt to run a job, from its start to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl Attempts {
         let earliest = SimTime::ZERO + since.since(SimTime::ZERO + self.longest);
         let first = self.begun_before(earliest);
         let mut found: Vec<usize> = self.running.values().copied().filter(|place| *place < first).collect();
-        found.sort();
+        found.shared_sort();
         let mut focus = self.all.focus();
         let is_in = |attempt: &Attempt| attempt.until.is_none_or(|until| until >= since);
         found.extend((first..self.all.len()).filter(|place| focus.get(*place).is_some_and(is_in)));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Site, Truth};
+use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SharedSort, SimDuration, SimTime, Site, Truth};
 use switchyard_queues::{DumpedCluster, Queues};
 use switchyard_scheduler::metrics::GoodputTally;
 
@@ -327,7 +327,7 @@ impl SimContext {
     /// knows the time.
     pub(crate) fn wake(&mut self, host: Endpoint) {
         let mut waited = self.paused.remove(&host).unwrap_or_default();
-        waited.sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));
+        waited.shared_sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));
         for (_, scheduled) in waited {
             self.queue.push(self.now, scheduled);
         }

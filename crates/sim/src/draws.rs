@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{SimDuration, SimTime, Stream};
+use switchyard_model::{CollectTree, SharedSort, SimDuration, SimTime, Stream};
 
 use crate::command::{Command, Intervention};
 use crate::endpoint::Endpoint;
@@ -33,7 +33,7 @@ impl Split {
             Split::PerEndpoint => all.iter().filter(|_| chance.random_bool(0.5)).count().clamp(1, most),
             Split::IsolateOne => 1,
         };
-        shuffled(all, chance).into_iter().take(size).collect()
+        shuffled(all, chance).into_iter().take(size).collect_tree()
     }
 }
 
@@ -63,7 +63,7 @@ pub fn swizzle(
             Intervention { at, command: Command::Clog { on, lasts: ends.since(at) } }
         })
         .collect();
-    interventions.sort_by_key(|intervention| intervention.at);
+    interventions.shared_sort_by_key(|intervention| intervention.at);
     interventions
 }
 

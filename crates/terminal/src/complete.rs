@@ -1,5 +1,7 @@
 //! What Tab offers: commands, options, and the names that this cluster has.
 
+use switchyard_model::SharedSort;
+
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
 use super::options::{begins_with, entry, names};
@@ -64,7 +66,7 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         }
         words => words.split(' ').for_each(offer),
     }
-    found.sort();
+    found.shared_sort();
     found.dedup();
     found
 }

@@ -8,7 +8,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::{Waiter, Waiters};
 use switchyard_fabric::Fabric;
 use switchyard_forecast::LiveCluster;
-use switchyard_model::{JobId, NodeId, Partition, Resources, SimTime};
+use switchyard_model::{CollectTree, JobId, NodeId, Partition, Resources, SimTime};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Command, Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
@@ -170,7 +170,7 @@ impl<'a> Context<'a> {
     /// The nodes of a host list. The error is a name that no node has, or the list if it is none.
     pub(super) fn nodes(&self, list: &str) -> Result<Vec<NodeId>, String> {
         let by_name: BTreeMap<&str, NodeId> =
-            self.world.fleet().nodes().iter().map(|node| (&*node.name, node.id)).collect();
+            self.world.fleet().nodes().iter().map(|node| (&*node.name, node.id)).collect_tree();
         let mut found = BTreeSet::new();
         for name in expand_hosts(list).filter(|names| !names.is_empty()).ok_or(list)? {
             found.insert(by_name.get(&*name).copied().ok_or(name)?);
@@ -187,7 +187,7 @@ impl<'a> Context<'a> {
     pub(super) fn place_in_queue(&self, job: JobId) -> Option<usize> {
         let (_, places) = self.queue.get_or_init(|| {
             let waiters = Waiters::of(self.world);
-            let places = waiters.jobs().zip(0..).collect();
+            let places = waiters.jobs().zip(0..).collect_tree();
             (waiters, places)
         });
         places.get(&job).copied()
@@ -219,14 +219,16 @@ impl<'a> Context<'a> {
     /// The nodes that the leader's plan keeps for a job.
     pub(super) fn planned_nodes(&self, job: JobId) -> Option<&[NodeId]> {
         let all = &self.world.plan()?.reservations;
-        let places = self.planned.get_or_init(|| all.iter().map(|kept| kept.job).zip(0..).collect());
+        let places = self.planned.get_or_init(|| all.iter().map(|kept| kept.job).zip(0..).collect_tree());
         Some(&all[*places.get(&job)?].nodes)
     }
 
     /// Whether a job was held when the run began.
     pub(super) fn began_held(&self, job: JobId) -> bool {
         let initial = self.world.environment().initial.iter();
-        self.held.get_or_init(|| initial.flat_map(|initial| &initial.held).copied().collect()).contains(&job)
+        self.held
+            .get_or_init(|| initial.flat_map(|initial| &initial.held).copied().collect_tree())
+            .contains(&job)
     }
 
     /// The most of each resource that a node of this partition has.

@@ -2,6 +2,8 @@
 
 use std::cmp::Ordering;
 
+use switchyard_model::SharedSort;
+
 use super::options::{Options, ranges, within};
 use super::pattern::{Extent, Pattern, Syntax};
 use super::table::{check_size, push_line};
@@ -247,7 +249,7 @@ pub(super) fn sort(options: &Options<'_>, lines: &[&str]) -> Printed {
         orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
     };
     let mut order: Vec<usize> = (0..lines.len()).collect();
-    order.sort_by(|one, other| compare(*one, *other));
+    order.shared_sort_by(|one, other| compare(*one, *other));
     order.dedup_by(|one, other| options.has("-u") && compare(*one, *other).is_eq());
     Ok(joined(&order.iter().map(|place| lines[*place]).collect::<Vec<_>>()))
 }

@@ -2,10 +2,12 @@
 
 use std::cmp::Ordering;
 
+use switchyard_model::SharedSort;
+
 /// These names, sorted and in short.
 pub(super) fn hostlist(names: &[&str]) -> String {
     let mut names = names.to_vec();
-    names.sort_by(|one, other| name_order(one, other));
+    names.shared_sort_by(|one, other| name_order(one, other));
     let names: Vec<_> = names.into_iter().map(cut).collect();
     let groups = names.chunk_by(|one, next| one.0 == next.0 && !one.1.is_empty());
     groups.map(compress).collect::<Vec<_>>().join(",")

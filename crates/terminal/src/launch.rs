@@ -1,6 +1,6 @@
 //! `srun` and `mpirun`: start `hostname` or a benchmark on some nodes. They take no time and create no job.
 
-use switchyard_model::Node;
+use switchyard_model::{Node, SharedSort};
 use switchyard_sim::operations::FaultKind;
 
 use super::context::Context;
@@ -98,9 +98,9 @@ fn allocate<'a>(
     if rows.len() < count || rows.iter().filter(|row| is_listed(row)).count() < listed.len().min(count) {
         return refuse!("srun: Required node not available (down, drained or reserved)");
     }
-    rows.sort_by_key(|row| (!is_listed(row), prefers_idle && row.used.cpus > 0));
+    rows.shared_sort_by_key(|row| (!is_listed(row), prefers_idle && row.used.cpus > 0));
     let mut nodes: Vec<&Node> = rows.iter().take(count).map(|row| row.node).collect();
-    nodes.sort_by_key(|node| node.id);
+    nodes.shared_sort_by_key(|node| node.id);
     Ok(nodes)
 }
 

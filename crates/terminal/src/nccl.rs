@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use switchyard_fabric::{Collective, Fabric, MeasureError, Part};
-use switchyard_model::{GpuSet, Node, NodeId, NodeShare, Placement};
+use switchyard_model::{GpuSet, Node, NodeId, NodeShare, Placement, SharedSort};
 use switchyard_sim::operations::FaultKind;
 
 use super::context::Context;
@@ -211,7 +211,7 @@ fn placement(fabric: &Fabric, hosts: &[(&Node, u32)], gpus_each: u32) -> Result<
         let gpus = (0..wanted).fold(GpuSet::default(), |all, gpu| all.union(fabric.units_of(node.id, gpu)));
         shares.push(NodeShare { node: node.id, cpus: *processes, memory_mib: 0, gpus });
     }
-    shares.sort_by_key(|share| share.node);
+    shares.shared_sort_by_key(|share| share.node);
     Ok(Placement(shares))
 }
 

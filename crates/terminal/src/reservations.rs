@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::requests::Availability;
-use switchyard_model::{AdvanceReservation, NodeId, SimDuration, SimTime, slurm_time};
+use switchyard_model::{AdvanceReservation, NodeId, SharedSort, SimDuration, SimTime, slurm_time};
 use switchyard_sim::Command;
 
 use super::context::Context;
@@ -120,7 +120,7 @@ fn any_nodes(
         return busy();
     }
     let mut nodes: Vec<NodeId> = chosen.into_iter().map(|(_, node)| node).collect();
-    nodes.sort();
+    nodes.shared_sort();
     Ok(nodes)
 }
 

@@ -1,6 +1,6 @@
 //! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 use switchyard_sim::{AccountingRecord, Attempt, Cause, Change, Event, JobState};
 
 use super::context::Context;
@@ -169,7 +169,7 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
         }
         _ => "JobID,JobName,Partition,Account,AllocCPUS,State,ExitCode",
     };
-    rows.sort_by_key(JobRow::rank);
+    rows.shared_sort_by_key(JobRow::rank);
     report::print(context, options, (FIELDS, default), rows.len(), &|row, field| {
         let row = &rows[row];
         match (field, row.start) {

@@ -2,7 +2,7 @@
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::set_priority;
-use switchyard_model::{JobId, SimDuration, slurm_time};
+use switchyard_model::{JobId, SharedSort, SimDuration, slurm_time};
 use switchyard_sim::{Command, Op, Order, OrderError, World};
 
 use super::context::Context;
@@ -256,7 +256,7 @@ fn time_limit(text: &str, old: SimDuration) -> Option<SimDuration> {
 pub(super) fn ping(world: &World) -> String {
     let leader = world.leader().map(|(leader, _)| leader.id());
     let mut replicas: Vec<_> = world.replicas().iter().collect();
-    replicas.sort_by_key(|replica| Some(replica.id()) != leader);
+    replicas.shared_sort_by_key(|replica| Some(replica.id()) != leader);
     let line = |(place, replica): (usize, &&switchyard_sim::Replica)| {
         let kind = if place == 0 && leader.is_some() { "primary" } else { "backup" };
         let state = if replica.is_up() { "UP" } else { "DOWN" };

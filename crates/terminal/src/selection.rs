@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::NodeId;
+use switchyard_model::{NodeId, SharedSort};
 
 use super::context::Context;
 use super::hostlist::number_ranges;
@@ -138,7 +138,7 @@ pub(super) fn fold_arrays(rows: &mut Vec<JobRow<'_>>) {
         }
     }
     for ((.., throttle), mut tasks) in records {
-        tasks.sort();
+        tasks.shared_sort();
         let (indices, places): (Vec<_>, Vec<_>) = tasks.into_iter().unzip();
         let list = number_ranges(&indices);
         rows[places[0]].tasks = Some(if throttle > 0 { format!("{list}%{throttle}") } else { list });

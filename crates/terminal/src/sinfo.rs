@@ -1,6 +1,6 @@
 //! `sinfo`: partitions and nodes. Nodes share a row where they agree in the fields that are shown (Slurm's `src/sinfo/sinfo.c`).
 
-use switchyard_model::{NodeId, Partition};
+use switchyard_model::{NodeId, Partition, SharedSort};
 
 use super::context::Context;
 use super::hostlist::name_order;
@@ -148,16 +148,16 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
             entries.push((partition.name.to_string(), place, None));
         }
     }
-    entries.sort_by(|one, other| one.0.cmp(&other.0));
+    entries.shared_sort_by(|one, other| one.0.cmp(&other.0));
     let mut rows: Vec<(usize, Vec<NodeId>)> = Vec::new();
     for group in entries.chunk_by(|one, other| !by_node && one.0 == other.0) {
         let mut members: Vec<NodeId> = group.iter().filter_map(|entry| entry.2).collect();
-        members.sort();
+        members.shared_sort();
         members.dedup();
         rows.push((group[0].1, members));
     }
     let name = |members: &[NodeId]| members.first().map_or("", |node| &nodes[node.index()].node.name);
-    rows.sort_by(|one, other| name_order(name(&one.1), name(&other.1)));
+    rows.shared_sort_by(|one, other| name_order(name(&one.1), name(&other.1)));
     let values = |row: usize, field: &str| {
         let (partition, members) = &rows[row];
         Some(match field {

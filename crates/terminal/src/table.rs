@@ -1,5 +1,7 @@
 //! The tables of `squeue`, `sinfo` and `sprio`: their `-o` and `-O` formats and `-S` orders (Slurm's `src/squeue/opts.c`, `print.c`).
 
+use switchyard_model::SharedSort;
+
 use super::context::Context;
 use super::options::{Options, items};
 use super::{Complaint, Printed, refuse};
@@ -134,7 +136,7 @@ impl Fields {
         let mut order: Vec<usize> = (0..rows).collect();
         // The sort is stable, so the key that is applied last decides first.
         for (_, reversed, cells) in keys.iter().rev() {
-            order.sort_by(|&one, &other| {
+            order.shared_sort_by(|&one, &other| {
                 if *reversed { cells[other].cmp(&cells[one]) } else { cells[one].cmp(&cells[other]) }
             });
         }

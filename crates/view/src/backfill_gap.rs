@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::{counted, deadline, minute, node_name};
-use switchyard_model::{JobId, NodeId, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, NodeId, Resources, Shape, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::{Reason, Reservation};
 use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
@@ -82,7 +82,7 @@ fn jobs_on(world: &World, node: NodeId) -> Vec<(&JobRecord, Resources)> {
     let mut jobs: Vec<_> = parts
         .filter_map(|part| Some((world.cluster_state().job(part.job)?, part.share.resources())))
         .collect();
-    jobs.sort_by_key(|(job, _)| latest_end(job));
+    jobs.shared_sort_by_key(|(job, _)| latest_end(job));
     jobs
 }
 
@@ -164,10 +164,10 @@ pub(crate) fn first_reservation(world: &World) -> Option<Reservation> {
     let mut all: Vec<_> = nodes
         .flat_map(|node| places(world, node, &job.shape).into_iter().map(move |at| (at, node)))
         .collect();
-    all.sort_unstable();
+    all.shared_sort();
     let needed = all.get(..job.shape.parts().0 as usize)?;
     let mut nodes: Vec<NodeId> = needed.iter().map(|(_, node)| *node).collect();
-    nodes.sort_unstable();
+    nodes.shared_sort();
     nodes.dedup();
     Some(Reservation {
         job: job.id,

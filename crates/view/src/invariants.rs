@@ -1,6 +1,7 @@
 //! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
 
 use switchyard_actions::words::{capitalised, clock_millis};
+use switchyard_model::SharedSort;
 use switchyard_sim::{Invariant, Sabotage, World};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -49,7 +50,7 @@ impl InvariantsView {
                 .collect(),
         };
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
-        rows.sort_by_key(|row| row.broke.is_none());
+        rows.shared_sort_by_key(|row| row.broke.is_none());
         let verdict = match holding(world) {
             (held, all) if held == all => {
                 format!("All {all} invariants (safety properties) have held so far.")

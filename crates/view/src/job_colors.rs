@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::accounts::{Accounts, COLOURS, INFERENCE};
 use switchyard_actions::intent::Colouring;
-use switchyard_model::{Job, JobId, SimTime};
+use switchyard_model::{Job, JobId, SharedSort, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record, World};
 
 use crate::legend::LegendView;
@@ -55,7 +55,7 @@ impl JobColours {
 
     fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {
         let mut colors: Vec<_> = jobs.iter().map(|job| (job.spec.id, accounts.color_of(&job.spec))).collect();
-        colors.sort_unstable();
+        colors.shared_sort();
         JobColours { account_colors: colors.into(), ..JobColours::new(accounts) }
     }
 

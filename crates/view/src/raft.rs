@@ -5,7 +5,7 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::message::{MessageRow, MessageView, messages};
 use switchyard_drawing::Color;
 use switchyard_drawing::raft::{self, Diagram, Entry, Safety};
-use switchyard_model::ReplicaId;
+use switchyard_model::{ReplicaId, SharedSort};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
 
@@ -265,7 +265,7 @@ fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
             Cell::Empty | Cell::InSnapshot => None,
         });
         let mut terms: Vec<u64> = terms.collect();
-        terms.sort();
+        terms.shared_sort();
         terms.dedup();
         terms
     };

@@ -5,7 +5,7 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
 use switchyard_engine::run_source::axis_begin;
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 use switchyard_sim::{Command, Event, World};
 
 /// Starts are counted in so many equal parts of the tape.
@@ -175,7 +175,7 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
     let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{}.", broke.invariant.violation())));
     let mut all: Vec<_> = happened.chain(broke).collect();
     // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
-    all.sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
+    all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
     let mut marks: Vec<TapeMark> = Vec::new();
     for (time, mark, words) in all {
         let at = share(time);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{FailureCause, Fleet, NodeId, RecordedFault, Service, SimTime};
+use switchyard_model::{CollectTree, FailureCause, Fleet, NodeId, RecordedFault, Service, SimTime};
 
 use crate::TableError;
 use crate::error::shown;
@@ -47,7 +47,8 @@ pub fn read(
     };
     let roles: Vec<Role> = (0..layout.names.len()).map(role).collect();
     let [level, class] = ["level", "class"].map(|wanted| place(&layout.names, wanted));
-    let by_name: BTreeMap<&str, NodeId> = fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect();
+    let by_name: BTreeMap<&str, NodeId> =
+        fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect_tree();
     let mut sheet = Sheet::open(&mut source, &layout, &roles, Dialect::Any)?;
     let (mut faults, mut row, mut has_dates) = (Vec::new(), Cells::default(), false);
     while sheet.next(&mut row)? {

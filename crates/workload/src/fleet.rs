@@ -1,6 +1,8 @@
 //! Infers the cluster that a trace was recorded on.
 
-use switchyard_model::{FleetSpec, Job, NodeClass, Oracle, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{
+    FleetSpec, Job, NodeClass, Oracle, Resources, Shape, SharedSort, SimDuration, SimTime,
+};
 
 use crate::workload::{Row, Workload};
 
@@ -187,7 +189,7 @@ pub(crate) fn peak(runs: impl Iterator<Item = (SimTime, SimDuration, u64)>) -> u
     for (start, runtime, share) in runs.filter(|(_, runtime, _)| !runtime.is_zero()) {
         changes.extend([(start, true, share), (start + runtime, false, share)]);
     }
-    changes.sort(); // at one instant, ends (false) come before starts
+    changes.shared_sort(); // at one instant, ends (false) come before starts
     let (mut used, mut peak) = (0u64, 0u64);
     for (_, starts, share) in changes {
         used = if starts { used.saturating_add(share) } else { used.saturating_sub(share) };

@@ -2,7 +2,7 @@
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{PodRecord, Stream, stream};
+use switchyard_model::{PodRecord, SharedSort, Stream, stream};
 use thiserror::Error;
 
 /// The reason that a list of pods can't be scaled to a demand.
@@ -76,7 +76,7 @@ fn drop_pods(pods: &mut Vec<PodRecord>, too_much: u64, mut chance: Stream) {
 /// Adds at most this much.
 fn add_pods(pods: &mut Vec<PodRecord>, missing: u64, mut chance: Stream) {
     let mut originals = pods.clone();
-    originals.sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter
+    originals.shared_sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter
     let mut added = 0;
     for number in 0u64.. {
         let Some(drawn) = originals.get(chance.random_range(0..originals.len() as u32) as usize) else {
@@ -93,7 +93,7 @@ fn add_pods(pods: &mut Vec<PodRecord>, missing: u64, mut chance: Stream) {
 /// The pods in a random order that depends on the seed and their names alone.
 pub fn shuffled(pods: &[PodRecord], seed: u64) -> Vec<PodRecord> {
     let mut all = pods.to_vec();
-    all.sort_by(|a, b| a.name.cmp(&b.name));
+    all.shared_sort_by(|a, b| a.name.cmp(&b.name));
     all.shuffle(&mut stream(seed, "pods order"));
     all
 }

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, Oracle, SimDuration, SimTime};
+use switchyard_model::{Job, Oracle, SharedSort, SimDuration, SimTime};
 
 use crate::workload::{Recorded, Status, Workload};
 
@@ -261,7 +261,7 @@ fn groups(seen: &[Seen<'_>], cpu_secs: f64, name: impl Fn(&Job) -> Option<&Arc<s
     }
     let mut largest: Vec<_> =
         by_name.iter().map(|(name, &(jobs, secs))| (Arc::clone(name), jobs, secs)).collect();
-    largest.sort_by(|a, b| b.2.total_cmp(&a.2).then_with(|| b.1.cmp(&a.1)));
+    largest.shared_sort_by(|a, b| b.2.total_cmp(&a.2).then_with(|| b.1.cmp(&a.1)));
     largest.truncate(LARGEST);
     let share = |secs: f64| part(secs, cpu_secs).unwrap_or(0.0);
     Groups {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, NamedResources, Site};
+use switchyard_model::{CollectTree, Fleet, Job, JobConstraints, JobSpec, NamedResources, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
@@ -40,10 +40,10 @@ impl<'a> Known<'a> {
         let more_models = named().flat_map(NamedResources::gpu_models).map(|(model, _)| model);
         let resources = named().flat_map(NamedResources::iter).map(|(name, _)| &**name);
         Known {
-            models: nodes().filter_map(|node| node.gpu_model.as_deref()).chain(more_models).collect(),
-            resources: resources.chain([NamedResources::MILLICPU]).collect(),
-            features: nodes().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect(),
-            reservations: site.reservations.iter().map(|reservation| &*reservation.name).collect(),
+            models: nodes().filter_map(|node| node.gpu_model.as_deref()).chain(more_models).collect_tree(),
+            resources: resources.chain([NamedResources::MILLICPU]).collect_tree(),
+            features: nodes().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect_tree(),
+            reservations: site.reservations.iter().map(|reservation| &*reservation.name).collect_tree(),
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, InputTable, Job, JobId, JobSpec, Profile, Shape, SimDuration, SimTime, Truth,
+    FleetSpec, InputTable, Job, JobId, JobSpec, Profile, Shape, SharedSort, SimDuration, SimTime, Truth,
 };
 
 use crate::fleet::{RecordedUse, recorded_use};
@@ -219,7 +219,7 @@ pub(crate) fn assemble_with(
         }
     }
     if !sorted {
-        rows.sort_by_key(|row| row.spec.submit); // stable: the file's order decides among equals
+        rows.shared_sort_by_key(|row| row.spec.submit); // stable: the file's order decides among equals
     }
     renumber_repeated(&mut rows, report);
     report.jobs = rows.len() as u64;
@@ -251,13 +251,13 @@ fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
         return;
     }
     let mut taken: Vec<(u64, usize)> = rows.iter().map(id).zip(0..).collect();
-    taken.sort();
+    taken.shared_sort();
     let repeated = taken.windows(2).filter_map(|pair| match pair {
         [(one, _), (other, index)] if one == other => Some(*index),
         _ => None,
     });
     let mut repeated: Vec<usize> = repeated.collect();
-    repeated.sort(); // by their order in the file
+    repeated.shared_sort(); // by their order in the file
     let mut last = taken.last().map_or(0, |&(id, _)| id);
     let mut unused = (0..u64::MAX).filter(|id| taken.binary_search_by_key(id, |&(id, _)| id).is_err());
     for index in repeated {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_sim::operations::Tally;
 use switchyard_sim::{JobState, Sample, World};
 
@@ -215,5 +215,5 @@ fn work_since(world: &World, since: SimTime) -> BTreeMap<SimTime, u64> {
                 * at.since(std::mem::replace(&mut before, at)).as_secs_f64();
             (at, total as u64)
         })
-        .collect()
+        .collect_tree()
 }

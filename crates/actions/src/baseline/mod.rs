@@ -13,6 +13,7 @@ mod waits;
 pub use difference::{Course, Difference, Point};
 pub use replayer::{Replayer, Reply, Request};
 pub use swap::{Swap, undo};
+use switchyard_model::SharedSort;
 use switchyard_sim::{Intervention, Scenario, World};
 pub use tally::{tally_hours_row, tally_row, tally_rows};
 pub use view::{BaselineView, Row, act_name};
@@ -20,7 +21,7 @@ pub use view::{BaselineView, Row, act_name};
 /// What was done to a world apart from what its scenario plans.
 pub fn visitor_acts(world: &World, scenario: &Scenario) -> Vec<Intervention> {
     let mut planned: Vec<_> = scenario.interventions.iter().collect();
-    planned.sort_by_key(|one| one.at);
+    planned.shared_sort_by_key(|one| one.at);
     let mut planned = planned.into_iter().peekable();
     // What is planned comes in this order, unless it is refused, and within a moment before what is done by hand.
     let by_hand = |done: &&Intervention| {

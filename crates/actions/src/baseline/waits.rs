@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_sim::{JobState, Op, World};
 
 /// A stretch of time in which a job waited. A job that was requeued has several.
@@ -30,7 +30,7 @@ pub(super) fn submissions(world: &World) -> BTreeMap<JobId, SimTime> {
     let unanswered =
         world.login().asked().filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None });
     let accepted = world.cluster_state().jobs().values().map(|record| &record.spec);
-    accepted.chain(unanswered).map(|spec| (spec.id, spec.submit)).collect()
+    accepted.chain(unanswered).map(|spec| (spec.id, spec.submit)).collect_tree()
 }
 
 /// All waits that were not over before `since`. A job waits from its submission on, even while no leader accepts it.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Assessment, JobId, Names, SimTime};
+use switchyard_model::{Assessment, JobId, Names, SharedSort, SimTime};
 use switchyard_scheduler::{Discipline, Plan, Reason};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
@@ -286,7 +286,7 @@ fn newcomers(world: &World) -> Vec<JobId> {
             _ => None,
         })
         .collect();
-    came.sort();
+    came.shared_sort();
     came.dedup();
     came.into_iter().map(|(_, job)| job).collect()
 }

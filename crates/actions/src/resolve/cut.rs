@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use switchyard_model::RackId;
+use switchyard_model::{CollectTree, RackId};
 use switchyard_sim::{Command, Endpoint, JobState, World};
 
 use super::{known, nodes_of};
@@ -12,7 +12,8 @@ use crate::thing::Thing;
 use crate::words::thing_name;
 
 pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Command, IntentError> {
-    let other: BTreeSet<Endpoint> = everyone(world).filter(|endpoint| !side.contains(endpoint)).collect();
+    let other: BTreeSet<Endpoint> =
+        everyone(world).filter(|endpoint| !side.contains(endpoint)).collect_tree();
     let stands = world.network().partitions().iter().any(|cut| *cut == side || *cut == other);
     if stands {
         return Err(IntentError::CutStands);
@@ -26,12 +27,12 @@ pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, Intent
         Thing::Replica(id) => BTreeSet::from([Endpoint::Replica(id)]),
         Thing::Node(id) | Thing::Slot(id, _) | Thing::Mig(id, _) => BTreeSet::from([Endpoint::Node(id)]),
         Thing::Rack(rack) | Thing::Leaf(rack) => {
-            nodes_of(world, rack).iter().copied().map(Endpoint::Node).collect()
+            nodes_of(world, rack).iter().copied().map(Endpoint::Node).collect_tree()
         }
         Thing::Job(job) => {
             let record = world.cluster_state().job(job).filter(|record| record.state == JobState::Running);
             let nodes = record.into_iter().flat_map(|record| record.placement.nodes());
-            nodes.map(Endpoint::Node).collect()
+            nodes.map(Endpoint::Node).collect_tree()
         }
         Thing::Part(_) | Thing::Spine(_) | Thing::Signal | Thing::Storage | Thing::Accounting => {
             BTreeSet::new()
@@ -50,7 +51,7 @@ pub fn usual_side(world: &World) -> BTreeSet<Endpoint> {
     let replicas = world.replicas().iter().skip(cut.start).take(cut.len());
     let replicas = replicas.map(|replica| Endpoint::Replica(replica.id()));
     let rack = nodes_of(world, RackId(0)).iter().copied().map(Endpoint::Node);
-    replicas.chain(rack).collect()
+    replicas.chain(rack).collect_tree()
 }
 
 /// Neighbouring replicas, the leader among them, so that one curtain can part them from the rest; as many as may be

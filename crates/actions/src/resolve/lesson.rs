@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{ReplicaId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, ReplicaId, SimDuration, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
 use super::cut::usual_minority;
@@ -30,7 +30,7 @@ pub(super) fn next_side(world: &World) -> BTreeSet<Endpoint> {
     let all_are = |is: fn(&Endpoint) -> bool| last.is_some_and(|side| side.iter().all(is));
     if all_are(|host| matches!(host, Endpoint::Node(_))) && world.fleet().racks().len() > 1 {
         let replicas = world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
-        return replicas.chain([Endpoint::Login]).collect();
+        return replicas.chain([Endpoint::Login]).collect_tree();
     }
     if all_are(|host| matches!(host, Endpoint::Replica(_))) || world.voters().count() < 3 {
         return busy_rack(world);
@@ -49,7 +49,7 @@ fn minority(world: &World) -> BTreeSet<Endpoint> {
         let is_up = end.iter().any(|id| has_power(world, Thing::Replica(*id)));
         (is_up, keeps_quorum, leader.is_some_and(|leader| end.contains(&leader)), end.len())
     });
-    best.into_iter().flatten().copied().map(Endpoint::Replica).collect()
+    best.into_iter().flatten().copied().map(Endpoint::Replica).collect_tree()
 }
 
 /// The first rack on which a job runs.
@@ -57,7 +57,7 @@ fn busy_rack(world: &World) -> BTreeSet<Endpoint> {
     let racks = world.fleet().racks();
     let rack =
         racks.iter().find(|rack| rack.nodes.iter().any(|node| is_busy(world, *node))).or(racks.first());
-    rack.into_iter().flat_map(|rack| &rack.nodes).copied().map(Endpoint::Node).collect()
+    rack.into_iter().flat_map(|rack| &rack.nodes).copied().map(Endpoint::Node).collect_tree()
 }
 
 /// When the leader next appends an entry, and a minority that includes it. A partition at that moment strands the entry, while
@@ -69,7 +69,7 @@ pub(super) fn during_next_write(world: &World) -> Option<(SimTime, BTreeSet<Endp
     }
     let leader = world.leader()?.0.id();
     if !side.contains(&Endpoint::Replica(leader)) {
-        side = usual_minority(world).map(|index| Endpoint::Replica(ReplicaId(index as u32))).collect();
+        side = usual_minority(world).map(|index| Endpoint::Replica(ReplicaId(index as u32))).collect_tree();
     }
     let last_index = |world: &World| Some(world.replicas().get(leader.index())?.raft()?.log().last_index());
     let mut ahead = world.clone();

@@ -15,7 +15,7 @@ pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;
 pub use power::{has_power, is_busy};
 use power::{kill_leader, power, power_of_all};
-use switchyard_model::{NodeId, RackId, SimTime};
+use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
 use crate::intent::Intent;
@@ -125,11 +125,13 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
             let on = !has_power(now.world, selection::last(now.selection)?);
             Action::Apply(power_of_all(now.world, now.selection, on)?)
         }
-        Intent::Partition(side) => Action::Apply(vec![partition(now.world, side.iter().copied().collect())?]),
+        Intent::Partition(side) => {
+            Action::Apply(vec![partition(now.world, side.iter().copied().collect_tree())?])
+        }
         Intent::CutSelected => {
             let sides: Result<Vec<_>, _> =
                 now.selection.iter().map(|thing| side_of(now.world, *thing)).collect();
-            let side: BTreeSet<Endpoint> = sides?.into_iter().flatten().collect();
+            let side: BTreeSet<Endpoint> = sides?.into_iter().flatten().collect_tree();
             let side = if side.is_empty() { usual_side(now.world) } else { side };
             Action::Apply(vec![partition(now.world, side)?])
         }

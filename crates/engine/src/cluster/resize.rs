@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use switchyard_format::count;
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::{Fleet, FleetSpec, NodeClass, NodeId, RackSpec, Site, Topology, TopologyUnit};
+use switchyard_model::{
+    CollectTree, Fleet, FleetSpec, NodeClass, NodeId, RackSpec, Site, Topology, TopologyUnit,
+};
 
 /// Grows or shrinks the most common kind of GPU node, or of any node if none has GPUs.
 pub(super) fn resize(spec: &mut FleetSpec, site: &mut Site, nodes: u32) -> Result<(), Error> {
@@ -25,7 +27,7 @@ pub(super) fn resize(spec: &mut FleetSpec, site: &mut Site, nodes: u32) -> Resul
                     "only the most common kind of node can be removed, so at least {fewest} must remain"
                 );
             };
-            remove(spec, site, &mut topology, &fleet, &alike[kept..].iter().copied().collect());
+            remove(spec, site, &mut topology, &fleet, &alike[kept..].iter().copied().collect_tree());
         }
         _ => {}
     }
@@ -107,7 +109,7 @@ fn remove(
     spec.classes.retain(|class| class.count > 0);
     spec.racks.iter_mut().for_each(|rack| renumber(&mut rack.nodes));
     spec.racks.retain(|rack| !rack.nodes.is_empty());
-    let switches: BTreeSet<u32> = spec.racks.iter().map(|rack| rack.switch).collect();
+    let switches: BTreeSet<u32> = spec.racks.iter().map(|rack| rack.switch).collect_tree();
     for rack in &mut spec.racks {
         rack.switch = switches.range(..rack.switch).count() as u32;
     }

@@ -13,7 +13,7 @@ pub use plan::{Compared, Plan};
 pub use subject::Subject;
 use switchyard_format::counted;
 use switchyard_inputs::{Error, Session, refuse};
-use switchyard_model::SimTime;
+use switchyard_model::{CollectTree, SimTime};
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::CutOff;
 use switchyard_settings::{Unused, Variant};
@@ -213,7 +213,7 @@ impl Compare {
 
 impl Breakdown {
     fn of(Workload { jobs, origin, .. }: &Workload, replayed: Replayed, keeps_spans: bool) -> Breakdown {
-        let waits = Waits::of(&replayed).jobs.into_iter().collect();
+        let waits = Waits::of(&replayed).jobs.into_iter().collect_tree();
         Breakdown {
             accounts: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.account)),
             users: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.user)),

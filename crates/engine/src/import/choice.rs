@@ -1,6 +1,7 @@
 //! Which files belong together, where there are several of a kind.
 
 use switchyard_inputs::input_file::InputFile;
+use switchyard_model::SharedSort;
 
 use super::kind::{Kind, Scope};
 use super::{Entry, Import};
@@ -13,7 +14,7 @@ impl Import {
     pub(super) fn by_age(&self, wanted: fn(&Kind) -> bool) -> Vec<&Entry> {
         let mut found: Vec<_> =
             self.entries.iter().filter(|entry| entry.kind.as_ref().is_some_and(wanted)).collect();
-        found.sort_by_key(|entry| entry.batch);
+        found.shared_sort_by_key(|entry| entry.batch);
         found
     }
 

@@ -1,7 +1,7 @@
 //! When a trace is worth looking at. Real traces often begin with days in which almost nothing runs.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Job, Oracle, Resources, SimDuration, SimTime};
+use switchyard_model::{Job, Oracle, Resources, SharedSort, SimDuration, SimTime};
 
 /// A job counts from this long after its submission, so that it is running in the scene and brief spikes are ignored.
 const SETTLED: SimDuration = SimDuration::from_secs(60);
@@ -36,7 +36,7 @@ impl Moments {
             }
         }
         // At equal times the ends sort first, so back-to-back jobs don't add up.
-        changes.sort();
+        changes.shared_sort();
         let demand = || {
             changes.iter().scan(0, |sum, &(at, change)| {
                 *sum += change;

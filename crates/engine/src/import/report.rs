@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_format::{count, cut_off_share, grouped, listed_up_to, span};
 use switchyard_inputs::slurm_conf::about;
-use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
+use switchyard_model::{CollectTree, Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_workload::{Entry, Format, Report, SkipReason, Workload, fleet_for, guess_fleet};
 
@@ -78,7 +78,7 @@ impl TraceReport {
             Some(format!(" Skipped {} with errors: {}.", count(entry.count, "row"), entry.example.as_ref()?))
         });
         let unused: Vec<String> = report.unmodelled.iter().map(|field| field.field.clone()).collect();
-        let accounts: BTreeSet<&Arc<str>> = workload.jobs.iter().map(|job| &job.spec.account).collect();
+        let accounts: BTreeSet<&Arc<str>> = workload.jobs.iter().map(|job| &job.spec.account).collect_tree();
         let cluster = guess_fleet(workload);
         TraceReport {
             file: file.to_owned(),

@@ -13,6 +13,7 @@ pub use registry::Metric;
 pub use released::ReleasedKey;
 use serde::Serialize;
 use switchyard_format::{amount, capital, rounded};
+use switchyard_model::SharedSort;
 pub use unit::MetricUnit;
 
 /// A list of metrics in the output. A metric's row in the registry says which lists it is in.
@@ -89,7 +90,7 @@ impl Metric {
     pub fn released_keys(self) -> Vec<&'static str> {
         let holders = ReleasedKey::ALL.iter().filter(|key| key.can_hold(self) && key.key != self.id());
         let mut keys: Vec<&str> = holders.map(|key| key.key).collect();
-        keys.sort_unstable();
+        keys.shared_sort();
         keys.dedup();
         keys
     }

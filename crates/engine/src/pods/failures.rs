@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use switchyard_kube::{KubeScheduler, Node, Profile};
 use switchyard_model::{
-    FailureCause, FailureSource, NodeEvent, NodeId, Outcome, Progress, Reliability, SimDuration, SimTime,
-    SparePool,
+    CollectTree, FailureCause, FailureSource, NodeEvent, NodeId, Outcome, Progress, Reliability, SimDuration,
+    SimTime, SparePool,
 };
 use switchyard_scheduler::metrics::{AttemptUsage, GoodputTally, Resource};
 use switchyard_scheduler::{Conditions, Stopped};
@@ -73,7 +73,7 @@ impl<'a> Failures<'a> {
             trace,
             reliability,
             source: FailureSource::new(reliability, *seed, count),
-            out_since: spares.standby().map(|node| (node, SimTime::ZERO)).collect(),
+            out_since: spares.standby().map(|node| (node, SimTime::ZERO)).collect_tree(),
             healthy: KubeScheduler::new(Profile::default(), (0..).zip(&trace.nodes).map(node).collect()),
             spares,
             working: BTreeMap::new(),

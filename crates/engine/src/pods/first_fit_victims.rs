@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use switchyard_kube::Amounts;
-use switchyard_model::NamedResources;
+use switchyard_model::{NamedResources, SharedSort};
 use switchyard_workload::kubernetes::PodTrace;
 
 use super::PodSpan;
@@ -76,7 +76,7 @@ pub(super) fn victims(
             None => jobs.push(pod.clone()),
         }
     }
-    jobs.sort_by_key(|pod| {
+    jobs.shared_sort_by_key(|pod| {
         (pod.priority, running.by_job[pod.job].len(), Reverse(pod.requests.gpus), pod.job)
     });
     let (mut freed, mut extended, mut spans) = (Amounts::default(), NamedResources::new(), Vec::new());

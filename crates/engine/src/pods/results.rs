@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
 use switchyard_kube::{KubeScheduler, Profile};
-use switchyard_model::{Job, JobId, Oracle, Outcome, Resources, SimTime, Site};
+use switchyard_model::{CollectTree, Job, JobId, Oracle, Outcome, Resources, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Goodput, Horizon, Resource, ResourceTime, UsageLedger, Window};
 use switchyard_scheduler::{Reason, Run, Stopped};
 use switchyard_workload::kubernetes::{PodJob, PodTrace};
@@ -138,7 +138,7 @@ fn never_started(
     stopped_at: Option<SimTime>,
 ) -> Vec<(JobId, Reason)> {
     let had_pods: BTreeSet<usize> =
-        schedule.spans.iter().filter(|_| stopped_at.is_some()).map(|span| span.pod.job).collect();
+        schedule.spans.iter().filter(|_| stopped_at.is_some()).map(|span| span.pod.job).collect_tree();
     let is_listed = |(index, job): &(usize, &PodJob)| match stopped_at {
         Some(at) => job.job.spec.submit <= at && !had_pods.contains(index),
         None => !outcomes.contains_key(&job.job.spec.id),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{
     CompactPlacement, FailureCause, GpuSet, Job, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
-    Resources, Shape, SimDuration, SimTime, Truth,
+    Resources, Shape, SharedSort, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::metrics::ResourceTime;
 use switchyard_scheduler::{Run, Span};
@@ -155,7 +155,7 @@ impl PodSchedule {
             if finished.len() < job.pods.len() {
                 continue;
             }
-            spans.sort_by_key(|span| span.created);
+            spans.shared_sort_by_key(|span| span.created);
             let Some(first) = spans.first() else { continue };
             let mut current = new_span(job.job.spec.id, first.created, first.bound);
             for span in &spans {
@@ -182,7 +182,7 @@ impl PodSchedule {
             }
             attempts.push(Span { placement: placement(held), ..current });
         }
-        attempts.sort_by_key(|span| span.start);
+        attempts.shared_sort_by_key(|span| span.start);
         run(trace, attempts)
     }
 
@@ -205,7 +205,7 @@ impl PodSchedule {
 fn completions(spans: &[&PodSpan], pods: usize) -> Vec<SimTime> {
     let lost = spans.iter().filter(|span| !span.ending.is_final()).map(|span| (span.end, -1));
     let mut changes: Vec<(SimTime, i64)> = spans.iter().map(|span| (span.bound, 1)).chain(lost).collect();
-    changes.sort_unstable();
+    changes.shared_sort();
     let mut placed = 0;
     changes.retain(|(_, change)| {
         placed += change;

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_inputs::Error;
-use switchyard_model::{Job, JobId, Oracle, Outcome, Price, Reliability, SimDuration, SimTime};
+use switchyard_model::{
+    CollectTree, Job, JobId, Oracle, Outcome, Price, Reliability, SharedSort, SimDuration, SimTime,
+};
 use switchyard_scheduler::metrics::Resource;
 use switchyard_scheduler::{ReplayOptions, Run, SlowdownRule, Stopped};
 use switchyard_settings::mix::TRAINING_JOB;
@@ -149,7 +151,7 @@ impl Measures {
         // Jobs that were waiting when a replay stopped might still have started.
         let never_started = if replayed.stopped.is_some() { &[][..] } else { &run.never_started };
         let mut values: BTreeMap<Metric, f64> =
-            Metric::ALL.iter().filter_map(|&metric| Some((metric, metric.of(&trial)?))).collect();
+            Metric::ALL.iter().filter_map(|&metric| Some((metric, metric.of(&trial)?))).collect_tree();
         let training = until
             .zip(workload.jobs.first())
             .map(|(until, job)| Training::of(job, run, &conditions.reliability, until, &mut values));
@@ -249,7 +251,7 @@ fn peak_gpus(run: &Run) -> u32 {
         let gpus = i64::from(span.placement.total().gpus);
         changes.extend([(span.start, gpus), (span.end, -gpus)]);
     }
-    changes.sort_unstable();
+    changes.shared_sort();
     let (mut in_use, mut peak) = (0, 0);
     for (_, change) in changes {
         in_use += change;

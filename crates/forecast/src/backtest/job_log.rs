@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, JobId, JobSpec, LocalClock, Oracle, SimDuration, SimTime, Site};
+use switchyard_model::{
+    Fleet, FleetSpec, JobId, JobSpec, LocalClock, Oracle, SharedSort, SimDuration, SimTime, Site,
+};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms};
 
@@ -147,6 +149,6 @@ const fn seconds(count: u64) -> SimDuration {
 /// The indices of the keys, from the smallest key to the largest. All callers share one sort, which keeps the page small.
 pub(super) fn ascending(keys: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
     let mut indexed: Vec<(u64, usize)> = keys.zip(0..).collect();
-    indexed.sort_unstable();
+    indexed.shared_sort();
     indexed.into_iter().map(|(_, index)| index)
 }

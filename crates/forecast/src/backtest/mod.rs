@@ -19,7 +19,7 @@ pub(crate) use job_log::JobLog;
 use job_log::LoggedJob;
 pub use score::{Guess, Sample, Score};
 use switchyard_inputs::site_files::{SiteFiles, dated};
-use switchyard_model::{Fleet, JobId, LocalClock, SimDuration, SimTime};
+use switchyard_model::{CollectTree, Fleet, JobId, LocalClock, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
@@ -136,7 +136,7 @@ impl Backtest {
                 break calibration;
             }
         };
-        let starts: BTreeMap<JobId, _> = answer.rows.iter().map(|row| (row.job, row.start)).collect();
+        let starts: BTreeMap<JobId, _> = answer.rows.iter().map(|row| (row.job, row.start)).collect_tree();
         let waits = self.recent_waits(at);
         for (spec, job) in live.waiting().zip(pending) {
             let start = starts.get(&job.id);
@@ -165,9 +165,9 @@ impl Backtest {
     fn recent_waits(&self, at: SimTime) -> Vec<SimDuration> {
         let started = self.log.submitted_by(at).iter().filter(|job| job.start <= at);
         let mut started: Vec<_> = started.map(|job| (job.start, job.start.since(job.submit))).collect();
-        started.sort();
+        started.shared_sort();
         let mut waits: Vec<_> = started.iter().rev().take(RECENT_STARTS).map(|(_, wait)| *wait).collect();
-        waits.sort();
+        waits.shared_sort();
         waits
     }
 }

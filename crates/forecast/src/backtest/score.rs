@@ -1,7 +1,7 @@
 //! How close guesses came to the real starts.
 
 use serde::Serialize;
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SharedSort, SimTime};
 
 use super::CalibratedRange;
 
@@ -99,6 +99,6 @@ impl Score {
 
 /// By nearest rank.
 fn percentile<T: Ord + Copy>(values: &mut [T], percent: usize) -> Option<T> {
-    values.sort();
+    values.shared_sort();
     values.get((values.len() * percent).div_ceil(100).checked_sub(1)?).copied()
 }

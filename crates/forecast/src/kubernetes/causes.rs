@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::JobId;
+use switchyard_model::{CollectTree, JobId};
 use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::Caveat;
 
@@ -29,11 +29,11 @@ impl StuckPods {
     pub(super) fn of(live: &LiveCluster, pods: &Pods) -> StuckPods {
         let all = pods.state.stuck_pods.clone();
         let indexes: BTreeMap<&str, usize> =
-            all.iter().enumerate().map(|(index, one)| (&*one.0, index)).collect();
+            all.iter().enumerate().map(|(index, one)| (&*one.0, index)).collect_tree();
         // Without nodes, the state has no bound pods, but the snapshot has their jobs.
         let by_name =
             live.reported.iter().filter_map(|one| Some((one.job, (*indexes.get(&*one.id)?, false))));
-        let mut jobs: BTreeMap<JobId, (usize, bool)> = by_name.collect();
+        let mut jobs: BTreeMap<JobId, (usize, bool)> = by_name.collect_tree();
         for (pod, own) in pods.all() {
             let queued = pod.job.and_then(|index| Some(pods.state.queued.as_ref()?.jobs[index].job.id));
             if let Some((job, &index)) = queued.or(own).zip(indexes.get(&*pod.label)) {

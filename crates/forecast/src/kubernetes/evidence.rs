@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_kube::{Amounts, PodSpec};
-use switchyard_model::{JobId, NamedResources};
+use switchyard_model::{CollectTree, JobId, NamedResources, SharedSort};
 use switchyard_queues::Kind;
 use switchyard_workload::kubernetes::{Caveat, PodState, SUSPENDED, dump_command};
 
@@ -145,7 +145,7 @@ fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
 /// Compares each pod's `FailedScheduling` message with the model's.
 fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mut Found) {
     let (state, messages) = (&pods.state, pods.messages(live));
-    let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect();
+    let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect_tree();
     for (pod, job) in
         pods.pending().filter(|(pod, _)| pod.gates.is_empty() && pod.diagnosis.blocker.is_none())
     {
@@ -161,7 +161,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             .filter(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes))
             .collect();
         // A volume rules out nodes, which makes the other obstacles look unexplained too.
-        unexplained.sort_by_key(|(_, (_, words))| !words.to_ascii_lowercase().contains("volume"));
+        unexplained.shared_sort_by_key(|(_, (_, words))| !words.to_ascii_lowercase().contains("volume"));
         if let Some(nodes) =
             reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty())
         {

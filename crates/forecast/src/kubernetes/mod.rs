@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{KubeScheduler, PodSpec, Profile};
-use switchyard_model::{Job, JobId, Resources};
+use switchyard_model::{CollectTree, Job, JobId, Resources, SharedSort};
 use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{ClusterState, PodState, SUSPENDED};
 
@@ -126,14 +126,14 @@ pub(super) fn play(
 
 /// Makes `live` forecast with the dump's scheduler, and checks that model against what the dump reports.
 pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<(), NowError> {
-    let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect();
+    let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect_tree();
     let jobs: Vec<Option<JobId>> =
         state.pods.iter().map(|pod| ids.get(&*pod.label).copied().filter(|_| pod.job.is_none())).collect();
     let queued_jobs = state.queued.as_mut().map(|queued| queued::identify(queued, &ids)).unwrap_or_default();
     let (preemptors, assessment) = Default::default();
     let pending_pods = (jobs.iter().zip(&state.pods).enumerate())
         .filter_map(|(index, (job, pod))| Some((job.filter(|_| pod.node.is_none())?, index)))
-        .collect();
+        .collect_tree();
     let mut pods = Pods { state, jobs, pending_pods, preemptors, queued_jobs, assessment };
     live.evidence.stuck_pods = StuckPods::of(live, &pods);
     let has_nodes = !pods.state.nodes.is_empty();
@@ -185,10 +185,11 @@ fn assumptions(state: &ClusterState) -> [&'static str; 2] {
 
 /// The queue manager's pending jobs, and then the other pending pods in the scheduler's order, with gated ones last.
 pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
-    let specs: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec)).collect();
+    let specs: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec)).collect_tree();
     let messages = pods.messages(live);
     let mut pending: Vec<(&PodState, JobId)> = pods.pending().collect();
-    pending.sort_by_key(|(pod, _)| (!pod.gates.is_empty(), std::cmp::Reverse(pods.spec(pod).priority)));
+    pending
+        .shared_sort_by_key(|(pod, _)| (!pod.gates.is_empty(), std::cmp::Reverse(pods.spec(pod).priority)));
     let queued = |(pod, job): (&PodState, JobId)| {
         let reason = match messages.get(&pod.spec).cloned().flatten() {
             _ if !pod.gates.is_empty() || pod.diagnosis.blocker.is_some() => Some(Reason::Held),
@@ -263,7 +264,7 @@ pub(super) fn jobs_of_manifest(live: &LiveCluster, name: &str) -> Vec<JobId> {
     let meant = pods.all().filter(|(pod, _)| pod.manifest.iter().chain(&pod.controller).any(is_meant));
     let jobs: BTreeSet<JobId> = meant.filter_map(|(pod, own)| queued(pod).or(own)).collect();
     let mut jobs: Vec<JobId> = jobs.into_iter().collect();
-    jobs.sort_by_key(|job| !live.evidence.stuck_pods.contains(*job));
+    jobs.shared_sort_by_key(|job| !live.evidence.stuck_pods.contains(*job));
     jobs
 }
 

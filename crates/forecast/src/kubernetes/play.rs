@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Decision, Effect, KubeScheduler, Node, PodId, PodSpec, Profile, Taint};
-use switchyard_model::{InitialState, Job, JobId, Oracle, SimDuration, SimTime};
+use switchyard_model::{CollectTree, InitialState, Job, JobId, Oracle, SimDuration, SimTime};
 use switchyard_pods::{Event, Lifecycle, Limits, Simulation};
 use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
@@ -49,7 +49,7 @@ pub(super) fn profile_for(live: &LiveCluster, pods: &Pods, case: &Case) -> Optio
 /// The nodes, with those that are out of service cordoned or tainted.
 pub(super) fn nodes(live: &LiveCluster, pods: &Pods, initial: &InitialState) -> Vec<Node> {
     let out: BTreeSet<&str> =
-        initial.unavailable.iter().filter_map(|one| Some(&*live.fleet.node(one.node)?.name)).collect();
+        initial.unavailable.iter().filter_map(|one| Some(&*live.fleet.node(one.node)?.name)).collect_tree();
     let mut nodes = Vec::new();
     for listed in &pods.state.nodes {
         let mut node = listed.node.clone();
@@ -182,7 +182,7 @@ impl Run<'_> {
         let (pods, now) = (self.pods, live.initial.at);
         let jobs: BTreeMap<JobId, &Job> = jobs.iter().map(|job| (job.spec.id, job)).collect();
         let [held, was_held] =
-            [&case.initial, &*live.initial].map(|state| state.held.iter().collect::<BTreeSet<_>>());
+            [&case.initial, &*live.initial].map(|state| state.held.iter().collect_tree::<BTreeSet<_>>());
         // The snapshot also holds pods that no node accepts, which is for the scheduler to find out.
         let is_held =
             |pod: &PodState, job| held.contains(&job) && (!pod.gates.is_empty() || !was_held.contains(&job));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, Qos, Site};
+use switchyard_model::{CollectTree, Fleet, Job, Qos, Site};
 use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_workload::{SlurmConf, TransformError, Workload};
@@ -60,7 +60,7 @@ pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<Str
         return None;
     }
     let named = |job: &Job| Some((job.spec.terms.qos.clone()?, u32::from(job.spec.qos.0)));
-    let ladder: BTreeMap<Arc<str>, u32> = jobs.iter().filter_map(named).collect();
+    let ladder: BTreeMap<Arc<str>, u32> = jobs.iter().filter_map(named).collect_tree();
     let below = |priority: u32| {
         let lower = ladder.iter().filter(move |(_, other)| **other < priority);
         lower.map(|(name, _)| Arc::clone(name)).collect::<Vec<_>>()
@@ -85,7 +85,7 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     if !weighs_qos(policy) || jobs.iter().any(|job| job.spec.qos.0 > 0) {
         return None;
     }
-    let named: BTreeSet<&Arc<str>> = jobs.iter().filter_map(|job| job.spec.terms.qos.as_ref()).collect();
+    let named: BTreeSet<&Arc<str>> = jobs.iter().filter_map(|job| job.spec.terms.qos.as_ref()).collect_tree();
     let is_unknown = |name: &&&Arc<str>| site.find_qos(name).is_none();
     let unknown: Vec<&str> = named.iter().filter(is_unknown).map(|name| &***name).collect();
     (named.len() > 1 && !unknown.is_empty()).then(|| {

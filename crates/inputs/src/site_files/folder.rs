@@ -1,5 +1,6 @@
 //! Reads a `slurm.conf` with the files that it includes and those that Slurm reads beside it, wherever files come from.
 
+use switchyard_model::SharedSort;
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
 
@@ -82,7 +83,7 @@ fn include(folder: &mut dyn Folder, path: &str) -> Result<String, String> {
     if names.is_empty() {
         return folder.open(path);
     }
-    names.sort();
+    names.shared_sort();
     names.dedup();
     Ok(names.iter().flat_map(|name| ["Include ", name, "\n"]).collect())
 }

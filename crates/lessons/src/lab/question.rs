@@ -3,7 +3,7 @@
 use rand::Rng as _;
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
-use switchyard_model::stream;
+use switchyard_model::{SharedSort, stream};
 
 use super::expression::Text;
 use super::file::{Button, Lab, Step};
@@ -98,9 +98,9 @@ impl LabView {
         let tried = format!(" ({})", self.phrases.get("tried"));
         let rank =
             |text: &str| stream(0, &format!("{} {}", self.title, text.trim_end_matches(&tried))).next_u32();
-        self.answers.sort_by_key(|answer| rank(&answer.text));
+        self.answers.shared_sort_by_key(|answer| rank(&answer.text));
         if let Some(quiz) = &mut self.quiz {
-            quiz.choices.sort_by_key(|choice| rank(&choice.text));
+            quiz.choices.shared_sort_by_key(|choice| rank(&choice.text));
         }
     }
 }

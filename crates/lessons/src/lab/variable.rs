@@ -13,7 +13,7 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute};
 use switchyard_fabric::Hardware;
 use switchyard_format::{measured, to_the_millisecond};
-use switchyard_model::{JobId, Outcome, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, Outcome, ReplicaId, SimDuration, SimTime};
 use switchyard_raft::Payload;
 use switchyard_sim::{
     Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
@@ -214,7 +214,7 @@ fn count(items: impl IntoIterator) -> Option<u64> {
 }
 
 fn distinct(numbers: impl Iterator<Item = u64>) -> Option<u64> {
-    count(numbers.collect::<BTreeSet<_>>())
+    count(numbers.collect_tree::<BTreeSet<_>>())
 }
 
 fn job_id(number: &str) -> Option<JobId> {

@@ -5,7 +5,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use super::Service;
-use crate::{SimDuration, SimTime, duration};
+use crate::{SharedSort, SimDuration, SimTime, duration};
 
 /// Demand is counted in thousandths of what one model replica serves.
 pub const WHOLE_REPLICA: u64 = 1_000;
@@ -100,7 +100,7 @@ impl Service {
             *at =
                 SimDuration::from_micros((at.as_micros() + period.as_micros() - start) % period.as_micros());
         }
-        points.sort_unstable();
+        points.shared_sort();
         let periods = end.as_micros().div_ceil(period.as_micros());
         if periods.saturating_mul(points.len() as u64) > limit {
             return None;

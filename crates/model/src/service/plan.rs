@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use super::{Service, ServiceError, check_count};
 use crate::{
-    Destination, Fleet, Job, JobId, JobSpec, Names, PerMille, Qos, Resources, Shape, SimDuration, SimTime,
-    Site, Truth,
+    Destination, Fleet, Job, JobId, JobSpec, Names, PerMille, Qos, Resources, Shape, SharedSort, SimDuration,
+    SimTime, Site, Truth,
 };
 
 /// For all services together. It is enough for 20 services with the built-in day for a year and a half.
@@ -94,8 +94,8 @@ impl ServicePlan {
             templates.push(template(service, end, fleet, site)?);
             plan.services.push(PlannedService { service: service.clone(), end, demand });
         }
-        scale_ups.sort_unstable();
-        plan.scale_downs.sort_unstable();
+        scale_ups.shared_sort();
+        plan.scale_downs.shared_sort();
         let mut id = jobs.iter().map(|job| job.spec.id.0).max().unwrap_or(0);
         for (submit, service) in scale_ups {
             let no_ids = || services[service].error("no job IDs are left; use lower IDs in the workload");

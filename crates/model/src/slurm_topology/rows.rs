@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::Topology;
-use crate::NodeId;
+use crate::{NodeId, SharedSort};
 
 /// A line of `scontrol show topology`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,10 +47,10 @@ impl Topology {
                 }
             }
         }
-        aggregates.sort_by_key(|(size, index, _)| (*size, *index));
+        aggregates.shared_sort_by_key(|(size, index, _)| (*size, *index));
         rows.extend(aggregates.into_iter().map(|(size, index, members)| {
             let mut nodes: Vec<NodeId> = members.clone().flat_map(|block| &block.nodes).copied().collect();
-            nodes.sort_unstable();
+            nodes.shared_sort();
             let blocks = members.map(|block| Arc::clone(&block.name)).collect();
             TopologyRow::Aggregate { blocks, index, nodes, size }
         }));
@@ -68,7 +68,7 @@ impl Topology {
             }
         }
         let rows = self.units.iter().zip(below).map(|(unit, (level, mut nodes, switches))| {
-            nodes.sort_unstable();
+            nodes.shared_sort();
             TopologyRow::Switch { name: Arc::clone(&unit.name), level, nodes, switches }
         });
         rows.collect()

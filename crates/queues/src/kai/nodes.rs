@@ -1,5 +1,7 @@
 //! What KAI knows about the nodes: facts that only change with a node, and the GPUs that are free.
 
+use switchyard_model::SharedSort;
+
 use super::amount::{Amount, ONE_GPU};
 use super::options::{DRA_LABEL, UNLABELED_GPU_MIB, gpu_memory_mib};
 use super::topology::{DomainTree, Topology};
@@ -37,7 +39,7 @@ pub(super) struct NodeTable {
 impl NodeTable {
     pub(super) fn new(cluster: &Cluster, topologies: &[Topology]) -> NodeTable {
         let mut names: Vec<&str> = cluster.nodes.iter().map(|state| &*state.node.name).collect();
-        names.sort_unstable();
+        names.shared_sort();
         let facts = |state: &NodeState| NodeFacts {
             rank: names.partition_point(|name| **name < *state.node.name) as u32,
             is_schedulable: !state.node.unschedulable,

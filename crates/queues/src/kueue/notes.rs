@@ -1,6 +1,6 @@
 //! The steps of one attempt. Most attempts are thrown away, so steps reach the log only with the attempt that counts.
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 
 use super::admitted::Holder;
 use crate::cluster::Cluster;
@@ -93,7 +93,7 @@ pub(super) fn unbound_pods(job: &Job, holder: &Holder) -> String {
 /// "n0", "n0 and n1" or "n0, n1 and 3 more".
 pub(super) fn node_names(cluster: &Cluster, nodes: &[u32]) -> String {
     let mut distinct = nodes.to_vec();
-    distinct.sort_unstable();
+    distinct.shared_sort();
     distinct.dedup();
     let name = |node: u32| &cluster.nodes[node as usize].node.name;
     match *distinct {

@@ -3,6 +3,8 @@
 use std::cmp::{Ordering, Reverse};
 use std::sync::Arc;
 
+use switchyard_model::SharedSort;
+
 use super::claim::{Amount, Claim, Key, Resource};
 use super::config::QueueRules;
 use crate::tree::{QueueId, QueueTree};
@@ -75,7 +77,7 @@ impl Ledger {
         };
         let mut members: Vec<Member> = queues.iter().enumerate().map(member).collect();
         let mut leaves_first: Vec<QueueId> = (0..tree.len()).collect();
-        leaves_first.sort_by_cached_key(|&id| Reverse(tree.path(id).count()));
+        leaves_first.shared_sort_by_cached_key(|&id| Reverse(tree.path(id).count()));
         for &id in &leaves_first {
             for limit in &queues[id].limits {
                 let own = &mut bounds[id * width + limit.key.flavor * resources + limit.key.resource.index()];

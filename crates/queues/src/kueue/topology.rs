@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use switchyard_kube::{DecodedPod, HOSTNAME};
-use switchyard_model::NamedResources;
+use switchyard_model::{NamedResources, SharedSort};
 
 use super::TopologyRequest;
 use super::admitted::Seat;
@@ -49,7 +49,7 @@ impl Layout {
                     .extend(flavor.levels.iter().map(value).collect::<Option<_>>().map(|path| (path, index)));
             }
         }
-        members.sort_unstable();
+        members.shared_sort();
         let mut levels: Vec<Vec<Domain>> = flavor.levels.iter().map(|_| Vec::new()).collect();
         let mut leaves = vec![None; cluster.nodes.len()];
         let mut previous: &[&str] = &[];
@@ -319,7 +319,7 @@ impl Rooms<'_> {
         }
         domains.retain(|&domain| room[domain] > 0);
         // The next domain to fill is last: the one with the least room if unconstrained, and otherwise with the most.
-        domains.sort_unstable_by_key(|&domain| {
+        domains.shared_sort_by_key(|&domain| {
             (if is_unconstrained { -room[domain] } else { room[domain] }, Reverse(domain))
         });
         let (mut taken, mut left) = (Vec::new(), self.pods);

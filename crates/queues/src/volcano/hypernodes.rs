@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_kube::{Node, Operator, Requirement, Selector};
+use switchyard_model::{CollectTree, SharedSort};
 
 use super::{API_GROUP, amount, setting};
 use crate::QueueError;
@@ -56,9 +57,9 @@ impl HyperNodes {
                 object,
             ));
         }
-        declared.sort_by_key(|(tier, _)| *tier);
+        declared.shared_sort_by_key(|(tier, _)| *tier);
         let ids: BTreeMap<&str, HyperNodeId> =
-            declared.iter().enumerate().map(|(id, (_, object))| (object.name(), id)).collect();
+            declared.iter().enumerate().map(|(id, (_, object))| (object.name(), id)).collect_tree();
         let top = declared.len();
         let new =
             |name: &str, tier, parent| HyperNode { name: name.into(), tier, parent, ..HyperNode::default() };

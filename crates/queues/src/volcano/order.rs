@@ -2,7 +2,7 @@
 
 use std::cmp::{Ordering, Reverse};
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SharedSort, SimTime};
 
 use super::config::Plugin;
 use super::heap::{Heap, shuffle};
@@ -86,7 +86,7 @@ impl Session<'_> {
         let mut pods = Vec::with_capacity(job.pods.len());
         pods.extend(pending.map(|(key, _)| key));
         if self.config.orders_pods {
-            pods.sort_by_key(|pod| Reverse(job.pods[pod.index as usize].spec.priority));
+            pods.shared_sort_by_key(|pod| Reverse(job.pods[pod.index as usize].spec.priority));
         }
         pods
     }

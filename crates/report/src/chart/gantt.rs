@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use switchyard_drawing::svg::{self, Theme};
 use switchyard_drawing::{Axis, Bar, BarStyle, Color, Gantt, Rect, Row, point};
-use switchyard_model::{Fleet, SimTime};
+use switchyard_model::{Fleet, SharedSort, SimTime};
 use switchyard_scheduler::{Run, Span};
 
 use super::svg::{MARGIN, time_title};
@@ -18,7 +18,7 @@ const BOTTOM: f64 = 48.0;
 pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
     let mut lanes = Lanes::new(fleet, false);
     let mut spans: Vec<&Span> = run.spans.iter().filter(|span| span.start < span.end).collect();
-    spans.sort_by_key(|span| span.start);
+    spans.shared_sort_by_key(|span| span.start);
     let until = spans.iter().map(|span| span.end.as_secs_f64()).fold(60.0, f64::max);
     let height = (fleet.nodes().len() as f64 * NAME_HEIGHT).clamp(240.0, 1200.0);
     let mut canvas = svg::canvas(width.into(), TOP + height + BOTTOM);
@@ -73,7 +73,7 @@ impl Lanes {
             let count = if self.is_gpus { share.gpus.len() } else { share.cpus.max(1) };
             taken.extend(rows.filter(|row| self.busy_until[*row] <= span.start).take(count as usize));
         }
-        taken.sort_unstable();
+        taken.shared_sort();
         for row in &taken {
             self.busy_until[*row] = span.end;
         }

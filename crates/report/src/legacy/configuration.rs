@@ -9,6 +9,7 @@ use switchyard_engine::pods::{Ending, PodKey, PodSchedule, PodSpan};
 use switchyard_engine::replay::jobs_of;
 use switchyard_engine::replicate::reseeded;
 use switchyard_kube::Profile;
+use switchyard_model::CollectTree;
 use switchyard_scheduler::{Discipline, Policy, ReplayError, ReplayOptions, replay};
 use switchyard_workload::LimitModel;
 use switchyard_workload::kubernetes::PodTrace;
@@ -120,7 +121,8 @@ impl Configuration {
         let mut workload = jobs_of(trace);
         self.limits.apply(&mut workload);
         let run = replay(Arc::clone(&trace.fleet), &workload.jobs, &self.policy, ReplayOptions::default())?;
-        let mut places: BTreeMap<_, usize> = workload.jobs.iter().map(|job| job.spec.id).zip(0..).collect();
+        let mut places: BTreeMap<_, usize> =
+            workload.jobs.iter().map(|job| job.spec.id).zip(0..).collect_tree();
         let mut spans = Vec::new();
         for span in &run.spans {
             let Some(job) = places.remove(&span.job) else { continue };

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Gantt, Rect, Row, Swatch, legend};
-use switchyard_model::{Fleet, JobId, SimTime};
+use switchyard_model::{CollectTree, Fleet, JobId, SharedSort, SimTime};
 use switchyard_scheduler::{Run, Span};
 
 use super::plots::{MARGIN, Plots, WIDTH};
@@ -46,7 +46,7 @@ pub(super) fn draw(canvas: &mut Canvas, plots: &Plots<'_>, prefers_jobs: bool) -
     let mut top = 0.0;
     if let Some(jobs) = jobs.filter(|_| prefers_jobs) {
         // Every side gets the same rows and colors, even if some of its jobs never started.
-        let all: BTreeSet<_> = jobs.iter().flat_map(BTreeMap::keys).collect();
+        let all: BTreeSet<_> = jobs.iter().flat_map(BTreeMap::keys).collect_tree();
         let items = [(BarStyle::Solid, "Running"), (BarStyle::Pale, "Pending")];
         let items = items.map(|(style, name)| (Swatch::Bar(Color::Series(0), style), name));
         legend(canvas, Rect::new(WIDTH - 186.0, 3.0, 186.0, 20.0), &items);
@@ -158,7 +158,7 @@ fn node_rows(canvas: &mut Canvas, plots: &Plots<'_>, top: f64, name: &str, run: 
 /// Each attempt with the lanes that it takes, unless that makes too many bars.
 fn bars(run: &Run, mut lanes: Lanes) -> Option<Vec<(&Span, Range<usize>)>> {
     let mut spans: Vec<&Span> = run.spans.iter().filter(|span| span.start < span.end).collect();
-    spans.sort_by_key(|span| span.start);
+    spans.shared_sort_by_key(|span| span.start);
     let mut bars = Vec::new();
     for span in spans {
         bars.extend(lanes.take(span).into_iter().map(|taken| (span, taken)));

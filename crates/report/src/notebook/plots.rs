@@ -8,7 +8,7 @@ use switchyard_drawing::{
 };
 use switchyard_engine::metric::MetricUnit;
 use switchyard_engine::what_if::Curve;
-use switchyard_model::{Fleet, JobId, Names, Resources, SimDuration, SimTime};
+use switchyard_model::{Fleet, JobId, Names, Resources, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series, Window};
 
@@ -221,7 +221,7 @@ fn distribution(run: &Run) -> Vec<(f64, f64)> {
         *since = span.end;
     }
     let mut waits: Vec<f64> = jobs.into_values().map(|(wait, _)| wait).collect();
-    waits.sort_by(f64::total_cmp);
+    waits.shared_sort_by(f64::total_cmp);
     let (count, shown) = (waits.len(), waits.len().min(QUANTILES));
     let ranks = (1..=shown).map(|index| index * count / shown);
     let points = ranks.map(|rank| (waits[rank - 1], 100.0 * rank as f64 / count as f64));
@@ -251,7 +251,7 @@ fn draw_lines(
 fn search(canvas: &mut Canvas, curve: &Curve) -> f64 {
     const BOTTOM: f64 = 260.0;
     let mut tried: Vec<_> = curve.points.iter().enumerate().collect();
-    tried.sort_by(|(_, one), (_, other)| one.setting.total_cmp(&other.setting));
+    tried.shared_sort_by(|(_, one), (_, other)| one.setting.total_cmp(&other.setting));
     let places = || (0..).map(f64::from).zip(&tried);
     let ticks = places().map(|(x, (_, point))| (x, point.label.clone())).collect();
     let most = 1.08 * tried.iter().map(|(_, point)| point.value).chain(curve.target).fold(0.0, f64::max);

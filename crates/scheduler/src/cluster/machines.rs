@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuSet, JobExtras, Node, NodeId, Resources, Shape, Site};
+use switchyard_model::{Fleet, GpuSet, JobExtras, Node, NodeId, Resources, Shape, SharedSort, Site};
 
 use super::NamedNeeds;
 use crate::Request;
@@ -251,7 +251,7 @@ impl MachineSetCache {
         reservation: Option<usize>,
     ) -> Arc<Machines> {
         let sorted = |mut names: Vec<Arc<str>>| {
-            names.sort();
+            names.shared_sort();
             names.dedup();
             names
         };

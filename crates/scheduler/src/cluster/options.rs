@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use switchyard_model::{JobOptions, JobSpec, SimDuration};
+use switchyard_model::{JobOptions, JobSpec, SharedSort, SimDuration};
 
 use super::{Cluster, ClusterError, Pending};
 
@@ -164,7 +164,8 @@ impl Cluster {
                 partitions.push(name);
             }
         }
-        partitions.sort_by_key(|name| Reverse(name.as_deref().and_then(find).map_or(1, |known| known.tier)));
+        partitions
+            .shared_sort_by_key(|name| Reverse(name.as_deref().and_then(find).map_or(1, |known| known.tier)));
         let magnetic = requested.magnetic_reservation.clone().filter(|_| spec.terms.reservation.is_none());
         if partitions.len() == 1 && magnetic.is_none() {
             return Vec::new();

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{AdvanceReservation, NodeId, Resources, SimTime, Site};
+use switchyard_model::{AdvanceReservation, NodeId, Resources, SharedSort, SimTime, Site};
 
 use super::Cluster;
 
@@ -40,7 +40,7 @@ impl Outages {
                 changes.extend([(outage.start, false, node), (outage.end, true, node)]);
             }
         }
-        changes.sort_unstable();
+        changes.shared_sort();
         Arc::make_mut(&mut rest).reservations.retain(|one| !one.is_outage());
         (Outages { changes: changes.into(), ..Outages::default() }, rest)
     }

@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use switchyard_model::{Fleet, SimTime, Site};
+use switchyard_model::{Fleet, SharedSort, SimTime, Site};
 
 use super::NodeSet;
 
@@ -48,14 +48,14 @@ impl ReservedWindows {
     fn indexed(windows: Vec<ReservedWindow>) -> ReservedWindows {
         let mut starts: Vec<(u64, usize)> =
             windows.iter().map(|window| window.start.as_micros()).zip(0..).collect();
-        starts.sort();
+        starts.shared_sort();
         let by_start = starts.into_iter().scan(SimTime::ZERO, |latest_end, (_, place)| {
             *latest_end = windows[place].end.max(*latest_end);
             Some((place, *latest_end))
         });
         let by_start = by_start.collect();
         let mut edges: Vec<SimTime> = windows.iter().flat_map(|window| [window.start, window.end]).collect();
-        edges.sort_unstable();
+        edges.shared_sort();
         ReservedWindows { windows, by_start, edges }
     }
 

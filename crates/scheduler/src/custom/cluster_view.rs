@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::OnceLock;
 
-use switchyard_model::{InputTable, JobId, NodeId, SimDuration, SimTime};
+use switchyard_model::{InputTable, JobId, NodeId, SharedSort, SimDuration, SimTime};
 
 use super::decisions::{Holder, Priority, Status};
 use super::views::{gib, minutes};
@@ -83,7 +83,7 @@ impl ClusterView {
         self.running.get_or_init(|| {
             let mut holders: Vec<&Holder> =
                 self.holders.iter().filter(|holder| holder.is_running()).collect();
-            holders.sort_by_key(|holder| holder.job.expected_end);
+            holders.shared_sort_by_key(|holder| holder.job.expected_end);
             holders
                 .iter()
                 .map(|holder| JobView::running(&holder.job, holder.since, self.now).in_table(&self.table))

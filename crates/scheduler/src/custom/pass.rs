@@ -5,7 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{JobId, NodeId, Placement, PreemptMode, Resources, SimDuration, SimTime};
+use switchyard_model::{
+    CollectTree, JobId, NodeId, Placement, PreemptMode, Resources, SharedSort, SimDuration, SimTime,
+};
 
 use super::allowance::Allowance;
 use super::decisions::{Holder, Status, cap_of};
@@ -109,7 +111,7 @@ impl CustomPass {
         self.again_at = (is_refused && had_deferred).then_some(pass.now);
         self.last_seen = (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
-        self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect();
+        self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect_tree();
         Some(())
     }
 
@@ -216,7 +218,7 @@ fn queue_of<'a>(pass: &Pass<'a>) -> Vec<&'a Pending> {
     let mut queue: Vec<_> =
         pass.ranking.entries().filter_map(|entry| Some((entry.key, pass.job_of(entry)?))).collect();
     for tied in queue.chunk_by_mut(|(key, _), (next, _)| key.ties_with(*next)).filter(|tied| tied.len() > 1) {
-        tied.sort_by_key(|(_, job)| job.attempt > 1 && job.submitted > job.spec.submit);
+        tied.shared_sort_by_key(|(_, job)| job.attempt > 1 && job.submitted > job.spec.submit);
     }
     queue.into_iter().map(|(_, job)| job).collect()
 }

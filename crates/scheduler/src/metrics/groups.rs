@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec, SimDuration};
+use switchyard_model::{CollectTree, Job, JobSpec, SimDuration};
 
 use super::amounts::{Resource, ResourceTime};
 use super::attempts::{Attempts, delivers};
@@ -86,7 +86,7 @@ pub(super) fn groups(
     window: Window,
     name: impl Fn(&JobSpec) -> &Arc<str>,
 ) -> Vec<Group> {
-    let last: BTreeMap<_, &Span> = attempts.last().map(|span| (span.job, span)).collect();
+    let last: BTreeMap<_, &Span> = attempts.last().map(|span| (span.job, span)).collect_tree();
     let mut groups: BTreeMap<&str, (Group, Vec<_>)> = BTreeMap::new();
     for job in jobs.iter().map(|job| &*job.spec) {
         let (group, waits) = groups.entry(name(job)).or_default();

@@ -1,6 +1,6 @@
 //! Time series of allocated resources, running jobs and pending jobs, for charts.
 
-use switchyard_model::{Job, SimTime};
+use switchyard_model::{Job, SharedSort, SimTime};
 
 use super::amounts::{Resource, ResourceTime};
 use super::attempts::Attempts;
@@ -123,7 +123,7 @@ fn nodes(run: &Run) -> Series {
     let lasting = run.spans.iter().filter(|span| span.start < span.end);
     let mut intervals: Vec<_> =
         lasting.flat_map(|span| span.placement.nodes().map(|node| (node, span.start, span.end))).collect();
-    intervals.sort_unstable();
+    intervals.shared_sort();
     let mut changes = Vec::new();
     for of_node in intervals.chunk_by(|a, b| a.0 == b.0) {
         let mut busy_until = None;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, ModelReplica, ServicePlan, SimDuration, SimTime, WHOLE_REPLICA};
+use switchyard_model::{JobId, ModelReplica, ServicePlan, SharedSort, SimDuration, SimTime, WHOLE_REPLICA};
 
 use super::amounts::ResourceTime;
 use super::horizon::Window;
@@ -299,8 +299,8 @@ impl Level {
 
     /// The sum at the start of the period, and after each change within it.
     fn steps(mut self, period: Window) -> Vec<(SimTime, u64)> {
-        self.starts.sort_unstable();
-        self.ends.sort_unstable();
+        self.starts.shared_sort();
+        self.ends.shared_sort();
         let (mut starts, mut ends) = (self.starts.iter().peekable(), self.ends.iter().peekable());
         let (mut at, mut sum, mut steps) = (period.from, 0, Vec::new());
         while at < period.to {

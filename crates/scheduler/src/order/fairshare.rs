@@ -2,6 +2,8 @@
 
 use std::cmp::Ordering;
 
+use switchyard_model::SharedSort;
+
 use super::shares::{Member, Place, ROOT, Shares};
 use super::{FairShare, Flag, Multifactor, PriorityOptions};
 
@@ -106,7 +108,7 @@ impl<'a> FairTree<'a> {
     fn siblings(&self, parents: &[Place], tied: bool) -> Siblings {
         let members = parents.iter().filter_map(|parent| self.shares.members.get(*parent));
         let mut sorted: Vec<Place> = members.flat_map(|parent| &parent.children).copied().collect();
-        sorted.sort_by(|a, b| self.compare(*a, *b));
+        sorted.shared_sort_by(|a, b| self.compare(*a, *b));
         Siblings { sorted, done: 0, tied }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::Site;
+use switchyard_model::{CollectTree, Site};
 
 use crate::Usage;
 
@@ -78,7 +78,7 @@ impl Shares {
             by_user: listed.is_empty(),
         };
         let mut accounts: BTreeMap<&Arc<str>, (Option<&Arc<str>>, u32)> =
-            listed.iter().map(|(account, &shares)| (account, (None, shares))).collect();
+            listed.iter().map(|(account, &shares)| (account, (None, shares))).collect_tree();
         let of_accounts = site.associations.iter().filter(|association| association.user.is_none());
         accounts.extend(of_accounts.map(|one| (&one.account, (one.parent.as_ref(), one.shares))));
         tree.add_accounts(accounts);

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, Placement, SimTime};
+use switchyard_model::{JobId, Placement, SharedSort, SimTime};
 
 use super::Pass;
 use super::explain::PassOutcome;
@@ -69,7 +69,7 @@ impl BookedBackfill {
     /// Books the earlier reservations that still have room, so that their jobs can only move up.
     fn keep(&mut self, before: BTreeMap<JobId, (SimTime, Placement)>, pass: &mut Pass<'_>) {
         let mut before: Vec<_> = before.into_iter().collect();
-        before.sort_by_key(|(_, (at, _))| *at);
+        before.shared_sort_by_key(|(_, (at, _))| *at);
         for (id, (at, placement)) in before {
             let (Some(job), at) = (pass.cluster.pending_job(id), at.max(pass.now)) else { continue };
             let has_room = placement.0.iter().all(|share| {

@@ -6,7 +6,8 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    GpuSet, JobExtras, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime,
+    GpuSet, JobExtras, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SharedSort,
+    SimTime,
 };
 
 use super::free_capacity::FreeCapacity;
@@ -181,7 +182,7 @@ fn stranded_shards<'a>(
 ) -> u64 {
     let shards = |needs: &NamedNeeds| needs.resources.get(NamedResources::SHARD);
     let mut jobs: Vec<_> = holders.map(|holder| (holder.job, shards(Rules::named(&holder.rules)))).collect();
-    jobs.sort_unstable();
+    jobs.shared_sort();
     let mut left: Vec<u64> = Vec::new();
     for count in jobs.iter().map(|(_, count)| *count).chain([shards(needs)]).filter(|count| *count > 0) {
         match left.iter_mut().filter(|left| **left >= count).min() {
@@ -279,7 +280,7 @@ impl FreeCapacity {
         let anywhere = anywhere.chain(self.topology.switch_limit(job).map(|(_, until)| until));
         let mut ends: Vec<_> =
             on_nodes.chain(anywhere.map(|at| (at, None))).filter(|(at, _)| *at >= from).collect();
-        ends.sort_unstable();
+        ends.shared_sort();
         ends.dedup();
         // An upper bound on the parts that each node can take.
         let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, JobId, NodeId, Resources, SimTime};
+use switchyard_model::{GpuSet, JobId, NodeId, Resources, SharedSort, SimTime};
 
 use crate::amount::joined;
 use crate::cluster::{Exclusivity, HELD, Holdings, NamedNeeds, Pending};
@@ -72,7 +72,7 @@ impl Free {
 /// Each amount once, and how often it was there: on a large fleet most nodes are full or empty.
 fn alike(amounts: impl Iterator<Item = Resources>) -> Vec<(Resources, u32)> {
     let mut amounts: Vec<Resources> = amounts.collect();
-    amounts.sort_by_key(|amount| (amount.gpus, amount.cpus, amount.memory_mib));
+    amounts.shared_sort_by_key(|amount| (amount.gpus, amount.cpus, amount.memory_mib));
     let equal = amounts.chunk_by(|one, next| one == next);
     equal.filter_map(|equal| Some((*equal.first()?, u32::try_from(equal.len()).ok()?))).collect()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SharedSort, SimTime};
 
 use crate::Cluster;
 use crate::cluster::{Bookmark, Change, Handle};
@@ -201,7 +201,7 @@ impl QueueTracker {
         // In the order in which it happened: an earlier start may be what a later one was charged against.
         let position = |job: &JobId| touched[touched.partition_point(|(other, _)| other < job)].1;
         for jobs in [&mut changes.started, &mut changes.ended].into_iter().filter(|jobs| jobs.len() > 1) {
-            jobs.sort_by_cached_key(position);
+            jobs.shared_sort_by_cached_key(position);
         }
         ranker.settle(cluster, now);
         for &job in &changes.ended {
@@ -216,7 +216,7 @@ impl QueueTracker {
             ranking.insert(Entry::new(key, pending, cluster));
             changes.arrived.push(key);
         }
-        changes.arrived.sort_unstable();
+        changes.arrived.shared_sort();
     }
 
     /// Whether that changes the order.

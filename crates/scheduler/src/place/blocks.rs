@@ -4,6 +4,8 @@
 
 use std::cmp::Reverse;
 
+use switchyard_model::SharedSort;
+
 use super::layout::{Choice, Chosen, Need, Unit, fit, heaviest_needed};
 
 /// The block sizes.
@@ -34,7 +36,7 @@ impl Bounds {
             return inner.sum::<u64>() >= u64::from(parts);
         }
         let mut inner: Vec<u64> = inner.collect();
-        inner.sort_unstable_by_key(|room| Reverse(*room));
+        inner.shared_sort_by_key(|room| Reverse(*room));
         inner.iter().take(self.most_inner as usize).sum::<u64>() >= u64::from(parts)
     }
 }

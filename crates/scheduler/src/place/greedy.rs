@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use switchyard_model::Resources;
+use switchyard_model::{Resources, SharedSort};
 
 use super::candidate::{Candidate, Taken, order};
 
@@ -67,7 +67,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
             last.push((Reverse(left(candidate, above + 1)), index));
         }
     }
-    last.sort_unstable();
+    last.shared_sort();
     for (_, index) in last.into_iter().take(missing as usize) {
         taken.get_mut(index).into_iter().for_each(|(_, here)| *here += 1);
     }

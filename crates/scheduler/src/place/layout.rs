@@ -1,6 +1,6 @@
 //! A topology prepared for choosing nodes, and what `topology/block` and `topology/tree` have in common.
 
-use switchyard_model::{NodeId, Shape, Topology};
+use switchyard_model::{NodeId, Shape, SharedSort, Topology};
 
 use super::blocks::Blocks;
 use super::consecutive::Offer;
@@ -164,7 +164,7 @@ impl Layout {
     /// How many base blocks or leaf switches these nodes span.
     pub(crate) fn span(&self, nodes: impl Iterator<Item = NodeId>) -> u32 {
         let mut units: Vec<usize> = nodes.map(|node| self.unit_of(node)).collect();
-        units.sort_unstable();
+        units.shared_sort();
         units.dedup();
         units.len() as u32
     }
@@ -265,7 +265,7 @@ impl Unit {
 /// topology only to the nodes of this weight.
 pub(super) fn heaviest_needed<'a>(units: impl Iterator<Item = &'a Unit>, parts: u32) -> Option<u32> {
     let mut nodes: Vec<&FreeNode> = units.flat_map(|unit| &unit.nodes).collect();
-    nodes.sort_by_key(|node| node.weight);
+    nodes.shared_sort_by_key(|node| node.weight);
     let mut room = 0;
     let last = nodes.into_iter().find(|node| {
         room += u64::from(node.parts);

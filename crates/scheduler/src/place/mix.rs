@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Resources};
+use switchyard_model::{JobId, JobSpec, Resources, SharedSort};
 
 /// The most frequent shapes count until they make up this part of all, in percent.
 const TYPICAL_PERCENT: u64 = 95;
@@ -68,7 +68,7 @@ impl Mix {
         let all: u64 = self.counts.values().sum();
         let mut shapes: Vec<(&Want, u64)> = self.counts.iter().map(|(want, &count)| (want, count)).collect();
         // Stable: by shape where they are equally frequent.
-        shapes.sort_by_key(|(_, count)| Reverse(*count));
+        shapes.shared_sort_by_key(|(_, count)| Reverse(*count));
         let mut counted = 0;
         let typical = shapes.into_iter().take(TYPICAL_MAX).take_while(|(_, count)| {
             let wanted = u128::from(counted) * 100 < u128::from(all) * u128::from(TYPICAL_PERCENT);

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{GpuSet, NodeId, Resources};
+use switchyard_model::{GpuSet, NodeId, Resources, SharedSort};
 
 use super::{Layout, Need, Offer, PlacementRule};
 use crate::amount::counted;
@@ -88,9 +88,9 @@ impl Layout {
     /// The number of offers in each of the base blocks that have the most. Empty for a tree.
     fn largest(&self, offers: &[Offer]) -> Vec<u32> {
         let mut units: Vec<usize> = offers.iter().map(|offer| self.unit_of(offer.node)).collect();
-        units.sort_unstable();
+        units.shared_sort();
         let mut counts: Vec<u32> = units.chunk_by(PartialEq::eq).map(|same| same.len() as u32).collect();
-        counts.sort_unstable_by_key(|count| Reverse(*count));
+        counts.shared_sort_by_key(|count| Reverse(*count));
         counts.truncate(if self.blocks().is_some() { BLOCKS_SHOWN } else { 0 });
         counts
     }

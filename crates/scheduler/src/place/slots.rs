@@ -1,6 +1,6 @@
 //! Which GPUs of a node.
 
-use switchyard_model::{Fleet, GpuSet};
+use switchyard_model::{Fleet, GpuSet, SharedSort};
 
 use super::PlacementRule;
 use super::candidate::Candidate;
@@ -19,7 +19,7 @@ pub(super) fn pick(rule: PlacementRule, fleet: &Fleet, from: &Candidate, n: u32)
 /// be `spread`.
 fn pick_from(mut domains: Vec<GpuSet>, mut n: u32, spread: bool) -> Option<GpuSet> {
     // The sort is stable: the lowest GPUs first where domains are alike.
-    domains.sort_by_key(|domain| std::cmp::Reverse(domain.len()));
+    domains.shared_sort_by_key(|domain| std::cmp::Reverse(domain.len()));
     let mut picked = GpuSet::default();
     let mut rest = domains.into_iter().peekable();
     while let Some(domain) = rest.next_if(|domain| domain.len() < n) {

@@ -1,6 +1,6 @@
 //! The smallest node, rack or switch that holds a job, and as few racks as can be where it takes several.
 
-use switchyard_model::Resources;
+use switchyard_model::{Resources, SharedSort};
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::greedy;
@@ -119,7 +119,7 @@ impl Look<'_> {
             groups.push((room(group), self.size(*level, group), group));
         }
         // Stable: the lowest numbers first where groups are alike.
-        groups.sort_by(|(a, size_a, _), (b, size_b, _)| b.cmp(a).then_with(|| size_a.cmp(size_b)));
+        groups.shared_sort_by(|(a, size_a, _), (b, size_b, _)| b.cmp(a).then_with(|| size_a.cmp(size_b)));
         let mut rest = groups.into_iter().peekable();
         while let Some((_, _, group)) = rest.next_if(|(room, ..)| *room < u64::from(parts)) {
             for candidate in group {

@@ -4,7 +4,7 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{NodeId, Topology};
+use switchyard_model::{NodeId, SharedSort, Topology};
 
 use super::layout::{Choice, Chosen, Unit, fit, heaviest_needed};
 
@@ -24,7 +24,7 @@ impl Tree {
             (0..members.len()).map(|unit| topology.path_up(unit).collect()).collect();
         let mut leaves: Vec<usize> = (0..members.len()).filter(|&unit| !members[unit].is_empty()).collect();
         let top = |leaf: &usize| paths[*leaf].last();
-        leaves.sort_by_key(top);
+        leaves.shared_sort_by_key(top);
         let trees = leaves.chunk_by(|one, next| top(one) == top(next)).map(<[usize]>::to_vec).collect();
         Tree { paths, trees }
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord, Stream, stream};
+use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord, SharedSort, Stream, stream};
 
 use super::heuristics::{self, Kind, Largest};
 use super::policy::PodPolicy;
@@ -255,7 +255,7 @@ fn order(nodes: &[PodNode], ties: Ties, seed: u64) -> Vec<u32> {
     if ties == Ties::AsGiven {
         return places;
     }
-    places.sort_by_key(|&place| nodes.get(place as usize).map(|node| &node.name));
+    places.shared_sort_by_key(|&place| nodes.get(place as usize).map(|node| &node.name));
     if ties == Ties::Shuffled {
         places.shuffle(&mut stream(seed, "pods ties"));
     }

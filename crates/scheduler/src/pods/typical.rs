@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::ops::{AddAssign, SubAssign};
 
-use switchyard_model::PodRecord;
+use switchyard_model::{PodRecord, SharedSort};
 
 use super::shape::{NodeRoom, PodShape};
 
@@ -31,7 +31,7 @@ impl TypicalPods {
             *counts.entry(PodShape::of(pod)).or_default() += 1;
         }
         let mut shapes: Vec<(PodShape, u64)> = counts.into_iter().collect();
-        shapes.sort_by(|(a, many), (b, more)| (more, b).cmp(&(many, a)));
+        shapes.shared_sort_by(|(a, many), (b, more)| (more, b).cmp(&(many, a)));
         let mut total = 0;
         let enough = |total: u64| total * 100 >= pods.len() as u64 * TypicalPods::POPULARITY_PERCENT;
         let typical = shapes.into_iter().take_while(|(_, count)| {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{JobId, NodeId, Placement, Resources, Shape};
+use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SharedSort};
 
 use super::Preempt;
 use crate::PlacementRule;
@@ -71,7 +71,7 @@ pub(crate) fn select(
             let overlap = |candidate: &Candidate<'_>| {
                 candidate.placement.nodes().filter(|node| nodes.contains(node)).count()
             };
-            order.sort_by_key(|candidate| std::cmp::Reverse(overlap(candidate)));
+            order.shared_sort_by_key(|candidate| std::cmp::Reverse(overlap(candidate)));
         }
         let later = rest.split_off(1.min(rest.len()));
         rest.extend(order);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use switchyard_model::{
     CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, PreemptMode, Progress,
-    Rate, SimDuration, SimTime,
+    Rate, SharedSort, SimDuration, SimTime,
 };
 
 use super::environment::Environment;
@@ -83,7 +83,7 @@ impl Driver {
             options.overrun.plan(Job { spec, truth: job.truth })
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
-        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         let mut index: Vec<(JobId, usize)> = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
         index.sort();
         if let Some([(job, _), _]) = index.array_windows().find(|[(a, _), (b, _)]| a == b) {

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use switchyard_fabric::{Effect, Fabric, Part};
 use switchyard_model::{
-    FailureCause, FailureSource, GpuSet, Job, JobId, NodeEvent, NodeId, Outcome, Placement, Profile,
-    Progress, Reliability, SimDuration, SimTime, SparePool, Tier,
+    CollectTree, FailureCause, FailureSource, GpuSet, Job, JobId, NodeEvent, NodeId, Outcome, Placement,
+    Profile, Progress, Reliability, SharedSort, SimDuration, SimTime, SparePool, Tier,
 };
 
 use super::driver::{Driver, Live};
@@ -101,7 +101,7 @@ impl Driver {
             return Err(ReplayError::PartFaultsWithoutHardware);
         }
         let mut part_faults = part_faults.clone();
-        part_faults.sort_by_key(|fault| fault.at);
+        part_faults.shared_sort_by_key(|fault| fault.at);
         part_faults.reverse();
         for job in &mut self.jobs {
             job.spec = reliability.planned(self.cluster.site(), Arc::clone(&job.spec));
@@ -112,7 +112,7 @@ impl Driver {
         let training = jobs.iter().filter(|job| !self.is_model_replica(job.spec.id));
         self.environment = Some(Box::new(Environment {
             reliability: reliability.clone(),
-            profiles: training.filter_map(|job| Some((job.spec.id, profiles.of(job)?))).collect(),
+            profiles: training.filter_map(|job| Some((job.spec.id, profiles.of(job)?))).collect_tree(),
             fabric,
             failures: FailureSource::new(reliability, *seed, nodes),
             spares,
@@ -185,7 +185,7 @@ impl Driver {
     fn jobs_on(&self, node: NodeId) -> Vec<JobId> {
         let there = self.cluster.running().filter(|running| running.placement.share_of(node).is_some());
         let mut jobs: Vec<JobId> = there.map(|running| running.spec.id).collect();
-        jobs.sort_unstable();
+        jobs.shared_sort();
         jobs
     }
 

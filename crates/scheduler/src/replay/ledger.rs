@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_fabric::Fabric;
-use switchyard_model::{JobId, NodeId, Outcome, SimTime};
+use switchyard_model::{CollectTree, JobId, NodeId, Outcome, SimTime};
 
 use super::driver::Driver;
 use super::{Run, StepwiseReplay};
@@ -53,7 +53,7 @@ impl Driver {
         let out: BTreeMap<NodeId, u64> = nodes
             .filter(|node| !self.cluster.is_in_service(node.id))
             .map(|node| (node.id, resource.amount(&node.capacity)))
-            .collect();
+            .collect_tree();
         let mut down = ResourceTime::of(out.values().sum(), window.length());
         for span in self.spans.iter().filter(|_| !out.is_empty()) {
             let there = span.placement.shares().filter(|share| out.contains_key(&share.node));
@@ -90,7 +90,7 @@ impl StepwiseReplay<'_> {
         let resource = Resource::main(&capacity);
         let window = driver.window();
         let repeated = spans.iter().filter(|span| span.attempt > 1);
-        let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect();
+        let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect_tree();
         let mut ledger = UsageLedger::default();
         for job in
             driver.jobs.iter().take(driver.submitted).filter(|job| !driver.is_model_replica(job.spec.id))

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Names, PerMille, SimTime};
+use switchyard_model::{CollectTree, JobId, Names, PerMille, SimTime};
 use switchyard_queues::{QueueError, Queues};
 
 use super::ReplayError;
@@ -64,7 +64,8 @@ impl Driver {
             let scheduler = check_queues(kind, &queues, self.cluster.fleet())?;
             let own = self.jobs.iter().filter(|job| !queues.is_dumped(job.spec.id));
             let accounts = own.map(|job| &*job.spec.account);
-            let missing: BTreeSet<&str> = accounts.filter(|account| !scheduler.has_queue(account)).collect();
+            let missing: BTreeSet<&str> =
+                accounts.filter(|account| !scheduler.has_queue(account)).collect_tree();
             if !missing.is_empty() {
                 let quoted = |name: &str| format!("\"{name}\"");
                 let known = scheduler.status().into_iter().filter(|queue| queue.is_leaf);

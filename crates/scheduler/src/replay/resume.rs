@@ -1,6 +1,8 @@
 //! Begins a replay on a cluster that is already at work.
 
-use switchyard_model::{CompactPlacement, InitialState, JobId, Outcome, SimDuration, SimTime, StartedJob};
+use switchyard_model::{
+    CompactPlacement, InitialState, JobId, Outcome, SharedSort, SimDuration, SimTime, StartedJob,
+};
 
 use super::Span;
 use super::driver::Driver;
@@ -17,7 +19,7 @@ impl Driver {
             self.submitted += 1;
         }
         let mut running: Vec<&StartedJob> = initial.running.iter().collect();
-        running.sort_by_key(|started| (started.start, started.job));
+        running.shared_sort_by_key(|started| (started.start, started.job));
         for &StartedJob { job, start, ref placement } in running {
             self.cluster.start(job, placement.clone(), start)?;
             if let Some(planned) = self.planned(job) {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, JobSpec, NodeId, SimTime};
+use switchyard_model::{CollectTree, Fleet, JobId, JobSpec, NodeId, SimTime};
 use switchyard_queues::{DumpedCluster, Job, Kind, QueueScheduler};
 
 use super::Findings;
@@ -46,7 +46,7 @@ impl QuotaLedger {
             let leaves = (0..status.len()).filter(|&queue| status[queue].is_leaf).filter(is_below);
             let queues = leaves.map(|leaf| Arc::clone(&status[leaf].name));
             let gpus = status[index].limit?;
-            Some(Limit { name: Arc::clone(&status[index].name), gpus, queues: queues.collect() })
+            Some(Limit { name: Arc::clone(&status[index].name), gpus, queues: queues.collect_tree() })
         };
         let counts_admissions = scheduler.kind() == Kind::Kueue;
         let holds = |job: &JobId| match state.job(*job) {
@@ -56,7 +56,7 @@ impl QuotaLedger {
             }
             None => false,
         };
-        let holders = state.jobs().iter().map(|(job, _)| *job).filter(holds).collect();
+        let holders = state.jobs().iter().map(|(job, _)| *job).filter(holds).collect_tree();
         QuotaLedger {
             limits: (0..status.len()).filter_map(limit).collect(),
             counts_admissions,

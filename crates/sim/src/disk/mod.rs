@@ -25,7 +25,7 @@ mod tests;
 use std::collections::{BTreeSet, VecDeque};
 
 use rand::RngExt as _;
-use switchyard_model::{ReplicaId, SimDuration, SimTime, Stream, stream};
+use switchyard_model::{CollectTree, ReplicaId, SimDuration, SimTime, Stream, stream};
 use switchyard_raft::{Entry, HardState, Index, Message, Persist, PersistMark, Restored, Term};
 
 pub use self::failure_modes::{Damage, DiskFault, DiskRule, WriteError};
@@ -127,7 +127,7 @@ impl Disk {
 
     /// From now on these rules aren't kept, and all others are.
     pub(crate) fn set_broken_rules(&mut self, broken: impl Iterator<Item = DiskRule>) {
-        self.broken = broken.collect();
+        self.broken = broken.collect_tree();
     }
 
     /// Takes a write, and says when it will be durable; `None` if the disk hangs.

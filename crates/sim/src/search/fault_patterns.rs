@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 use rand::RngExt as _;
 use rand::seq::{IndexedRandom as _, SliceRandom as _};
-use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime, Stream};
+use switchyard_model::{CollectTree, NodeId, ReplicaId, SimDuration, SimTime, Stream};
 
 use super::draw::Plan;
 use crate::client::ReadConsistency;
@@ -257,7 +257,7 @@ impl<'a> FaultPattern<'a> {
         self.wait(0..=15);
         // Half of those who stay are a majority of the new group, and the rest is one of the old group.
         let side = others.iter().copied().take(others.len() / 2).chain([self.leader]);
-        self.then(Command::Partition(side.map(Endpoint::Replica).collect()));
+        self.then(Command::Partition(side.map(Endpoint::Replica).collect_tree()));
         self.wait(100..=200);
         self.then(Command::Campaign(leaving[0]));
         self.wait(0..=300);

@@ -8,7 +8,9 @@ use std::sync::Arc;
 
 use imbl::OrdMap;
 use switchyard_fabric::Fabric;
-use switchyard_model::{FailureCause, FailureSource, NodeEvent, NodeId, Reliability, SimTime, SparePool};
+use switchyard_model::{
+    CollectTree, FailureCause, FailureSource, NodeEvent, NodeId, Reliability, SimTime, SparePool,
+};
 use switchyard_scheduler::metrics::Goodput;
 
 use super::World;
@@ -48,7 +50,7 @@ impl Failures {
         Failures {
             settings: Arc::new(settings.clone()),
             source: FailureSource::new(settings, seed, nodes),
-            set_aside: pool.standby().collect(),
+            set_aside: pool.standby().collect_tree(),
             pool,
             down: OrdMap::new(),
         }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{InitialState, Job, JobId, NodeId, PreemptMode, SimDuration, SimTime};
+use switchyard_model::{CollectTree, InitialState, Job, JobId, NodeId, PreemptMode, SimDuration, SimTime};
 use switchyard_scheduler::{Policy, Span, StepwiseReplay};
 
 use crate::cluster_state::{Cause, Entry, Evidence, NodeState, Op, Order, Preempted, Request};
@@ -26,7 +26,7 @@ pub(super) fn entries_of(
     }
     // A snapshot may show a start before the submission.
     let running = initial.iter().flat_map(|initial| &initial.running);
-    let starts: BTreeMap<JobId, SimTime> = running.map(|started| (started.job, started.start)).collect();
+    let starts: BTreeMap<JobId, SimTime> = running.map(|started| (started.job, started.start)).collect_tree();
     for Job { spec, .. } in jobs {
         let at = starts.get(&spec.id).map_or(spec.submit, |start| spec.submit.min(*start));
         entries.push(at, request(Op::Submit(Arc::clone(spec))));
@@ -41,9 +41,9 @@ pub(super) fn entries_of(
 /// Spans are in the order of their starts, so an end comes before the start that needs its nodes.
 fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, policy: &Policy) {
     let rules = &preemption_rules(policy);
-    let saved: BTreeMap<usize, SimDuration> = replay.saved_by_victims().iter().copied().collect();
+    let saved: BTreeMap<usize, SimDuration> = replay.saved_by_victims().iter().copied().collect_tree();
     let repeated = replay.spans().iter().filter(|span| span.attempt > 1);
-    let requeued: BTreeSet<(JobId, u32)> = repeated.map(|span| (span.job, span.attempt - 1)).collect();
+    let requeued: BTreeSet<(JobId, u32)> = repeated.map(|span| (span.job, span.attempt - 1)).collect_tree();
     for (index, span) in replay.spans().iter().enumerate() {
         let &Span { job, attempt, start, end, ref placement, backfilled, outcome, preempted_at, .. } = span;
         let preempt = |terms: Preempted| {
@@ -80,7 +80,7 @@ fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, polic
 fn add_orders(entries: &mut EventQueue<Entry>, initial: &InitialState) {
     let at = initial.at;
     let busy: BTreeSet<NodeId> =
-        initial.running.iter().flat_map(|started| started.placement.nodes()).collect();
+        initial.running.iter().flat_map(|started| started.placement.nodes()).collect_tree();
     let mut seen = BTreeSet::new();
     for out in initial.unavailable.iter().filter(|out| seen.insert(out.node)) {
         // Jobs that were seen on a node that is down run on, as they do in a replay.
@@ -90,7 +90,7 @@ fn add_orders(entries: &mut EventQueue<Entry>, initial: &InitialState) {
         };
         entries.push(at, entry);
     }
-    for job in initial.held.iter().copied().collect::<BTreeSet<JobId>>() {
+    for job in initial.held.iter().copied().collect_tree::<BTreeSet<JobId>>() {
         entries.push(at, request(Op::Order { order: Order::Hold(job), at }));
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use imbl::Vector;
-use switchyard_model::{Fleet, Job, JobId, NodeId, RunDigest, SimDuration, SimTime};
+use switchyard_model::{Fleet, Job, JobId, NodeId, RunDigest, SharedSort, SimDuration, SimTime};
 use switchyard_raft::Term;
 use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
 use switchyard_scheduler::{Plan, Policy};
@@ -308,7 +308,7 @@ impl World {
     /// The messages in flight, in order of sending.
     pub fn flights(&self) -> Vec<Flight> {
         let mut flying: Vec<_> = self.context.net.flights().collect();
-        flying.sort_by_key(|in_flight| in_flight.number);
+        flying.shared_sort_by_key(|in_flight| in_flight.number);
         flying.into_iter().map(InFlightMessage::look).collect()
     }
 
@@ -319,7 +319,7 @@ impl World {
             _ => None,
         });
         let mut flying: Vec<_> = flying.collect();
-        flying.sort_by_key(|(flight, _)| flight.number);
+        flying.shared_sort_by_key(|(flight, _)| flight.number);
         flying
     }
 

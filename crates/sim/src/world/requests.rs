@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{AdvanceReservation, Job, JobSpec, Site};
+use switchyard_model::{AdvanceReservation, Job, JobSpec, SharedSort, Site};
 use switchyard_scheduler::{Cluster, Policy, Reason, ReservationProblem, Scheduler};
 
 use super::{World, node_name};
@@ -135,7 +135,7 @@ pub(super) fn check_reservation(reservation: &AdvanceReservation) -> Result<(), 
     let AdvanceReservation { name, start, end, nodes, .. } = reservation;
     let is_separator = |letter: char| letter.is_whitespace() || letter.is_control();
     let mut distinct = nodes.clone();
-    distinct.sort();
+    distinct.shared_sort();
     distinct.dedup();
     if !(1..=LONGEST_NAME).contains(&name.chars().count()) || name.contains(is_separator) {
         refuse(format!("a reservation's name must have 1 to {LONGEST_NAME} characters, without spaces"))

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_fabric::Fabric;
 use switchyard_model::{
     Fleet, FleetSpec, InputTable, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, ServicePlan,
-    SimTime, Site,
+    SharedSort, SimTime, Site,
 };
 use switchyard_scheduler::{Policy, StepwiseReplay};
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
@@ -97,7 +97,7 @@ impl World {
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
         let mut jobs = jobs;
-        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
         let plan = service_plan(scenario, &fleet, &mut environment, &mut jobs)?;
         let model_replicas = plan.iter().flat_map(|plan| plan.replicas()).map(|replica| &replica.job);
@@ -149,9 +149,9 @@ impl World {
         let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
         let jobs = Arc::new(jobs);
         let mut expected = scenario.expect.clone();
-        expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
+        expected.shared_sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
         let mut planned = scenario.interventions.clone();
-        planned.sort_by_key(|intervention| intervention.at);
+        planned.shared_sort_by_key(|intervention| intervention.at);
         let world = World {
             context,
             replicas,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use switchyard_kube::CLAIM_PREFIX;
-use switchyard_model::NamedResources;
+use switchyard_model::{CollectTree, NamedResources};
 
 use super::spec::namespace;
 use crate::parse::json::{at, list, plain, text};
@@ -87,7 +87,7 @@ impl Devices {
                 (name.rsplit('/').next().unwrap_or_default().to_owned(), value.unwrap_or_default())
             };
             let mut traits: Traits =
-                device["attributes"].as_object().into_iter().flatten().map(attribute).collect();
+                device["attributes"].as_object().into_iter().flatten().map(attribute).collect_tree();
             traits.insert(("driver".to_owned(), driver.clone()));
             self.by_node
                 .entry(node.clone())

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use switchyard_kube::{CLAIM_PREFIX, HOST_PORT_PREFIX, Selector};
-use switchyard_model::{NamedResources, SimTime};
+use switchyard_model::{CollectTree, NamedResources, SimTime};
 
 use super::devices::{Counted, Devices};
 use super::diagnosis::Storage;
@@ -188,7 +188,7 @@ impl Inventory {
         pods: impl Iterator<Item = &'a ListedPod>,
     ) {
         let requested: BTreeSet<&Arc<str>> =
-            pods.flat_map(|pod| pod.named.iter().map(|(name, _)| name)).collect();
+            pods.flat_map(|pod| pod.named.iter().map(|(name, _)| name)).collect_tree();
         for name in requested {
             let is_unlisted = is_gpu_share(name) && nodes.values().all(|node| node.named.get(name) == 0);
             for ListedNode { node, named, .. } in nodes.values_mut() {

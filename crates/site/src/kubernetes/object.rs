@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, HOST_PORT_PREFIX, NAMESPACE, Node, PodSpec, Requirement, Selector};
-use switchyard_model::{NamedResources, SimTime};
+use switchyard_model::{CollectTree, NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
@@ -407,7 +407,7 @@ fn host_ports(spec: &Value) -> NamedResources {
     };
     let ports =
         list(spec, "containers").iter().chain(sidecars).flat_map(|container| list(container, "ports"));
-    let names: BTreeSet<String> = ports.filter_map(name).collect();
+    let names: BTreeSet<String> = ports.filter_map(name).collect_tree();
     names.into_iter().map(|name| (name, 1)).collect()
 }
 

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use switchyard_model::SimTime;
+use switchyard_model::{CollectTree, SimTime};
 use switchyard_queues::{Kind, QueueScheduler, Queues};
 
 use crate::parse::json::{at, list, text};
@@ -57,7 +57,11 @@ fn set_fault(queue: &mut Value, sentence: &str) {
 }
 
 fn names_of(objects: &[Value], kind: &str) -> BTreeSet<String> {
-    objects.iter().filter(|object| object["kind"] == kind).map(|one| text(one, "metadata.name")).collect()
+    objects
+        .iter()
+        .filter(|object| object["kind"] == kind)
+        .map(|one| text(one, "metadata.name"))
+        .collect_tree()
 }
 
 /// The names of the flavors in a ClusterQueue or Cohort.
@@ -133,7 +137,8 @@ pub(super) fn has_hierarchy(objects: &[Value]) -> bool {
 fn cut_broken_parents(kind: Kind, objects: &mut [Value]) {
     let parent_kind = if kind == Kind::Kueue { "Cohort" } else { "Queue" };
     let parents = objects.iter().filter(|object| object["kind"] == parent_kind);
-    let parents: BTreeMap<String, &Value> = parents.map(|one| (text(one, "metadata.name"), one)).collect();
+    let parents: BTreeMap<String, &Value> =
+        parents.map(|one| (text(one, "metadata.name"), one)).collect_tree();
     let problem = |start: &Value| {
         let (mut object, mut has_manifest) = (start, false);
         for depth in 0..=DEPTH_MAX {

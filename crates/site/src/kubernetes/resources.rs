@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use switchyard_kube::{Amounts, CLAIM_PREFIX, Node, quantity};
-use switchyard_model::{JobSpec, NamedResources, NodeClass};
+use switchyard_model::{CollectTree, JobSpec, NamedResources, NodeClass};
 
 use super::KubernetesError;
 use crate::parse::json::{at, list, plain};
@@ -148,7 +148,7 @@ impl Scarce {
     pub fn among<'a>(nodes: &[&'a NamedResources], pods: impl Iterator<Item = &'a NamedResources>) -> Scarce {
         let requested: NamedResources = pods.flat_map(NamedResources::iter).collect();
         let names = nodes.iter().flat_map(|node| node.iter()).chain(requested.iter()).map(|(name, _)| name);
-        let accelerators: BTreeSet<_> = names.filter(|name| is_accelerator(name)).collect();
+        let accelerators: BTreeSet<_> = names.filter(|name| is_accelerator(name)).collect_tree();
         let scarce = requested.iter().filter(|(name, count)| {
             if is_accelerator(name) {
                 accelerators.len() > 1
@@ -156,7 +156,7 @@ impl Scarce {
                 nodes.iter().any(|node| node.get(name) < *count)
             }
         });
-        Scarce(scarce.map(|(name, _)| Arc::clone(name)).collect())
+        Scarce(scarce.map(|(name, _)| Arc::clone(name)).collect_tree())
     }
 
     /// All extended resources of these nodes.

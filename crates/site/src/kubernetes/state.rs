@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, Labels, Node, PodSpec, Profile, Selector};
-use switchyard_model::{NamedResources, SimTime};
+use switchyard_model::{CollectTree, NamedResources, SharedSort, SimTime};
 use switchyard_queues::kai::DRA_LABEL;
 
 use super::configuration::{has_profile, profile_of};
@@ -130,7 +130,7 @@ impl ClusterState {
         let mut seen = BTreeSet::new();
         indexes.retain(|&pod| seen.insert((&listed[pod].namespace, &listed[pod].name)));
         // A manifest that hasn't been applied has no creation time, and comes last.
-        indexes.sort_by_key(|&pod| listed[pod].created.unwrap_or(SimTime::MAX));
+        indexes.shared_sort_by_key(|&pod| listed[pod].created.unwrap_or(SimTime::MAX));
         let pods: Vec<&ListedPod> = indexes.iter().map(|&pod| &listed[pod]).collect();
         let mut state = ClusterState { budgets, ..ClusterState::default() };
         let stuck = |pod: &ListedPod| {
@@ -144,7 +144,7 @@ impl ClusterState {
         if let Some(assembly) = assembly {
             state.other_schedulers.retain(|name| name != assembly.project());
             let keys = nodes.values().flat_map(|listed| &listed.node.labels.0).map(|(key, _)| key);
-            node_keys.extend(assembly.used_labels(keys.collect()));
+            node_keys.extend(assembly.used_labels(keys.collect_tree()));
         }
         let claimed =
             |named: &NamedResources| assembly.map(|one| one.claimed_gpus(named)).unwrap_or_default();
@@ -174,7 +174,7 @@ impl ClusterState {
             state.nodes.push(NodeState { node, is_ready: listed.is_ready });
         }
 
-        let places: BTreeMap<&str, u32> = nodes.keys().map(|name| &**name).zip(0..).collect();
+        let places: BTreeMap<&str, u32> = nodes.keys().map(|name| &**name).zip(0..).collect_tree();
         let lowest_priority = pods.iter().map(|pod| pod.spec.priority).min().unwrap_or(0);
         let (mut specs, mut unlisted) = (BTreeMap::new(), BTreeSet::new());
         let mut pod_places = BTreeMap::new();
@@ -259,7 +259,7 @@ impl ClusterState {
             }
             None => None,
         };
-        let mut others: BTreeSet<String> = pods.iter().filter_map(other).collect();
+        let mut others: BTreeSet<String> = pods.iter().filter_map(other).collect_tree();
         others.extend(inventory.has_kueue_jobs.then(|| "Kueue".to_owned()));
         self.other_schedulers = others.into_iter().collect();
         Ok(())
@@ -290,7 +290,8 @@ fn selected_keys(
 ) -> (BTreeSet<Arc<str>>, BTreeSet<Arc<str>>) {
     let keys = |selector: &Selector| selector.0.iter().map(|rule| Arc::clone(&rule.key)).collect::<Vec<_>>();
     let mut of_nodes = BTreeSet::new();
-    let mut of_pods: BTreeSet<Arc<str>> = budgets.iter().flat_map(|budget| keys(&budget.selector)).collect();
+    let mut of_pods: BTreeSet<Arc<str>> =
+        budgets.iter().flat_map(|budget| keys(&budget.selector)).collect_tree();
     for ListedPod { spec, .. } in pods {
         let preferred = spec.preferred_nodes.iter().map(|(_, term)| term);
         of_nodes

@@ -7,6 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use switchyard_model::CollectTree;
+
 use super::Spot;
 use super::error::SlurmConfError;
 use super::gres::describe;
@@ -97,7 +99,8 @@ impl GresConf {
 
     /// Says which nodes only this file names.
     fn say_missing(&self, lines: &[NodeLine], notes: &mut Notes) {
-        let known: BTreeSet<&str> = lines.iter().flat_map(|line| &line.names).map(|name| &**name).collect();
+        let known: BTreeSet<&str> =
+            lines.iter().flat_map(|line| &line.names).map(|name| &**name).collect_tree();
         for line in &self.gpus {
             let missing: Vec<&String> =
                 line.nodes.iter().flatten().filter(|name| !known.contains(name.as_str())).collect();

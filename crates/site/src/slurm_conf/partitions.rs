@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, NodeId, Partition, PreemptMode, SimDuration, slurm_time};
+use switchyard_model::{
+    CollectTree, Fleet, NodeId, Partition, PreemptMode, SharedSort, SimDuration, slurm_time,
+};
 
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
@@ -181,8 +183,9 @@ pub(super) fn resolve(
     fleet: &Fleet,
     notes: &mut Notes,
 ) -> Vec<Partition> {
-    let by_name: BTreeMap<&str, NodeId> = fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect();
-    let sets: BTreeMap<&str, &NodeSetLine> = sets.iter().rev().map(|set| (&*set.name, set)).collect();
+    let by_name: BTreeMap<&str, NodeId> =
+        fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect_tree();
+    let sets: BTreeMap<&str, &NodeSetLine> = sets.iter().rev().map(|set| (&*set.name, set)).collect_tree();
     let resolve = |line: &PartitionLine| {
         let Some(names) = &line.nodes else { return line.partition.clone() };
         let mut missing: Vec<&str> = Vec::new();
@@ -200,7 +203,7 @@ pub(super) fn resolve(
                 }
             }
         }
-        nodes.sort();
+        nodes.shared_sort();
         nodes.dedup();
         say_missing(line, &missing, nodes.len(), notes);
         Partition { nodes: Some(nodes), ..line.partition.clone() }

@@ -5,6 +5,8 @@ mod down;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use switchyard_model::CollectTree;
+
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
 use super::nodes::{NodeSetLine, expand, remember};
@@ -58,7 +60,7 @@ type Defaults = Vec<(String, String)>;
 
 /// Later defaults replace earlier ones, so that the list stays short.
 fn add_defaults(defaults: &mut Defaults, pairs: Defaults) {
-    let keys: BTreeSet<String> = pairs.iter().map(|(key, _)| key.to_ascii_lowercase()).collect();
+    let keys: BTreeSet<String> = pairs.iter().map(|(key, _)| key.to_ascii_lowercase()).collect_tree();
     defaults.retain(|(key, _)| !keys.contains(&key.to_ascii_lowercase()));
     defaults.extend(pairs);
 }

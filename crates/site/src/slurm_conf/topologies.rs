@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, PartitionTopology, RackSpec, Topology};
+use switchyard_model::{CollectTree, NodeId, PartitionTopology, RackSpec, SharedSort, Topology};
 
 use super::nodes::NodeLine;
 use super::notes::{Notes, some};
@@ -42,7 +42,7 @@ impl SlurmConf {
         }
         let mut default = self.topology.clone()?;
         let simulated = self.nodes.iter().flat_map(|line| &line.names).map(|name| &**name);
-        let known: BTreeSet<&str> = simulated.chain(self.left_out.iter().map(String::as_str)).collect();
+        let known: BTreeSet<&str> = simulated.chain(self.left_out.iter().map(String::as_str)).collect_tree();
         let mut others = std::mem::take(&mut default.others);
         for conf in std::iter::once(&mut default).chain(&mut others) {
             conf.infer_block_sizes(&|name| known.contains(name));
@@ -119,7 +119,7 @@ impl SlurmConf {
         };
         let names = self.node_names();
         let by_name: BTreeMap<&str, NodeId> =
-            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect();
+            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect_tree();
         let (mut racks, mut is_racked) = (Vec::new(), vec![false; names.len()]);
         // What is above each group of racks: a topology, and a switch in it. Blocks have nothing above them.
         let mut above: Vec<(usize, Option<usize>)> = Vec::new();
@@ -185,7 +185,7 @@ impl TopologyConf {
                 notes.add(&leaf.at, said);
             }
             if !nodes.is_empty() {
-                nodes.sort();
+                nodes.shared_sort();
                 let parent = (!self.blocks).then(|| top.parent.unwrap_or(index));
                 roots.extend(parent.map(|_| top.root));
                 leaves.push((nodes, parent));
@@ -250,7 +250,7 @@ struct Units {
 impl Units {
     fn of(switches: &[Switch]) -> Units {
         let by_name =
-            switches.iter().enumerate().map(|(index, unit)| (Arc::clone(&unit.name), index)).collect();
+            switches.iter().enumerate().map(|(index, unit)| (Arc::clone(&unit.name), index)).collect_tree();
         Units { all: switches.to_vec(), by_name }
     }
 

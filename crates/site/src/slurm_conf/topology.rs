@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, Topology, TopologyUnit};
+use switchyard_model::{CollectTree, NodeId, SharedSort, Topology, TopologyUnit};
 
 use super::Spot;
 use super::error::SlurmConfError;
@@ -128,12 +128,12 @@ impl TopologyConf {
     /// The blocks or switches for nodes with these names. A node that is listed twice belongs to the first.
     pub(super) fn topology(&self, names: &[Arc<str>]) -> Topology {
         let mut unlisted: BTreeMap<&str, NodeId> =
-            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect();
+            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect_tree();
         let mut topology = Topology::default();
         for (switch, top) in self.switches.iter().zip(&self.tops) {
             let mut nodes: Vec<NodeId> =
                 switch.nodes.iter().filter_map(|name| unlisted.remove(&**name)).collect();
-            nodes.sort_unstable();
+            nodes.shared_sort();
             let parent = top.parent.filter(|_| !self.blocks).map(|parent| parent as u32);
             topology.units.push(TopologyUnit::new(&switch.name, nodes, parent));
         }

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, InitialState, Job, JobId, NodeId, Placement, SimDuration, Site, StartedJob, Truth,
-    UnavailableNode,
+    CollectTree, FleetSpec, InitialState, Job, JobId, NodeId, Placement, SharedSort, SimDuration, Site,
+    StartedJob, Truth, UnavailableNode,
 };
 
 use super::assumptions::Assumptions;
@@ -218,7 +218,7 @@ fn allocations<'a>(
 ) -> Result<Vec<Allocation<'a>>> {
     let mut allocations =
         started.iter().map(|row| Allocation::read(row, nodes)).collect::<Result<Vec<_>>>()?;
-    let busy: BTreeSet<&str> = started.iter().map(|row| row.record.get("Partition")).collect();
+    let busy: BTreeSet<&str> = started.iter().map(|row| row.record.get("Partition")).collect_tree();
     // Slurm has accepted the waiting jobs, so the nodes of their partitions are large enough for them.
     let (mut largest, mut ended) = (BTreeMap::new(), Vec::new());
     let most = |one: Amounts, other: Amounts| std::array::from_fn(|kind| one[kind].max(other[kind]));
@@ -379,6 +379,6 @@ fn add_jobs<'a>(
         snapshot.reported.insert(spec.id, reported);
         snapshot.jobs.push(Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) });
     }
-    snapshot.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+    snapshot.jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
     Ok(())
 }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{Partition, Site};
+use switchyard_model::{CollectTree, Partition, Site};
 
 use super::assumptions::Assumptions;
 use super::gaps::{Affects, GapKind};
@@ -49,7 +49,7 @@ struct Usage {
 }
 
 fn is_one_user<'a>(rows: impl Iterator<Item = &'a Row<'a>>) -> bool {
-    let users: BTreeSet<_> = rows.filter_map(|row| row.record.get("UserId").split('(').next()).collect();
+    let users: BTreeSet<_> = rows.filter_map(|row| row.record.get("UserId").split('(').next()).collect_tree();
     users.len() == 1
 }
 

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{Dependency, DependencyKind, JobOption, JobSpec, SimDuration, SimTime};
+use switchyard_model::{
+    CollectTree, Dependency, DependencyKind, JobOption, JobSpec, SharedSort, SimDuration, SimTime,
+};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -53,10 +55,10 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         .rows
         .iter()
         .flat_map(|row| [&*row.label, row.record.get("JobId"), row.record.get("ArrayJobId")]);
-    let listed: BTreeSet<&str> = names.collect();
+    let listed: BTreeSet<&str> = names.collect_tree();
     let (mut namesakes, mut count) = (BTreeMap::<_, Vec<usize>>::new(), 0);
     let mut order: Vec<_> = queue.entries.iter().enumerate().collect();
-    order.sort_by_key(|&(place, entry)| {
+    order.shared_sort_by_key(|&(place, entry)| {
         (jobs[place].start.is_none(), entry.array.map_or(entry.id, |task| task.array))
     });
     for (place, entry) in order {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_kube::Amounts;
-use switchyard_model::{Fleet, GpuSet, NamedResources, Shape};
+use switchyard_model::{CollectTree, Fleet, GpuSet, NamedResources, Shape};
 
 use super::ClusterSnapshot;
 use super::assumptions::Assumptions;
@@ -76,7 +76,7 @@ impl Exact {
         taken_gpus: &mut [GpuSet],
     ) {
         let mut specs: BTreeMap<_, _> =
-            snapshot.jobs.iter_mut().map(|job| (job.spec.id, &mut job.spec)).collect();
+            snapshot.jobs.iter_mut().map(|job| (job.spec.id, &mut job.spec)).collect_tree();
         for running in &mut snapshot.initial.running {
             let gang = snapshot.reported.get(&running.job).and_then(|reported| self.gangs.get(&*reported.id));
             let Some((gang, spec)) = gang.zip(specs.get_mut(&running.job)) else { continue };
@@ -108,7 +108,7 @@ impl Exact {
             .running
             .iter_mut()
             .filter_map(|one| Some((one.job, one.placement.0.first_mut()?)))
-            .collect();
+            .collect_tree();
         let offered: NamedResources = self.nodes.values().flat_map(NamedResources::iter).collect();
         for job in &mut snapshot.jobs {
             let Some(label) = snapshot.reported.get(&job.spec.id).map(|reported| &reported.id) else {

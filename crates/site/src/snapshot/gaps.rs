@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{Fleet, JobId, NodeId, Site};
+use switchyard_model::{CollectTree, Fleet, JobId, NodeId, Site};
 
 use super::ClusterSnapshot;
 use super::queue::Queue;
@@ -86,7 +86,7 @@ impl Gaps {
         queue: &Queue<'_>,
         (fleet, site): (&Fleet, &Site),
     ) -> Vec<Gap> {
-        let running: BTreeSet<JobId> = snapshot.initial.running.iter().map(|one| one.job).collect();
+        let running: BTreeSet<JobId> = snapshot.initial.running.iter().map(|one| one.job).collect_tree();
         let (mut by_row, mut by_partition) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::<_, Vec<_>>::new());
         for entry in queue.entries.iter().filter(|entry| snapshot.reported.contains_key(&entry.id)) {
             by_row.entry(&*queue.rows[entry.row].label).or_default().push(entry.id);
@@ -109,7 +109,7 @@ impl Gaps {
                 by_partition.iter().filter(|(name, _)| is_affected(**name)).map(|(_, jobs)| jobs);
             let in_rows = subjects.rows.iter().filter_map(|label| by_row.get(label.as_str()));
             let jobs = in_partitions.chain(in_rows).flatten().copied().filter(|job| !running.contains(job));
-            let jobs: Vec<JobId> = jobs.collect::<BTreeSet<_>>().into_iter().collect();
+            let jobs: Vec<JobId> = jobs.collect_tree::<BTreeSet<_>>().into_iter().collect();
             if !jobs.is_empty() {
                 gaps.push(Gap {
                     kind: *kind,

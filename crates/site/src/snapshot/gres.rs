@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, JobSpec, NamedResources, Placement};
+use switchyard_model::{CollectTree, GpuSet, JobSpec, NamedResources, Placement};
 
 use super::assumptions::Assumptions;
 use super::gaps::{Affects, GapKind};
@@ -56,7 +56,7 @@ impl Ledger {
     ) -> Ledger {
         let pending = queue.rows.iter().filter(|row| matches!(row.state, State::Waiting | State::Suspended));
         let mut wanted: BTreeSet<&str> =
-            pending.flat_map(|row| row.request.others.iter().map(|(name, _)| &**name)).collect();
+            pending.flat_map(|row| row.request.others.iter().map(|(name, _)| &**name)).collect_tree();
         // A GPU whose shards are in use is closed to jobs that want all of it.
         wanted.insert(NamedResources::SHARD);
         let mut ledger = Ledger { held: vec![NamedResources::new(); nodes.len()], ..Ledger::default() };

@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_model::SharedSort;
+
 use super::Result;
 use super::assumptions::Assumptions;
 use super::gaps::Affects;
@@ -44,7 +46,7 @@ pub(super) fn apply(
         busy.extend(nodes.named(record.get("NodeList"), record)?);
     }
     // A small partition says more about its nodes than a large one that contains it.
-    rows.sort_by_key(|(members, _)| members.len());
+    rows.shared_sort_by_key(|(members, _)| members.len());
     for (members, record) in rows {
         let mut counts = record.get("NodeCounts").split('/').map(values::count);
         let (Some(Some(allocated)), Some(Some(idle))) = (counts.next(), counts.next()) else {

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, NamedResources};
+use switchyard_model::{Fleet, NamedResources, SharedSort};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -218,7 +218,7 @@ impl Nodes {
     ) -> Result<Nodes> {
         let mut seen = Nodes::default();
         let mut records: Vec<&Record> = input.all(Kind::Node).iter().collect();
-        records.sort_by_key(|record| Reverse(record.len()));
+        records.shared_sort_by_key(|record| Reverse(record.len()));
         for record in records {
             let list = record.get(record.first(&["NodeName", "NodeHostName"]));
             let names = seen.hosts.expand(list, record)?;
@@ -281,7 +281,7 @@ impl Nodes {
         }
         // Slurm orders nodes by name, with numbers by their value.
         seen.all.retain(|node| !nodes.index.contains_key(&node.name));
-        seen.all.sort_by_cached_key(|node| (with_padded_numbers(&node.name), Arc::clone(&node.name)));
+        seen.all.shared_sort_by_cached_key(|node| (with_padded_numbers(&node.name), Arc::clone(&node.name)));
         for node in seen.all {
             if configured.is_some() {
                 assumptions.about("Nodes that are missing from the configuration are added", &node.name);

@@ -4,7 +4,9 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, LicenceAsk, SimDuration, SimTime};
+use switchyard_model::{
+    ArrayTask, JobConstraints, JobId, JobSpec, LicenceAsk, SharedSort, SimDuration, SimTime,
+};
 
 use super::assumptions::Assumptions;
 use super::gaps::Affects;
@@ -240,7 +242,7 @@ impl<'a> Queue<'a> {
         }
         let (mut labels, mut numbers, mut entries) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
         let mut order: Vec<_> = rows.iter().enumerate().collect();
-        order.sort_by_key(|(_, row)| (row.state == State::Waiting, Reverse(row.record.len())));
+        order.shared_sort_by_key(|(_, row)| (row.state == State::Waiting, Reverse(row.record.len())));
         for (place, row) in order {
             let throttle = throttles.get(row.record.get("ArrayJobId")).copied().unwrap_or(0);
             let mut number = row.number.filter(|number| numbers.insert(*number));
@@ -264,7 +266,7 @@ impl<'a> Queue<'a> {
                 }
             }
         }
-        entries.sort_by_key(|entry| entry.row);
+        entries.shared_sort_by_key(|entry| entry.row);
         for entry in entries.iter_mut().filter(|entry| entry.id.0 == UNLIMITED) {
             last += 1;
             entry.id = JobId(last);

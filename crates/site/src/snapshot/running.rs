@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{GpuSet, NamedResources, NodeId, NodeShare, Placement};
+use switchyard_model::{GpuSet, NamedResources, NodeId, NodeShare, Placement, SharedSort};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -54,7 +54,7 @@ pub(super) struct Allocation<'a> {
 fn divided(mut total: u64, caps: &[u64]) -> Vec<u64> {
     let mut parts = vec![0; caps.len()];
     let mut order: Vec<usize> = (0..caps.len()).collect();
-    order.sort_by_key(|&place| (caps[place], Reverse(place)));
+    order.shared_sort_by_key(|&place| (caps[place], Reverse(place)));
     for (done, place) in order.into_iter().enumerate() {
         parts[place] = caps[place].min(total / (caps.len() - done) as u64);
         total -= parts[place];
@@ -83,7 +83,7 @@ impl<'a> Allocation<'a> {
         }
         let mut shares: Vec<Share> =
             hosts.into_iter().zip(listed).map(|(node, share)| Share { node, ..share }).collect();
-        shares.sort_by_key(|share| share.node);
+        shares.shared_sort_by_key(|share| share.node);
         shares.dedup_by_key(|share| share.node);
         let mut allocation = Allocation { row: Some(row), shares, detail: [Detail::PerNode; 3] };
         for kind in [CPUS, GPUS, MEMORY] {
@@ -121,7 +121,7 @@ impl<'a> Allocation<'a> {
     pub(super) fn add_node(&mut self, place: usize, node: &Node) {
         let slots = GpuSet::first(narrow(node.capacity()[GPUS]));
         self.shares.push(Share { node: place, amounts: node.capacity(), slots, ..Share::default() });
-        self.shares.sort_by_key(|share| share.node);
+        self.shares.shared_sort_by_key(|share| share.node);
     }
 
     fn label(&self) -> &str {
@@ -282,7 +282,7 @@ fn give_out(
     // What jobs didn't get because another's total was divided wrongly.
     let mut displaced = 0;
     let mut order: Vec<_> = allocations.iter_mut().collect();
-    order.sort_by_key(|allocation| allocation.detail[kind]);
+    order.shared_sort_by_key(|allocation| allocation.detail[kind]);
     for allocation in order {
         let shares = allocation.shares.iter();
         let per_cpu = allocation.row.and_then(|row| row.request.memory_per_cpu).filter(|_| kind == MEMORY);

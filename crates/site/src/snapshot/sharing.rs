@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::Site;
+use switchyard_model::{CollectTree, Site};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -115,7 +115,8 @@ pub(super) fn block(
     for (place, allocation) in allocations.iter().enumerate() {
         let Some(row) = allocation.row else { continue };
         if Exclusion::of(row.record) == Exclusion::Topology || by_partition(row.record.get("Partition")) {
-            let blocks: BTreeSet<_> = allocation.shares.iter().map(|share| block_of[share.node]).collect();
+            let blocks: BTreeSet<_> =
+                allocation.shares.iter().map(|share| block_of[share.node]).collect_tree();
             owners.push((place, blocks, row.limit.unwrap_or(0).saturating_sub(row.elapsed.unwrap_or(0))));
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDuration, Site};
+use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SharedSort, SimDuration, Site};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -33,7 +33,7 @@ fn ids(places: &[usize]) -> Vec<NodeId> {
 }
 
 fn sorted(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
-    nodes.sort();
+    nodes.shared_sort();
     nodes.dedup();
     nodes
 }

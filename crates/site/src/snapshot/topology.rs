@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{Fleet, Topology};
+use switchyard_model::{CollectTree, Fleet, Topology};
 
 use super::SnapshotOptions;
 use super::assumptions::Assumptions;
@@ -49,7 +49,7 @@ impl Printed {
                 && names.insert(record.get(record.first(&["SwitchName", "BlockName"])))
         });
         let sizes: BTreeSet<u32> =
-            records.iter().filter_map(|record| record.get("BlockSize").parse().ok()).collect();
+            records.iter().filter_map(|record| record.get("BlockSize").parse().ok()).collect_tree();
         let sizes: Vec<u32> = sizes.into_iter().collect();
         let mut text: String = units.map(line).collect();
         if !sizes.is_empty() && Topology::are_block_sizes(&sizes) {
@@ -139,7 +139,7 @@ impl Topologies {
     /// What Slurm printed replaces what a file says. It has no name, so it is recognized by its units. Otherwise, the first output
     /// is taken to be the default topology, which is what `scontrol show topology` prints without a name.
     fn add_printed(&mut self, mut conf: TopologyConf, is_first: bool, nodes: &[Node]) {
-        let units: BTreeSet<&str> = conf.switches.iter().map(|unit| &*unit.name).collect();
+        let units: BTreeSet<&str> = conf.switches.iter().map(|unit| &*unit.name).collect_tree();
         let is_same = |known: &TopologyConf| {
             known.blocks == conf.blocks && known.switches.iter().any(|unit| units.contains(&*unit.name))
         };

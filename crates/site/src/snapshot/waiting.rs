@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobSpec, Partition, SimDuration};
+use switchyard_model::{JobSpec, Partition, SharedSort, SimDuration};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -115,7 +115,7 @@ impl<'a> Pools<'a> {
     /// Keeps only the median of what running jobs hold.
     pub(super) fn finish_running(&mut self) {
         for Pool { shares, .. } in &mut self.pools {
-            shares.sort_by_key(|share| (share[GPUS], share[CPUS]));
+            shares.shared_sort_by_key(|share| (share[GPUS], share[CPUS]));
             *shares = shares.get(shares.len() / 2).copied().into_iter().collect();
         }
     }

@@ -5,7 +5,7 @@
 use std::fmt::Write as _;
 
 use switchyard_forecast::{DumpedJob, DumpedQueues, LiveCluster};
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 use switchyard_queues::{JobState, Kind, QueueScheduler, QueueStatus};
 
 use switchyard_sim::World;
@@ -149,7 +149,7 @@ impl Listing {
             Resource::LocalQueue => queues.local_queues(),
             Resource::Queue => queues.tree(kind),
         };
-        listing.rows.sort();
+        listing.rows.shared_sort();
         listing
     }
 }

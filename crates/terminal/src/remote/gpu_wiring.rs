@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use switchyard_fabric::{Fabric, Health, MigInstance, Part};
-use switchyard_model::{Node, RunDigest};
+use switchyard_model::{Node, RunDigest, SharedSort};
 use switchyard_sim::operations::FaultKind;
 
 use crate::context::Context;
@@ -189,7 +189,7 @@ impl Wiring<'_> {
     fn instances(self, gpu: u32) -> Vec<MigInstance> {
         let devices = self.fabric.devices(self.node.id).iter().filter(|device| device.gpu == gpu);
         let mut instances: Vec<_> = devices.filter_map(|device| device.mig).collect();
-        instances.sort_by_key(|instance| instance.start);
+        instances.shared_sort_by_key(|instance| instance.start);
         instances
     }
 

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use switchyard_actions::words::node_name;
-use switchyard_model::{JobId, Node, NodeId, Outcome};
+use switchyard_model::{JobId, Node, NodeId, Outcome, SharedSort};
 use switchyard_sim::faults::{FaultKind, LogLine};
 use switchyard_sim::operations::{Finding, Outage};
 use switchyard_sim::{Cause, Command, Event, Order, Record};
@@ -134,7 +134,7 @@ impl<'a> Journal<'a> {
             journal.add(at, "slurmd", "slurmd started");
         }
         journal.lines.retain(|line| (first..=context.now).contains(&line.0));
-        journal.lines.sort_by_key(|line| line.0);
+        journal.lines.shared_sort_by_key(|line| line.0);
         journal.lines
     }
 

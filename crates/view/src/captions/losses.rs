@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
-use switchyard_model::{JobId, NodeId, SimDuration, SimTime, with_cost};
+use switchyard_model::{CollectTree, JobId, NodeId, SharedSort, SimDuration, SimTime, with_cost};
 use switchyard_sim::{JobState, World};
 
 use super::caption::Tone;
@@ -39,7 +39,7 @@ impl Victim {
 
 /// The same as [`victims_of_each`] for nodes that all failed at `at`.
 pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> (Vec<Victim>, u64) {
-    victims_of_each(world, &nodes.iter().map(|node| (*node, at)).collect())
+    victims_of_each(world, &nodes.iter().map(|node| (*node, at)).collect_tree())
 }
 
 /// The jobs that were on these nodes when each failed, the largest first. Jobs that ended without being requeued, such as at
@@ -83,7 +83,7 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
             lost_hours: earlier + world.lost_in_attempt(attempt.job, attempt.number).as_hours_f64(),
         });
     }
-    found.sort_by_key(|victim| std::cmp::Reverse(victim.units));
+    found.shared_sort_by_key(|victim| std::cmp::Reverse(victim.units));
     (found, ended)
 }
 

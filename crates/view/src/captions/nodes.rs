@@ -6,7 +6,7 @@ use switchyard_actions::quorum::reaches;
 use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, grouped, minute, node_name, rack_name, span, unit};
-use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_model::{CollectTree, NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Tone, Topic};
@@ -66,13 +66,13 @@ fn is_broken(world: &World, rule: Sabotage) -> bool {
 }
 
 pub(super) fn dead_nodes(world: &World) -> BTreeSet<NodeId> {
-    agents(world).filter(|(_, agent)| !agent.is_up()).map(|(node, _)| node).collect()
+    agents(world).filter(|(_, agent)| !agent.is_up()).map(|(node, _)| node).collect_tree()
 }
 
 /// Nodes that are running, but can't renew their leases with any replica that leads or could lead.
 pub(super) fn cut_off_nodes(world: &World, deciders: &[ReplicaId]) -> BTreeSet<NodeId> {
     let is_cut_off = |node, agent: &Agent| agent.is_up() && !reaches(world, Endpoint::Node(node), deciders);
-    agents(world).filter(|(node, agent)| is_cut_off(*node, agent)).map(|(node, _)| node).collect()
+    agents(world).filter(|(node, agent)| is_cut_off(*node, agent)).map(|(node, _)| node).collect_tree()
 }
 
 /// `job 7`, or `3 jobs`, and whether that is one.
@@ -94,7 +94,7 @@ pub(super) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Opt
 
 /// What has become of the jobs on the nodes that were killed, each at its own time.
 pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option<Caption> {
-    let nodes: &BTreeSet<NodeId> = &kills.keys().copied().collect();
+    let nodes: &BTreeSet<NodeId> = &kills.keys().copied().collect_tree();
     let (subject, at) = (Subject::of(world, nodes)?, *kills.values().min()?);
     let Subject { name, is, it, .. } = &subject;
     let when = if kills.values().all(|other| *other == at) {
@@ -196,7 +196,7 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         return Some(
             caption
                 .pointing(Focus::briefly(subjects, vec![note]))
-                .costing(lost_capacity(world, &nodes.iter().map(|node| (*node, at)).collect())),
+                .costing(lost_capacity(world, &nodes.iter().map(|node| (*node, at)).collect_tree())),
         );
     }
     let stopped = format!(

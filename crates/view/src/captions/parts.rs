@@ -7,7 +7,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, thing_name};
 use switchyard_fabric::{Fabric, Health, Part, Traffic};
-use switchyard_model::{JobId, Rate, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, Rate, SimDuration, SimTime};
 use switchyard_sim::World;
 use switchyard_sim::faults::Fault;
 
@@ -83,7 +83,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
 /// The largest job that waits for this part.
 fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<Caption> {
     let running = world.agents().iter().flat_map(switchyard_sim::Agent::running).map(|part| part.job);
-    let slow: BTreeSet<JobId> = running.filter(|job| fabric.rate(*job) < Rate::NOMINAL).collect();
+    let slow: BTreeSet<JobId> = running.filter(|job| fabric.rate(*job) < Rate::NOMINAL).collect_tree();
     let waits = |(_, traffic): &(JobId, Traffic)| {
         traffic.bottleneck.as_ref().is_some_and(|found| found.part == Some(part))
     };

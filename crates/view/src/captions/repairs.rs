@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::counted;
-use switchyard_model::{NodeId, SimTime};
+use switchyard_model::{CollectTree, NodeId, SimTime};
 use switchyard_sim::{Command, Endpoint, Intervention, World};
 
 use super::losses::{cost, lost_work, victims_of_each};
@@ -38,14 +38,14 @@ fn crashes(world: &World, action: &[Intervention]) -> BTreeMap<NodeId, SimTime> 
         let crash = world.interventions().iter().rfind(|one| one.command == Command::CrashNode(node))?;
         Some((node, crash.at))
     };
-    action.iter().filter_map(crash).collect()
+    action.iter().filter_map(crash).collect_tree()
 }
 
 /// All nodes, if the cluster had been without a leader for so long that their leases had expired by `repaired`.
 fn outage(world: &World, repaired: SimTime) -> Option<BTreeMap<NodeId, SimTime>> {
     let (since, term) = leader_changes(world).take_while(|(at, _)| *at <= repaired).last()?;
     let has_expired = term.is_none() && repaired.since(since) >= world.timing().lease();
-    has_expired.then(|| world.fleet().nodes().iter().map(|node| (node.id, since)).collect())
+    has_expired.then(|| world.fleet().nodes().iter().map(|node| (node.id, since)).collect_tree())
 }
 
 /// The nodes that the last partition cut off, if it had lasted until their leases expired.

@@ -10,7 +10,7 @@ use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
 use switchyard_engine::scenario_file::attribute;
-use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, NodeId, ReplicaId, SimDuration, SimTime};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
@@ -196,7 +196,7 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         Command::FailFeed(feed) => {
             let mut dark = nodes::dead_nodes(world);
             dark.retain(|node| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed));
-            nodes::killed(world, &dark.into_iter().map(|node| (node, *at)).collect())
+            nodes::killed(world, &dark.into_iter().map(|node| (node, *at)).collect_tree())
         }
         Command::Partition(side) | Command::Mute(side)
             if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
@@ -234,7 +234,7 @@ fn recent_kills(world: &World, at: SimTime) -> BTreeMap<NodeId, SimTime> {
         Command::CrashNode(node) if dead.contains(&node) => Some((node, one.at)),
         _ => None,
     });
-    kills.collect()
+    kills.collect_tree()
 }
 
 /// The caption in the catalog entry of the fault that this command starts.

@@ -3,7 +3,7 @@
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, shows_gpus, thing_name};
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::{JobId, NodeId, SharedSort};
 use switchyard_sim::World;
 
 use crate::job_colors::JobColours;
@@ -82,7 +82,7 @@ fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
         return format!("{}, {}", gpus(slots, &whole), gpus(slots, &instances).replace("Part", "part"));
     }
     let mut numbers: Vec<u32> = units.iter().map(|unit| slots.gpu_of(*unit)).collect();
-    numbers.sort_unstable();
+    numbers.shared_sort();
     numbers.dedup();
     let runs = numbers.chunk_by(|one, next| one + 1 == *next).map(|run| match run {
         [first, _, .., last] => format!("{first}–{last}"),

@@ -4,6 +4,7 @@ use switchyard_actions::quorum::are_connected;
 use switchyard_actions::words::counted;
 use switchyard_drawing::raft::{self, Content, Diagram, Group, Message, Votes};
 use switchyard_lessons::lab::votes;
+use switchyard_model::SharedSort;
 use switchyard_raft::Role;
 use switchyard_sim::{Endpoint, MessageKind, Replica, World};
 
@@ -80,7 +81,7 @@ impl ReplicasView {
         });
         let mut running: Vec<u64> =
             world.agents().iter().flat_map(|agent| agent.running().map(|part| part.job.0)).collect();
-        running.sort_unstable();
+        running.shared_sort();
         running.dedup();
         let waiting = counted(world.login().unanswered() as u64, "submission");
         ReplicasView {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::{Availability, VISITOR};
 use switchyard_actions::words::{counted, minute};
-use switchyard_model::{AdvanceReservation, NodeId, SimDuration, SimTime};
+use switchyard_model::{AdvanceReservation, NodeId, SharedSort, SimDuration, SimTime};
 use switchyard_sim::{Command, World};
 
 use super::{Request, parse_count, parse_duration, parse_length, slurm_text};
@@ -105,7 +105,7 @@ impl ReservationForm {
         }
         let busy = chosen.iter().filter(|(busy_until, _)| *busy_until > start).count();
         let mut nodes: Vec<NodeId> = chosen.into_iter().map(|(_, node)| node).collect();
-        nodes.sort();
+        nodes.shared_sort();
         let mut summary = format!("This reserves {}.", extent(count, start, end, self.now));
         if busy > 0 {
             summary += &format!(

@@ -1,6 +1,6 @@
 //! Where in a node's lane a job stands.
 
-use switchyard_model::{Fleet, NodeShare, SimTime};
+use switchyard_model::{Fleet, NodeShare, SharedSort, SimTime};
 
 /// Where in a node's lane a job stands: at its GPUs, or, where only processors tell jobs apart, at the first place that is free.
 pub(super) struct Stacks<'a> {
@@ -26,7 +26,7 @@ impl<'a> Stacks<'a> {
             if share.gpus.is_empty() {
                 let Some(taken) = self.taken.get_mut(share.node.index()) else { continue };
                 taken.retain(|(end, ..)| *end > from);
-                taken.sort_by_key(|(_, first, _)| *first);
+                taken.shared_sort_by_key(|(_, first, _)| *first);
                 let gap = |at: u32, (_, first, last): &(SimTime, u32, u32)| {
                     if at + share.cpus <= *first { Err(at) } else { Ok(at.max(*last)) }
                 };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use glam::{Vec2, Vec3};
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
-use switchyard_model::NodeId;
+use switchyard_model::{CollectTree, NodeId};
 
 use super::face::{Face, RackShape};
 use super::hall::Hall;
@@ -78,7 +78,8 @@ pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
     let open = open.map(|(rack, _)| (rack, places[rack].row));
     let row_of = |place: &RackPlace| (place.pod, place.row);
     let cables = scene.hardware.network.iter().filter(|_| open.is_none()).flat_map(|network| &network.cables);
-    let cabled_rows: BTreeSet<_> = cables.filter_map(|(rack, _)| places.get(*rack)).map(row_of).collect();
+    let cabled_rows: BTreeSet<_> =
+        cables.filter_map(|(rack, _)| places.get(*rack)).map(row_of).collect_tree();
     let mut placed = Vec::with_capacity(places.len());
     for (index, (rack, &place)) in scene.racks.iter().zip(&places).enumerate() {
         let showing = match open {

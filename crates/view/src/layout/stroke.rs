@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::f32::consts::{PI, TAU};
 
 use glam::{Vec2, Vec3};
+use switchyard_model::CollectTree;
 use switchyard_sim::Endpoint;
 
 use super::lane::Lane;
@@ -56,7 +57,7 @@ pub fn parted(stroke: &[Vec2], hosts: &[(Endpoint, Vec2)]) -> BTreeSet<Endpoint>
     if side.len() == hosts.len() {
         return BTreeSet::new();
     }
-    side.iter().map(|host| host.0).collect()
+    side.iter().map(|host| host.0).collect_tree()
 }
 
 fn length(stroke: &[Vec2]) -> f32 {

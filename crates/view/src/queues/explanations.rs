@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_actions::words::{listed, moment};
 use switchyard_forecast::Eviction;
-use switchyard_model::{JobId, Names, SimTime};
+use switchyard_model::{CollectTree, JobId, Names, SimTime};
 use switchyard_queues::{Action, Cause, Decision, Step};
 
 use super::QueueRow;
@@ -31,7 +31,9 @@ pub(super) fn of_pending(
         let title = format!("Why {} is pending", label.replacen("Job ", "job ", 1));
         (job, Explanation { job, victims: Vec::new(), at: None, title, steps })
     };
-    blocks.filter_map(|block| Some(explain(block.job?, &block.label, steps.remove(&block.job?)?))).collect()
+    blocks
+        .filter_map(|block| Some(explain(block.job?, &block.label, steps.remove(&block.job?)?)))
+        .collect_tree()
 }
 
 /// Joins what was decided for one job at one moment, and returns the newest first.

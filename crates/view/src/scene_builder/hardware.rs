@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{SLOTS_PER_NODE, Thing};
 use switchyard_fabric::{Fabric, Hardware, Health, Part};
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::{CollectTree, JobId, NodeId};
 use switchyard_sim::World;
 
 use super::traffic::TrafficCache;
@@ -184,7 +184,7 @@ fn network(world: &World, fabric: &Fabric, thing: Thing, cache: &mut TrafficCach
         .flows
         .iter()
         .filter_map(|flow| row_of(world.fleet().node(flow.node)?.rack.0 as usize))
-        .collect();
+        .collect_tree();
     network.cables.retain(|(rack, _)| {
         busy_rows.is_empty() || row_of(*rack).is_some_and(|row| busy_rows.contains(&row))
     });

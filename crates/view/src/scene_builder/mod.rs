@@ -17,7 +17,7 @@ use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
 use switchyard_actions::words::{rack_name, start_time};
-use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack};
+use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack, SharedSort};
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
 
@@ -387,7 +387,7 @@ fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
         return Some(colour);
     }
     let mut places: Vec<&mut Slot> = slots.iter_mut().filter(|slot| slot.fault.is_none()).collect();
-    places.sort_by_key(|slot| slot.run.is_some());
+    places.shared_sort_by_key(|slot| slot.run.is_some());
     places.into_iter().take(count).for_each(|slot| slot.reserved = Some(colour));
     None
 }

@@ -9,7 +9,7 @@ use switchyard_actions::words::{counted, shape, span};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::LongestWait;
 use switchyard_engine::run_source::RunSource;
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{LateStart, World};
 use switchyard_workload::LimitModel;
@@ -97,7 +97,7 @@ impl Follow {
         let mut later: BTreeSet<JobId> = from_job
             .take_while(|other| other.spec.submit <= world.now())
             .map(|other| other.spec.id)
-            .collect();
+            .collect_tree();
         let attempts = || {
             (0..world.attempts().len())
                 .rev()

@@ -1,6 +1,6 @@
 //! Finds the header of a demand file, and its column of times.
 
-use switchyard_model::{Service, SimTime, duration};
+use switchyard_model::{Service, SharedSort, SimTime, duration};
 
 use super::{MINUTE, amount, names};
 use crate::error::shown;
@@ -59,7 +59,7 @@ impl Header {
             let layout = Layout::find(head, separator, &is_header)?;
             let mut columns: Vec<_> =
                 (0..layout.names.len()).filter_map(|at| Some((rank(layout.name(at))?, at))).collect();
-            columns.sort_unstable();
+            columns.shared_sort();
             let has_times = |column: &usize| {
                 let values: Vec<&str> = layout.values(*column).collect();
                 2 * values.iter().filter(|cell| is_time(cell)).count() >= values.len().max(1)

@@ -23,7 +23,7 @@ mod series;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{DemandCurve, LocalClock, Service, SimDuration, SimTime};
+use switchyard_model::{DemandCurve, LocalClock, Service, SharedSort, SimDuration, SimTime};
 
 use crate::TableError;
 use crate::source::Source;
@@ -142,7 +142,7 @@ fn regular_step(times: impl Iterator<Item = u64>) -> Option<u64> {
 
 fn usual_step(mut steps: Vec<u64>) -> Option<u64> {
     steps.retain(|step| *step > 0);
-    steps.sort_unstable();
+    steps.shared_sort();
     let median = *steps.get(steps.len().checked_sub(2)?.div_ceil(2))?;
     let regular = steps.iter().filter(|step| step.abs_diff(median) <= median / 20).count();
     (3 * regular >= 2 * steps.len()).then_some(median)

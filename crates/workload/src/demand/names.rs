@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_model::CollectTree;
+
 use crate::error::shown;
 use crate::sheet::heading::{is_among, key};
 
@@ -126,9 +128,9 @@ pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
     }
     let markers = |name: &&str| -> BTreeSet<String> {
         let lists = || [DEMAND, INDIRECT, VERSIONS].into_iter().chain(STATISTICS);
-        words(name).into_iter().filter(|word| lists().any(|list| is_among(word, list))).collect()
+        words(name).into_iter().filter(|word| lists().any(|list| is_among(word, list))).collect_tree()
     };
-    if chosen.iter().map(markers).collect::<BTreeSet<_>>().len() > 1 {
+    if chosen.iter().map(markers).collect_tree::<BTreeSet<_>>().len() > 1 {
         return Err(format!(
             "{} seem to measure different things; keep only the one to use, or rename it to requests or replicas (series with the \
              same name are added up)",

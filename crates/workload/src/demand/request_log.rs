@@ -1,5 +1,7 @@
 //! Turns a log with one row per request into a rate.
 
+use switchyard_model::SharedSort;
+
 use super::{DAY, HOUR, MINUTE, SECOND, Sample, length};
 
 const INTERVALS: [u64; 4] = [MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR];
@@ -10,7 +12,7 @@ const MAX_INTERVALS: u64 = 50_000;
 
 /// The requests per second in each interval, and whether they cover whole days. If not, there are zeros before and after.
 pub(super) fn rates(mut times: Vec<u64>, notes: &mut Vec<String>) -> (Vec<Sample>, bool) {
-    times.sort_unstable();
+    times.shared_sort();
     let (Some(&first), Some(&last)) = (times.first(), times.last()) else { return (Vec::new(), false) };
     let (count, span) = (times.len() as u64, last - first);
     let is_good = |[interval, longer]: &&[u64; 2]| {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_model::SharedSort;
+
 use super::header::{self, Header};
 use super::{DAY, HOUR, MINUTE, SECOND, amount, names, regular_step};
 use crate::TableError;
@@ -119,7 +121,7 @@ impl Table {
         } else if !has_groups {
             table.groups.clear();
         }
-        time_parts.sort_by_key(|(_, unit, _)| std::cmp::Reverse(*unit));
+        time_parts.shared_sort_by_key(|(_, unit, _)| std::cmp::Reverse(*unit));
         for (place, unit, parts) in time_parts {
             if table.add_time_part(unit, &parts) {
                 notes
@@ -156,7 +158,7 @@ impl Table {
             return false;
         }
         let mut times = self.times.clone();
-        times.sort_unstable();
+        times.shared_sort();
         // A busy log has a row in every second.
         let shortest_step = if numeric().any(names::counts_tokens) { 5 * MINUTE } else { 2 * SECOND };
         let is_sampled = regular_step(times.into_iter()).is_some_and(|step| step >= shortest_step);

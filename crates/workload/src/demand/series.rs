@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use switchyard_model::{CollectTree, SharedSort};
+
 use super::header::is_date;
 use super::names::{self, listed};
 use super::rows::{Column, Table};
@@ -30,10 +32,10 @@ pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sampl
         );
     }
     let mut all = split(table)?;
-    let metrics: BTreeSet<String> = all.iter().map(|series| series.metric.clone()).collect();
+    let metrics: BTreeSet<String> = all.iter().map(|series| series.metric.clone()).collect_tree();
     let metrics: Vec<&str> = metrics.iter().map(String::as_str).collect();
     let chosen = names::choose(&metrics)?;
-    let is_chosen: BTreeSet<&str> = chosen.iter().copied().collect();
+    let is_chosen: BTreeSet<&str> = chosen.iter().copied().collect_tree();
     let ignored: Vec<&str> = metrics.iter().copied().filter(|metric| !is_chosen.contains(metric)).collect();
     if !ignored.is_empty() {
         notes.push(format!(
@@ -55,7 +57,7 @@ pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sampl
     if let Some(problem) = all.iter().find_map(|series| series.column.problem.clone()) {
         return Err(problem);
     }
-    let periods: BTreeSet<&str> = all.iter().filter_map(|series| series.column.per).collect();
+    let periods: BTreeSet<&str> = all.iter().filter_map(|series| series.column.per).collect_tree();
     if periods.len() > 1 {
         return Err(format!("{} have different units; export them all per second", listed(&chosen)));
     }
@@ -83,8 +85,9 @@ pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sampl
 
 /// One series for each column of numbers and each combination of labels.
 fn split(table: &Table) -> Result<Vec<Series<'_>>, String> {
-    let varies =
-        |label: usize| table.groups.keys().map(|values| &values[label]).collect::<BTreeSet<_>>().len() > 1;
+    let varies = |label: usize| {
+        table.groups.keys().map(|values| &values[label]).collect_tree::<BTreeSet<_>>().len() > 1
+    };
     let varying: Vec<&str> = table
         .label_names
         .iter()
@@ -92,7 +95,7 @@ fn split(table: &Table) -> Result<Vec<Series<'_>>, String> {
         .filter(|(label, _)| varies(*label))
         .map(|(_, name)| &**name)
         .collect();
-    let has_repeats = table.times.iter().collect::<BTreeSet<_>>().len() < table.times.len();
+    let has_repeats = table.times.iter().collect_tree::<BTreeSet<_>>().len() < table.times.len();
     if varying.iter().any(|name| is_among(name, "le quantile")) {
         return Err("this is a histogram, with a series for each bucket or quantile; export the rate of its _count instead".to_owned());
     } else if has_repeats && varying.iter().any(|name| is_among(&key(name), "day weekday dayofweek dow date"))
@@ -122,7 +125,7 @@ fn split(table: &Table) -> Result<Vec<Series<'_>>, String> {
             }
             let samples = rows.iter().map(|&row| (table.times[row], column.values[row]));
             let mut samples: Vec<Sample> = samples.filter(|(_, value)| !value.is_nan()).collect();
-            samples.sort_by_key(|(at, _)| *at);
+            samples.shared_sort_by_key(|(at, _)| *at);
             all.push(Series {
                 column,
                 metric: words.join(" "),

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 use switchyard_kube::{Node, Operator, Requirement};
-use switchyard_model::{JobId, NamedResources, Names, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, NamedResources, Names, Shape, SharedSort, SimDuration, SimTime};
 use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
     self as site, Caveat, History, PastJob, PastPod, PastQueues, Scarce, yaml,
@@ -153,7 +153,7 @@ impl Dump {
         let history = self.history();
         let name = history.files.join(", ");
         let mut known: Vec<SimDuration> = self.pods().filter_map(|one| one.ran).collect();
-        known.sort_unstable();
+        known.shared_sort();
         let assumed = (history.queues.is_some() && !history.jobs.is_empty()).then_some(ASSUMED_RUNTIME);
         let median = known.get(known.len() / 2).copied().or(assumed).ok_or_else(|| {
             KubernetesError::new(format!(

@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use switchyard_kube::{Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, pod_sizes};
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId, Oracle,
-    PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
+    CollectTree, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId,
+    Oracle, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration, SimTime,
+    Truth,
 };
 use switchyard_site::kubernetes::{add_to_class, add_to_job, gpu_model};
 
@@ -137,7 +138,8 @@ impl PodTrace {
         ]
         .into_iter();
         let mut nodes = Self::nodes_of(&fleet);
-        let requested: BTreeSet<&Arc<str>> = by_models.keys().flatten().filter(|_| has_mixed_nodes).collect();
+        let requested: BTreeSet<&Arc<str>> =
+            by_models.keys().flatten().filter(|_| has_mixed_nodes).collect_tree();
         for (node, own) in nodes.iter_mut().zip(fleet.nodes()) {
             let count =
                 |model: &Arc<str>| fleet.gpus_of_models(own.id, std::slice::from_ref(model)).len().into();
@@ -226,11 +228,11 @@ impl PodTrace {
         label_keys: &BTreeSet<String>,
     ) -> Result<PodTrace, KubernetesError> {
         check_count(name, groups.iter().map(|group| group.pods.len()).sum())?;
-        groups.sort_by_key(|group| group.submit);
+        groups.shared_sort_by_key(|group| group.submit);
         let first = groups.first().map_or(SimTime::ZERO, |group| group.submit);
         let mut priorities: Vec<i32> =
             groups.iter().flat_map(|group| &group.pods).map(|pod| pod.priority).collect();
-        priorities.sort_unstable();
+        priorities.shared_sort();
         priorities.dedup();
         let labels = |node: &Node| {
             label_keys

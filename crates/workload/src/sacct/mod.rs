@@ -19,7 +19,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobOption, JobSpec, SimDuration, SimTime,
+    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobOption, JobSpec, SharedSort,
+    SimDuration, SimTime,
 };
 use switchyard_site::parse::constraints;
 
@@ -257,7 +258,7 @@ impl<'c> Dump<'c> {
         }
         let single = self.found.iter().filter(|one| one.row.spec.terms.array.is_none());
         let mut known: Vec<JobId> = single.map(|one| one.row.spec.id).collect();
-        known.sort();
+        known.shared_sort();
         for one in self.found.iter_mut().filter(|one| waits(one)) {
             let spec = Arc::make_mut(&mut one.row.spec);
             let (id, all) = (spec.id, spec.terms.after.len());

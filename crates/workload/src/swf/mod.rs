@@ -13,7 +13,9 @@ pub(crate) mod write;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{
+    JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SharedSort, SimDuration, SimTime,
+};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, wrong_field};
@@ -216,7 +218,7 @@ fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> 
         return rest;
     }
     let mut pairs: Vec<(SimTime, SwfFields)> = rows.iter().map(submit).zip(rest).collect();
-    pairs.sort_by_key(|(submit, _)| *submit); // stable, as the jobs are sorted
+    pairs.shared_sort_by_key(|(submit, _)| *submit); // stable, as the jobs are sorted
     pairs.into_iter().map(|(_, fields)| fields).collect()
 }
 

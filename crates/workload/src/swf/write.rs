@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec, Oracle, SimDuration};
+use switchyard_model::{CollectTree, Job, JobSpec, Oracle, SharedSort, SimDuration};
 
 use crate::workload::{Recorded, Status, SwfFields, Workload};
 use crate::write::{Lost, WriteReport, given_limit, seconds};
@@ -33,7 +33,7 @@ const LOST: [Lost; 5] = [Lost::Gpus, Lost::Nodes, Lost::QosFactor, Lost::OtherTe
 fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Result<()> {
     let jobs = workload.jobs.len();
     let comments = workload.swf.as_ref().map_or(&[][..], |rest| &rest.comments);
-    let labels: BTreeSet<String> = comments.iter().filter_map(|comment| label(comment)).collect();
+    let labels: BTreeSet<String> = comments.iter().filter_map(|comment| label(comment)).collect_tree();
     for comment in comments.iter().filter(|comment| !is_own(comment)) {
         writeln!(out, ";{comment}")?;
     }
@@ -236,7 +236,7 @@ impl List {
     fn named(&self) -> Vec<(&str, u64)> {
         let mut named: Vec<(&str, u64)> =
             self.numbers.iter().map(|(name, &number)| (&**name, number)).collect();
-        named.sort_by_key(|&(_, number)| number);
+        named.shared_sort_by_key(|&(_, number)| number);
         named
     }
 }

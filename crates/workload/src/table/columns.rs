@@ -1,6 +1,6 @@
 //! Which column of a table means what.
 
-use switchyard_model::{Profile, ProfileError};
+use switchyard_model::{Profile, ProfileError, SharedSort};
 
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use super::scope::{AMOUNTS, Scope};
@@ -203,7 +203,7 @@ impl<'l> Columns<'l> {
             found.iter().any(|one| matches!(*one, (false, Fit::Standard(_), _, meaning) if meaning == wanted))
         };
         let is_standard = names::missing(&has_standard).is_none();
-        found.sort_by_key(|&(is_implausible, fit, place, _)| (is_implausible, fit, place));
+        found.shared_sort_by_key(|&(is_implausible, fit, place, _)| (is_implausible, fit, place));
         for (_, fit, place, meaning) in found {
             let is_usual = matches!(fit, Fit::Usual(_));
             let has_cpus = self.has(Meaning::Cpus) || self.has(Meaning::Procs);

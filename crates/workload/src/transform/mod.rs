@@ -7,7 +7,7 @@ mod slice;
 
 use std::sync::Arc;
 
-use switchyard_model::{Job, SimDuration, SimTime};
+use switchyard_model::{Job, SharedSort, SimDuration, SimTime};
 use thiserror::Error;
 
 use crate::workload::Workload;
@@ -116,7 +116,7 @@ fn pick(workload: &mut Workload, places: &[usize]) {
 fn resubmit(workload: &mut Workload, mut at: impl FnMut(&Job) -> SimTime) {
     let submits: Vec<SimTime> = workload.jobs.iter().map(&mut at).collect();
     let mut places: Vec<usize> = (0..submits.len()).collect();
-    places.sort_by_key(|&place| submits.get(place)); // stable: the old order decides among equals
+    places.shared_sort_by_key(|&place| submits.get(place)); // stable: the old order decides among equals
     pick(workload, &places);
     for (job, place) in workload.jobs.iter_mut().zip(&places) {
         let Some(&submit) = submits.get(*place) else { continue };

@@ -5,6 +5,8 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
+use switchyard_model::CollectTree;
+
 use super::TransformError;
 use crate::workload::Workload;
 
@@ -24,7 +26,7 @@ impl PartitionMove {
     pub fn apply(moves: &[PartitionMove], workload: &mut Workload) -> Result<(), TransformError> {
         let partition = |name: &Option<Arc<str>>| name.clone().unwrap_or_default();
         let known: BTreeSet<Arc<str>> =
-            workload.jobs.iter().map(|job| partition(&job.spec.terms.partition)).collect();
+            workload.jobs.iter().map(|job| partition(&job.spec.terms.partition)).collect_tree();
         if let Some(wrong) = moves.iter().find(|one| &*one.from != REST && !known.contains(&one.from)) {
             let named: Vec<&str> = known.iter().map(|name| &**name).filter(|name| !name.is_empty()).collect();
             return Err(TransformError::NoPartition {

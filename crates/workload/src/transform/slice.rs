@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SharedSort, SimDuration, SimTime};
 
 use super::{TransformError, pick, rebase};
 use crate::workload::Workload;
@@ -67,7 +67,7 @@ fn drop_dependencies(workload: &mut Workload) {
         return;
     }
     let mut known: Vec<_> = workload.jobs.iter().map(|job| job.spec.id).collect();
-    known.sort();
+    known.shared_sort();
     for job in &mut workload.jobs {
         if job.spec.terms.after.iter().any(|before| known.binary_search(&before.job).is_err()) {
             let after = &mut Arc::make_mut(&mut job.spec).terms.after;

@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Job, JobId, Resources};
+use switchyard_model::{CollectTree, Job, JobId, Resources, SharedSort};
 use switchyard_queues::{Kind, Queues, SearchBudget, Step, StepKind, kueue};
 use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{QueueState, QueuedJob};
@@ -142,8 +142,9 @@ impl<'a> QueuedCluster<'a> {
     pub(super) fn queue(self) -> Vec<Queued> {
         let mut pending: Vec<_> =
             self.live.waiting().filter_map(|spec| Some((spec, self.job(spec.id)?))).collect();
-        pending
-            .sort_by_key(|(spec, queued)| (queued.blocked.is_some(), Reverse(queued.job.priority), spec.id));
+        pending.shared_sort_by_key(|(spec, queued)| {
+            (queued.blocked.is_some(), Reverse(queued.job.priority), spec.id)
+        });
         let queued = |(spec, queued): (&Arc<_>, &QueuedJob)| {
             let message = Some(self.obstacle(queued).into());
             let reason = Reason::PodsPending {
@@ -186,5 +187,5 @@ pub(super) fn identify(state: &mut QueueState, ids: &BTreeMap<&str, JobId>) -> B
         queued.job.id = ids.get(&*queued.job.name).copied().or_else(|| unused.next().map(JobId))?;
         Some((queued.job.id, index))
     };
-    state.jobs.iter_mut().enumerate().filter_map(identify).collect()
+    state.jobs.iter_mut().enumerate().filter_map(identify).collect_tree()
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_format::listed;
 use switchyard_kube::HOST_PORT_PREFIX;
-use switchyard_model::JobId;
+use switchyard_model::{CollectTree, JobId};
 use switchyard_queues::{Kind, Step, StepKind};
 use switchyard_workload::kubernetes::QueuedJob;
 
@@ -66,7 +66,7 @@ impl QueuedCluster<'_> {
         let own = queued.pods.iter().filter(|&&pod| state.pods[pod].node.is_none());
         let mut wanted = BTreeSet::new();
         let mut contested: BTreeSet<String> =
-            own.flat_map(|&pod| ports(pod)).filter(|port| !wanted.insert(port.clone())).collect();
+            own.flat_map(|&pod| ports(pod)).filter(|port| !wanted.insert(port.clone())).collect_tree();
         if !wanted.is_empty() {
             let running = (0..state.pods.len()).filter(|&pod| state.pods[pod].node.is_some());
             contested.extend(running.flat_map(ports).filter(|port| wanted.contains(port)));
@@ -93,7 +93,7 @@ impl QueuedCluster<'_> {
             terms.extend(required.map(|term| (pod, &term.selector)));
         }
         for queued in self.live.waiting().filter_map(|spec| self.job(spec.id)) {
-            let specs: BTreeSet<usize> = queued.pods.iter().map(|&pod| state.pods[pod].spec).collect();
+            let specs: BTreeSet<usize> = queued.pods.iter().map(|&pod| state.pods[pod].spec).collect_tree();
             let own_job = queued.pods.first().and_then(|&pod| state.pods[pod].job);
             let repelling = terms.iter().find(|(pod, selector)| {
                 pod.job != own_job && specs.iter().any(|&spec| selector.matches(&state.specs[spec].labels))

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::cmp::Reverse;
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 
 use super::super::play::drive;
 use super::QueuedCluster;
@@ -97,7 +97,7 @@ impl<'a> QueuedCluster<'a> {
                 needed = others;
             }
         }
-        needed.sort();
+        needed.shared_sort();
         Prerequisites::All(needed)
     }
 
@@ -125,7 +125,7 @@ impl<'a> QueuedCluster<'a> {
         let queue = self.job(job).map(|queued| &queued.job.queue);
         let mut running: Vec<_> =
             self.live.initial.running.iter().map(|one| (one.job, one.placement.total())).collect();
-        running.sort_by_key(|(id, held)| {
+        running.shared_sort_by_key(|(id, held)| {
             let is_in_other_queue = self.job(*id).map(|queued| &queued.job.queue) != queue;
             (held.gpus == 0, is_in_other_queue, Reverse((held.gpus, held.cpus)), *id)
         });

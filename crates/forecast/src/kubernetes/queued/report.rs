@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::listed;
-use switchyard_model::{JobId, Price, SimTime, dollars, with_cost};
+use switchyard_model::{CollectTree, JobId, Price, SimTime, dollars, with_cost};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
 
@@ -206,7 +206,7 @@ impl QueuedCluster<'_> {
     pub(crate) fn dumped(self) -> Option<DumpedQueues> {
         let chart = self.chart()?;
         let counted: BTreeMap<JobId, f64> =
-            chart.queues.iter().flat_map(|queue| &queue.jobs).map(|job| (job.id, job.gpus)).collect();
+            chart.queues.iter().flat_map(|queue| &queue.jobs).map(|job| (job.id, job.gpus)).collect_tree();
         let dumped = |queued: &QueuedJob| {
             let mut queued = queued.clone();
             queued.job = queued.job_at(SimTime::from_secs(self.live.clock.unix_start), self.live.initial.at);

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec};
-use switchyard_model::{Job, JobId, Oracle, SimDuration, SimTime, Stream, stream};
+use switchyard_model::{CollectTree, Job, JobId, Oracle, SharedSort, SimDuration, SimTime, Stream, stream};
 use switchyard_pods::{Event, EvictionLoops, Lifecycle, Simulation};
 use switchyard_queues::{Action, Cause, Kind, PodKey, QueueScheduler, SearchBudget};
 use switchyard_workload::kubernetes::QueuedJob;
@@ -128,7 +128,7 @@ impl<'a> Run<'a> {
         let runtimes: BTreeMap<JobId, SimDuration> =
             drawn.unwrap_or_default().iter().filter(|job| job.spec.limit < UNLIMITED).map(runtime).collect();
         run.add_other_pods(live, case, &runtimes);
-        let (held, top): (BTreeSet<_>, _) = (case.initial.held.iter().collect(), case.top_jobs());
+        let (held, top): (BTreeSet<_>, _) = (case.initial.held.iter().collect_tree(), case.top_jobs());
         let highest = state.jobs.iter().map(|queued| queued.job.priority).max().unwrap_or(0);
         for queued in &state.jobs {
             let mut job = queued.job_at(SimTime::from_secs(live.clock.unix_start), now);
@@ -170,7 +170,7 @@ impl<'a> Run<'a> {
             }
         }
         self.pending_pods
-            .sort_by_key(|&(index, _)| Reverse(self.pods.spec(&self.pods.state.pods[index]).priority));
+            .shared_sort_by_key(|&(index, _)| Reverse(self.pods.spec(&self.pods.state.pods[index]).priority));
         canceled.into_iter().for_each(|index| self.remove_other_pod(index));
     }
 
@@ -400,7 +400,7 @@ impl Simulation for Run<'_> {
             match decision.action {
                 Action::Bind(_) if self.has_enough_pods(decision.job) => self.start(decision.job, at),
                 Action::Evict(mut pods, cause) => {
-                    pods.sort();
+                    pods.shared_sort();
                     for victims in pods.chunk_by(|one, other| one.job == other.job) {
                         self.evict(victims, decision.job, cause);
                     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, Node, PodSpec};
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_queues::{DumpedCluster, DumpedGang};
 
 use super::QueuedCluster;
@@ -17,7 +17,7 @@ impl QueuedCluster<'_> {
     pub(crate) fn for_scene(self) -> DumpedCluster {
         let QueuedCluster { live, pods, state } = self;
         let listed: BTreeMap<&str, &Node> =
-            pods.state.nodes.iter().map(|one| (&*one.node.name, &one.node)).collect();
+            pods.state.nodes.iter().map(|one| (&*one.node.name, &one.node)).collect_tree();
         // A node that has pods but isn't listed has an unknown size, and takes no more.
         let unlisted = |name: &str| Node { max_pods: 0, ..Node::new(name, Amounts::default()) };
         let nodes = live
@@ -28,7 +28,7 @@ impl QueuedCluster<'_> {
         let mut dump = DumpedCluster::new(state.kind, live.initial.at, nodes.collect());
 
         let ids: BTreeMap<&str, u32> =
-            live.fleet.nodes().iter().map(|node| (&*node.name, node.id.0)).collect();
+            live.fleet.nodes().iter().map(|node| (&*node.name, node.id.0)).collect_tree();
         let in_fleet = |index: u32| {
             let id = ids.get(&*pods.state.nodes[index as usize].node.name);
             debug_assert!(id.is_some(), "the snapshot has every listed node");

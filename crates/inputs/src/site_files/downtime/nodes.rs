@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_format::counted;
-use switchyard_model::{Fleet, NodeId, SimTime};
+use switchyard_model::{Fleet, NodeId, SharedSort, SimTime};
 use switchyard_workload::downtime::{Downtime, Period, Table};
 
 use super::Skipped;
@@ -74,7 +74,7 @@ impl<'a> NodeMap<'a> {
         if nodes.len() < period.nodes.len() {
             skipped.add("names nodes that the simulated cluster doesn't have; those are skipped", period);
         }
-        nodes.sort_unstable();
+        nodes.shared_sort();
         nodes.dedup();
         // The TRES may count cores where slurm.conf counts two threads each, so half is still the whole node.
         let cpus: u64 = nodes.iter().map(|node| self.cpus(*node)).sum();

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use rand::Rng as _;
-use switchyard_model::{Fleet, stream};
+use switchyard_model::{Fleet, SharedSort, stream};
 
 use super::Choice;
 use super::schedule::{BACKFILL, MINUTES_PER_COLUMN, Puzzle, Size, simulate};
@@ -47,7 +47,7 @@ pub(super) fn generate(level: usize, seed: u64, fleet: &Arc<Fleet>) -> Result<Pu
 /// Looks for a better schedule by letting backfill try the smallest jobs first.
 fn aim_for_smallest_first(puzzle: &mut Puzzle) -> Result<(), String> {
     let mut order: Vec<usize> = (0..puzzle.jobs.len()).collect();
-    order[puzzle.head + 1..].sort_by_key(|job| puzzle.jobs[*job].nodes * puzzle.jobs[*job].columns);
+    order[puzzle.head + 1..].shared_sort_by_key(|job| puzzle.jobs[*job].nodes * puzzle.jobs[*job].columns);
     let sizes: Vec<Size> = order.iter().map(|job| puzzle.jobs[*job]).collect();
     for (job, slot) in order.into_iter().zip(simulate(&puzzle.fleet, &sizes, BACKFILL, &[])?) {
         puzzle.goal[job] = slot;

@@ -12,6 +12,8 @@ pub(super) use flavor::{Flavor, Mismatch};
 pub(super) use queue::{Policy, QueueRules};
 pub(super) use settings::{Settings, Strategy};
 
+use switchyard_model::CollectTree;
+
 use super::API_GROUP;
 use super::claim::{Amount, Assignment, FlavorId, Resource};
 use crate::engine::Setup;
@@ -147,14 +149,14 @@ fn read_queues(
         declarations.push((declare(object.name(), parent, is_cohort), rules));
     }
     // A cohort exists as soon as something names it.
-    let mut known: BTreeSet<&str> = cohorts.iter().map(Field::name).collect();
+    let mut known: BTreeSet<&str> = cohorts.iter().map(Field::name).collect_tree();
     let parents: Vec<_> = declarations.iter().filter_map(|(declared, _)| declared.parent.clone()).collect();
     for parent in &parents {
         if known.insert(parent) {
             declarations.push((declare(parent, None, true), QueueRules::empty(true)));
         }
     }
-    let known: BTreeSet<&str> = cluster_queues.iter().map(Field::name).collect();
+    let known: BTreeSet<&str> = cluster_queues.iter().map(Field::name).collect_tree();
     for local in Field::objects(setup.objects, API_GROUP, "LocalQueue") {
         let field = local.get("spec.clusterQueue");
         // One that is left over in a cluster only affects its own jobs.

@@ -1,7 +1,7 @@
 //! A job's extra columns as Rhai values.
 
 use rhai::{Array, Dynamic, ImmutableString, Map, Module};
-use switchyard_model::{ColumnValue, JobColumns};
+use switchyard_model::{CollectTree, ColumnValue, JobColumns};
 
 use super::Fallible;
 use super::api::{field_of_job, fields_of};
@@ -28,7 +28,7 @@ impl Columns {
 /// A copy of the columns for printing, if that is what the value is.
 pub(super) fn as_map(value: &Dynamic) -> Option<Map> {
     let own = value.read_lock::<Columns>()?;
-    Some(own.0.columns.iter().map(|(name, value)| (name.into(), dynamic(value))).collect())
+    Some(own.0.columns.iter().map(|(name, value)| (name.into(), dynamic(value))).collect_tree())
 }
 
 fn dynamic(value: ColumnValue<'_>) -> Dynamic {

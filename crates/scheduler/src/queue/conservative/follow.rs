@@ -1,6 +1,6 @@
 //! Step by step from one pass to the next, as long as nothing but the usual happens.
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SharedSort};
 
 use super::{Booking, Conservative};
 use crate::pass::Pass;
@@ -25,7 +25,7 @@ impl Conservative {
         // Who began and ended between two passes has left the queue, as far as the watch can tell.
         let ended = changes.ended.iter().chain(&changes.withdrawn);
         let mut ended: Vec<JobId> = ended.copied().filter(|job| self.running.contains_key(job)).collect();
-        ended.sort_unstable();
+        ended.shared_sort();
         let mut freed = false;
         for job in ended {
             let held = self.running.remove(&job)?;

@@ -31,7 +31,7 @@ mod restore;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, NodeId, Resources, SimTime};
+use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimTime};
 
 use crate::cluster::Rules;
 use crate::pass::Pass;
@@ -166,7 +166,7 @@ impl Conservative {
             keys.iter().for_each(|keys| keys.renew(&mut key));
             self.wait(key, pass);
         }
-        self.aside.sort_by_key(|waiter| waiter.key);
+        self.aside.shared_sort_by_key(|waiter| waiter.key);
     }
 
     /// Whoever can never run stays out of everything.

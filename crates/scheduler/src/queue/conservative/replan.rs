@@ -1,6 +1,6 @@
 //! Rule 7: at every event all reservations are forgotten and made again in queue order.
 
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 
 use super::{Conservative, Waiter, is_eligible};
 use crate::PlacementRule;
@@ -20,7 +20,7 @@ impl Conservative {
         if freed || settles || needs_nodes || pass.changes.reordered || self.is_overtaken(pass) {
             let planned = self.reserved.take_all().into_iter().map(|booking| booking.who);
             self.aside.extend(planned);
-            self.aside.sort_by_key(|who| who.key);
+            self.aside.shared_sort_by_key(|who| who.key);
             let by_node = self.by_node || self.aside.iter().any(|who| !who.fluid);
             self.survey(by_node, pass);
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SharedSort, SimTime};
 
 use super::{Booking, Conservative, Held, Waiter};
 use crate::pass::Pass;
@@ -66,7 +66,7 @@ impl Conservative {
         for booking in &mut reserved {
             booking.slot.at = booking.slot.at.max(pass.now);
         }
-        reserved.sort_by_key(|booking| (booking.slot.at, booking.who.key));
+        reserved.shared_sort_by_key(|booking| (booking.slot.at, booking.who.key));
         let mut displaced: Vec<Waiter> = Vec::new();
         for Booking { who, slot, .. } in reserved {
             let Some(job) = pass.job(who.key) else { continue };
@@ -76,7 +76,7 @@ impl Conservative {
                 None => displaced.push(who),
             }
         }
-        displaced.sort_by_key(|who| who.key);
+        displaced.shared_sort_by_key(|who| who.key);
         displaced.into_iter().for_each(|who| self.booking(who, pass));
     }
 

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{GangEvent, Gangs, KubeScheduler, Profile};
-use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, SimDuration, SimTime};
+use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, SharedSort, SimDuration, SimTime};
 
 use crate::cluster::Rules;
 use crate::pass::Pass;
@@ -223,7 +223,7 @@ impl Kubernetes {
         let priorities: Vec<i32> = jobs.iter().map(|job| pods::priority(&job.spec, cluster)).collect();
         let mut messages: Vec<(Resources, u32, Option<Arc<str>>)> = Vec::new();
         let mut order: Vec<usize> = (0..jobs.len()).collect();
-        order.sort_by_key(|place| std::cmp::Reverse(priorities[*place]));
+        order.shared_sort_by_key(|place| std::cmp::Reverse(priorities[*place]));
         for place in order {
             let job = jobs[place];
             let Some(admitted) = self.admitted.get(&job.spec.id) else {

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec};
-use switchyard_model::{JobId, NodeId, Resources, SimDuration, SimTime};
+use switchyard_model::{JobId, NodeId, Resources, SharedSort, SimDuration, SimTime};
 use switchyard_queues::{Binding, DumpedCluster, Job, Kind, Pod, PodKey};
 
 use super::State;
@@ -67,7 +67,7 @@ pub(super) fn restarted(kind: Kind, cluster: &Cluster, running: &Running) -> Opt
     let mut room: Vec<_> = running.placement.0.iter().map(|share| (share.node, share.resources())).collect();
     let needed = job.min_pods as usize;
     let mut pods: Vec<&mut Pod> = job.pods.iter_mut().collect();
-    pods.sort_by_key(|pod| Reverse((pod.spec.requests.gpus, pod.spec.requests.cpu_milli)));
+    pods.shared_sort_by_key(|pod| Reverse((pod.spec.requests.gpus, pod.spec.requests.cpu_milli)));
     for (assigned, pod) in pods.into_iter().enumerate() {
         let size = rounded_down(pod.spec.requests);
         let exact = room.iter().position(|(_, left)| left.covers(&size));
@@ -154,7 +154,7 @@ impl State {
         let Some(dump) = of(cluster) else { return };
         let mut pending: Vec<(&Pending, &Arc<PodSpec>)> =
             cluster.pending().filter_map(|job| Some((job, dump.lone_pods.get(&job.spec.id)?))).collect();
-        pending.sort_by_key(|(_, pod)| Reverse(pod.priority));
+        pending.shared_sort_by_key(|(_, pod)| Reverse(pod.priority));
         for (job, pod) in pending {
             let id = job.spec.id;
             if self.lone_pods.contains_key(&id) || gate(job, pass).is_some() {

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Resources};
+use switchyard_model::{CollectTree, JobId, Resources, SharedSort};
 use switchyard_queues::{QueueError, Step, StepKind, Verdict};
 
 use super::jobs::gate;
@@ -22,7 +22,7 @@ impl State {
         if jobs.is_empty() {
             return;
         }
-        jobs.sort_by_cached_key(|job| Reverse(self.translator.priority(&job.spec, cluster)));
+        jobs.shared_sort_by_cached_key(|job| Reverse(self.translator.priority(&job.spec, cluster)));
         let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass)));
         for job in jobs {
             let id = job.spec.id;
@@ -51,7 +51,7 @@ impl State {
         // Explaining must not change the choices that follow, so it draws from a copy.
         let steps = self.scheduler.last_steps(pass.now, &mut self.draws.clone());
         let reason = |(job, last)| (job, self.reason(job, last, dump::contains(pass.cluster, job)));
-        steps.into_iter().map(reason).collect()
+        steps.into_iter().map(reason).collect_tree()
     }
 
     fn reason(&self, id: JobId, last: Step, is_dumped: bool) -> Reason {

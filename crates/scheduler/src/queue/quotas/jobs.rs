@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec, Requirement};
 use switchyard_model::{
-    JobExtras, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
+    CollectTree, JobExtras, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
 };
 use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
@@ -36,7 +36,7 @@ impl Translator {
             let value = object["value"].as_i64().filter(|_| is_class)?.try_into().ok()?;
             Some((object["metadata"]["name"].as_str()?.to_owned(), value))
         });
-        Translator { kind, priority_classes: classes.collect(), rack_label: nodes::rack_label(queues) }
+        Translator { kind, priority_classes: classes.collect_tree(), rack_label: nodes::rack_label(queues) }
     }
 
     /// The value of the priority class that has the name of the job's QOS. A QOS such as `p100` stands for its number.

@@ -14,7 +14,9 @@ mod nodes;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuSet, JobId, NodeId, SimDuration, SimTime, Stream, stream};
+use switchyard_model::{
+    CollectTree, Fleet, GpuSet, JobId, NodeId, SharedSort, SimDuration, SimTime, Stream, stream,
+};
 use switchyard_queues::{Admission, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues};
 
 use super::BoundPod;
@@ -142,7 +144,7 @@ impl Quotas {
     fn dismantle(&mut self) {
         if let Some(Ok(state)) = self.state.take() {
             let admitted = state.scheduler.jobs().filter_map(|job| Some((job.id, job.admission.clone()?)));
-            self.restored = Holdings { admissions: admitted.collect(), pods: state.bound };
+            self.restored = Holdings { admissions: admitted.collect_tree(), pods: state.bound };
         }
     }
 
@@ -195,7 +197,7 @@ impl State {
         if dump::of(cluster).is_some() {
             let lone = cluster.running().filter(|job| dump::lone_pod(cluster, job.spec.id).is_some());
             state.lone_pods =
-                lone.filter_map(|job| Some((job.spec.id, job.placement.nodes().next()?))).collect();
+                lone.filter_map(|job| Some((job.spec.id, job.placement.nodes().next()?))).collect_tree();
             cluster.fleet().nodes().iter().for_each(|node| state.update_other_pods(node.id, cluster, now));
         }
         state.add_running(&mut held, cluster, now)?;
@@ -223,7 +225,7 @@ impl State {
         let mut all: Vec<_> =
             cluster.running().filter(|job| !self.lone_pods.contains_key(&job.spec.id)).collect();
         // A dump says which GPUs its jobs share, so the other jobs have to fit around those.
-        all.sort_by_key(|running| !dump::is_first_run(running, cluster));
+        all.shared_sort_by_key(|running| !dump::is_first_run(running, cluster));
         let mut shared_gpus = SharedGpuUse::default();
         for running in all {
             let id = running.spec.id;
@@ -349,7 +351,7 @@ impl State {
         let cluster = pass.cluster;
         let mut jobs: Vec<&Pending> = self.watched.iter().filter_map(|&id| cluster.pending_job(id)).collect();
         jobs.retain(|job| dump::lone_pod(cluster, job.spec.id).is_none());
-        jobs.sort_by_key(|job| (job.submitted, job.spec.id));
+        jobs.shared_sort_by_key(|job| (job.submitted, job.spec.id));
         self.watched.clear();
         for job in jobs {
             let id = job.spec.id;
@@ -417,7 +419,8 @@ impl State {
     fn start_complete(&mut self, pass: &mut Pass<'_>) {
         let mut complete: Vec<JobId> =
             self.bound.keys().copied().filter(|id| self.is_complete(*id)).collect();
-        complete.sort_by_cached_key(|id| self.decisions.iter().rposition(|decision| decision.job == *id));
+        complete
+            .shared_sort_by_cached_key(|id| self.decisions.iter().rposition(|decision| decision.job == *id));
         for id in complete {
             let (Some(job), Some(bound)) = (pass.cluster.pending_job(id), self.bound.get(&id)) else {
                 continue;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{NodeId, Placement, SimDuration, SimTime};
+use switchyard_model::{CollectTree, NodeId, Placement, SimDuration, SimTime};
 
 use super::PlanOn;
 use super::availability::NodeAvailability;
@@ -203,7 +203,8 @@ impl Timeline for IndexedTimeline {
         self.views.truncate(1);
         self.views.resize_with(1, View::default);
         if !pass.cluster.kept().is_empty() {
-            let rights: BTreeSet<usize> = pass.cluster.pending().filter_map(Pending::reservation).collect();
+            let rights: BTreeSet<usize> =
+                pass.cluster.pending().filter_map(Pending::reservation).collect_tree();
             self.views.extend(rights.into_iter().map(|right| View { right: Some(right), ..View::default() }));
         }
         for view in &mut self.views {

@@ -1,6 +1,6 @@
 //! The licences that a cycle keeps for those who wait (`bf_licenses`).
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SharedSort, SimDuration, SimTime};
 
 use super::timeline::stay;
 use crate::cluster::Pending;
@@ -40,7 +40,7 @@ impl Licences {
         let mut times: Vec<SimTime> = returns.iter().map(|(at, _)| *at).chain(ends).collect();
         times.retain(|at| *at > from);
         times.push(from);
-        times.sort();
+        times.shared_sort();
         times.into_iter().find(|&at| self.covers(pass, job, at, stay(job), &returns))
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SharedSort, SimTime};
 
 use crate::cluster::Pending;
 use crate::pass::Pass;
@@ -79,7 +79,7 @@ impl Preemptor {
         }
         let rights = Rights::new(rules, pass.cluster);
         let mut candidates = self.candidates(pass, rights, job, key);
-        candidates.sort_by_key(|live| {
+        candidates.shared_sort_by_key(|live| {
             (rights.order(live.spec, live.start, live.placement), live.spec.id, live.submitted)
         });
         let places: Vec<Candidate<'_>> = candidates

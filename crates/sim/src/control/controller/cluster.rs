@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, NodeId, Resources, SimDuration, SimTime, Site};
+use switchyard_model::{JobId, JobSpec, NodeId, Resources, SharedSort, SimDuration, SimTime, Site};
 use switchyard_scheduler::{Cluster, Policy, Scheduler};
 
 use super::mistakes::{told, told_queues};
@@ -35,7 +35,7 @@ pub(super) fn charge_for_the_past(
     if !context.environment.is_plain() {
         charges.extend(requeued_attempts(cluster_state, policy, site));
     }
-    charges.sort_by_key(|(at, spec, _)| (*at, spec.id));
+    charges.shared_sort_by_key(|(at, spec, _)| (*at, spec.id));
     for (at, spec, amount) in charges {
         scheduler.charge(spec, amount, at);
     }

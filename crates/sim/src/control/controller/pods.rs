@@ -1,6 +1,6 @@
 //! Under Kubernetes the leader writes each binding to the log, so that the next leader finds half-started jobs as they are.
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{CollectTree, JobId, SimTime};
 use switchyard_scheduler::BoundPod;
 
 use super::{Core, LeaderController};
@@ -9,7 +9,8 @@ use crate::cluster_state::{ClusterState, Entry};
 impl LeaderController {
     /// Gives a scheduler that has just been made the pods that are bound.
     pub(super) fn restore_pods(&mut self, cluster_state: &ClusterState) {
-        self.proposed_pods = cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect();
+        self.proposed_pods =
+            cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect_tree();
         self.proposed_pods.iter().for_each(|(job, pods)| self.planner.scheduler.restore_pods(*job, pods));
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{CollectTree, JobId, SimTime};
 use switchyard_queues::{Action, Admission, Decision};
 
 use super::mistakes::told_queues;
@@ -15,7 +15,7 @@ impl LeaderController {
     /// Gives a new scheduler the admissions that are in the log.
     pub(super) fn restore_admissions(&mut self, cluster_state: &ClusterState) {
         self.proposed_admissions =
-            cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect();
+            cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect_tree();
         for (job, admission) in &self.proposed_admissions {
             self.planner.scheduler.restore_admission(*job, admission.clone());
         }
@@ -36,7 +36,7 @@ impl LeaderController {
         at: SimTime,
     ) -> bool {
         let scheduler = &self.planner.scheduler;
-        let admitted: BTreeMap<JobId, &Admission> = scheduler.admissions().collect();
+        let admitted: BTreeMap<JobId, &Admission> = scheduler.admissions().collect_tree();
         let is_revoked = |(job, before): &(&JobId, &Admission)| admitted.get(job) != Some(before);
         let revoked: Vec<JobId> =
             self.proposed_admissions.iter().filter(is_revoked).map(|(job, _)| *job).collect();

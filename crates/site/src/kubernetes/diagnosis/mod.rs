@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{Effect, Toleration};
+use switchyard_model::{CollectTree, SharedSort};
 
 use super::groups::Groups;
 use super::quotas::Quota;
@@ -71,8 +72,10 @@ pub(super) fn add_implied_tolerations(
         return false;
     }
     let taints = nodes.values().flat_map(|listed| &listed.node.taints);
-    let taints: BTreeMap<_, _> =
-        taints.filter(|taint| taint.effect == Effect::NoSchedule).map(|taint| (&taint.key, taint)).collect();
+    let taints: BTreeMap<_, _> = taints
+        .filter(|taint| taint.effect == Effect::NoSchedule)
+        .map(|taint| (&taint.key, taint))
+        .collect_tree();
     let mut is_affected = false;
     // Kueue's pods have the tolerations of their template, even if they exist.
     for pod in pods.iter_mut().filter(|pod| pod.is_uncreated() || pod.queue_manager == Some("Kueue")) {
@@ -92,7 +95,7 @@ pub(super) fn find_blockers(pods: &mut [ListedPod], inventory: &Inventory, profi
     let users = claims::users(pods);
     let has_worked = |pod: &&ListedPod| !pod.node.is_empty() || !pod.message.is_empty();
     let schedulers: BTreeSet<String> =
-        pods.iter().filter(has_worked).map(|pod| pod.scheduler.clone()).collect();
+        pods.iter().filter(has_worked).map(|pod| pod.scheduler.clone()).collect_tree();
     // In a dump that was written by hand, running pods may have no times either.
     let has_times = pods.len() == 1 || pods.iter().any(|pod| pod.created.is_some());
     for pod in pods.iter_mut().filter(|pod| !pod.is_superseded) {
@@ -135,7 +138,7 @@ pub(super) fn apply_quotas(
         .flat_map(|assembly| &assembly.groups)
         .flat_map(|group| &group.pods)
         .copied()
-        .collect();
+        .collect_tree();
     let mut by_namespace: BTreeMap<String, (Vec<usize>, Vec<usize>)> = BTreeMap::new();
     for (index, pod) in pods.iter().enumerate().filter(|(_, pod)| pod.is_live()) {
         let (existing, new) = by_namespace.entry(pod.namespace.clone()).or_default();
@@ -153,7 +156,7 @@ pub(super) fn apply_quotas(
                 pods[index].diagnosis.blocker.clone().or_else(|| rejection().map(Arc::from));
         }
         new.retain(|&index| pods[index].diagnosis.blocker.is_none());
-        new.sort_by_key(|&index| (pods[index].created.is_none(), pods[index].created));
+        new.shared_sort_by_key(|&index| (pods[index].created.is_none(), pods[index].created));
         // Each rule with its index in `quotas`, and the pods that use it.
         let mut rules = Vec::new();
         for rule in groups.quota_rules(&namespace) {

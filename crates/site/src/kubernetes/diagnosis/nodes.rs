@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_kube::{
     CLAIM_PREFIX, Effect, HOST_PORT_PREFIX, NODE_NAME, Node, Operator, Requirement, Selector,
 };
-use switchyard_model::NamedResources;
+use switchyard_model::{CollectTree, NamedResources, SharedSort};
 
 use crate::kubernetes::quotas::shown_amount;
 use crate::kubernetes::resources::is_accelerator;
@@ -50,7 +50,7 @@ pub(in crate::kubernetes) fn find_misfits(nodes: &BTreeMap<Arc<str>, ListedNode>
         free: allocatable(listed),
     };
     let mut candidates: BTreeMap<&str, Candidate<'_>> =
-        nodes.iter().map(|(name, listed)| (&**name, candidate(listed))).collect();
+        nodes.iter().map(|(name, listed)| (&**name, candidate(listed))).collect_tree();
     for pod in pods.iter().filter(|pod| pod.is_live()) {
         let Some(node) = candidates.get_mut(&*pod.node) else { continue };
         let held = requests(pod);
@@ -123,7 +123,7 @@ fn misfit(pod: &ListedPod, all: &[Candidate<'_>], broken_plugin: Option<&str>) -
         }
     }
     let mut problems: Vec<_> = problems.into_iter().collect();
-    problems.sort_by_key(|(_, (fewest, _))| *fewest);
+    problems.shared_sort_by_key(|(_, (fewest, _))| *fewest);
     sentences.extend(problems.iter().take(NAMED).map(|(problem, (_, nodes))| problem.sentence(pod, nodes)));
     Some(sentences.join(" "))
 }
@@ -154,7 +154,7 @@ fn not_offered(resource: &str, nodes: &[Candidate<'_>], broken_plugin: Option<&s
         nodes.iter().filter(|node| node.listed.exhausted.iter().any(|name| name == resource)).collect();
     let offered = nodes.iter().flat_map(|node| node.allocatable.iter()).map(|(name, _)| name);
     let others: BTreeSet<String> =
-        offered.filter(|name| is_accelerator(name)).map(|name| resource_name(name)).collect();
+        offered.filter(|name| is_accelerator(name)).map(|name| resource_name(name)).collect_tree();
     let others: Vec<String> = others.into_iter().collect();
     let hint = if resource.starts_with(CLAIM_PREFIX) {
         " Check the claim's deviceClassName and the driver's ResourceSlices.".to_owned()
@@ -264,7 +264,7 @@ impl Problem {
             }
             Problem::Label(subject, rule, key) => {
                 let values: BTreeSet<String> =
-                    nodes.iter().filter_map(|node| label(&node.listed.node, key)).map(shown).collect();
+                    nodes.iter().filter_map(|node| label(&node.listed.node, key)).map(shown).collect_tree();
                 let found = match &values.into_iter().collect::<Vec<_>>()[..] {
                     _ if **key == *NODE_NAME => "another name".to_owned(),
                     [] => "no such label".to_owned(),

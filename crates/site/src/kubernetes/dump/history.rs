@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{DisruptionBudget, HOSTNAME, Node, Selector};
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{CollectTree, SharedSort, SimDuration, SimTime};
 use switchyard_queues::{Kind, Queues};
 
 use super::{Dump, File, Key};
@@ -164,7 +164,7 @@ impl Dump {
     }
 
     fn merge(&self, mut listings: Vec<Listing<'_>>) -> History {
-        listings.sort_by_key(|listing| listing.latest);
+        listings.shared_sort_by_key(|listing| listing.latest);
         let mut last_seen: BTreeMap<String, SimTime> = BTreeMap::new();
         for listing in &mut listings {
             // File by file, since a pod that is in two dumps doesn't share its claims with itself.
@@ -248,5 +248,5 @@ fn label_keys(queues: &Queues) -> BTreeSet<String> {
         .filter_map(|spec| spec["levels"].as_array())
         .flatten()
         .filter_map(|level| level["nodeLabel"].as_str());
-    of_flavors.chain(of_levels).filter(|key| *key != HOSTNAME).map(str::to_owned).collect()
+    of_flavors.chain(of_levels).filter(|key| *key != HOSTNAME).map(str::to_owned).collect_tree()
 }

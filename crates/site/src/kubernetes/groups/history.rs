@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use switchyard_kube::HOSTNAME;
+use switchyard_model::CollectTree;
 use switchyard_queues::{Kind, kueue, volcano};
 
 use super::pod_groups::queue_label;
@@ -45,7 +46,7 @@ impl<'a> Finder<'a> {
         Finder {
             kind,
             workloads: Workloads::new(objects, objects.iter()),
-            names: objects.iter().map(name).collect(),
+            names: objects.iter().map(name).collect_tree(),
         }
     }
 
@@ -84,7 +85,7 @@ impl Groups {
 
     fn objects_of(&self, kind: Kind) -> BTreeMap<Key, Value> {
         let own = self.groups.iter().filter(|((project, _), _)| *project == kind.project());
-        own.map(|((_, key), object)| (key.clone(), object.clone())).collect()
+        own.map(|((_, key), object)| (key.clone(), object.clone())).collect_tree()
     }
 
     /// What could change the decisions of `kind` but isn't modeled, a noun phrase each.
@@ -145,7 +146,7 @@ impl Groups {
 
         let without_pods =
             objects.iter().filter(|(key, object)| !with_pods.contains(key) && is_pending(object));
-        let without_pods = without_pods.map(|(key, object)| (key.clone(), object.clone())).collect();
+        let without_pods = without_pods.map(|(key, object)| (key.clone(), object.clone())).collect_tree();
         builder.source.volcano_jobs.retain(|_, job| is_pending(job));
         builder.source.batch_jobs.clear();
         for group in builder.groups(without_pods)? {

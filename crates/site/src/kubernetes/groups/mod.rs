@@ -23,7 +23,7 @@ mod workloads;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{CollectTree, JobId, SharedSort, SimTime};
 use switchyard_queues::{Job, Kind, QueueError, Queues};
 
 use super::queue_objects::{QueueObjects, SCHEDULERS, scheduler_of};
@@ -208,7 +208,7 @@ impl Groups {
         builder.source.apply_notes(kind, &queues, &mut groups, builder.pods);
         groups.iter_mut().for_each(|group| setbacks.apply(group, builder.pods, &builder.source.events));
         builder.find_obstacles(&mut groups);
-        groups.sort_by(|one, other| one.age().cmp(&other.age()));
+        groups.shared_sort_by(|one, other| one.age().cmp(&other.age()));
         make_names_unique(&mut groups);
         // Volcano creates its default queue itself, so manifests needn't have it.
         let is_default =
@@ -368,7 +368,7 @@ impl<'a> Builder<'a> {
             let scope = if object["kind"] == "LocalQueue" { namespace(object) } else { String::new() };
             (text(object, "kind"), scope, text(object, "metadata.name"))
         };
-        let index = queues.objects.iter().map(|object| (key(object), object)).collect();
+        let index = queues.objects.iter().map(|object| (key(object), object)).collect_tree();
         let (accepted, exempt, originals) = Default::default();
         Builder {
             kind,
@@ -404,7 +404,7 @@ impl<'a> Builder<'a> {
         let all = std::mem::take(&mut self.source.groups).into_iter();
         all.filter(|((project, _), _)| *project == self.kind.project())
             .map(|((_, key), group)| (key, group))
-            .collect()
+            .collect_tree()
     }
 
     /// Creates pods from a template of `owner`, and returns their indexes. They are named `prefix-0`, `prefix-1` and so on.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use switchyard_model::CollectTree;
 use switchyard_queues::{Kind, Queues};
 
 use super::known::{Unknown, unknown_fields, unknown_keys};
@@ -88,7 +89,7 @@ impl Groups {
                 .flatten()
                 .filter(|(scheduler, _)| *scheduler == kind)
                 .map(|(_, what)| what.as_str())
-                .collect();
+                .collect_tree();
             let mut named: Vec<String> = own.iter().take(NAMED_MAX).map(|&what| what.to_owned()).collect();
             named.extend((own.len() > NAMED_MAX).then(|| format!("{} more", own.len() - NAMED_MAX)));
             group.caveats.extend(match named.split_last() {
@@ -108,7 +109,7 @@ fn unknown_of_queues(kind: Kind, queues: &Queues) -> BTreeMap<Key, Vec<Unknown>>
         .objects
         .iter()
         .map(|object| ((text(object, "kind"), text(object, "metadata.name")), object))
-        .collect();
+        .collect_tree();
     let find = |kind: &str, name: String| objects.get(&(kind.to_owned(), name)).copied();
     let parent = |object: &&Value| {
         let fields = ["cohortName", "cohort", "parentName", "parent", "parentQueue"];

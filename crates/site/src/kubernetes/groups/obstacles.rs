@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_model::CollectTree;
 use switchyard_queues::Kind;
 
 use super::{Assembly, Builder, Group, in_field, owner_name};
@@ -215,7 +216,7 @@ impl Builder<'_> {
         let is_mig =
             |&pod: &usize| self.pods[pod].named.iter().any(|(name, _)| name.starts_with("nvidia.com/mig-"));
         let users = groups.iter().filter(|group| self.kind == Kind::Kai && group.pods.iter().any(is_mig));
-        let queues: BTreeSet<String> = users.map(|group| group.job.queue.to_string()).collect();
+        let queues: BTreeSet<String> = users.map(|group| group.job.queue.to_string()).collect_tree();
         for group in groups.iter_mut().filter(|group| queues.contains(&*group.job.queue)) {
             group.caveats.push(Caveat::unmodeled("a queue whose GPU quota also counts MIG devices"));
         }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use switchyard_model::{CollectTree, SharedSort};
 use switchyard_queues::{Kind, kai, volcano};
 
 use super::{Builder, Group, Key, count, in_field, manifests, owner_name, subgroups};
@@ -137,7 +138,7 @@ impl Builder<'_> {
             return self.without_pods(object, reason.to_owned()).map(Some);
         }
         group.job.min_pods = least.saturating_sub(succeeded).max(1) as u32;
-        members.sort_by_cached_key(|&pod| pod_order(self.kind, &self.pods[pod]));
+        members.shared_sort_by_cached_key(|&pod| pod_order(self.kind, &self.pods[pod]));
         group.pods = members;
 
         group.job.priority = self.priority(object, &mut group.caveats);
@@ -168,7 +169,8 @@ impl Builder<'_> {
         if tasks.is_empty() {
             return Err(in_field(job, "spec.tasks", "expected a list of tasks"));
         }
-        let existing: BTreeSet<String> = members.iter().map(|&pod| self.pods[pod].name.clone()).collect();
+        let existing: BTreeSet<String> =
+            members.iter().map(|&pod| self.pods[pod].name.clone()).collect_tree();
         for (place, task) in tasks.iter().enumerate() {
             let replicas =
                 count(job, &task["replicas"], &format!("spec.tasks[{place}].replicas"))?.unwrap_or(0);

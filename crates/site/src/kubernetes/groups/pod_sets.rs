@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use switchyard_kube::HOST_PORT_PREFIX;
-use switchyard_model::NamedResources;
+use switchyard_model::{CollectTree, NamedResources};
 use switchyard_queues::kueue::{JobOptions, PodSet};
 
 use super::{Builder, Key};
@@ -37,7 +37,7 @@ impl Builder<'_> {
             let assigned =
                 assigned.filter_map(|one| one["flavors"].as_object()).flat_map(|flavors| flavors.keys());
             let counted: BTreeSet<&str> =
-                covered.filter_map(Value::as_str).chain(assigned.map(String::as_str)).collect();
+                covered.filter_map(Value::as_str).chain(assigned.map(String::as_str)).collect_tree();
             let containers =
                 list(workload, "spec.podSets").iter().flat_map(|set| list(set, "template.spec.containers"));
             let requests = containers

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{CLAIM_PREFIX, HOSTNAME, Node, PodSpec};
-use switchyard_model::{JobId, NamedResources, SimTime};
+use switchyard_model::{CollectTree, JobId, NamedResources, SharedSort, SimTime};
 use switchyard_queues::{Job, Kind, Pod, QueueError, QueueScheduler, Queues};
 
 use super::{Assembly, Group, PastEviction};
@@ -123,7 +123,7 @@ impl Assembly {
     /// Those of these resources that one of Volcano's queues has a bound for.
     pub(in crate::kubernetes) fn limited_resources(&self, resources: &NamedResources) -> Vec<Arc<str>> {
         self.used_labels(
-            resources.iter().map(|(name, _)| name).filter(|_| self.kind == Kind::Volcano).collect(),
+            resources.iter().map(|(name, _)| name).filter(|_| self.kind == Kind::Volcano).collect_tree(),
         )
     }
 
@@ -145,7 +145,7 @@ impl Assembly {
     ) -> Result<QueueState, KubernetesError> {
         let nodes = || (0..).zip(&state.nodes);
         let mut hosts: BTreeMap<Arc<str>, u32> =
-            nodes().map(|(index, one)| (Arc::clone(&one.node.name), index)).collect();
+            nodes().map(|(index, one)| (Arc::clone(&one.node.name), index)).collect_tree();
         hosts.extend(nodes().filter_map(|(index, one)| Some((one.node.labels.get(HOSTNAME)?.into(), index))));
         let (mut jobs, mut shared_gpus) = (Vec::new(), BTreeMap::new());
         for group in &self.groups {
@@ -193,7 +193,7 @@ impl Assembly {
                     }
                 }
             }
-            queued.caveats.sort();
+            queued.caveats.shared_sort();
             queued.caveats.dedup();
             if !queued.pods.is_empty() {
                 jobs.push(queued);

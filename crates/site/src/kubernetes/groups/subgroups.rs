@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_model::{CollectTree, SharedSort};
 use switchyard_queues::Kind;
 
 use super::manifests::set;
@@ -63,7 +64,7 @@ pub(super) fn flatten_slices(workload: &mut Value) {
 /// Gives a KAI PodGroup the minimum and topology of its subgroups as its own.
 fn flatten_kai(group: &mut Value, pods: u64, caveats: &mut Vec<Caveat>) {
     let subgroups = list(group, "spec.subGroups").to_vec();
-    let parents: BTreeSet<&str> = subgroups.iter().filter_map(|one| one["parent"].as_str()).collect();
+    let parents: BTreeSet<&str> = subgroups.iter().filter_map(|one| one["parent"].as_str()).collect_tree();
     let is_leaf = |one: &&Value| !one["name"].as_str().is_some_and(|name| parents.contains(name));
     let mut leaves: Vec<u64> =
         subgroups.iter().filter(is_leaf).map(|one| one["minMember"].as_u64().unwrap_or(1)).collect();
@@ -74,7 +75,7 @@ fn flatten_kai(group: &mut Value, pods: u64, caveats: &mut Vec<Caveat>) {
         !needs_all(&group["spec"], &Value::Null) || !subgroups.iter().all(|one| needs_all(one, &one["name"]));
     let is_whole = leaves.len() == 1;
     if has_choice {
-        leaves.sort_unstable();
+        leaves.shared_sort();
         leaves.truncate(at(group, "spec.minSubGroup").as_u64().unwrap_or(1) as usize);
     }
     let least = leaves.into_iter().fold(0, u64::saturating_add);

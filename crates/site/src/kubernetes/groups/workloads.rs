@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 use switchyard_queues::{Admission, kueue};
 
 use super::topology::assigned_domains;
@@ -92,7 +92,7 @@ impl<'a> Builder<'a> {
             }
         }
         for pods in members.values_mut() {
-            pods.sort_by_key(|&pod| (self.pods[pod].is_terminating, self.pods[pod].membership.index));
+            pods.shared_sort_by_key(|&pod| (self.pods[pod].is_terminating, self.pods[pod].membership.index));
         }
         members
     }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_model::CollectTree;
+
 use crate::slurm_conf::error::SlurmConfError;
 use crate::slurm_conf::nodes::expand;
 use crate::slurm_conf::notes::some;
@@ -48,7 +50,7 @@ impl DownNodes {
             conf.notes.matters_after_all("ReturnToService");
         }
         let down: BTreeSet<&str> =
-            self.lines.iter().flat_map(|(.., names)| names).map(String::as_str).collect();
+            self.lines.iter().flat_map(|(.., names)| names).map(String::as_str).collect_tree();
         let leaves_some = conf.nodes.iter().flat_map(|line| &line.names).any(|name| !down.contains(&**name));
         for (at, state, names) in &self.lines {
             let names = some(names);

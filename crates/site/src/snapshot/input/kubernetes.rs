@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use switchyard_kube::Amounts;
-use switchyard_model::SimTime;
+use switchyard_model::{CollectTree, SimTime};
 
 use super::{Input, Kind};
 use crate::kubernetes::{
@@ -112,7 +112,7 @@ impl Objects {
             gangs.insert(group.job.name.to_string(), shares);
             input.add(Kind::Job, record);
         }
-        let grouped: BTreeSet<usize> = groups.iter().flat_map(|group| &group.pods).copied().collect();
+        let grouped: BTreeSet<usize> = groups.iter().flat_map(|group| &group.pods).copied().collect_tree();
         let own = pod_sources.iter().map(record_at).zip(pods).enumerate();
         let mut pods: Vec<(Record, ListedPod)> = own
             .filter(|(index, (_, pod))| !grouped.contains(index) && !pod.is_superseded)
@@ -123,9 +123,11 @@ impl Objects {
             .into_iter()
             .zip(node_sources.iter().map(record_at))
             .map(|((name, node), record)| (name.to_string(), (record, node)))
-            .collect();
-        let small: BTreeMap<String, _> =
-            pods.extract_if(.., |(_, pod)| is_small_service(pod)).map(|one| (one.1.label(), one)).collect();
+            .collect_tree();
+        let small: BTreeMap<String, _> = pods
+            .extract_if(.., |(_, pod)| is_small_service(pod))
+            .map(|one| (one.1.label(), one))
+            .collect_tree();
         input.has_queue |= !small.is_empty();
         let mut unlisted = BTreeMap::new();
         for (record, service) in small.into_values() {

@@ -12,6 +12,8 @@ mod text;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_model::CollectTree;
+
 use super::assumptions::Assumptions;
 use super::exact::Exact;
 use super::record::Record;
@@ -148,7 +150,7 @@ impl Input {
         let printed: BTreeSet<String> = (self.all(Kind::Partition).iter())
             .filter(|record| record.has("Nodes"))
             .map(|record| record.get("PartitionName").to_owned())
-            .collect();
+            .collect_tree();
         for (name, pairs) in conf.partition_pairs().filter(|(name, _)| !printed.contains(*name)) {
             let mut record = Record::new(&conf.name, 1);
             record.add("PartitionName", name);
@@ -169,7 +171,7 @@ impl Input {
         let mut rows = std::mem::take(&mut self.records[Kind::Priority as usize]);
         let jobs = self.all(Kind::Job).iter().filter(|_| !rows.is_empty());
         let listed: BTreeSet<&str> =
-            jobs.flat_map(|job| ["JobId", "ArrayJobId", "HetJobId"].map(|key| job.get(key))).collect();
+            jobs.flat_map(|job| ["JobId", "ArrayJobId", "HetJobId"].map(|key| job.get(key))).collect_tree();
         rows.retain(|row| !listed.contains(row.get("JobId")));
         for mut row in rows {
             row.add("OnlyInSprio", "1");
