@@ -15,7 +15,7 @@ pub type Kept = crate::CompactPlacement;
 #[deprecated(note = "use `PodRecord` for a row of a trace, or convert it into a `switchyard_kube::PodSpec`")]
 pub type PodSpec = crate::PodRecord;
 
-/// The numbers below `count`, sorted stably.
+/// Returns the indexes `0..count`, stably sorted by `compare`.
 #[deprecated(note = "sort a vector of indexes with `sort_by`")]
 pub fn order_by(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();

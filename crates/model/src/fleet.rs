@@ -265,9 +265,9 @@ pub struct Fleet {
     nodes: Vec<Node>,
     racks: Vec<Rack>,
     capacity: Resources,
-    /// By class.
+    /// The NVSwitch domain layout of each node class.
     pub(crate) domains: Vec<Domains>,
-    /// By class.
+    /// The named resources of each node class.
     pub(crate) named: Vec<NamedResources>,
     pub(crate) topology: Topology,
 }
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused_with_a_sentence() {
+    fn invalid_clusters_are_rejected_with_a_message() {
         let mut spec = FleetSpec::yard();
         spec.classes[0].count = 0;
         assert_eq!(spec.build().unwrap_err(), FleetError::Empty { name: "yard".into() });

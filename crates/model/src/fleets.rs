@@ -157,7 +157,7 @@ mod tests {
         );
         assert_eq!(names(&fleet, order.iter().copied().skip(11).take(2)), ["dgx8-9", "edge2-0"]);
         assert_eq!(names(&fleet, order.iter().copied().skip(18).take(1)), ["mid4-0"]);
-        // Numbers of one width keep their order.
+        // Zero-padded numbers sort the same by name as by ID.
         let yard = FleetSpec::yard().build().unwrap();
         assert_eq!(yard.by_name(), (0..32).map(NodeId).collect::<Vec<_>>());
     }

@@ -1,4 +1,4 @@
-//! Simulated moments as the clocks at the site show them.
+//! Formats simulated times in the site's local time zone.
 
 use serde::{Deserialize, Serialize};
 
@@ -31,25 +31,25 @@ impl LocalClock {
         (secs / DAY, secs % DAY)
     }
 
-    /// `2026-01-05T14:35:00`, as Slurm writes it.
+    /// Formats a time as Slurm does: `2026-01-05T14:35:00`.
     pub fn iso(self, at: SimTime) -> String {
         let (days, secs) = self.local(at);
         let (year, month, day) = date_of(days);
         format!("{year}-{month:02}-{day:02}T{}:{:02}", self.short(at, at), secs % 60)
     }
 
-    /// `Mon`.
+    /// The abbreviated weekday, such as `Mon`.
     pub fn weekday(self, at: SimTime) -> &'static str {
         weekday_of(self.local(at).0)
     }
 
-    /// `Mon 5 Jan`.
+    /// The date without the year, such as `Mon 5 Jan`.
     pub fn date(self, at: SimTime) -> String {
         let days = self.local(at).0;
         format!("{} {}", self.weekday(at), day_and_month(days))
     }
 
-    /// `Mon 5 Jan 2026, 14:35`.
+    /// The date and time, such as `Mon 5 Jan 2026, 14:35`.
     pub fn long(self, at: SimTime) -> String {
         format!("{} {}, {}", self.date(at), date_of(self.local(at).0).0, self.short(at, at))
     }
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moments_are_local_and_name_their_day_when_it_is_another() {
+    fn times_are_local_and_show_the_day_if_it_differs() {
         let clock = LocalClock { unix_start: 1_709_074_800, utc_offset: 3_600 };
         let day = |days: u64| SimTime::from_secs(days * 86_400 + 1_805);
         assert_eq!(clock.iso(day(1)), "2024-02-29T00:30:05");

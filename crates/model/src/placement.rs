@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_is_what_was_placed() {
+    fn a_compact_placement_round_trips() {
         let share =
             |node, cpus, gpus| NodeShare { node: NodeId(node), cpus, memory_mib: 5, gpus: GpuSet(gpus) };
         let placement =

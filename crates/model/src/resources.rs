@@ -32,7 +32,7 @@ impl Resources {
     pub fn times(&self, need: &Resources) -> u32 {
         let memory = self.memory_mib.checked_div(need.memory_mib);
         let memory = memory.map_or(u32::MAX, |times| u32::try_from(times).unwrap_or(u32::MAX));
-        // Most need one of a thing or none, and a division takes long.
+        // Most requests are for 0 or 1, so avoid the slow division for those.
         let share = |have: u32, need: u32| match need {
             0 => u32::MAX,
             1 => have,

@@ -34,7 +34,7 @@ pub fn slurm_time(text: &str) -> Option<SimDuration> {
     Some(SimDuration::from_secs(secs))
 }
 
-/// Up to nine digits, so that nothing overflows.
+/// Parses a number of up to nine digits. The limit prevents overflow later.
 fn number(text: &str) -> Option<u64> {
     let plain = !text.is_empty() && text.len() <= 9 && text.bytes().all(|byte| byte.is_ascii_digit());
     plain.then(|| text.parse().ok())?

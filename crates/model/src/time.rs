@@ -188,7 +188,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seconds_round_to_the_nearest_microsecond_and_nonsense_is_refused() {
+    fn seconds_round_to_microseconds_and_invalid_values_are_rejected() {
         assert_eq!(SimTime::from_secs_f64(87.772_443_233_795_43), Some(SimTime(87_772_443)));
         assert_eq!(SimTime::from_secs_f64(0.000_000_5), Some(SimTime(1)));
         for nonsense in [-1.0, f64::NAN, f64::INFINITY, 1e300] {

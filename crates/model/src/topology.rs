@@ -103,7 +103,7 @@ impl Fleet {
                 (alone, all.intersection(GpuSet::first(to)).minus(GpuSet::first(from)))
             }
             Domains::Nodes { nodes } => {
-                // The last domain of a rack is as long as the rack goes.
+                // The last domain of a rack ends at the rack's last node.
                 let top = self.racks().get(at.rack.0 as usize)?.nodes.last()?.0 + 1;
                 (id.node.0..id.node.0.saturating_add(nodes.max(1)).min(top), all)
             }
@@ -161,7 +161,7 @@ mod tests {
 
     /// Racks of 4 nodes, 2 racks to a switch; nodes of 8 GPUs in two boards of 4.
     #[test]
-    fn a_placement_is_as_far_apart_as_the_smallest_thing_that_holds_it() {
+    fn a_placement_has_the_smallest_tier_that_contains_it() {
         let node = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
         let class = NodeClass { domains: Domains::PerNode { gpus: 4 }, ..NodeClass::new("n", 16, node) };
         let fleet = FleetSpec { racks_per_switch: 2, ..FleetSpec::of("f", vec![class]) }.build().unwrap();
