@@ -1,5 +1,5 @@
-//! Three replicas in one process keep a list of reserved GPUs: they elect a leader, agree on commands, answer a question, hand over the
-//! leadership, and go on after the leader is gone.
+//! Three replicas in one process maintain a list of reserved GPUs. They elect a leader, commit commands,
+//! serve a read, transfer leadership, and survive the loss of the leader.
 //!
 //! The network is a queue that loses nothing, and a write is durable at once. Run it with
 //! `cargo run -p switchyard-raft --example three_nodes`.
@@ -19,7 +19,7 @@ struct Replica {
 }
 
 impl Replica {
-    /// The driver's duties: send, write, acknowledge, apply, answer.
+    /// Does the driver's work: sends messages, persists state, applies entries and serves reads.
     fn carry_out(&mut self, wire: &mut VecDeque<Message>) {
         while self.node.has_ready() {
             let ready = self.node.ready();
@@ -42,7 +42,7 @@ impl Replica {
         match command.split_once(' ') {
             Some(("reserve", gpu)) => drop(self.reserved.insert(gpu.to_owned())),
             Some(("release", gpu)) => drop(self.reserved.remove(gpu)),
-            // A new leader opens its term with an entry that says nothing.
+            // A new leader starts its term with a no-op entry.
             _ => return,
         }
         println!("  {} applies {command:?}", self.node.id());
@@ -77,7 +77,7 @@ impl Group {
         Ok(())
     }
 
-    /// Lets time pass until somebody leads.
+    /// Ticks until a leader is elected.
     fn wait_for_leader(&mut self) -> Result<PeerId, Box<dyn Error>> {
         loop {
             self.run(1)?;

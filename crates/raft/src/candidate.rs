@@ -10,7 +10,7 @@ use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 use crate::unstable::TermAndVote;
 
-/// The answers so far, one per voter; the first one counts. Belongs to one campaign term: a new campaign begins a new tally.
+/// The votes received in one campaign. Only each voter's first reply counts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Tally {
     answers: BTreeMap<PeerId, bool>,
@@ -21,7 +21,7 @@ impl Tally {
         self.answers.entry(voter).or_insert(granted);
     }
 
-    /// Who answered so, ascending.
+    /// The voters that granted (or refused) their vote, in ascending order.
     pub(crate) fn who(&self, granted: bool) -> Vec<PeerId> {
         self.answers.iter().filter(|(_, answer)| **answer == granted).map(|(&voter, _)| voter).collect()
     }
@@ -45,12 +45,12 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Term and vote stay as they are: a real vote may have been given in this term.
+    /// Starts a pre-vote. The term and vote don't change, since it may have already voted in this term.
     fn become_pre_candidate(&mut self) {
         self.leader = None;
         self.restart_timer();
         let mut tally = Tally::default();
-        // Whoever was made to ask before its time has promised its leader to help nobody else, and that includes itself.
+        // If the campaign was forced early, leader stickiness also forbids it to vote for itself.
         tally.count(self.config.id, !self.is_sticky_against(self.config.id));
         self.role = RoleState::PreCandidate(tally);
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
@@ -60,8 +60,8 @@ impl<R: Rng> RawNode<R> {
         self.conclude_pre_vote();
     }
 
-    /// Raises the term, votes for itself and requests votes; its own vote counts once it is durable. Does nothing in the last
-    /// possible term. `transfer`: the leader asked for it.
+    /// Increments the term, votes for itself and requests votes. Its own vote counts once it is durable. Does
+    /// nothing if the term would overflow. `transfer` marks a leadership transfer.
     pub(crate) fn become_candidate(&mut self, transfer: bool) {
         self.restart_timer();
         let Some(term) = self.term_and_vote.term.checked_add(1) else { return };
@@ -93,7 +93,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Called when the disk has moved on.
+    /// Counts a candidate's own vote if it is durable. Called when a write completes.
     pub(crate) fn count_own_vote(&mut self) {
         let is_durable = self.log.unstable.durable_term_and_vote() == self.term_and_vote
             || !self.enforces(Rule::DurableVotes);

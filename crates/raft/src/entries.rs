@@ -1,5 +1,5 @@
-//! The entries that a log holds, in chunks that copies of the log share: a copy costs a pointer per chunk and the few entries
-//! that don't fill one yet.
+//! Log entries, stored in shared chunks. Cloning copies only one pointer per chunk and the entries that don't
+//! fill a chunk yet.
 
 use std::collections::VecDeque;
 use std::ops::{Index, Range};
@@ -9,14 +9,14 @@ use crate::message::Entry;
 
 const CHUNK: usize = 64;
 
-/// A list that grows at its end and is cut at either one.
+/// A list that supports appending, and removing from either end.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Entries {
     /// Full chunks. They never change.
     full: VecDeque<Arc<[Entry]>>,
-    /// So many of the first chunk are forgotten; 0 if there is none.
+    /// How many entries of the first chunk were discarded, or 0 if there are no chunks.
     forgotten: usize,
-    /// What follows; less than a chunk.
+    /// The entries after the full chunks. Always shorter than a chunk.
     tail: Vec<Entry>,
 }
 
@@ -29,7 +29,7 @@ impl Entries {
         (place < self.len()).then(|| &self[place])
     }
 
-    /// The entries at these places. They must exist.
+    /// The entries at these positions, which must exist.
     pub(crate) fn range(
         &self,
         places: Range<usize>,
@@ -75,7 +75,7 @@ impl Entries {
         }
     }
 
-    /// How many of the first `len` entries fulfil a condition that holds up to some entry, and not from there on.
+    /// Like `slice::partition_point`, over the first `len` entries.
     pub(crate) fn partition_point(&self, len: usize, holds: impl Fn(&Entry) -> bool) -> usize {
         let (mut low, mut high) = (0, len);
         while low < high {
@@ -135,7 +135,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn they_are_like_a_plain_list_and_copies_stay_as_they_were(operations in prop::collection::vec(operation(), 1..20)) {
+        fn entries_behave_like_a_vec_and_clones_are_independent(operations in prop::collection::vec(operation(), 1..20)) {
             let (mut ours, mut plain) = (Entries::default(), Vec::new());
             let mut copies = Vec::new();
             let mut next = 1;

@@ -1,4 +1,4 @@
-//! What a replica does for others: hear a leader, take its entries, and give or refuse votes.
+//! Follower behavior: accepting a leader, appending its entries, and granting or refusing votes.
 
 use rand::Rng;
 
@@ -7,12 +7,12 @@ use crate::message::{AppendOutcome, Body, Entry, Index, PeerId, Term};
 use crate::raw_node::{LeaderStickiness, RawNode, RoleState};
 use crate::rule::Rule;
 
-/// Before the first tick nobody leads, so no leader's round is 0.
+/// There is no leader before the first tick, so no real round is 0.
 pub(crate) const NO_ROUND: u64 = 0;
 
 impl<R: Rng> RawNode<R> {
-    /// A message of a leader came in. Returns whether it leads the current term (which may have become so just now);
-    /// otherwise it is a leader of the past.
+    /// Follows the sender of a leader's message, adopting its term if that is higher. Returns false if the
+    /// sender's term is stale.
     pub(crate) fn accept_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {
         if term < self.term_and_vote.term {
             return Ok(false);
@@ -30,7 +30,7 @@ impl<R: Rng> RawNode<R> {
         Ok(true)
     }
 
-    /// Takes over the leader's entries if the log agrees with the leader's at `prev_index`; answers either way.
+    /// Appends the leader's entries if the logs match at `prev_index`, and replies either way.
     pub(crate) fn on_append(
         &mut self,
         from: PeerId,
@@ -67,14 +67,14 @@ impl<R: Rng> RawNode<R> {
         Ok(())
     }
 
-    /// Tells a leader of the past the current term. The answer names no round: that leader may lead the current term when
-    /// it arrives, and must not take it for a sign that it is followed in this term.
+    /// Tells a stale leader the current term. The reply has no round, because the same replica may be leading
+    /// the current term when it arrives, and must not count it as contact with a follower.
     pub(crate) fn refuse_old_append(&mut self, from: PeerId, prev_index: Index) {
         let outcome = AppendOutcome::Rejected { prev_index, hint_index: 0, hint_term: 0 };
         self.send(from, Body::AppendReply { outcome, round: NO_ROUND });
     }
 
-    /// Takes the leader's word for what is committed, as far as the log is known to be the leader's.
+    /// Adopts the leader's commit index, but only as far as this log is known to match the leader's.
     fn commit_verified(&mut self, commit: Index) {
         if let RoleState::Follower { verified } = self.role {
             let limit = if self.enforces(Rule::VerifiedCommits) { verified } else { Index::MAX };
@@ -82,9 +82,9 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Whether this replica must not help `candidate` to power, because a leader may count on it.
+    /// Whether this replica must refuse to vote for `candidate`, because a leader's lease may depend on it.
     ///
-    /// The leader itself may always ask again: it does so only after it has stepped down.
+    /// The leader itself is exempt, since it only requests votes after stepping down.
     pub(crate) fn is_sticky_against(&self, candidate: PeerId) -> bool {
         if !self.enforces(Rule::LeaderStickiness) {
             return false;
@@ -98,12 +98,12 @@ impl<R: Rng> RawNode<R> {
         })
     }
 
-    /// Whether a log that ends like this may lead.
+    /// Whether a candidate's log is up to date enough to get this replica's vote.
     fn may_follow(&self, last_term: Term, last_index: Index) -> bool {
         self.log.is_covered_by(last_term, last_index) || !self.enforces(Rule::UpToDateVotes)
     }
 
-    /// Answers whether a vote in the term after `term` would be granted. Changes nothing here: neither term nor vote.
+    /// Replies whether it would grant a vote in the term after `term`, without changing its term or vote.
     pub(crate) fn on_pre_vote(&mut self, from: PeerId, term: Term, last_term: Term, last_index: Index) {
         let Some(campaign_term) = term.checked_add(1) else {
             return;
@@ -114,7 +114,7 @@ impl<R: Rng> RawNode<R> {
         self.send(from, Body::PreVoteReply { granted, campaign_term });
     }
 
-    /// Gives this term's vote, at most once; a higher term is adopted first unless a leader may count on this replica.
+    /// Grants at most one vote per term. Adopts a higher term first, unless leader stickiness applies.
     pub(crate) fn on_vote(
         &mut self,
         from: PeerId,

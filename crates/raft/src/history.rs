@@ -1,5 +1,5 @@
-//! The configurations that a log speaks of. The newest one is in effect as soon as it is in the log, committed or not, so a
-//! log that is cut falls back to an earlier one, and a replica that restarts finds its configuration in the log again.
+//! The membership configurations in a log. The newest takes effect as soon as it is appended, committed or
+//! not. Truncating the log restores an earlier one, and a restarted replica recovers it from the log.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ struct Placed {
     membership: Arc<Membership>,
 }
 
-/// Never empty: the oldest one is committed and stays until a later one is.
+/// The configurations in log order. The oldest is committed and stays until a later one is.
 #[derive(Debug, Clone)]
 pub(crate) struct History {
     oldest: Placed,
@@ -25,19 +25,19 @@ impl History {
         Self { oldest: Placed { index, membership }, later: Vec::new() }
     }
 
-    /// An entry joins the log.
+    /// Records an appended entry if it is a configuration.
     pub(crate) fn note(&mut self, entry: &Entry) {
         if let Payload::Membership(membership) = &entry.payload {
             self.later.push(Placed { index: entry.index, membership: Arc::clone(membership) });
         }
     }
 
-    /// The log is cut from `first` on, which isn't committed.
+    /// Drops the configurations from index `first` on, which must be uncommitted.
     pub(crate) fn cut(&mut self, first: Index) {
         self.later.truncate(self.later.partition_point(|placed| placed.index < first));
     }
 
-    /// The beginning of the log up to `index` is forgotten.
+    /// Drops the configurations that are superseded at `index`, after log compaction.
     pub(crate) fn forget(&mut self, index: Index) {
         let passed = self.later.partition_point(|placed| placed.index <= index);
         if let Some(oldest) = self.later.drain(..passed).next_back() {
@@ -54,7 +54,7 @@ impl History {
         &self.newest().membership
     }
 
-    /// Where it stands in the log.
+    /// The log index of the current configuration.
     pub(crate) fn current_index(&self) -> Index {
         self.newest().index
     }
@@ -65,8 +65,8 @@ impl History {
         &placed.unwrap_or(&self.oldest).membership
     }
 
-    /// All configurations by which some replica may still count while the log is committed up to `commit`: the last committed one
-    /// and those after it.
+    /// The configurations that some replica may still use for its quorum: the last one committed as of
+    /// `commit`, and all later ones.
     pub(crate) fn in_force(&self, commit: Index) -> impl Iterator<Item = &Membership> {
         let later = self.later.iter().filter(move |placed| placed.index > commit);
         std::iter::once(self.at(commit))

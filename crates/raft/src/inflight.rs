@@ -21,14 +21,14 @@ impl Inflight {
         self.bytes
     }
 
-    /// An append with entries up to `last` was sent.
+    /// Records that an append with entries up to `last` was sent.
     pub(crate) fn add(&mut self, last: Index, bytes: usize) {
         debug_assert!(self.lasts.back().is_none_or(|&(newest, _)| newest < last));
         self.lasts.push_back((last, bytes));
         self.bytes += bytes;
     }
 
-    /// Everything up to `index` is answered.
+    /// Frees the appends that are acknowledged up to `index`.
     pub(crate) fn free_to(&mut self, index: Index) {
         while let Some((_, bytes)) = self.lasts.pop_front_if(|(last, _)| *last <= index) {
             self.bytes -= bytes;

@@ -1,4 +1,4 @@
-//! What a leader does: open its term, keep its followers, notice when it has lost them, and commit.
+//! Leader behavior: starting a term, sending heartbeats, detecting the loss of a quorum, and committing.
 
 use std::collections::BTreeMap;
 
@@ -13,17 +13,17 @@ use crate::ready::PersistMark;
 use crate::rule::Rule;
 use crate::transfer::Transfer;
 
-/// What a leader keeps for the length of its term.
+/// State that lasts for one term of leadership.
 #[derive(Debug, Clone)]
 pub(crate) struct LeaderState {
-    /// The tick at which it began; until the first answers, its election counts as the last sign of a quorum.
+    /// The tick when it was elected, which counts as quorum contact until the first replies arrive.
     pub(crate) since: u64,
     pub(crate) heartbeat_elapsed: u32,
-    /// The tick at which it last changed the group: whoever is new has that long to answer.
+    /// The tick of its last membership change. New members' time to reply starts here.
     pub(crate) regrouped: u64,
-    /// The configuration in effect is committed, and whoever isn't in it has been let go.
+    /// Whether the current configuration is committed and removed members have been dropped.
     pub(crate) is_settled: bool,
-    /// The other members.
+    /// The replication progress of each other member.
     pub(crate) progress: BTreeMap<PeerId, Progress>,
     /// The first entry of its term.
     pub(crate) opening: Index,
@@ -116,7 +116,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// The sending tick of the newest round that a quorum has answered, if there is one.
+    /// The tick when the newest round acknowledged by a quorum was sent, if any.
     pub(crate) fn quorum_round(&self, leader_state: &LeaderState) -> Option<u64> {
         self.membership()
             .reached_by_quorum(|voter| {
@@ -154,13 +154,13 @@ impl<R: Rng> RawNode<R> {
         self.quorum_contact().is_some_and(|age| u64::from(age) * slowness <= sticky_ticks * 1000)
     }
 
-    /// Ticks for which no quorum has been heard.
+    /// Ticks since the last contact with a quorum.
     pub(crate) fn quorum_silence(&self, leader_state: &LeaderState) -> u64 {
         self.clock - self.quorum_round(leader_state).unwrap_or(leader_state.regrouped)
     }
 
-    /// Notes that `from` answered `round`. Returns `None` if this replica doesn't lead, or if the answer is a refusal of an
-    /// earlier reign of this same replica.
+    /// Records that `from` replied to `round`. Returns `None` if this replica isn't the leader, or if the
+    /// reply rejects a message from one of its earlier terms.
     fn note_answer(
         &mut self,
         from: PeerId,

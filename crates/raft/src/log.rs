@@ -7,7 +7,7 @@ use crate::message::{Entry, Index, Term};
 use crate::snapshot::Snapshot;
 use crate::unstable::Unstable;
 
-/// An entry's index and term, which name it. Zeros stand for "before the log".
+/// The index and term that identify an entry. Zeros mean "before the first entry".
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Place {
     pub(crate) index: Index,
@@ -17,15 +17,16 @@ pub(crate) struct Place {
 /// A replica's log. Indexes start at 1, and terms never decrease. The first entries may have been compacted.
 #[derive(Debug, Clone)]
 pub struct Log {
-    /// The last entry that is forgotten. It was committed, and a snapshot covers it.
+    /// The last compacted entry. It is committed and covered by a snapshot.
     pub(crate) start: Place,
-    /// What follows `start`.
+    /// The entries after `start`.
     pub(crate) entries: Entries,
-    /// Known to be committed. Only rises; `commit <= last_index`.
+    /// The commit index. It never decreases, and `commit <= last_index`.
     pub(crate) commit: Index,
-    /// Handed to the driver to be applied. Only rises; `applied <= min(commit, durable)` when it is raised.
+    /// The last index handed to the driver to apply. It only increases, and at most to
+    /// `min(commit, durable)`.
     pub(crate) applied: Index,
-    /// The newest one; `start.index <= snapshot.index <= commit`.
+    /// The newest snapshot, with `start.index <= snapshot.index <= commit`.
     pub(crate) snapshot: Option<Snapshot>,
     pub(crate) members: History,
     pub(crate) unstable: Unstable,
@@ -113,27 +114,27 @@ impl Log {
         usize::try_from(beyond_start).unwrap_or(usize::MAX).min(self.entries.len())
     }
 
-    /// Whether the log of a leader that has `term` at `index` agrees with this one up to there. What is forgotten was committed,
-    /// so every leader has it (openraft #511).
+    /// Whether this log matches, up to `index`, a leader's log that has `term` there. Compacted entries
+    /// always match, because every leader has all committed entries (openraft #511).
     pub(crate) fn agrees_at(&self, index: Index, term: Term) -> bool {
         index < self.start.index || self.term_at(index) == Some(term)
     }
 
-    /// Whether a log that ends with (`last_term`, `last_index`) has at least all that this one can have committed
-    /// (Raft paper, section 5.4.1).
+    /// Whether a log that ends with (`last_term`, `last_index`) is at least as up to date as this one (Raft
+    /// paper, section 5.4.1).
     pub(crate) fn is_covered_by(&self, last_term: Term, last_index: Index) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
-    /// The greatest index up to `index` whose term is at most `term`: where a log that has `term` at `index` can agree
-    /// with this one at best. Forgotten terms count as small enough.
+    /// The greatest index up to `index` whose term is at most `term`. A log that has `term` at `index` can't
+    /// match this one beyond that. Compacted entries always qualify.
     pub(crate) fn agreement_hint(&self, index: Index, term: Term) -> Index {
         let small = self.entries.partition_point(self.position(index), |entry| entry.term <= term);
         let hint = self.start.index + small as Index;
         hint.min(index)
     }
 
-    /// Appends one entry of a leader's own.
+    /// Appends an entry that this replica created as leader.
     pub(crate) fn push(&mut self, entry: Entry) {
         debug_assert_eq!(entry.index, self.last_index() + 1);
         debug_assert!(entry.term >= self.last_term());
@@ -141,8 +142,8 @@ impl Log {
         self.entries.push(entry);
     }
 
-    /// Takes over a leader's entries, which must follow an index at which the logs agree. Cuts the log only where an entry
-    /// really differs: a short old append must not remove what a newer one brought.
+    /// Merges a leader's entries, which must follow an index where the logs match. Truncates only at a real
+    /// conflict, so that a short, delayed append can't remove newer entries.
     pub(crate) fn merge(&mut self, entries: Vec<Entry>) -> Result<(), CommittedConflict> {
         let agreeing = entries.iter().take_while(|entry| self.agrees_at(entry.index, entry.term)).count();
         let mut fresh = entries.into_iter().skip(agreeing).peekable();
@@ -189,7 +190,7 @@ impl Log {
         rises
     }
 
-    /// Whether something may be applied that wasn't handed out yet. A snapshot that the state machine lacks comes first.
+    /// Whether there are new entries to apply. A snapshot that the state machine lacks must be applied first.
     pub(crate) fn has_committed(&self) -> bool {
         let needed = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let end = self.appliable();
@@ -201,7 +202,7 @@ impl Log {
         self.commit.min(self.unstable.durable())
     }
 
-    /// What may be applied and wasn't handed out yet; to be called after [`Log::take_snapshot`].
+    /// Takes the entries that are ready to apply. Call it after [`Log::take_snapshot`].
     pub(crate) fn take_committed(&mut self) -> Vec<Entry> {
         if !self.has_committed() {
             return Vec::new();
@@ -294,7 +295,7 @@ mod tests {
         assert_eq!(log.entries(1, 2).len(), 0);
         assert!(log.agrees_at(1, 9) && log.agrees_at(3, 2) && !log.agrees_at(3, 1));
         assert_eq!([1, 3, 5].map(|index| log.agreement_hint(index, 1)), [1, 3, 3]);
-        // An old append that reaches over the border changes nothing.
+        // A delayed append that spans the compaction point changes nothing.
         log.merge(entries(2, &[1, 2, 2])).unwrap();
         assert_eq!((log.last_index(), log.entries(1, Index::MAX).len()), (5, 2));
     }

@@ -90,7 +90,7 @@ impl Membership {
         Ok(next)
     }
 
-    /// The group at the end of a joint configuration.
+    /// The configuration that follows this joint one.
     pub(crate) fn without_outgoing(&self) -> Self {
         Self { outgoing: Vec::new(), ..self.clone() }
     }
@@ -112,7 +112,7 @@ impl Membership {
         Some(outgoing.map_or(reached, |outgoing| reached.min(outgoing)))
     }
 
-    /// Where an election stands, given the answers so far. Only voters' answers count.
+    /// The outcome of an election, given the replies so far. Replies from non-voters are ignored.
     pub(crate) fn term_and_vote(&self, answers: &BTreeMap<PeerId, bool>) -> Outcome {
         let outcome = quorum::term_and_vote(&self.voters, answers);
         if self.outgoing.is_empty() {
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ballot_needs_either_half() {
+    fn a_joint_election_needs_both_majorities() {
         let term_and_vote = |yes: &[PeerId], no: &[PeerId]| {
             let answers = yes.iter().map(|&id| (id, true)).chain(no.iter().map(|&id| (id, false)));
             joint().term_and_vote(&answers.collect())

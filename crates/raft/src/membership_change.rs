@@ -1,5 +1,5 @@
-//! Membership change by joint consensus: the leader appends the new configuration, which counts from that moment on, and
-//! leaves the joint one once it is committed.
+//! Membership changes by joint consensus. A configuration takes effect when the leader appends it, and the
+//! leader leaves the joint configuration once that is committed.
 
 use std::sync::Arc;
 
@@ -33,7 +33,8 @@ impl<R: Rng> RawNode<R> {
         if (index > commit || self.membership().is_joint()) && self.enforces(Rule::OneChangeAtATime) {
             return Err(ChangeError::UnderWay { index });
         }
-        // Before that, a configuration of an earlier leader may still win against this one (Ongaro's single-server bug, 2015).
+        // Until this term has a committed entry, an earlier leader's configuration could still override this
+        // one (Ongaro's single-server bug, 2015).
         if self.log.term_at(commit) != Some(self.term_and_vote.term) {
             return Err(ChangeError::TooEarly { term: self.term_and_vote.term });
         }
@@ -61,8 +62,8 @@ impl<R: Rng> RawNode<R> {
         index
     }
 
-    /// Called when a leader's commit index has risen: once the newest configuration is committed, the joint one is left, and those
-    /// who aren't in it are told so and let go, the leader itself included.
+    /// Advances a membership change once the newest configuration is committed. Leaves a joint configuration,
+    /// or notifies and drops the removed members, which may include the leader.
     pub(crate) fn settle_members(&mut self) {
         let RoleState::Leader(leader_state) = &self.role else {
             return;
@@ -71,7 +72,8 @@ impl<R: Rng> RawNode<R> {
             return;
         }
         if self.membership().is_joint() {
-            // Otherwise the next leader leaves it, or this one when the entry that aborts the transfer is committed.
+            // Don't append during a transfer. The next leader leaves the joint configuration, or this one
+            // does once the entry that aborts the transfer is committed.
             if leader_state.transfer.candidate(self.log.last_index()).is_none() {
                 let next = self.membership().without_outgoing();
                 self.append_membership(next);
@@ -92,15 +94,16 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Whether this replica may stand for election: it is a voter by some configuration that may still be in force. A replica
-    /// that is to be removed may be the only one that can still win, until its removal is committed (Raft thesis, section
+    /// Whether this replica may campaign, which requires being a voter in a configuration that may still be
+    /// in force. Until its removal is committed, it may be the only one that can win (Raft thesis, section
     /// 4.2.2).
     pub(crate) fn may_lead(&self) -> bool {
         let id = self.config.id;
         self.log.members.in_force(self.log.commit()).any(|membership| membership.is_voter(id))
     }
 
-    /// All others by the configurations that may still be in force, ascending: whoever is to go hears of it.
+    /// The other members of all configurations that may still be in force, sorted. This includes members
+    /// being removed, so that they learn of their removal.
     pub(crate) fn others(&self) -> Vec<PeerId> {
         let id = self.config.id;
         let in_force = self.log.members.in_force(self.log.commit());
@@ -111,7 +114,7 @@ impl<R: Rng> RawNode<R> {
         others
     }
 
-    /// The others whose votes count, ascending.
+    /// The other voters, in ascending order.
     pub(crate) fn electorate(&self) -> Vec<PeerId> {
         let mut electorate = self.others();
         electorate.retain(|&member| self.membership().is_voter(member));

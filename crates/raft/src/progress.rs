@@ -18,17 +18,17 @@ pub enum ProgressState {
 /// One follower as its leader sees it.
 #[derive(Debug, Clone)]
 pub(crate) struct Progress {
-    /// The logs agree up to here, on the follower's disk. Raised by accepting answers; never falls within a term.
+    /// The highest index known to be durable on the follower. It never decreases within a term.
     pub(crate) matched: Index,
     /// The next entry to send; `matched < next`. In `Replicate` it runs ahead of the answers.
     pub(crate) next: Index,
     pub(crate) pace: ProgressState,
     /// In `Snapshot`: the tick at which it was sent.
     pub(crate) snapshot_sent: u64,
-    /// In `Probe`: one append is on its way. A sign of life lifts it, in case that append was lost.
+    /// In `Probe`, whether an append is in flight. A heartbeat reply clears it, in case the append was lost.
     pub(crate) waiting: bool,
     pub(crate) inflight: Inflight,
-    /// An append is due even if it has no entries, to find out where the follower stands.
+    /// Whether to send an append even without entries, to learn the follower's position.
     pub(crate) nudge: bool,
     /// The highest commit index that an append told the follower.
     pub(crate) commit_sent: Index,
@@ -64,7 +64,7 @@ impl Progress {
         }
     }
 
-    /// An append with entries up to `last` (if it had any), of so many bytes, goes out.
+    /// Records a sent append. `last` is the index of its last entry, if it has any.
     pub(crate) fn on_sent(&mut self, last: Option<Index>, bytes: usize, commit: Index) {
         self.nudge = false;
         self.commit_sent = self.commit_sent.max(commit);
@@ -80,7 +80,7 @@ impl Progress {
         }
     }
 
-    /// A snapshot of everything up to `index` goes out at tick `now`.
+    /// Records that a snapshot up to `index` was sent at tick `now`.
     pub(crate) fn on_snapshot_sent(&mut self, index: Index, now: u64) {
         self.pace = ProgressState::Snapshot;
         self.snapshot_sent = now;
@@ -90,8 +90,8 @@ impl Progress {
         self.commit_sent = self.commit_sent.max(index);
     }
 
-    /// The follower accepted everything up to `index`. The leader's log reaches back to `first`: while a snapshot is on its way,
-    /// an older acceptance ends the wait only if the log can go on from there (etcd raft #110).
+    /// Records that the follower accepted entries up to `index`. While a snapshot is in flight, replication
+    /// resumes only if the leader's log, which starts at `first`, can continue from there (etcd raft #110).
     pub(crate) fn on_accepted(&mut self, index: Index, first: Index) {
         if index < self.matched {
             return;
@@ -107,8 +107,8 @@ impl Progress {
         }
     }
 
-    /// The follower rejected an append that followed `prev_index`; at best the logs agree at `hint`. Returns false for
-    /// an answer from the past: one that contradicts what is known since, or that doesn't answer the current probe.
+    /// Records that the follower rejected the append after `prev_index`. The logs match at most up to `hint`.
+    /// Returns false if the rejection is stale: it contradicts newer replies, or isn't for the current probe.
     pub(crate) fn on_rejected(&mut self, prev_index: Index, hint: Index) -> bool {
         if prev_index <= self.matched {
             return false;
@@ -132,9 +132,8 @@ impl Progress {
         true
     }
 
-    /// The follower answered a message of `round`. If it lacks entries, or isn't known to have them, look again: the append
-    /// that should have brought them may be lost. So may a snapshot, but that takes long and is big: only after `patience` ticks
-    /// the follower is asked where it stands.
+    /// Probes again if the follower may lack entries, since an append may have been lost. Snapshots are large
+    /// and slow, so after sending one it first waits `patience` ticks.
     pub(crate) fn on_heartbeat_reply(&mut self, last: Index, now: u64, patience: u32) {
         if self.pace == ProgressState::Snapshot {
             if now - self.snapshot_sent < u64::from(patience) {
@@ -173,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_never_reaches_below_what_matched_nor_stands_still() {
+    fn a_hint_always_backs_off_but_never_below_the_match_index() {
         let mut progress = Progress::new(10);
         progress.matched = 4;
         assert!(progress.on_rejected(10, 1));
@@ -202,7 +201,7 @@ mod tests {
         assert_eq!(progress.matched, 4);
     }
 
-    /// etcd raft #84, #110: a follower leaves the wait for a snapshot by whatever connects it with the log again.
+    /// etcd raft #84, #110: any acceptance that the log can continue from ends the wait for a snapshot.
     #[test]
     fn a_snapshot_is_awaited_until_the_log_can_go_on() {
         let mut progress = Progress::new(20);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::message::PeerId;
 
-/// Groups are hardly ever larger; they are counted without asking for memory, since leaders count all the time.
+/// Groups up to this size are counted without allocating, because this is a hot path for leaders.
 const FEW: usize = 9;
 
 /// How many of `voters` make a majority.
@@ -14,8 +14,8 @@ pub(crate) fn majority(voters: usize) -> usize {
 
 /// The greatest value that a majority of voters has reached, or `None` without voters.
 ///
-/// Sorted anew each time: an order that is kept up along the way is how a commit index ran ahead of its quorum elsewhere
-/// (openraft #1802).
+/// The values are sorted on every call. Maintaining the order incrementally once let openraft's commit index
+/// run ahead of its quorum (openraft #1802).
 pub(crate) fn reached_by_majority<T: Ord + Copy>(
     voters: &[PeerId],
     value: impl Fn(PeerId) -> T,
@@ -37,18 +37,18 @@ pub(crate) fn reached_by_majority<T: Ord + Copy>(
     values.get(voters.len() - majority(voters.len())).copied()
 }
 
-/// Where an election stands.
+/// The outcome of an election so far.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Outcome {
     /// A majority said yes.
     Won,
-    /// So many said no that no majority is left.
+    /// Too many voters refused for a majority to be possible.
     Lost,
-    /// Open.
+    /// Not decided yet.
     Pending,
 }
 
-/// Where the election stands among `voters`, given the answers so far. Answers of others don't count.
+/// The outcome of an election among `voters`, given the replies so far. Other replies are ignored.
 pub(crate) fn term_and_vote(voters: &[PeerId], answers: &BTreeMap<PeerId, bool>) -> Outcome {
     let count = |answer: bool| voters.iter().filter(|voter| answers.get(voter) == Some(&answer)).count();
     let needed = majority(voters.len());
@@ -81,7 +81,7 @@ mod tests {
         assert_eq!(matched(&[9, 4]), Some(4));
         assert_eq!(matched(&[9, 4, 6]), Some(6));
         assert_eq!(matched(&[9, 4, 6, 5]), Some(5));
-        // openraft #1802: two of five ahead don't make a quorum, whatever moves among them.
+        // openraft #1802: two of five are not a quorum, however far ahead they are.
         assert_eq!(matched(&[9, 8, 3, 2, 1]), Some(3));
     }
 
@@ -97,7 +97,7 @@ mod tests {
         }
 
         #[test]
-        fn ballot_agrees_with_all_ways_to_go_on(answers in prop::collection::vec(prop::option::of(any::<bool>()), 1..8)) {
+        fn the_election_outcome_agrees_with_all_possible_remaining_votes(answers in prop::collection::vec(prop::option::of(any::<bool>()), 1..8)) {
             let voters: Vec<PeerId> = (0..answers.len() as u64).collect();
             let given: BTreeMap<PeerId, bool> = voters
                 .iter()
@@ -117,7 +117,7 @@ mod tests {
         }
 
         #[test]
-        fn answers_of_strangers_do_not_count(answers in prop::collection::btree_map(10u64..20, any::<bool>(), 0..9)) {
+        fn votes_of_non_members_do_not_count(answers in prop::collection::btree_map(10u64..20, any::<bool>(), 0..9)) {
             prop_assert_eq!(term_and_vote(&[1, 2, 3], &answers), Outcome::Pending);
         }
     }

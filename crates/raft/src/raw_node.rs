@@ -22,12 +22,11 @@ use crate::snapshot::check_snapshot;
 use crate::status::Role;
 use crate::unstable::TermAndVote;
 
-/// What only makes sense in one role.
+/// Role-specific state.
 #[derive(Debug, Clone)]
 pub(crate) enum RoleState {
     Follower {
-        /// The log agrees with that of this term's leader up to here. Nothing beyond may be taken for committed on the
-        /// leader's word.
+        /// The log matches the current leader's up to this index. An append can't commit anything beyond it.
         verified: Index,
     },
     PreCandidate(Tally),
@@ -38,13 +37,12 @@ pub(crate) enum RoleState {
 /// Last contact with the leader; votes are refused for `election_ticks` after it.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct LeaderStickiness {
-    /// The leader that was heard; `None` after a restart, when it is forgotten who that was.
+    /// The last leader it heard from, or `None` after a restart.
     pub(crate) to: Option<PeerId>,
-    /// The tick at which it was heard. Outlives changes of the term: a lease is a matter of time.
+    /// The tick of the last contact. It survives term changes, because leases depend only on time.
     pub(crate) since: u64,
 }
 
-/// When to stand for election.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct ElectionTimer {
     pub(crate) elapsed: u32,
@@ -86,8 +84,8 @@ impl<R: Rng> RawNode<R> {
         config.voters.sort_unstable();
         let log = restore::log(restored, Membership::of_voters(config.voters.clone()))?;
         let term_and_vote = log.unstable.durable_term_and_vote();
-        // A leader may count on this replica's leader stickiness from before the restart. Not if the replica never saw a
-        // term: it answers no leader before that leader's term is durable.
+        // A leader's lease may rely on this replica's stickiness from before the restart. That can't be the
+        // case at term 0, because a replica makes a leader's term durable before replying.
         let stickiness = (term_and_vote.term > 0).then_some(LeaderStickiness { to: None, since: 0 });
         let mut node = Self {
             config,
@@ -200,7 +198,8 @@ impl<R: Rng> RawNode<R> {
             }
             Body::Heartbeat { commit, round } => {
                 if self.accept_leader(from, term)? {
-                    // No more than the leader knows this replica to hold, so it needs no comparing: a restart forgets `verified`.
+                    // The leader caps this at what it knows the replica holds, so skip `verified`, which a
+                    // restart resets.
                     self.log.commit_to(commit);
                     self.send(from, Body::HeartbeatReply { round });
                 } else {
@@ -315,7 +314,7 @@ impl<R: Rng> RawNode<R> {
 
     fn take_write(&mut self) -> Persist {
         let last = self.log.last_index();
-        // A snapshot replaces the log on disk, so all that is left of it is written anew.
+        // A snapshot replaces the log on disk, so the remaining entries must be written again.
         let snapshot = self.log.snapshot().filter(|_| self.log.unstable.snapshot_is_new).cloned();
         let first = if snapshot.is_some() { 0 } else { self.log.unstable.unwritten() };
         let entries = self.log.entries(first, last).cloned().collect();
@@ -386,7 +385,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Gives up whatever role there was, within the current term. The vote stays: one replica, one vote, one term.
+    /// Becomes a follower in the current term. It keeps its vote, so that it can't vote twice in a term.
     pub(crate) fn become_follower(&mut self) {
         if !self.enforces(Rule::OneVotePerTerm) {
             self.term_and_vote.vote = None;
@@ -417,7 +416,8 @@ impl<R: Rng> RawNode<R> {
     }
 }
 
-/// Entries follow `prev_index` without a gap, with terms that never fall and never exceed the sender's.
+/// Checks that the entries follow `prev_index` without gaps, and that their terms never decrease or exceed
+/// the sender's.
 fn check_entries(
     from: PeerId,
     term: Term,

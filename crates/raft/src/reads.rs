@@ -1,7 +1,7 @@
 //! Linearizable reads without a write to the log: ReadIndex and leader lease (Raft thesis, section 6.4).
 //!
-//! The leader names the index that the reader must have applied, once a quorum has told it that it still led *after* the
-//! request: each group of reads waits for a round of its own. Or it relies on its lease.
+//! The leader tells the reader which index it must apply first. Unless it relies on its lease, a quorum must
+//! confirm its leadership *after* the request, so each batch of reads waits for a new round.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -33,11 +33,11 @@ pub struct Read {
     pub index: Index,
 }
 
-/// The reads that were asked of this replica.
+/// The reads requested at this replica.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reads {
-    /// The number of the next attempt. The first one is drawn at random, so that an answer to an earlier life of this replica is not
-    /// taken for one to this.
+    /// The next attempt number. It starts at a random value, so that replies from before a restart don't
+    /// match new attempts.
     next: Option<u64>,
     /// By attempt: the context, and the tick of the request.
     asked: BTreeMap<u64, (u64, u64)>,
@@ -46,7 +46,7 @@ pub(crate) struct Reads {
 }
 
 impl Reads {
-    /// Whether there is a read to hand out once `applied` is.
+    /// Whether a read can be served once the log is applied up to `applied`.
     pub(crate) fn is_due(&self, applied: Index) -> bool {
         self.known.iter().any(|read| read.index <= applied)
     }
@@ -67,7 +67,7 @@ impl Reads {
         }
     }
 
-    /// Questions and answers may get lost; whoever still wants to know asks again.
+    /// Drops requests older than `tick`. Messages can be lost, and retrying is up to the caller.
     pub(crate) fn forget_before(&mut self, tick: u64) {
         self.asked.retain(|_, (_, since)| *since >= tick);
     }
@@ -82,7 +82,7 @@ struct Waiting {
     attempt: u64,
 }
 
-/// The rounds by which a leader finds out whether it still leads. Their numbers belong to its term.
+/// The rounds in which a leader confirms its leadership. Numbering restarts in each term.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ReadIndexRounds {
     /// The newest round that was sent.
@@ -121,7 +121,7 @@ impl<R: Rng> RawNode<R> {
         Ok(())
     }
 
-    /// Somebody wants to read. Only a leader can help.
+    /// Handles a read request, if this replica is the leader.
     pub(crate) fn on_read(&mut self, reader: PeerId, attempt: u64, mode: ReadMode) {
         let has_lease = mode == ReadMode::Lease && self.holds_lease();
         let answers_at_once = has_lease || !self.enforces(Rule::ReadsAskQuorum);
@@ -130,8 +130,8 @@ impl<R: Rng> RawNode<R> {
         let RoleState::Leader(leader_state) = &mut self.role else {
             return;
         };
-        // What earlier leaders committed is all there, but how far that goes shows only when an entry of this term is committed:
-        // so the reader waits for that one.
+        // A new leader doesn't know the true commit index until an entry of its own term is committed, so the
+        // reader waits for that entry.
         let commit = self.log.commit();
         let index = if awaits_term { commit.max(leader_state.opening) } else { commit };
         if answers_at_once {

@@ -1,7 +1,7 @@
-//! What a leader sends to whom: as many entries as the follower's window admits, an empty append where one is due,
-//! or a snapshot where the log doesn't reach back far enough.
+//! What a leader sends to each follower: as many entries as its window allows, an empty append when needed,
+//! or a snapshot if the entries were compacted.
 //!
-//! Sending is put off until the driver asks for its [`Ready`](crate::Ready), so that proposals made together travel together.
+//! Sending is deferred until the driver asks for its [`Ready`](crate::Ready), so that proposals are batched.
 
 use rand::Rng;
 
@@ -11,7 +11,7 @@ use crate::message::{Body, Entry, Index, PeerId};
 use crate::progress::{Progress, ProgressState};
 use crate::raw_node::{RawNode, RoleState};
 
-/// Whether something is due to this follower.
+/// Whether there is a message to send to this follower.
 fn owes(progress: &Progress, log: &Log, config: &Config) -> bool {
     let paused = progress.is_paused(config);
     let entries = progress.next <= log.last_index() && !paused;
@@ -43,7 +43,7 @@ fn next_message(progress: &mut Progress, log: &Log, config: &Config, round: u64)
     Body::Append { prev_index, prev_term, entries, commit: log.commit(), round }
 }
 
-/// How many of the first entries have commands of at most `limit` bytes together, but at least one; and those bytes.
+/// The count and total size of the leading entries that fit in `limit` bytes. The first always fits.
 fn fitting<'a>(entries: impl ExactSizeIterator<Item = &'a Entry>, limit: usize) -> (usize, usize) {
     let (all, mut sum) = (entries.len(), 0);
     for (count, entry) in entries.enumerate() {

@@ -1,4 +1,4 @@
-//! From what the disk gave back to a log, or to the reason why that can't be one.
+//! Validates the state restored from disk and rebuilds the log from it.
 
 use std::sync::Arc;
 
@@ -49,8 +49,8 @@ pub(crate) fn log(restored: Restored, initial: Membership) -> Result<Log, NewErr
     })
 }
 
-/// Entries follow each other with terms that never fall, and pass through `origin`, the place of the snapshot (zeros without
-/// one).
+/// Checks that the entries are consecutive, that their terms never decrease, and that they connect to
+/// `origin`, the snapshot's position (zeros if there is none).
 fn check_entries(entries: &[Entry], origin: Place) -> Result<(), NewError> {
     let Some(first) = entries.first() else {
         return Ok(());

@@ -26,11 +26,11 @@ pub struct Snapshot {
     pub data: Arc<[u8]>,
 }
 
-/// Beyond this index a snapshot can't be honest, and sums of indexes might overflow.
+/// Snapshots beyond this index are rejected, so that index arithmetic can't overflow.
 const HIGHEST_INDEX: Index = Index::MAX / 2;
 
 impl Log {
-    /// Puts the state machine's image at `index` in place of the log up to there, but keeps the last `keep` entries of that.
+    /// Replaces the log up to `index` with a snapshot, but retains the last `keep` entries that it covers.
     pub(crate) fn compact(&mut self, index: Index, data: Arc<[u8]>, keep: Index) -> Result<(), CompactError> {
         if index > self.applied {
             return Err(CompactError::NotApplied { index, applied: self.applied });
@@ -47,8 +47,8 @@ impl Log {
         Ok(())
     }
 
-    /// Takes over a leader's snapshot, which is ahead of this log or contradicts it: nothing of the log stays, nor of the
-    /// configurations in it (openraft #1808).
+    /// Installs a leader's snapshot that is ahead of this log or conflicts with it. The whole log is
+    /// discarded, including its configurations (openraft #1808).
     fn install(&mut self, snapshot: Snapshot) {
         // What is committed here agrees with the snapshot; what follows may not.
         self.unstable.overwrite(self.commit + 1);
@@ -72,7 +72,7 @@ impl Log {
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Takes over the leader's snapshot unless the log holds all that is in it; answers like an append up to there.
+    /// Installs the leader's snapshot unless the log already covers it, and replies as it would to an append.
     pub(crate) fn on_snapshot(
         &mut self,
         from: PeerId,
@@ -97,7 +97,7 @@ impl<R: Rng> RawNode<R> {
     }
 }
 
-/// A snapshot of a group that exists, at a place that a leader of `term` can have committed.
+/// Checks that a snapshot has voters, and a position that a leader of `term` could have committed.
 pub(crate) fn check_snapshot(from: PeerId, term: Term, snapshot: &Snapshot) -> Result<(), StepError> {
     let is_placed = (1..=HIGHEST_INDEX).contains(&snapshot.index) && (1..=term).contains(&snapshot.term);
     if is_placed && !snapshot.membership.voters.is_empty() {

@@ -9,13 +9,13 @@ use crate::message::{Body, Index, Payload, PeerId, Term};
 use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
-/// Where a leader stands with handing over.
+/// The state of a leadership transfer.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Transfer {
-    /// To whom, and the tick at which it began. No proposals are taken meanwhile.
+    /// The target, and the tick when the transfer began. Proposals are refused while this is set.
     target: Option<(PeerId, u64)>,
-    /// The end of the log when the target was last told to stand. It can win until a majority holds more than that, so until
-    /// then there is no lease, even if the transfer has been given up.
+    /// The last log index when the target was last told to campaign. It can win until a majority holds a
+    /// later entry, so the leader has no lease until then, even if the transfer was aborted.
     told_at: Option<Index>,
 }
 
@@ -24,17 +24,18 @@ impl Transfer {
         self.target.map(|(target, _)| target)
     }
 
-    /// The target, if it was told to stand with a log that ends at `last`. One more entry would make it lose that election.
+    /// The target, if it was told to campaign when the log ended at `last`. Appending another entry would
+    /// make it lose that election.
     pub(crate) fn candidate(&self, last: Index) -> Option<PeerId> {
         self.target().filter(|_| self.told_at == Some(last))
     }
 
-    /// Gives the transfer up unless its target is one of `voters`.
+    /// Aborts the transfer unless its target is one of `voters`.
     pub(crate) fn abort_unless_among(&mut self, voters: &[PeerId]) {
         self.target.take_if(|(target, _)| !voters.contains(target));
     }
 
-    /// Whether somebody may have been elected with this leader's own blessing.
+    /// Whether the target may have been elected, which invalidates this leader's lease.
     pub(crate) fn ends_lease(&self, commit: Index) -> bool {
         self.told_at.is_some_and(|told_at| commit <= told_at)
     }
@@ -60,7 +61,7 @@ impl<R: Rng> RawNode<R> {
         Ok(())
     }
 
-    /// Tells the target to stand, if it holds the whole log. May be repeated: the message may be lost.
+    /// Tells the target to campaign if it has the whole log. Safe to repeat in case the message is lost.
     pub(crate) fn hand_over(&mut self) {
         let last = self.log.last_index();
         if let RoleState::Leader(LeaderState { transfer, progress, .. }) = &mut self.role
@@ -72,7 +73,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// A target that doesn't make it within an election timeout never will.
+    /// Aborts a transfer that hasn't finished within an election timeout.
     pub(crate) fn watch_transfer(&mut self) {
         let RoleState::Leader(LeaderState { transfer, .. }) = &mut self.role else {
             return;
@@ -85,7 +86,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// The leader of `term` wants this replica to take over. That holds only as long as nothing was appended since.
+    /// Campaigns at the request of the leader of `term`, unless entries were appended since the request.
     pub(crate) fn on_timeout_now(
         &mut self,
         from: PeerId,

@@ -1,9 +1,9 @@
-//! What is not on the disk yet: which part of log, term and vote has been handed to the driver, and which of that is durable.
+//! Tracks which parts of the log, term and vote were handed to the driver, and which of those are durable.
 //!
-//! Writes overlap: while one is under way, a new leader may overwrite what it contains, and a third may bring the same entry
-//! (same index, same term) back. The completion of the first write then says nothing about that entry, because the second
-//! write removes it from the disk again. So index and term don't identify what is durable (etcd's "append ABA race");
-//! instead each overwriting shortens what the writes under way will make durable.
+//! Writes overlap. While one is in progress, a new leader may overwrite its entries, and a third may restore
+//! an entry with the same index and term. Completing the first write doesn't make that entry durable, because
+//! the second removes it again (etcd's "append ABA race"). So each overwrite lowers the index that the
+//! pending writes will make durable.
 
 use std::collections::VecDeque;
 
@@ -26,19 +26,19 @@ struct Write {
     term_and_vote: TermAndVote,
 }
 
-/// The border between memory and disk.
+/// Tracks how much of the in-memory state has reached the disk.
 #[derive(Debug, Clone)]
 pub(crate) struct Unstable {
     /// The log up to here survives a crash. Raised by acknowledged writes, lowered when the log is overwritten.
     durable: Index,
-    /// Survives a crash.
+    /// The term and vote that would survive a crash.
     durable_term_and_vote: TermAndVote,
     /// The first entry that no write contains yet; `durable < unwritten`.
     unwritten: Index,
     /// The term and vote in the newest write.
     written_term_and_vote: TermAndVote,
     writes: VecDeque<Write>,
-    /// No write contains the newest snapshot yet.
+    /// Whether the newest snapshot still has to be written.
     pub(crate) snapshot_is_new: bool,
     next_mark: u64,
 }
@@ -83,7 +83,7 @@ impl Unstable {
         }
     }
 
-    /// A write with everything up to `last` goes to the driver.
+    /// Records a write of everything up to `last`, and returns its mark.
     pub(crate) fn write(&mut self, last: Index, term_and_vote: TermAndVote) -> PersistMark {
         let mark = PersistMark(self.next_mark);
         self.next_mark += 1;
@@ -94,12 +94,12 @@ impl Unstable {
         mark
     }
 
-    /// The write that has been under way for longest.
+    /// The oldest pending write.
     pub(crate) fn oldest(&self) -> Option<PersistMark> {
         self.writes.front().map(|write| write.mark)
     }
 
-    /// The write with this mark, and with it all earlier ones, is durable. Marks that aren't under way are ignored.
+    /// Marks this write and all earlier ones as durable. Unknown marks are ignored.
     pub(crate) fn acknowledge(&mut self, mark: PersistMark) {
         if mark.0 >= self.next_mark {
             return;
@@ -120,7 +120,8 @@ mod tests {
         TermAndVote { term, vote: None }
     }
 
-    /// etcd testdata/async_storage_writes_append_aba_race: the entry comes back, the first write doesn't vouch for it.
+    /// etcd testdata/async_storage_writes_append_aba_race: the first write doesn't make a restored entry
+    /// durable.
     #[test]
     fn a_write_does_not_vouch_for_an_entry_that_came_back() {
         let mut unstable = Unstable::new(4, term_and_vote(1));

@@ -1,11 +1,11 @@
-//! What must be on disk before it is said or counted, with disks that take their time.
+//! Uses slow disks to test that state is durable before it is sent or counted.
 
 use switchyard_raft::{Body, Message, Role};
 
 use crate::harness::solo::append;
 use crate::harness::{Cluster, Solo, entries, guarded, log_terms, on_disk, plain, start};
 
-/// NATS #7564, etcd #12589, dragonboat #201: nothing acknowledged is lost by a crash of everybody.
+/// NATS #7564, etcd #12589, dragonboat #201: acknowledged entries survive a crash of all replicas.
 #[test]
 fn acknowledged_entries_survive_a_crash_of_all() {
     let mut cluster = Cluster::new(3, guarded);
@@ -144,7 +144,7 @@ fn a_grant_waits_for_the_vote() {
     assert!(crate::harness::solo::grants(&persist.messages));
 }
 
-/// Writes overlap: several are under way, and their answers come with their own write.
+/// With several writes pending, each reply is sent when its own write completes.
 #[test]
 fn answers_wait_for_their_own_write() {
     let mut cluster = Cluster::new(3, plain);
@@ -164,9 +164,9 @@ fn answers_wait_for_their_own_write() {
     }
 }
 
-/// An acceptance that waits for the disk when the term changes is dropped: it may be overtaken before it is written.
+/// A term change drops acceptances that are waiting for the disk, since their entries may be overwritten.
 #[test]
-fn a_new_term_silences_what_waits() {
+fn a_new_term_drops_replies_that_wait_for_the_disk() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1]));
     let step = |solo: &mut Solo, from, term, body| {
         let message = Message { from, to: 1, term, body };
@@ -180,7 +180,7 @@ fn a_new_term_silences_what_waits() {
     assert!(matches!(answers[0].body, Body::AppendReply { .. }));
 }
 
-/// A crash may leave writes on the medium that nobody acknowledged; the replica starts from them.
+/// Unacknowledged writes may survive a crash, and the replica restarts with them.
 #[test]
 fn unacknowledged_writes_may_survive() {
     let mut cluster = Cluster::new(3, plain);

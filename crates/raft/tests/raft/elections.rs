@@ -1,4 +1,4 @@
-//! Elections that went wrong elsewhere. Each test names the public reports that its schedule comes from.
+//! Election bugs from other Raft implementations. Each test cites the reports that its schedule comes from.
 
 use switchyard_raft::{Body, Message, PeerId, Restored, Role, Rule};
 
@@ -35,7 +35,6 @@ fn a_vote_that_may_be_forgotten_is_not_sent() {
     assert_eq!(cluster.role(2), Role::Leader);
 }
 
-/// The other half: a grant that was sent is remembered.
 #[test]
 fn a_vote_that_was_sent_survives_a_crash() {
     let mut cluster = Cluster::new(3, plain);
@@ -92,7 +91,7 @@ fn a_pre_candidate_keeps_its_vote() {
     assert!(!grants(&solo.tell(3, 3, vote(0, 0))));
 }
 
-/// canonical/raft #196: answers to pre-votes are no votes, and votes no answers to pre-votes.
+/// canonical/raft #196: pre-vote replies don't count as votes, and vice versa.
 #[test]
 fn pre_votes_and_votes_are_not_confused() {
     let mut solo = Solo::new(with_pre_vote(1, 5), Restored::default());
@@ -220,9 +219,9 @@ fn a_replica_that_cannot_see_the_leader_does_not_disturb() {
     assert_eq!(cluster.commit(1), cluster.commit(3));
 }
 
-/// The same without pre-vote and leader stickiness: the rules above are what keeps the leader in power.
+/// The same partition does disrupt the leader without pre-vote and leader stickiness.
 #[test]
-fn without_the_guards_it_disturbs() {
+fn a_partitioned_replica_disrupts_the_leader_without_the_guards() {
     let mut cluster = Cluster::new(3, plain);
     cluster.elect(3);
     let term = cluster.term(3);
@@ -286,7 +285,7 @@ fn a_replica_with_a_higher_term_is_not_shut_out() {
     }
 }
 
-/// A higher term that reaches a follower by another way than a vote doesn't end its leader stickiness: a lease is a matter of time.
+/// Learning of a higher term doesn't end leader stickiness, because leases depend only on time.
 #[test]
 fn stickiness_outlives_the_term() {
     let mut solo = Solo::new(guarded(1, 5), on_disk(1, None, 0, &[]));
@@ -305,7 +304,7 @@ fn stickiness_outlives_the_term() {
     assert!(grants(&solo.tell(3, 4, vote(0, 0))));
 }
 
-/// A leader with an active quorum refuses too, and doesn't take over the term.
+/// A leader with an active quorum also refuses votes, and doesn't adopt the candidate's term.
 #[test]
 fn a_leader_with_its_quorum_refuses_votes() {
     let mut cluster = Cluster::new(3, guarded);

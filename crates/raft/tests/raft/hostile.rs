@@ -1,4 +1,4 @@
-//! Whatever arrives, a replica neither panics nor gives up what it promised.
+//! No message can make a replica panic or break its guarantees.
 
 use proptest::prelude::*;
 use switchyard_raft::{
@@ -8,7 +8,7 @@ use switchyard_raft::{
 use crate::harness::solo::{accepted, append, heartbeat, vote};
 use crate::harness::{Solo, entries, guarded, on_disk, plain};
 
-/// Small numbers, so that messages often nearly fit, and absurd ones.
+/// Mostly small numbers, so that messages are often nearly valid, plus some extreme ones.
 fn number() -> impl Strategy<Value = u64> {
     prop_oneof![6 => 0u64..8, 1 => any::<u64>(), 1 => Just(u64::MAX), 1 => Just(u64::MAX - 1)]
 }

@@ -44,7 +44,7 @@ fn the_age_counts_from_the_sending() {
     assert_eq!(solo.node.quorum_contact(), Some(2));
 }
 
-/// Answers to appends count as well; the other replicas' roles have none.
+/// Append replies count as quorum contact, like heartbeat replies.
 #[test]
 fn appends_count_as_contact() {
     let mut solo = leader_of_three();
@@ -59,9 +59,9 @@ fn appends_count_as_contact() {
     assert_eq!(solo.node.quorum_contact(), Some(1));
 }
 
-/// A single voter needs nobody; a follower has no lease.
+/// A sole voter always has a lease once elected, and a follower never has one.
 #[test]
-fn the_extremes() {
+fn a_sole_voter_has_a_lease_and_a_follower_does_not() {
     let mut alone = Solo::new(guarded(1, 1), on_disk(0, None, 0, &[]));
     assert_eq!(alone.node.quorum_contact(), None);
     alone.time_out();
@@ -72,7 +72,7 @@ fn the_extremes() {
 
 /// The lease ends before the leader steps down, and the leader steps down without a quorum.
 #[test]
-fn the_lease_ends_before_the_reign() {
+fn the_lease_expires_before_the_leader_steps_down() {
     let mut solo = leader_of_three();
     let sent = rounds(&solo.tick(HEARTBEAT_TICKS));
     solo.tell(2, 1, Body::HeartbeatReply { round: sent[0] });
@@ -85,7 +85,7 @@ fn the_lease_ends_before_the_reign() {
     assert_eq!(ages, (1..=ELECTION_TICKS).collect::<Vec<_>>());
 }
 
-/// A restarted replica forgets whom it heard, so it helps nobody until every lease that counted on it is over.
+/// A restarted replica forgets its leader, so it refuses votes until any lease that relied on it has expired.
 #[test]
 fn a_restarted_replica_waits_before_it_votes() {
     let mut solo = Solo::new(guarded(1, 3), on_disk(4, None, 0, &[]));
@@ -100,7 +100,7 @@ fn a_restarted_replica_waits_before_it_votes() {
     assert!(grants(&solo.tell(2, 5, vote(9, 9))) || solo.node.role() != Role::Follower);
 }
 
-/// One that never saw a term never answered a leader, so it needn't wait.
+/// A replica at term 0 has never replied to a leader, so it doesn't have to wait.
 #[test]
 fn a_new_replica_votes_at_once() {
     let mut solo = Solo::new(guarded(1, 3), on_disk(0, None, 0, &[]));
@@ -134,10 +134,10 @@ fn a_restart_does_not_cut_a_lease_short() {
     assert!([Some(2), Some(3)].contains(&cluster.leader()));
 }
 
-/// A refusal of an old reign may arrive when the same replica leads again, after a restart even with a lower tick count.
-/// It is no sign that the sender still follows.
+/// A rejection from an earlier term may arrive when the same replica leads again, possibly with a lower tick
+/// count after a restart. It doesn't show that the sender still follows.
 #[test]
-fn a_refusal_of_an_old_reign_is_no_contact() {
+fn a_rejection_from_an_earlier_term_is_not_contact() {
     let mut voter = Solo::new(guarded(2, 3), on_disk(2, Some(1), 0, &[]));
     let old_beat = Body::Heartbeat { commit: 0, round: 15 };
     let old_append = Body::Append { prev_index: 0, prev_term: 0, entries: vec![], commit: 0, round: 15 };
@@ -155,7 +155,7 @@ fn a_refusal_of_an_old_reign_is_no_contact() {
     assert_eq!(leader.node.quorum_contact(), None);
 }
 
-/// Whoever has just heard a leader helps nobody else to power, not even itself, though it is told to stand at once.
+/// A follower that just heard from its leader doesn't even vote for itself when forced to campaign.
 #[test]
 fn a_sticky_follower_that_is_made_to_stand_does_not_end_the_lease() {
     let mut cluster = Cluster::new(3, guarded);

@@ -1,4 +1,4 @@
-//! Tests of the consensus core from outside, through its public face only.
+//! Tests of the consensus core through its public API.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod harness;

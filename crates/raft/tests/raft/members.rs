@@ -1,4 +1,4 @@
-//! Groups that change while they work.
+//! Membership changes in a running group.
 
 use switchyard_raft::MemberChange::{Learner, Remove, Voter};
 use switchyard_raft::{Body, ChangeError, Entry, Membership, Message, Payload, PeerId, Role, Snapshot, Term};
@@ -47,12 +47,12 @@ fn a_group_of_one_grows_to_three_and_moves_on() {
 }
 
 #[test]
-fn senseless_changes_are_refused() {
+fn invalid_changes_are_rejected() {
     let mut cluster = Cluster::new(3, plain);
     cluster.time_out(1);
     cluster.deliver_where(|message| !matches!(message.body, Body::Append { .. }));
     assert_eq!(cluster.role(1), Role::Leader);
-    // Ongaro 2015: not before an entry of the own term is committed.
+    // Ongaro 2015: changes must wait until an entry of the leader's term is committed.
     assert_eq!(cluster.change(1, &[Voter(4)]), Err(ChangeError::TooEarly { term: 1 }));
     cluster.deliver_all();
     assert_eq!(cluster.change(2, &[Voter(4)]), Err(ChangeError::NotLeader { leader: Some(1) }));
@@ -130,12 +130,12 @@ fn is_joint(message: &Message) -> bool {
     }
 }
 
-/// etcd `confchange_v1_remove_leader`, canonical/raft #235: a leader that goes doesn't count itself.
+/// etcd `confchange_v1_remove_leader`, canonical/raft #235: a leader being removed doesn't count itself.
 #[test]
 fn a_leader_that_goes_does_not_count_itself() {
     let mut cluster = group(3, 3);
     cluster.change(1, &[Remove(1)]).unwrap();
-    // The joint configuration commits; of what follows, nothing leaves.
+    // The joint configuration commits, but the leader's later messages aren't delivered.
     cluster.deliver_where(|message| is_joint(message) || message.from != 1);
     assert_eq!(voters(&cluster, 1), [2, 3]);
     let commit = cluster.commit(1);
@@ -149,7 +149,7 @@ fn a_leader_that_goes_does_not_count_itself() {
     assert!(cluster.commit(2) > commit);
 }
 
-/// raft-rs #57, etcd #10998: who is a voter is for the candidate to know.
+/// raft-rs #57, etcd #10998: the candidate decides whose votes count.
 #[test]
 fn a_learner_votes_when_asked() {
     let mut restored = on_disk(1, None, 1, &[1]);
@@ -180,7 +180,7 @@ fn the_newest_configuration_in_the_log_counts() {
     assert_eq!(solo.node.membership(), &Membership { voters: vec![1, 2, 3], ..Membership::default() });
 }
 
-/// openraft #1808: after an install the snapshot's group counts, whatever stood in the log.
+/// openraft #1808: an installed snapshot's configuration replaces those in the log.
 #[test]
 fn an_installed_snapshot_brings_its_group() {
     let mut restored = on_disk(2, None, 1, &[1]);
@@ -192,7 +192,7 @@ fn an_installed_snapshot_brings_its_group() {
     assert_eq!(solo.node.membership(), &membership);
 }
 
-/// A removed replica that never heard of it asks for votes for ever; nobody who hears the leader listens.
+/// A replica that missed its removal keeps campaigning, but replicas in contact with the leader ignore it.
 #[test]
 fn a_removed_replica_does_not_disturb() {
     let mut cluster = group(3, 3);

@@ -111,7 +111,7 @@ fn a_vote_is_given_once_per_term() {
     assert_eq!(solo.node.status().vote, Some(3));
 }
 
-/// Section 5.2: who gives a vote waits anew; who refuses goes on.
+/// Section 5.2: granting a vote restarts the election timer, and refusing one doesn't.
 #[test]
 fn a_grant_restarts_the_timer() {
     let mut solo = solo(3, 1, &[]);
@@ -135,7 +135,7 @@ fn a_candidate_recognises_the_leader() {
     }
 }
 
-/// Section 5.2: a leader sends heartbeats, and they keep elections away.
+/// Section 5.2: a leader's heartbeats prevent elections.
 #[test]
 fn heartbeats_keep_the_leader() {
     let mut leader = solo(3, 0, &[]);
@@ -208,7 +208,7 @@ fn a_follower_commits_on_the_leaders_word() {
     }
 }
 
-/// Section 5.3: the consistency check. (place of the append, outcome), for a log 1, 2 (terms).
+/// Section 5.3: the consistency check, on a log with terms 1, 2. Each case is (append position, outcome).
 #[test]
 fn an_append_must_follow_what_is_there() {
     let accept = |index| AppendOutcome::Accepted { index };
@@ -229,7 +229,8 @@ fn an_append_must_follow_what_is_there() {
     }
 }
 
-/// Section 5.3: conflicting entries are replaced, agreeing ones kept. (place, entries' terms, log after), for a log 1, 2.
+/// Section 5.3: conflicting entries are replaced and matching ones kept, on a log with terms 1, 2. Each case
+/// is (append position, appended terms, resulting log).
 #[test]
 fn conflicting_entries_are_replaced() {
     type Terms<'a> = &'a [Term];
@@ -293,7 +294,7 @@ fn a_vote_needs_an_up_to_date_log() {
     }
 }
 
-/// Section 5.4.2: entries of earlier terms are not committed by counting, only along with one of the own term.
+/// Section 5.4.2: entries of earlier terms are only committed along with an entry of the current term.
 #[test]
 fn only_the_own_term_commits_by_counting() {
     let mut solo = solo(3, 2, &[1, 2]);

@@ -1,4 +1,4 @@
-//! Reads: who may answer them, from which index on, and what becomes of those that get lost.
+//! Reads: which replicas may serve them, at which index, and what happens to lost requests.
 
 use switchyard_raft::{Body, Config, Message, Read, ReadError, ReadMode, Role};
 
@@ -64,7 +64,7 @@ fn each_read_has_a_round_that_began_after_it() {
     assert_eq!(answered(2), [Read { context: 9, index: 1 }]);
 }
 
-/// With a lease no message is needed; with clocks that may differ much there is no lease, and the quorum is asked.
+/// A lease read needs no messages. If the allowed clock drift is too large for a lease, it uses a quorum.
 #[test]
 fn a_lease_saves_the_round() {
     let answered_at_once = |max_drift| {
@@ -83,9 +83,9 @@ fn a_lease_saves_the_round() {
     assert!(!answered_at_once(10_000));
 }
 
-/// Lost rounds are repeated; a lost question is forgotten, and its late answer ignored.
+/// Lost rounds are repeated. A lost read request expires, and a late reply to it is ignored.
 #[test]
-fn what_gets_lost() {
+fn lost_rounds_are_repeated_and_lost_requests_expire() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.read(1, ReadMode::Quorum);
@@ -102,9 +102,9 @@ fn what_gets_lost() {
     assert_eq!((cluster.role(1), cluster.checker.seen.reads), (Role::Leader, 1));
 }
 
-/// The only voter needs nobody, and without a leader there is nobody to ask.
+/// A sole voter reads without messages, and a read fails when there is no leader.
 #[test]
-fn the_extremes() {
+fn a_sole_voter_can_read_once_it_is_elected() {
     let mut alone = Cluster::new(1, guarded);
     assert_eq!(alone.member(1).node.as_mut().unwrap().read(1, ReadMode::Quorum), Err(ReadError::NoLeader));
     alone.campaign(1);

@@ -1,4 +1,4 @@
-//! Replication and commit rules that were got wrong elsewhere. Each test names the public reports that it comes from.
+//! Replication and commit bugs from other Raft implementations. Each test cites the reports it comes from.
 
 use switchyard_raft::{AppendOutcome, Body, Message, ProgressState, Role, StepError};
 
@@ -68,7 +68,7 @@ fn figure_8() {
     assert_ne!(cluster.role(5), Role::Leader);
 }
 
-/// copycat #265: an empty append vouches for nothing beyond its place.
+/// copycat #265: an empty append verifies nothing beyond its `prev_index`.
 #[test]
 fn a_follower_does_not_commit_an_unverified_tail() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1; 10]));
@@ -77,7 +77,7 @@ fn a_follower_does_not_commit_an_unverified_tail() {
     assert_eq!(solo.node.log().commit(), 9);
 }
 
-/// CCF #8172: nor does one with entries that are already there.
+/// CCF #8172: an append of entries that the follower already has verifies nothing beyond them.
 #[test]
 fn entries_already_there_verify_only_themselves() {
     let mut solo = Solo::new(plain(1, 3), on_disk(3, None, 0, &[1, 1, 1, 1, 1, 1, 3, 3]));
@@ -107,7 +107,7 @@ fn a_late_append_cuts_nothing() {
     assert_eq!(log_terms(&solo.node), [1, 1]);
 }
 
-/// CCF #6001, #6016: an acknowledgement covers what was compared, not all that is there.
+/// CCF #6001, #6016: an acknowledgment covers what was compared, not all that is there.
 #[test]
 fn an_acknowledgement_is_exact() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1, 1, 1, 1]));
@@ -128,7 +128,7 @@ fn late_rejections_are_ignored() {
     let answers = solo.tell(2, 2, rejected(5, (0, 0), solo.now));
     assert_eq!(solo.node.status().peers[0].next_index, 7);
     assert!(answers.is_empty(), "{answers:?}");
-    // A rejection of an earlier term doesn't even count as a sign of life.
+    // A rejection from an earlier term doesn't even count as contact.
     solo.tell(3, 1, rejected(5, (0, 0), solo.now));
     assert_eq!(solo.node.status().peers[1].contact, None);
 }
@@ -257,7 +257,7 @@ fn heartbeats_do_not_promise_too_much() {
     assert_eq!(told, [(2, 3), (3, 0)]);
 }
 
-/// Once everything is told, the cluster is quiet except for heartbeats.
+/// Once everything is replicated, only heartbeats are sent.
 #[test]
 fn a_settled_cluster_is_quiet() {
     let mut cluster = Cluster::new(3, guarded);

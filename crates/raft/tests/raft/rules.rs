@@ -27,7 +27,7 @@ fn cut_off_leader(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
 
 type Configure = fn(PeerId, PeerId) -> Config;
 
-/// Plays the schedule with the rule, and without it: then somebody must notice `harm`.
+/// Runs the schedule with the rule, which must pass, and without it, which must fail with `harm`.
 fn is_needed(rule: Rule, configure: Configure, harm: &str, play: impl Fn(&dyn Fn(PeerId, PeerId) -> Config)) {
     play(&configure);
     let without = |id, replicas| breaking(rule, configure(id, replicas));
@@ -130,7 +130,7 @@ fn own_term_commits() {
     });
 }
 
-/// Replica 3 has a tail that nobody else has, and hears of an index before it.
+/// Replica 3 has a divergent log tail, and receives an append for an index before it.
 fn compare_before_a_strange_tail(config: &dyn Fn(PeerId, PeerId) -> Config) {
     let disks = [&[1, 1, 3, 3][..], &[1, 1, 3, 3], &[1, 1, 2, 2]].map(|log| on_disk(3, None, 0, log));
     let mut cluster = Cluster::restored(disks.into(), config, 7);
@@ -237,7 +237,7 @@ fn check_quorum() {
     });
 }
 
-/// The answers to a heartbeat come so late that the leader stickiness they speak of is almost over.
+/// The heartbeat replies arrive so late that the followers' stickiness has almost expired.
 #[test]
 fn lease_from_sending() {
     is_needed(Rule::LeaseFromSending, guarded, "two leases", |config| {
@@ -317,7 +317,7 @@ fn fresh_read_rounds() {
     });
 }
 
-/// Replica 2 takes over with the leader's blessing, while the leader's lease would still run.
+/// Leadership is transferred to replica 2 before the old leader's lease would have expired.
 #[test]
 fn transfer_ends_lease() {
     is_needed(Rule::TransferEndsLease, guarded, "answers a stale read", |config| {
@@ -335,7 +335,7 @@ fn transfer_ends_lease() {
     });
 }
 
-/// The request to hand over arrives long after the leader has given up and gone on.
+/// The transfer request arrives long after the leader aborted the transfer.
 #[test]
 fn timely_transfers() {
     is_needed(Rule::TimelyTransfers, guarded, "a healthy leader was deposed", |config| {
@@ -358,7 +358,7 @@ fn timely_transfers() {
     });
 }
 
-/// Replicas 4 and 5 are to take the places of 2 and 3, which are cut off and know of nothing.
+/// Replicas 4 and 5 replace 2 and 3, which are partitioned and unaware of the change.
 fn replace_the_absent(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
     let mut cluster = Cluster::with_spares(3, 5, config, 7);
     cluster.elect(1);

@@ -1,5 +1,5 @@
-//! A search by chance: the seed draws the rates of all faults, then the faults; at the end everything heals and progress is
-//! demanded. The checker watches every step.
+//! Randomized fault injection. The seed determines the fault rates and the faults. At the end everything
+//! heals and the cluster must make progress. Invariants are checked at every step.
 
 use proptest::prelude::*;
 use rand::{RngExt, SeedableRng};
@@ -8,11 +8,11 @@ use switchyard_raft::{Config, MemberChange, PeerId, ReadMode, Restored, Role};
 
 use crate::harness::{Cluster, ELECTION_TICKS, guarded, plain};
 
-/// How often things happen, in thousandths of the occasions.
+/// The parameters of a run. Probabilities are in thousandths.
 #[derive(Debug)]
 struct Rates {
     replicas: PeerId,
-    /// Further ones that aren't in the group at first.
+    /// Additional replicas that start outside the group.
     spares: PeerId,
     guarded: bool,
     deliver: u32,
@@ -172,7 +172,7 @@ impl Search {
         }
     }
 
-    /// No more faults: one leader, one more command, and the same log everywhere.
+    /// Stops the faults, then requires one leader, one more commit, and identical logs.
     fn heal_and_converge(&mut self) {
         self.cluster.heal();
         for id in self.cluster.ids() {
@@ -196,7 +196,7 @@ impl Search {
         panic!("no progress although all is well: {statuses:#?}");
     }
 
-    /// Returns the group if it is of one mind.
+    /// Returns the group's members if they have converged.
     fn settle(&mut self) -> Option<Vec<PeerId>> {
         let leader = self.cluster.leader()?;
         let (_, index) = self.cluster.propose(leader, "the last")?;
@@ -206,7 +206,7 @@ impl Search {
         if membership.is_joint() || self.cluster.commit(leader) < index {
             return None;
         }
-        // Whoever is no longer in the group is switched off, as an operator would do: without the guards it disturbs.
+        // Stop removed replicas, as an operator would. Without the guards they disrupt the group.
         for id in self.cluster.ids() {
             if !group.contains(&id) && self.cluster.is_up(id) {
                 self.cluster.crash(id, 0);
@@ -218,7 +218,7 @@ impl Search {
     }
 }
 
-/// One or two steps that may or may not make sense.
+/// Draws one or two membership changes, which may be invalid.
 fn draw_change(rng: &mut ChaCha8Rng, cluster: &Cluster) -> Vec<MemberChange> {
     let all = cluster.ids().len() as PeerId;
     let steps = rng.random_range(1..=2u32);
@@ -251,7 +251,7 @@ fn random_faults_break_nothing() {
         sum.add(&seen);
         chosen += length;
     }
-    // The runs came near the danger.
+    // Check that the runs reached the risky cases.
     assert!(sum.elections > 500, "{sum:?}");
     assert!(sum.overwritten > 100, "{sum:?}");
     assert!(sum.lost_writes > 200, "{sum:?}");
@@ -264,8 +264,8 @@ fn random_faults_break_nothing() {
     assert!(chosen > 5_000, "{chosen}");
 }
 
-/// Leases meet only if a new leader gets its own while the old one doesn't yet know: so links change quickly here, everything
-/// else is fast, and replicas restart.
+/// Leases can only overlap if a new leader gets one before the old leader notices. To provoke that, links
+/// change often, everything else is fast, and replicas restart.
 #[test]
 fn changing_links_never_give_two_leases() {
     let mut sum = crate::harness::Sightings::default();
@@ -295,7 +295,7 @@ fn changing_links_never_give_two_leases() {
     assert!(sum.leases > 50_000, "{sum:?}");
 }
 
-/// Each link is heard of anew: mostly it stays as it was.
+/// Randomly cuts or heals a few links.
 fn change_links(cluster: &mut Cluster, rng: &mut ChaCha8Rng) {
     let ids = cluster.ids();
     for &from in &ids {
@@ -309,7 +309,7 @@ fn change_links(cluster: &mut Cluster, rng: &mut ChaCha8Rng) {
     }
 }
 
-/// One thing that a visitor of the cluster can do; numbers are taken modulo what there is.
+/// One step of a generated schedule. Numbers wrap around to the valid range.
 #[derive(Debug, Clone)]
 enum Operation {
     Tick(u8),
@@ -404,7 +404,7 @@ fn carry_out(cluster: &mut Cluster, operation: &Operation) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, ..ProptestConfig::default() })]
 
-    /// The same checker over short schedules that shrink to what matters.
+    /// Runs the checker on short schedules, which proptest can shrink to a minimal failure.
     #[test]
     fn no_schedule_breaks_a_rule(
         replicas in 1..=ALL,

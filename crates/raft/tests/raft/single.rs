@@ -1,4 +1,4 @@
-//! Starting, refusing, looking: what the face of a single replica promises.
+//! The API of a single replica: startup, errors and status.
 
 use switchyard_raft::{
     Config, ConfigError, Entry, HardState, NewError, ProposeError, RawNode, Restored, Role,
@@ -14,7 +14,7 @@ pub(crate) fn error(config: Config, restored: Restored) -> NewError {
 }
 
 #[test]
-fn senseless_options_are_refused() {
+fn invalid_options_are_rejected() {
     let change = |change: fn(&mut Config)| {
         let mut config = guarded(1, 3);
         change(&mut config);

@@ -1,4 +1,4 @@
-//! Logs that have forgotten their beginning, and followers that need it.
+//! Log compaction, and followers that need a snapshot.
 
 use switchyard_raft::{
     AppendOutcome, Body, CompactError, Config, Membership, Message, NewError, PeerId, ProgressState,
@@ -95,7 +95,7 @@ fn a_follower_that_was_left_behind_gets_the_snapshot() {
     assert_eq!(cluster.commit(3), 12);
 }
 
-/// With some entries in reserve the log is enough.
+/// With enough retained entries, the follower catches up from the log.
 #[test]
 fn kept_entries_spare_the_snapshot() {
     let mut cluster = left_behind(|id, replicas| Config { keep_entries: 10, ..guarded(id, replicas) });
@@ -126,7 +126,7 @@ fn a_lost_snapshot_is_sent_again() {
 
 /// A snapshot whose acceptance is lost isn't sent twice: the follower is asked first.
 #[test]
-fn a_lost_acceptance_costs_a_question() {
+fn a_lost_acceptance_causes_a_probe_instead_of_a_second_snapshot() {
     let mut cluster = left_behind(guarded);
     cluster.heal();
     cluster.pass_for(&[1], 1);
@@ -148,7 +148,7 @@ fn is_acceptance(message: &Message) -> bool {
     matches!(message.body, Body::AppendReply { outcome: AppendOutcome::Accepted { .. }, .. })
 }
 
-/// NuRaft #407, alluxio #12179: an old snapshot doesn't take the state machine back.
+/// NuRaft #407, alluxio #12179: an old snapshot doesn't roll back the state machine.
 #[test]
 fn an_old_snapshot_changes_nothing() {
     let mut solo = Solo::new(plain(1, 3), on_disk(2, None, 0, &[1, 1, 2, 2]));
@@ -157,7 +157,7 @@ fn an_old_snapshot_changes_nothing() {
     let answer = solo.tell(2, 2, install(1, 2));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 3 });
     assert_eq!((log_terms(&solo.node).len(), solo.installed.len()), (4, 0));
-    // One that the log contains tells only what is committed.
+    // A snapshot that the log already covers only advances the commit index.
     assert_eq!(outcome(&solo.tell(2, 2, install(2, 4))), AppendOutcome::Accepted { index: 4 });
     assert_eq!((solo.applied.len(), solo.installed.len()), (4, 0));
 }
@@ -178,7 +178,7 @@ fn a_snapshot_replaces_a_log_that_contradicts_it() {
     assert!(!node.has_ready());
 }
 
-/// redisraft #42, openraft #511: an append that begins before the log does agrees with what is forgotten.
+/// redisraft #42, openraft #511: an append that starts in the compacted part of the log matches that part.
 #[test]
 fn an_old_append_at_the_border_cuts_nothing() {
     let restored =
@@ -197,7 +197,7 @@ fn an_old_append_at_the_border_cuts_nothing() {
     assert!(matches!(refusal, Err(StepError::CommittedConflict { index: 4, .. })), "{refusal:?}");
 }
 
-/// redisraft #43, etcd #12691: snapshot and log that don't meet are not one disk's doing.
+/// redisraft #43, etcd #12691: a snapshot and a log that don't connect can't have been written together.
 #[test]
 fn a_log_that_misses_the_snapshot_is_refused() {
     let refusal = |index, terms: &[Term]| {

@@ -1,11 +1,11 @@
-//! Handing over the leadership on purpose.
+//! Leadership transfer.
 
 use switchyard_raft::MemberChange::Remove;
 use switchyard_raft::{ChangeError, ProposeError, Role, TransferError};
 
 use crate::harness::{Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, guarded};
 
-/// The target needs no timeout, no pre-vote, and nobody's disloyalty.
+/// The target skips the election timeout, pre-vote and leader stickiness.
 #[test]
 fn the_target_takes_over_at_once() {
     let mut cluster = Cluster::new(3, guarded);
@@ -34,9 +34,10 @@ fn the_target_is_caught_up_first() {
     assert_eq!((cluster.leader(), cluster.log(3).len()), (Some(3), 22));
 }
 
-/// A target that is gone costs an election timeout; then the leader goes on, and has a lease again once that is committed.
+/// A transfer to an unreachable target is aborted after an election timeout. The leader regains its lease
+/// once the abort is committed.
 #[test]
-fn a_transfer_in_vain_ends() {
+fn a_transfer_to_an_unreachable_target_is_aborted() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);
@@ -77,7 +78,7 @@ fn removing_a_target_that_lags_aborts_the_transfer() {
 }
 
 #[test]
-fn no_change_begins_while_the_target_stands() {
+fn no_change_begins_while_the_target_campaigns() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);

@@ -4,7 +4,7 @@ use switchyard_raft::{Body, Config, Role};
 
 use crate::harness::{Cluster, ELECTION_TICKS, guarded};
 
-/// A disk that is slow but moves on is no reason to step down.
+/// A leader doesn't step down while its disk is slow but making progress.
 #[test]
 fn a_slow_disk_is_not_a_dead_one() {
     let mut cluster = Cluster::new(3, |id, replicas| Config { max_write_ticks: 5, ..guarded(id, replicas) });
@@ -24,7 +24,7 @@ fn a_slow_disk_is_not_a_dead_one() {
 
 /// Messages are cut by bytes as well as by entries, and a command that is greater than the limit travels alone.
 #[test]
-fn messages_have_a_size() {
+fn messages_are_limited_by_bytes() {
     let config = |id, replicas| Config {
         max_entries_per_message: 10,
         max_bytes_per_message: 10,

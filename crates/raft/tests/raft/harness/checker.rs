@@ -1,9 +1,9 @@
-//! Watches a whole cluster and keeps its own history; knows the replicas only from outside.
+//! Checks a cluster's invariants from the outside, using its own record of what happened.
 //!
-//! The numbers are those of the invariants in the Raft literature: election safety, leader append-only, log matching, leader
-//! completeness and state-machine safety (Raft paper, figure 3), and beyond them: one vote per term across crashes,
-//! an election and a commit need a quorum of the configuration in effect, a commit of its *disks*, nothing is said before it is
-//! durable, and a snapshot is what its entries lead to.
+//! It checks election safety, leader append-only, log matching, leader completeness and state machine safety
+//! (Raft paper, figure 3). It also checks that there is one vote per term across crashes, that elections and
+//! commits have a quorum of the current configuration (on disk, for commits), that nothing is sent before it
+//! is durable, and that snapshots match their entries.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -24,7 +24,7 @@ struct Chosen {
     by: Term,
 }
 
-/// How often something remarkable happened, so that a test can show that its run came near the danger.
+/// Counts of notable events, so that a test can show that it reached the risky cases.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Sightings {
     pub(crate) elections: usize,
@@ -63,13 +63,13 @@ pub(crate) struct InvariantChecker {
     commits: BTreeMap<PeerId, Index>,
     lasts: BTreeMap<PeerId, (Index, Term)>,
     durable_terms: BTreeMap<PeerId, Term>,
-    /// How much was chosen when each read began, by context.
+    /// The commit index when each read began, indexed by its context.
     reads: Vec<Index>,
     pub(crate) seen: Sightings,
 }
 
 impl InvariantChecker {
-    /// A message leaves a replica whose disk holds `disk`.
+    /// Checks an outgoing message against the sender's disk.
     pub(crate) fn on_send(&mut self, message: &Message, disk: &Disk) {
         let Message { from, to, term, body } = message;
         let durable = disk.hard_state();
@@ -98,7 +98,7 @@ impl InvariantChecker {
         }
     }
 
-    /// Entries are applied; `before` were already.
+    /// Checks newly applied entries. `before` is the number applied earlier.
     pub(crate) fn on_apply(&self, id: PeerId, before: usize, applied: &[Entry], disk: &Disk) {
         for (at, entry) in (before..).zip(applied) {
             assert_eq!(entry.index, at as Index + 1, "{id} applied out of order");
@@ -114,7 +114,7 @@ impl InvariantChecker {
         self.reads.len() as u64 - 1
     }
 
-    /// A replica that has applied so much may answer a read.
+    /// Checks a read served by a replica that has applied the log up to `applied`.
     pub(crate) fn on_read(&mut self, id: PeerId, read: Read, applied: Index) {
         let chosen = self.reads[usize::try_from(read.context).unwrap()];
         assert!(read.index <= applied, "{id} answers {read:?} early, at {applied}");
@@ -122,7 +122,7 @@ impl InvariantChecker {
         self.seen.reads += 1;
     }
 
-    /// A snapshot is installed. Returns the entries that have led to it.
+    /// Checks an installed snapshot, and returns the entries that it covers.
     pub(crate) fn on_install(&mut self, id: PeerId, snapshot: &Snapshot, disk: &Disk) -> Vec<Entry> {
         self.seen.installs += 1;
         assert!(snapshot.index <= disk.covered(), "{id} installed before durable");
@@ -137,14 +137,14 @@ impl InvariantChecker {
         entries
     }
 
-    /// A crash: what it knew beyond its disk is gone.
+    /// Forgets a crashed replica's volatile state.
     pub(crate) fn on_crash(&mut self, id: PeerId, lost_writes: usize) {
         self.commits.remove(&id);
         self.lasts.remove(&id);
         self.seen.lost_writes += lost_writes;
     }
 
-    /// Something happened on `node`. Called after each thing that happens.
+    /// Checks `node` after each event.
     pub(crate) fn observe(&mut self, node: &Node, disks: &BTreeMap<PeerId, &Disk>) {
         let id = node.id();
         let term = disks[&id].hard_state().term;
@@ -172,7 +172,7 @@ impl InvariantChecker {
         let (id, term) = (node.id(), node.term());
         let leader = *self.leaders.entry(term).or_insert(id);
         assert_eq!(leader, id, "two leaders in term {term}");
-        // What a log has forgotten was chosen.
+        // Compacted entries must have been committed.
         let forgotten = usize::try_from(node.log().first_index() - 1).unwrap();
         let mut log = node.log().entries(1, Index::MAX);
         if let Some(before) = self.leader_logs.get_mut(&term) {
@@ -270,7 +270,7 @@ fn newest_membership<'a>(entries: impl DoubleEndedIterator<Item = &'a Entry>) ->
     })
 }
 
-/// Counted here once more, so that the core's counting is not its own judge.
+/// Counts a quorum independently of the code under test.
 fn is_quorum(membership: &Membership, agrees: impl Fn(PeerId) -> bool) -> bool {
     let majority = |half: &[PeerId]| half.iter().filter(|&&voter| agrees(voter)).count() * 2 > half.len();
     majority(&membership.voters) && (membership.outgoing.is_empty() || majority(&membership.outgoing))

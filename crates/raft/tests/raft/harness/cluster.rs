@@ -1,4 +1,4 @@
-//! Several replicas, the messages on the wire between them, and a checker who sees everything.
+//! A test cluster: replicas, the messages in flight between them, and an invariant checker.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,7 +52,7 @@ impl Cluster {
         Self::restored(disks, config, seed)
     }
 
-    /// Replicas 1, 2, … with what stands on their disks.
+    /// Starts replicas 1, 2, … from these disk contents.
     pub(crate) fn restored(
         disks: Vec<Restored>,
         config: impl Fn(PeerId, PeerId) -> Config,
@@ -134,7 +134,7 @@ impl Cluster {
         self.carry_out(id);
     }
 
-    /// A crash. Of the writes under way the first `reached` made it to the medium.
+    /// Crashes a replica. Only the first `reached` of its pending writes survive.
     pub(crate) fn crash(&mut self, id: PeerId, reached: usize) {
         let member = self.member(id);
         let lost = member.disk.pending().saturating_sub(reached);
@@ -164,7 +164,7 @@ impl Cluster {
         place
     }
 
-    /// Returns whether somebody could be asked.
+    /// Requests a read, and returns whether the replica accepted the request.
     pub(crate) fn read(&mut self, id: PeerId, mode: ReadMode) -> bool {
         let context = self.checker.on_read_begun();
         let asked = self.member(id).node.as_mut().is_some_and(|node| node.read(context, mode).is_ok());
@@ -222,7 +222,7 @@ impl Cluster {
         self.wire.push(message);
     }
 
-    /// What a driver does, until there is nothing left to do.
+    /// Acts as the replica's driver until it has no work left.
     fn carry_out(&mut self, id: PeerId) {
         loop {
             self.observe(id);
@@ -276,7 +276,7 @@ impl Cluster {
         }
     }
 
-    /// Delivers one message, but lets the driver be late: what the replica has to say waits for its next event.
+    /// Delivers one message, but leaves the replica's output unprocessed until its next event.
     pub(crate) fn deliver_lazily(&mut self, message: Message) {
         let to = message.to;
         if self.cut.contains(&(message.from, to)) {
@@ -288,12 +288,12 @@ impl Cluster {
         }
     }
 
-    /// Delivers everything, also what is sent meanwhile, until the wire is empty.
+    /// Delivers messages, including newly sent ones, until none are left.
     pub(crate) fn deliver_all(&mut self) {
         self.deliver_where(|_| true);
     }
 
-    /// Delivers what `wanted` admits, also what is sent meanwhile; the rest stays on the wire.
+    /// Delivers the messages that match `wanted`, including newly sent ones. The rest stay in flight.
     pub(crate) fn deliver_where(&mut self, wanted: impl Fn(&Message) -> bool) {
         while let Some(at) = self.wire.iter().position(&wanted) {
             let message = self.wire.remove(at);
@@ -327,7 +327,7 @@ impl Cluster {
         self.cut.clear();
     }
 
-    // Longer stretches.
+    // Helpers that span several steps.
 
     /// Lets time pass for these replicas; everything is delivered between ticks.
     pub(crate) fn pass_for(&mut self, ids: &[PeerId], ticks: u32) {
@@ -359,7 +359,7 @@ impl Cluster {
         assert_eq!(self.role(id), Role::Leader, "{:?}", self.node(id).status());
     }
 
-    /// The leader of the highest term among the live.
+    /// The running leader with the highest term.
     pub(crate) fn leader(&self) -> Option<PeerId> {
         self.live().filter(|node| node.role() == Role::Leader).max_by_key(|node| node.term()).map(Node::id)
     }

@@ -26,7 +26,7 @@ impl Disk {
         self.pending.len()
     }
 
-    /// The oldest write reaches the medium.
+    /// Makes the oldest pending write durable.
     pub(crate) fn complete_one(&mut self) -> Option<Persist> {
         let persist = self.pending.pop_front()?;
         if let Some(snapshot) = &persist.snapshot {
@@ -42,7 +42,7 @@ impl Disk {
         Some(persist)
     }
 
-    /// A crash; of the writes under way the first `reached` made it.
+    /// Simulates a crash that only the first `reached` pending writes survive.
     pub(crate) fn crash(&mut self, reached: usize) {
         for _ in 0..reached {
             self.complete_one();

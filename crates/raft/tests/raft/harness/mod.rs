@@ -24,7 +24,7 @@ pub(crate) fn plain(id: PeerId, replicas: PeerId) -> Config {
     Config { broken, ..guarded(id, replicas) }
 }
 
-/// As it is meant to be used.
+/// A configuration with all rules enabled.
 pub(crate) fn guarded(id: PeerId, replicas: PeerId) -> Config {
     Config {
         election_ticks: ELECTION_TICKS,
@@ -36,7 +36,7 @@ pub(crate) fn guarded(id: PeerId, replicas: PeerId) -> Config {
     }
 }
 
-/// The same, but without `rule`.
+/// Disables `rule` in `config`.
 pub(crate) fn breaking(rule: Rule, config: Config) -> Config {
     Config { broken: config.broken.with(rule), ..config }
 }
@@ -61,7 +61,7 @@ pub(crate) fn on_disk(term: Term, vote: Option<PeerId>, commit: Index, terms: &[
     Restored { hard_state: HardState { term, vote, commit }, snapshot: None, entries: entries(1, terms) }
 }
 
-/// The terms of a replica's log, as far as it isn't forgotten.
+/// The terms of the entries in a replica's log, excluding compacted ones.
 pub(crate) fn log_terms(node: &Node) -> Vec<Term> {
     node.log().entries(1, Index::MAX).map(|entry| entry.term).collect()
 }

@@ -1,4 +1,4 @@
-//! One replica against messages made by hand, with a disk that is done at once.
+//! A single replica that receives handwritten messages and has an instant disk.
 
 use switchyard_raft::{
     AppendOutcome, Body, Config, Entry, Index, Message, PeerId, Restored, Role, Snapshot, Term,
@@ -11,7 +11,7 @@ pub(crate) struct Solo {
     pub(crate) node: Node,
     pub(crate) applied: Vec<Entry>,
     pub(crate) installed: Vec<Snapshot>,
-    /// Its ticks so far: the round that its messages bear now.
+    /// Its tick count, which is also the round in its messages.
     pub(crate) now: u64,
 }
 
@@ -20,7 +20,7 @@ impl Solo {
         Self { node: start(config, restored, 1), applied: Vec::new(), installed: Vec::new(), now: 0 }
     }
 
-    /// Everything that it has to say, with each write durable immediately.
+    /// Collects its outgoing messages, completing each write immediately.
     pub(crate) fn take(&mut self) -> Vec<Message> {
         let mut messages = Vec::new();
         while self.node.has_ready() {
@@ -36,7 +36,7 @@ impl Solo {
         messages
     }
 
-    /// Lets a message in and returns the answers.
+    /// Delivers a message and returns the replies.
     pub(crate) fn tell(&mut self, from: PeerId, term: Term, body: Body) -> Vec<Message> {
         let to = self.node.id();
         self.node.step(Message { from, to, term, body }).unwrap();
