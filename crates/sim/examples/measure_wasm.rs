@@ -1,4 +1,4 @@
-//! The same cases for WebAssembly: a module without imports, whose clock is its host's (`benches/wasm.mjs`).
+//! The benchmark cases as a WebAssembly module without imports. `benches/wasm.mjs` times them.
 #![allow(unsafe_code)] // exported names
 
 #[allow(dead_code)] // the words are for the native side
@@ -16,7 +16,7 @@ pub extern "C" fn cases() -> u32 {
     cases::CASES.len() as u32
 }
 
-/// Makes ready for a case; outside what is timed.
+/// Does the untimed setup for a case.
 #[unsafe(no_mangle)]
 pub extern "C" fn prepare(case: u32) {
     PREPARED.set(cases::CASES.get(case as usize).copied().map(cases::prepare));

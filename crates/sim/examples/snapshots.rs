@@ -1,4 +1,4 @@
-//! What copies of the world weigh: the yard for a day, one copy for each simulated minute, all kept.
+//! Measures the memory used by clones of the world, keeping one per simulated minute for a day.
 //!
 //! `cargo run --release -p switchyard-sim --example snapshots [simulated hours] [nodes]`
 #![allow(clippy::unwrap_used, clippy::print_stdout, unsafe_code)]
@@ -15,17 +15,17 @@ struct Counting;
 
 static IN_USE: AtomicUsize = AtomicUsize::new(0);
 
-// SAFETY: everything is handed on to the system's allocator as it came.
+// SAFETY: every call is forwarded unchanged to the system allocator.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         IN_USE.fetch_add(layout.size(), Relaxed);
-        // SAFETY: the caller keeps the rules of `alloc`.
+        // SAFETY: the caller upholds the contract of `alloc`.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, place: *mut u8, layout: Layout) {
         IN_USE.fetch_sub(layout.size(), Relaxed);
-        // SAFETY: the caller keeps the rules of `dealloc`.
+        // SAFETY: the caller upholds the contract of `dealloc`.
         unsafe { System.dealloc(place, layout) }
     }
 }

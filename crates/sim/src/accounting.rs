@@ -31,10 +31,10 @@ pub struct Accounting {
     behind: bool,
 }
 
-/// What becomes of records that a leader sends.
+/// The result of sending records to the daemon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sent {
-    /// This write has begun.
+    /// The write with this number has started.
     Begun(u32),
     /// The send failed. `news` is true for the first failure since the last write.
     InVain { news: bool },
@@ -61,7 +61,7 @@ impl Accounting {
         cluster_state.accounting().len().saturating_sub(self.records.len())
     }
 
-    /// The database holds what happened before the run began.
+    /// Fills the database with the records from before the run.
     pub(crate) fn restore(&mut self, past: &ClusterState) {
         self.records.clone_from(past.accounting());
     }
@@ -71,7 +71,7 @@ impl Accounting {
         self.writing.is_some()
     }
 
-    /// A leader sends what the database lacks of its cluster state.
+    /// Starts writing the records of `cluster_state` that the database lacks.
     pub(crate) fn send(&mut self, cluster_state: &ClusterState, is_stalled: bool) -> Sent {
         if self.frozen || self.down || is_stalled {
             return Sent::InVain { news: !std::mem::replace(&mut self.behind, true) };

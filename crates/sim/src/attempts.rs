@@ -62,7 +62,7 @@ impl Attempts {
     /// The indexes of all attempts that were running at or after `since`, in order. The cost depends on their number
     /// and on the attempts that started shortly before, not on the length of the run.
     pub fn since(&self, since: SimTime) -> Vec<usize> {
-        // Whatever began before this has ended by `since`, or runs.
+        // Any attempt that began before this has either ended by `since` or is still running.
         let earliest = SimTime::ZERO + since.since(SimTime::ZERO + self.longest);
         let first = self.begun_before(earliest);
         let mut found: Vec<usize> = self.running.values().copied().filter(|place| *place < first).collect();
@@ -88,7 +88,7 @@ impl Attempts {
         self.all.push_back(Attempt { job, number, from, until: None, backfilled, lost: None });
     }
 
-    /// The last attempt of `job` is over; `lost` is on what it ran, if it has to run again.
+    /// Ends the job's current attempt. `lost` is its placement if the job has to run again.
     pub(crate) fn end(&mut self, job: JobId, at: SimTime, lost: Option<&Placement>) {
         let Some(attempt) = self.running.remove(&job).and_then(|place| self.all.get_mut(place)) else {
             return;
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_over_before_is_left_out_and_what_runs_since_long_ago_is_not() {
+    fn old_attempts_are_omitted_unless_they_are_still_running() {
         let mut attempts = Attempts::default();
         attempts.begin(JobId(1), 1, at(0), false);
         for job in 2..100 {
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_attempt_is_one_of_its_own() {
+    fn a_second_attempt_is_recorded_separately() {
         let mut attempts = Attempts::default();
         attempts.begin(JobId(1), 1, at(5), false);
         attempts.end(JobId(1), at(8), None);

@@ -41,7 +41,7 @@ pub struct Login {
     leader: ReplicaId,
     refused: u32,
     questions: u64,
-    /// Questions without an answer so far, with the number of jobs that were known to be accepted when they were asked.
+    /// Unanswered reads, each with the number of jobs known to be accepted when it was sent.
     curious: BTreeMap<u64, usize>,
     replies: OrdMap<JobId, (Reply, SimTime)>,
 }

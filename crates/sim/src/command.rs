@@ -369,7 +369,7 @@ pub enum CommandError {
     /// The switch or power feed has already failed.
     #[error("It is already down.")]
     IsOut,
-    /// The switch or feed works.
+    /// The switch or power feed hasn't failed.
     #[error("It is already working.")]
     IsNotOut,
     /// A host without power can't boot.

@@ -48,13 +48,13 @@ pub(crate) enum ScheduledEvent {
     GpusChanged { node: NodeId, boot: u32 },
     /// The next job of the workload is submitted.
     Submit { next: u32 },
-    /// The login host has waited long enough for its answer.
+    /// The login host's request times out.
     Retry { seq: u64, tries: u32 },
-    /// What was sent to the accounting is in its database.
+    /// A write to the accounting database completes.
     Accounted { write: u32 },
     /// A round of the monitor is due.
     Monitor,
-    /// The hidden fault at this place begins.
+    /// The hidden fault with this index begins.
     Hidden { place: u32 },
     /// Nodes fail or return from repair.
     NodeFailures,
@@ -74,12 +74,12 @@ pub struct Loss {
 /// The number of lost messages that are kept for display.
 const LOSSES_KEPT: usize = 64;
 
-/// The shared part of the world; components get it as an argument and keep no hold of it.
+/// The shared part of the world, which components borrow for each call.
 #[derive(Clone, Debug)]
 pub(crate) struct SimContext {
     pub(crate) now: SimTime,
     pub(crate) seed: u64,
-    /// Up to this moment the schedule is that of a replay; the control plane boots before it, and starts no job.
+    /// The schedule up to this time comes from a replay. The control plane boots earlier, but starts no jobs.
     pub(crate) began: SimTime,
     /// The cluster state before the first entry of the log.
     pub(crate) initial_state: Arc<ClusterState>,
@@ -88,7 +88,7 @@ pub(crate) struct SimContext {
     dump: Option<Arc<DumpedCluster>>,
     /// The site without the limits that faults have set, once a fault has set any.
     pub(crate) given_site: Option<Arc<Site>>,
-    /// The cluster is being switched on, which takes no time.
+    /// Set during the initial boot, which takes no simulated time.
     pub(crate) boots_instantly: bool,
     pub(crate) timing: Arc<Timing>,
     pub(crate) fleet: Arc<Fleet>,
@@ -106,8 +106,8 @@ pub(crate) struct SimContext {
     pub(crate) clocks: Clocks,
     pub(crate) idle_nodes: IdleNodes,
     pub(crate) accounting: Accounting,
-    /// Whether the shared file system takes no writes: the controller keeps the scripts of jobs there. What it decides stands in the
-    /// log, on the replicas' own disks.
+    /// Whether the shared file system, which stores job scripts, is read-only. This doesn't affect the log,
+    /// which is on the replicas' own disks.
     pub(crate) storage_is_read_only: bool,
     pub(crate) operations: Operations,
     /// Power feeds that are out.
@@ -120,7 +120,7 @@ pub(crate) struct SimContext {
     pub(crate) checker: InvariantChecker,
     /// Rules that are broken on purpose.
     pub(crate) broken: Broken,
-    /// The same for what is read from the log.
+    /// The broken rules by log position, for applying entries.
     pub(crate) broken_since: BrokenSince,
     pub(crate) losses: VecDeque<Loss>,
     /// Messages that were lost so far.
@@ -211,19 +211,19 @@ impl SimContext {
         self.environment.is_instant() && self.broken == Broken::default()
     }
 
-    /// The checker hears of a tick of a replica's clock.
+    /// Reports a replica's tick to the checker.
     pub(crate) fn watch_tick(&mut self, replica: ReplicaId) {
         let SimContext { now, net, paused, checker, .. } = self;
         let well = |from, to| net.is_well(from, to, *now) && !paused.contains_key(&from);
         checker.replica_ticks(replica, well);
     }
 
-    /// Something will happen after `delay`.
+    /// Schedules an event after `delay`.
     pub(crate) fn after(&mut self, delay: SimDuration, what: ScheduledEvent) {
         self.queue.push(self.now + delay, what);
     }
 
-    /// Whom to ask when this replica doesn't answer: the next one that takes part, by what the site's name service says.
+    /// The next voter to try when this replica doesn't respond, as the site's name service would list it.
     pub(crate) fn next_replica(&self, after: ReplicaId) -> ReplicaId {
         self.recorder.cluster_state().roster().next_voter(after)
     }
@@ -232,7 +232,7 @@ impl SimContext {
         self.recorder.tell(self.now.max(self.began), event);
     }
 
-    /// Recorder and checker hear of an entry that is applied for the first time.
+    /// Notifies the recorder and the checker when an entry is first applied.
     pub(crate) fn committed(&mut self, entry: &Entry, broken: Broken) -> Applied {
         let at = self.now.max(self.began);
         let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, &self.truths, broken);
@@ -270,7 +270,7 @@ impl SimContext {
         self.checker.set_limits(scheduler.as_ref(), state, since);
     }
 
-    /// Puts a message on the network. It may be lost at once, or later if a cut comes before it arrives.
+    /// Sends a message. It may be dropped immediately, or later if its link is cut before it arrives.
     pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, wire: Wire) {
         let at_once = self.is_instant() && (self.boots_instantly || wire.carries_schedule());
         let sent = self.net.send(from, to, wire, self.now, at_once);
@@ -290,7 +290,7 @@ impl SimContext {
         self.fly(sent.flying.into_iter().flatten());
     }
 
-    /// These messages arrive at these moments.
+    /// Schedules the arrival of these messages.
     pub(crate) fn fly(&mut self, flights: impl IntoIterator<Item = (u32, SimTime)>) {
         for (flight, arrives) in flights {
             self.queue.push(arrives, ScheduledEvent::Arrives { flight });
@@ -307,7 +307,7 @@ impl SimContext {
             ScheduledEvent::ReportDue { node, .. }
             | ScheduledEvent::PartEnds { node, .. }
             | ScheduledEvent::GpusChanged { node, .. } => Some(Endpoint::Node(node)),
-            // A lease is kept by a watchdog beside the agent, or a paused one would let jobs run beyond its end.
+            // A separate watchdog enforces the lease, or a paused agent would let jobs outlive it.
             ScheduledEvent::LeaseEnds { .. }
             | ScheduledEvent::Submit { .. }
             | ScheduledEvent::Retry { .. }
@@ -333,7 +333,7 @@ impl SimContext {
         }
     }
 
-    /// A message is due: hands it over, unless something keeps it.
+    /// Returns a message that is due, unless it is dropped or delayed.
     pub(crate) fn land(&mut self, flight: u32) -> Option<InFlightMessage> {
         match self.net.land(flight, self.now) {
             Landed::Here(in_flight) if self.is_rejected(&in_flight) => self.lose(&in_flight),

@@ -1,6 +1,6 @@
 //! Released names that were replaced. They keep working; docs/compatibility.md says more.
 //!
-//! An enum is exported again, not aliased: `use Name::*` does not work through a type alias.
+//! Enums are re-exported because `use Name::*` does not work through a type alias.
 
 use switchyard_model::{Fleet, Job, SimTime};
 

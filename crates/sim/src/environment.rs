@@ -51,7 +51,7 @@ impl Environment {
         self.initial.as_ref().is_some_and(|initial| at <= initial.at)
     }
 
-    /// Gives jobs without a time limit that of their partition.
+    /// Gives each job without a time limit its partition's default.
     pub(crate) fn fill_limits(&self, jobs: &mut [Job]) {
         for job in jobs.iter_mut().filter(|job| job.spec.limit.is_zero()) {
             job.spec = self.site.with_limit(Arc::clone(&job.spec));

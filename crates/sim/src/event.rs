@@ -81,7 +81,7 @@ pub enum Event {
         /// How many jobs it stopped.
         stopped: u32,
     },
-    /// The control plane takes reports from a node again, or for the first time.
+    /// The control plane marked a node as up.
     NodeUp(NodeId),
     /// A node was silent for a while.
     NodeSuspect(NodeId),
@@ -105,7 +105,7 @@ pub enum Event {
     AccountingSilent,
     /// The queued records were written to the accounting database.
     AccountingCaughtUp {
-        /// How many records.
+        /// The number of records written.
         records: u32,
     },
     /// A submission was rejected with an I/O error, so the job isn't in the cluster state.
@@ -118,7 +118,7 @@ pub enum Event {
         /// How many are bound now.
         pods: u32,
     },
-    /// A daemon has found something.
+    /// A daemon reported a finding.
     Found(Finding),
     /// A node has failed, at random or as the fault trace says. The control plane does not know yet.
     NodeFailed { node: NodeId, cause: FailureCause },

@@ -1,5 +1,5 @@
-//! What happens next: a queue ordered by time, and by the order of asking within one instant, but for what is to come last
-//! then.
+//! The event queue, ordered by time and then by insertion. An event can also be set to run last in its
+//! instant.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -7,10 +7,10 @@ use std::collections::BinaryHeap;
 use slab::Slab;
 use switchyard_model::SimTime;
 
-/// Things to come, earliest first; those of one instant in the order in which they were pushed.
+/// Pending events, earliest first. Simultaneous events keep their insertion order.
 ///
-/// The heap does little but compare and move, so it holds one number for each thing: its moment, whether it comes last then,
-/// its place in the order of asking, and where it lies.
+/// To make comparisons and moves cheap, the heap holds one integer per event. It packs the time, the "last"
+/// flag, the sequence number and the slab index.
 #[derive(Clone, Debug)]
 pub(crate) struct EventQueue<T> {
     heap: BinaryHeap<Reverse<u128>>,
@@ -18,9 +18,9 @@ pub(crate) struct EventQueue<T> {
     asked: u64,
 }
 
-/// Bits that tell where a thing lies: more than can wait at once.
+/// The bits for the slab index, enough for more events than can be pending at once.
 const PLACE_BITS: u32 = 26;
-/// Set in the numbers of things that come last in their instant.
+/// The flag for events that run last in their instant.
 const LAST: u64 = 1 << 63;
 
 impl<T> EventQueue<T> {
@@ -32,7 +32,7 @@ impl<T> EventQueue<T> {
         self.add(at, 0, what);
     }
 
-    /// Comes after everything that is pushed for `at`, be it later than this.
+    /// Schedules an event after all ordinary events at `at`, including those pushed later.
     pub(crate) fn push_last(&mut self, at: SimTime, what: T) {
         self.add(at, LAST, what);
     }
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_times_keep_the_order_of_asking() {
+    fn simultaneous_events_keep_their_insertion_order() {
         let mut queue = EventQueue::new();
         queue.push(SimTime::from_secs(2), 'c');
         queue.push(SimTime::from_secs(1), 'a');
@@ -91,9 +91,9 @@ mod tests {
     }
 
     proptest! {
-        /// Beside a map that is sorted by moment, kind and number: pushes are never for the past, as in the world.
+        /// Compares the queue with a sorted map. As in the world, no event is pushed into the past.
         #[test]
-        fn it_gives_what_a_sorted_map_gives(
+        fn the_queue_agrees_with_a_sorted_map(
             steps in prop::collection::vec((any::<bool>(), any::<bool>(), 0_u32..40, 0_u64..4), 0..400),
         ) {
             let mut queue = EventQueue::new();

@@ -57,7 +57,7 @@ pub struct Unmet {
 }
 
 impl Expected {
-    /// Looks whether it is true now; if not, says what is.
+    /// Checks the expectation now. The error describes the actual state.
     pub(crate) fn look(self, world: &World) -> Result<(), String> {
         let leader =
             world.leader().filter(|(replica, _)| replica.controller().is_some_and(LeaderController::acts));

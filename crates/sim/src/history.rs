@@ -25,9 +25,9 @@ pub struct History {
 pub struct Branch {
     name: Arc<str>,
     left: Option<ForkPoint>,
-    /// Copies in order of time. The first one is the moment at which the branch began, and stays.
+    /// Saved copies of the world, oldest first. The first is the start of the branch, and is never dropped.
     copies: Vec<World>,
-    /// How far it has come.
+    /// The branch's latest state.
     world: World,
 }
 
@@ -202,7 +202,7 @@ impl History {
         self.interval = interval.max(SimDuration::from_micros(1));
     }
 
-    /// The current branch, or the one from which it comes, if it hadn't left that yet.
+    /// The branch that covers `time`: the current one, or an ancestor if it forked later.
     fn branch_at(&self, time: SimTime) -> usize {
         let mut branch = self.current;
         while let Some(left) = self.branches[branch].left.filter(|left| time < left.at) {

@@ -7,7 +7,6 @@ use switchyard_model::{Fleet, RackId, SimDuration, SimTime};
 
 use crate::endpoint::Endpoint;
 
-/// Racks that hang on one power feed.
 const RACKS_PER_FEED: u32 = 2;
 const MILLION: u64 = 1_000_000;
 
@@ -64,12 +63,12 @@ struct Clock {
     set: SimTime,
     /// What the clock showed then.
     showed: SimTime,
-    /// It shows so many microseconds more for each second that passes.
+    /// How many microseconds it gains per real second.
     drift_ppm: i32,
 }
 
 impl Clock {
-    /// Microseconds that it shows for a million that pass.
+    /// How many microseconds it counts per real second.
     fn pace(self) -> u64 {
         MILLION.saturating_add_signed(self.drift_ppm.into()).max(1)
     }
@@ -90,7 +89,7 @@ pub(crate) struct Clocks(BTreeMap<Endpoint, Clock>);
 
 impl Clocks {
     fn of(&self, host: Endpoint) -> Option<Clock> {
-        // Nearly always nobody's clock is off, and this is asked all the time.
+        // This is a hot path, and usually no clock is skewed.
         if self.0.is_empty() { None } else { self.0.get(&host).copied() }
     }
 
@@ -104,12 +103,12 @@ impl Clocks {
         self.of(host).map_or(now, |clock| clock.reading(now))
     }
 
-    /// How long it truly takes until the host's clock has counted `span`; never shorter than that.
+    /// The real time that the host's clock needs to count `span`, rounded up.
     pub(crate) fn until(&self, host: Endpoint, span: SimDuration) -> SimDuration {
         self.of(host).map_or(span, |clock| scaled(span, MILLION, clock.pace()) + SimDuration::from_micros(1))
     }
 
-    /// The host's clock drifts from now on, and jumps ahead.
+    /// Sets the drift of the host's clock, and moves it forward by `ahead`.
     pub(crate) fn set(&mut self, host: Endpoint, drift_ppm: i32, ahead: SimDuration, now: SimTime) {
         let showed = self.reading(host, now) + ahead;
         self.0.insert(host, Clock { set: now, showed, drift_ppm });

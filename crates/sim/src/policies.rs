@@ -75,7 +75,7 @@ impl Policies {
         }
     }
 
-    /// The same where policies may preempt.
+    /// Builds the policies for a run at a site, where they may preempt.
     pub(crate) fn at_site(own: &[Policy], first: &Arc<str>) -> Result<Policies, PolicyProblem> {
         let mut known: Vec<Policy> = Vec::new();
         for policy in own {
@@ -136,13 +136,13 @@ impl Policies {
 
     /// The effective policy for `setting`: the chosen policy, with backfill turned on or off if necessary.
     pub fn in_force(&self, setting: &Setting) -> Policy {
-        // No setting names a policy that is not there: neither a scenario nor a command could.
+        // The policy always exists, because scenarios and commands are validated.
         let chosen = self.scripted(&setting.policy).or_else(|| find(&self.own, &setting.policy));
         let chosen = chosen.unwrap_or_else(|| self.start.clone()).with_input_table(self.input_table.clone());
         if setting.backfill { chosen.backfill_on() } else { chosen.backfill_off() }
     }
 
-    /// How the scheduler is set once `op` is carried out; as it was, if that is about something else.
+    /// The scheduler setting after `op` is applied. Unrelated operations leave it unchanged.
     pub(crate) fn after(&self, setting: &Setting, op: &Op) -> Result<Setting, PolicyProblem> {
         Ok(match op {
             Op::Submit(_)
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn the_switch_goes_there_and_back() {
+    fn backfill_can_be_turned_off_and_on_again() {
         let policies = Policies::new(&[own("mine")], &"mine".into()).unwrap();
         let in_force = |policy, backfill| policies.in_force(&set(policy, backfill)).name;
         assert_eq!((&*in_force("easy", true), &*in_force("easy", false)), ("easy", "fcfs"));
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn what_can_not_be_had_is_refused_in_a_sentence() {
+    fn invalid_policies_are_rejected_with_a_message() {
         let said = |own: &[Policy], first: &str| Policies::new(own, &first.into()).unwrap_err().to_string();
         let known = Policy::all_names().collect::<Vec<_>>().join(", ");
         assert_eq!(

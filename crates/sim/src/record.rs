@@ -20,7 +20,7 @@ use crate::world::StuckUnits;
 
 /// The maximum length of the event log. Older events are dropped and counted.
 const EVENTS_KEPT: usize = 20_000;
-/// The curves keep this many samples; when they are full, every second one goes and the step doubles.
+/// The maximum number of samples. When it is reached, every other one is dropped and the interval doubles.
 const SAMPLES_KEPT: usize = 4_096;
 
 /// The cluster's metrics at one time.
@@ -81,7 +81,7 @@ pub struct OvertakenJob {
     pub due: SimTime,
 }
 
-/// Everything remembered. Copies share what doesn't change any more.
+/// The recorded history of a run. Clones share the parts that no longer change.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
     pub(crate) events: Vector<Record>,
@@ -100,7 +100,7 @@ pub(crate) struct Recorder {
     passed: OrdMap<(JobId, u32), OvertakenJob>,
     wait_sum: SimDuration,
     waits: u64,
-    /// Of pods that wait no longer.
+    /// The resource time that was held by pods that have since stopped waiting.
     stranded: ResourceTime,
     pub(crate) usage_totals: UsageTotals,
     pub(crate) queue_log: QueueLog,
@@ -143,7 +143,7 @@ impl Recorder {
         self.events.push_back(Record { at, event });
     }
 
-    /// An entry was applied by a replica for the first time: it is history now.
+    /// Records an entry when the first replica applies it.
     pub(crate) fn committed(
         &mut self,
         at: SimTime,
@@ -191,7 +191,7 @@ impl Recorder {
         self.passed.get(&(job, attempt))
     }
 
-    /// The group of replicas has changed for good.
+    /// Records a committed membership change.
     pub(crate) fn regrouped(&mut self, at: SimTime, group: &Membership) {
         self.cluster_state.regroup(group);
         if !group.is_joint() {
@@ -203,7 +203,8 @@ impl Recorder {
         }
     }
 
-    /// `gpus` is what was wrong before with the GPUs that the entry is about.
+    /// Updates the counts for an entry and returns its event. `gpus` is the node's GPU faults before the
+    /// entry.
     fn account_for(&mut self, entry: &Entry, gpus: GpuFaults) -> Option<Event> {
         match entry {
             Entry::Request(request) => match &request.op {
@@ -287,7 +288,7 @@ impl Recorder {
         }
     }
 
-    /// A node was out of service before the log began.
+    /// Records why a node was out of service before the log began.
     pub(crate) fn note_reason(&mut self, node: NodeId, reason: NodeReason) {
         self.cluster_state.note_reason(node, reason);
     }

@@ -167,13 +167,13 @@ impl Broken {
         self.0 & 1 << sabotage as u8 != 0
     }
 
-    /// The same with one more, or with one less.
+    /// Returns the set with `sabotage` added or removed.
     pub(crate) const fn set(self, sabotage: Sabotage, broken: bool) -> Self {
         let bit = 1 << sabotage as u8;
         Broken(if broken { self.0 | bit } else { self.0 & !bit })
     }
 
-    /// Those of the consensus core.
+    /// The broken rules that belong to the Raft core.
     pub(crate) fn of_consensus(self) -> Rules {
         let rule = |sabotage: Sabotage| match sabotage.layer() {
             Layer::Consensus(rule) if self.has(sabotage) => Some(rule),
@@ -182,7 +182,7 @@ impl Broken {
         Sabotage::ALL.into_iter().filter_map(rule).collect()
     }
 
-    /// Those of the disks.
+    /// The broken rules that belong to the disks.
     pub(crate) fn of_disks(self) -> impl Iterator<Item = DiskRule> {
         Sabotage::ALL.into_iter().filter_map(move |sabotage| match sabotage.layer() {
             Layer::Disk(rule) if self.has(sabotage) => Some(rule),
@@ -191,8 +191,8 @@ impl Broken {
     }
 }
 
-/// Which rules were broken from which entry of the log on. Replicas apply an entry at different moments, some again after a
-/// restart, and must all come to the same cluster state.
+/// The broken rules by log index. Replicas apply an entry at different times, or again after a restart, and
+/// must all reach the same cluster state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BrokenSince(Vec<(Index, Broken)>);
 

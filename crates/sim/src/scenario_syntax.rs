@@ -45,7 +45,7 @@ pub enum SpellingError {
 }
 
 impl SpellingError {
-    /// The one of a closed list that has this word.
+    /// Finds the item of `all` that is named `word`. The error lists the valid names.
     pub(crate) fn choose<T: Copy>(
         what: &'static str,
         word: &str,
@@ -182,7 +182,7 @@ const UNITS: [(&str, u64); 6] = [
     ("d", 86_400_000_000),
 ];
 
-/// Microseconds from `"2.5 s"`; exact, without a floating point.
+/// Parses a duration such as `"2.5 s"` into microseconds, without floating-point rounding.
 fn micros_from(text: &str) -> Option<u64> {
     let unit_at = text.find(|letter: char| letter.is_ascii_alphabetic())?;
     let (number, unit) = text.split_at(unit_at);
@@ -195,12 +195,12 @@ fn micros_from(text: &str) -> Option<u64> {
     }
     let scale = 10_u64.pow(part.len() as u32);
     let part = part.parse::<u64>().ok()? as u128 * u128::from(unit);
-    // Nothing is shorter than a microsecond here.
+    // Reject fractions of a microsecond.
     let part = part.is_multiple_of(u128::from(scale)).then(|| part / u128::from(scale))?;
     whole.parse::<u64>().ok()?.checked_mul(unit)?.checked_add(u64::try_from(part).ok()?)
 }
 
-/// The same as a word: milliseconds below a second, else seconds, never rounded.
+/// Formats a duration exactly, in milliseconds if it is under a second and otherwise in seconds.
 fn words_for(micros: u64) -> String {
     let (unit, size, digits) =
         if (1..1_000_000).contains(&micros) { ("ms", 1_000, 3) } else { ("s", 1_000_000, 6) };
@@ -210,11 +210,11 @@ fn words_for(micros: u64) -> String {
     format!("{}{point}{part} {unit}", micros / size)
 }
 
-/// Reads a word by its type's own rules.
+/// A serde visitor that parses a string as a `T`.
 pub(crate) struct Word<T>(&'static str, PhantomData<T>);
 
 impl<T> Word<T> {
-    /// With what is expected, in words.
+    /// `expected` describes valid input in error messages.
     pub(crate) const fn new(expected: &'static str) -> Self {
         Word(expected, PhantomData)
     }
@@ -256,7 +256,7 @@ impl<'de> Deserialize<'de> for Link {
     }
 }
 
-/// A number of microseconds, or its words.
+/// A serde visitor for a number of microseconds or a string such as `"2.5 s"`.
 struct Micros;
 
 impl Visitor<'_> for Micros {
@@ -286,7 +286,7 @@ pub mod duration {
 
     /// Reads a string with a unit, or a number of microseconds.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SimDuration, D::Error> {
-        // The log's format does not describe itself.
+        // The log's binary format isn't self-describing, so it can't use `deserialize_any`.
         match deserializer.is_human_readable() {
             true => deserializer.deserialize_any(Micros).map(SimDuration::from_micros),
             false => deserializer.deserialize_str(Micros).map(SimDuration::from_micros),
@@ -349,12 +349,12 @@ pub mod perhaps_moment {
 pub mod replica {
     use super::*;
 
-    /// As its letter.
+    /// Serializes a replica as its letter.
     pub fn serialize<S: Serializer>(replica: &ReplicaId, serializer: S) -> Result<S::Ok, S::Error> {
         Endpoint::Replica(*replica).serialize(serializer)
     }
 
-    /// From its letter.
+    /// Deserializes a replica from its letter.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<ReplicaId, D::Error> {
         match Endpoint::deserialize(deserializer)? {
             Endpoint::Replica(replica) => Ok(replica),
@@ -367,12 +367,12 @@ pub mod replica {
 pub mod node {
     use super::*;
 
-    /// As `n7`.
+    /// Serializes a node as a name such as `n7`.
     pub fn serialize<S: Serializer>(node: &NodeId, serializer: S) -> Result<S::Ok, S::Error> {
         Endpoint::Node(*node).serialize(serializer)
     }
 
-    /// From `n7`.
+    /// Deserializes a node from a name such as `n7`.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<NodeId, D::Error> {
         match Endpoint::deserialize(deserializer)? {
             Endpoint::Node(node) => Ok(node),
@@ -405,7 +405,7 @@ mod tests {
     const N7: Endpoint = Endpoint::Node(NodeId(7));
 
     #[test]
-    fn words_for_endpoints_come_back_as_they_were() {
+    fn endpoint_names_round_trip() {
         for endpoint in [A, N7, Endpoint::Login, Endpoint::Replica(ReplicaId(6))] {
             assert_eq!(endpoint.word().parse(), Ok(endpoint));
         }

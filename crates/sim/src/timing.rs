@@ -73,9 +73,9 @@ pub struct Timing {
 }
 
 impl Default for Timing {
-    /// Heartbeats twice a second and election timeouts of 2 to 4 s in coarse ticks, so that a simulated hour is cheap; a
-    /// lease of four reports, so that three may be lost. 10 ms for a transaction of the accounting is a round number that nobody
-    /// measured; 10 s is how long slurmctld waits after a failed try, and within that a real queue was empty after a stall.
+    /// Two heartbeats per second and election timeouts of 2 to 4 s, in coarse ticks that keep a simulated
+    /// hour cheap. A lease lasts four reports, so three may be lost. The 10 ms per accounting transaction is
+    /// a guess. The 10 s retry delay is slurmctld's, and a real queue drained within that time after a stall.
     fn default() -> Self {
         Timing {
             tick_micros: 250_000,
@@ -109,8 +109,8 @@ impl Default for Timing {
 }
 
 impl Timing {
-    /// By how much a job's nodes are taken longer than it runs, on average: a commit and a message for its start, the same for its
-    /// end, and the wait for the next pass.
+    /// The mean time that a job occupies its nodes beyond its runtime: a commit and a message each for its
+    /// start and end, plus the wait for the next pass.
     pub(crate) const fn turnaround(&self) -> SimDuration {
         let message = self.latency_micros + self.jitter_micros / 2;
         let commit = 2 * message + self.fsync_micros + self.fsync_jitter_micros / 2;
@@ -142,11 +142,12 @@ impl Timing {
         SimDuration::from_micros(self.lease_micros)
     }
 
-    /// What a leader must count by its own clock until a lease that a node counts by *its* clock has ended for sure.
+    /// How long a leader must wait by its own clock to be sure that a node's lease has expired.
     ///
-    /// With a drift of up to `d`, the node's lease lasts up to `lease / (1 - d)`, and the leader counts down in `1 / (1 +
-    /// d)` of what it counts: `(1 + d) / (1 - d)` is at most `1 + 3 d` for any `d` up to a third. An election timeout is
-    /// stretched as well, by a deposed leader that counts slowly while its followers count fast.
+    /// With a drift of up to `d`, the lease lasts up to `lease / (1 - d)`, while the leader's wait shrinks by
+    /// up to `1 + d`. The ratio `(1 + d) / (1 - d)` is at most `1 + 3 d` for `d` up to a third. The margin
+    /// also covers an election timeout, since a deposed leader's clock may be slow while its followers' are
+    /// fast.
     pub(crate) const fn lease_outlasted(&self) -> SimDuration {
         let counted = self.lease_micros + self.tick_micros * self.election_ticks as u64;
         SimDuration::from_micros(

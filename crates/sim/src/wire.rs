@@ -56,7 +56,7 @@ pub(crate) struct LaunchOrder {
     pub kept: SimDuration,
     /// What takes the place of the last two in a run with hardware or reliability settings.
     pub allowance: Allowance,
-    /// Of the cluster state that has this limit: orders overtake each other.
+    /// The revision of the cluster state that has this limit. Needed because orders can arrive out of order.
     pub revision: u64,
 }
 
@@ -76,10 +76,10 @@ impl Allowance {
     }
 }
 
-/// A GPU that took a part of a job with it.
+/// A GPU whose fault killed a part of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DeadGpu {
-    /// Its place in the node.
+    /// Its index in the node.
     pub slot: u32,
     pub fault: GpuFault,
 }
@@ -95,14 +95,14 @@ pub(crate) struct Part {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ReportHeard {
     pub incarnation: u32,
-    /// Of the report: a granted lease counts from here.
+    /// When the report was sent, which is when a granted lease starts.
     pub sent_at: SimTime,
     pub verdict: LeaseDecision,
     /// Ended parts that the node may forget.
     pub acknowledged: Vec<Part>,
 }
 
-/// Whether a node may go on.
+/// The leader's decision on a node's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LeaseDecision {
     Granted,
@@ -117,11 +117,11 @@ pub(crate) enum LeaseDecision {
 pub(crate) struct Report {
     pub node: NodeId,
     pub incarnation: u32,
-    /// By the node's clock, at sending: a lease counts from here, so that a slow answer never stretches it.
+    /// The send time by the node's clock. The lease starts here, so that a slow reply can't extend it.
     pub sent_at: SimTime,
     /// Orders reports that were sent in the same microsecond. It is 0 without modeled hardware, which keeps released digests.
     pub number: u64,
-    /// With the time limits that the node knows.
+    /// The running parts, with the time limits that the node knows.
     pub running: Arc<[(Part, SimDuration)]>,
     /// Ended parts whose end the leader has not confirmed yet.
     pub ended: Arc<[(Part, Outcome, SimTime)]>,
@@ -229,7 +229,7 @@ impl Wire {
     }
 }
 
-/// Term, kind, and the place in the log or the answer that a Raft message speaks of.
+/// A Raft message's term, kind, and log index or result, for the digest.
 fn raft_fingerprint(message: &switchyard_raft::Message) -> [u64; 2] {
     use switchyard_raft::{AppendOutcome, Body};
     let (kind, about) = match &message.body {

@@ -1,4 +1,4 @@
-//! What is measured in WebAssembly and natively: replays and days of the simulated world that need no file.
+//! Benchmark cases for native and WebAssembly builds: replays and world runs that need no input files.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::generate::{Poisson, seed_lab};
 
-/// Something to time.
+/// A benchmark case.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Case {
     /// The policy's name, or the world.
@@ -34,7 +34,7 @@ const LAB: &str = "4,000 jobs on 128 nodes";
 const WORLD: &str = "5 replicas and 64 nodes";
 const FLOWING: &str = "4 hours with 800 jobs, checking invariants";
 
-/// What a case needs before the clock starts.
+/// A case after its untimed setup.
 pub(crate) enum Prepared {
     Replay(Arc<Fleet>, Vec<Job>, Box<Policy>),
     World(Box<World>),
@@ -71,8 +71,8 @@ fn world(flowing: bool) -> World {
 }
 
 impl Prepared {
-    /// Runs the case. Answers one figure of what came of it, so that nobody can leave the work out and both sides can be
-    /// compared: the sum of all starts in microseconds, or the digest, modulo 2^32.
+    /// Runs the case and returns a checksum, which keeps the work from being optimized away and lets builds
+    /// be compared. It is the sum of all start times in microseconds, or the digest, modulo 2^32.
     pub(crate) fn run(&self) -> u32 {
         match self {
             Self::Replay(fleet, jobs, policy) => {

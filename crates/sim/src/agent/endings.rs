@@ -9,7 +9,7 @@ use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
 use crate::wire::{Part, Wire};
 
-/// A part that stands still just before its end is looked at no more often than this.
+/// The minimum interval between checks of a part that has stalled just before finishing.
 const LEAST_WAIT: SimDuration = SimDuration::from_secs(1);
 
 impl PartState {
@@ -57,7 +57,7 @@ impl Agent {
         let (now, runtime) = (context.now, Oracle::new().runtime(truth));
         let lost = context.progress.lost(part);
         progress.lose(lost);
-        // What a job ran beyond its limit before the run began does not complete it.
+        // Time spent past the limit before the run began doesn't count toward completion.
         let done =
             progress.work_done(if context.environment.is_past(since) { now.min(deadline) } else { now });
         // The monitor comes every 15 s, and misses a job that is shorter.
@@ -80,7 +80,7 @@ impl Agent {
         self.end(part, outcome, context);
     }
 
-    /// The job's part ends now, if it runs here.
+    /// Ends the job's part on this node, if there is one.
     pub(crate) fn end_job(&mut self, job: JobId, outcome: Outcome, context: &mut SimContext) {
         let attempt = self.running().find(|part| part.job == job).map(|part| part.attempt);
         if let Some(attempt) = attempt {

@@ -45,7 +45,7 @@ impl Agent {
         self.set_gpu(slot, Some(fault), context);
     }
 
-    /// A GPU works again.
+    /// Clears a GPU's fault.
     pub(crate) fn reset_gpu(&mut self, slot: u32, context: &mut SimContext) {
         self.set_gpu(slot, None, context);
     }
@@ -60,7 +60,7 @@ impl Agent {
         context.after(SimDuration::ZERO, ScheduledEvent::GpusChanged { node: self.node, boot: self.boot });
     }
 
-    /// The driver tells the agent, which tells the leader.
+    /// Reports a change in GPU health to the leader, along with the parts that it killed.
     pub(crate) fn gpus_changed(&mut self, boot: u32, context: &mut SimContext) {
         if !self.up || boot != self.boot {
             return;

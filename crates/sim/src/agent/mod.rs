@@ -1,9 +1,9 @@
 //! The agent on a compute node: runs parts of jobs, reports to the leader, and stops everything itself when its lease
 //! ends.
 //!
-//! An agent's life has a number, its incarnation. It goes up when the node boots and when the agent has fenced
-//! itself; in both cases nothing of the old life runs any more, so a higher number is proof of that. Orders carry the
-//! incarnation that they were given for, and an agent obeys none for another.
+//! An agent's incarnation number increases when the node boots or the agent fences itself. Both stop its
+//! jobs, so a higher number proves that they no longer run. Launch orders carry an incarnation, and the agent
+//! ignores those meant for another.
 
 mod attempts;
 mod endings;
@@ -34,7 +34,7 @@ enum PartState {
         /// The time that earlier attempts spent on saved work, which counts toward the limit.
         kept: SimDuration,
         allowance: Allowance,
-        /// Of the order that gave the limit.
+        /// The revision of the launch order that set the limit.
         revision: u64,
         /// Its end, if the limit or the rate has changed: a timer that was set for an earlier end is void.
         rescheduled: Option<SimTime>,
@@ -59,14 +59,14 @@ pub struct Agent {
     unanswered: bool,
     /// The number of its last report.
     reports: u64,
-    /// Copies of the world share this and the next, until something starts or ends here.
+    /// Clones of the world share this and `barred` until a part starts or ends on this node.
     parts: Arc<BTreeMap<Part, PartState>>,
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,
     gpus: GpuFaults,
     /// The GPUs that failed parts have taken out of service.
     unavailable: GpuSet,
-    /// Parts that died with a GPU, which the agent has not told yet.
+    /// Parts killed by a GPU fault that haven't been reported yet.
     died: Vec<(Part, DeadGpu)>,
 }
 
@@ -144,7 +144,7 @@ impl Agent {
         Endpoint::Node(self.node)
     }
 
-    /// Begins its rounds of reports; nodes are spread over the interval.
+    /// Starts periodic reports, staggering the nodes across the report interval.
     pub(crate) fn switch_on(&mut self, context: &mut SimContext) {
         let spread = context.timing.report_micros * u64::from(self.node.0 % 64) / 64;
         self.report_after(SimDuration::from_micros(spread), context);
@@ -156,7 +156,7 @@ impl Agent {
         context.after(wait, ScheduledEvent::ReportDue { node: self.node, boot: self.boot });
     }
 
-    /// What its host's clock shows. Leases are counted by it.
+    /// The time on its host's clock, which is used for leases.
     fn clock(&self, context: &SimContext) -> SimTime {
         context.clocks.reading(self.endpoint(), context.now)
     }
@@ -221,7 +221,7 @@ impl Agent {
                 self.report(context);
             }
             (Wire::NotLeader { leader }, Endpoint::Replica(asked)) => {
-                // Only the one who was asked last may send us on, or late answers would send us in circles.
+                // Only follow a redirect from the replica contacted last, or late replies could cause a loop.
                 if let Some(leader) = leader.filter(|leader| asked == self.leader && *leader != asked) {
                     self.leader = leader;
                     self.report(context);
@@ -231,7 +231,7 @@ impl Agent {
             (Wire::Launch(order), _) => self.launch(order, from, context),
             (Wire::Kill { part }, _) => {
                 let answer = match self.parts.get(&part) {
-                    // Too late: how it ended must not get lost.
+                    // The part has already ended, so report its real outcome.
                     Some(PartState::Ended { outcome, at }) => {
                         Wire::Ended { node: self.node, part, outcome: *outcome, at: *at }
                     }
@@ -259,7 +259,7 @@ impl Agent {
                 let since = if from_now { self.clock(context) } else { heard.sent_at };
                 self.lease_granted(since + context.timing.lease(), context);
             }
-            // A life that never got its first lease has none that could end; it must begin anew all the same.
+            // This incarnation never had a lease that could expire, but it still has to be replaced.
             LeaseDecision::Over if self.lease_until.is_none() => {
                 // The leader has requeued the model replicas that kept running without a lease.
                 let parts: Vec<Part> = self.limits().map(|(part, _)| part).collect();
@@ -280,7 +280,7 @@ impl Agent {
             return;
         }
         self.fenced = false;
-        // One check is always pending while there is a lease; it looks again when the lease was renewed meanwhile.
+        // A lease always has one pending expiry check, which reschedules itself if the lease was renewed.
         let first = self.lease_until.is_none();
         self.lease_until = self.lease_until.max(Some(until));
         if first {
@@ -334,19 +334,19 @@ impl Agent {
         }
         let with = self.dead_gpu_of(share.gpus);
         if with.is_some() && !barred {
-            // Whoever ordered it doesn't know of the GPU yet. It never starts here, even if that is reset.
+            // The leader doesn't know of the fault yet. Never start this attempt, even if the GPU is reset.
             self.bar(part);
             self.report(context);
         }
         if barred || with.is_some() {
-            // A leader that has gone since may have had it stopped; this one must hear of it.
+            // A previous leader may have stopped it, so tell the current one.
             context.send(self.endpoint(), from, Wire::Stopped { node: self.node, part, with });
             return;
         }
         self.run(order, context.now, context);
     }
 
-    /// The part runs here from `since` on.
+    /// Runs the part on this node, starting at `since`.
     pub(crate) fn run(&mut self, order: LaunchOrder, since: SimTime, context: &mut SimContext) {
         let LaunchOrder { part, incarnation, share, limit, kept, allowance, revision } = order;
         let state = PartState::Running { share, since, limit, kept, allowance, revision, rescheduled: None };
@@ -373,7 +373,7 @@ impl Agent {
         }
     }
 
-    /// This attempt never starts here again, however late an order for it arrives.
+    /// Prevents this attempt from starting here again, even if a delayed launch order arrives.
     fn bar(&mut self, part: Part) {
         let upto = Arc::make_mut(&mut self.barred).entry(part.job).or_insert(part.attempt);
         *upto = (*upto).max(part.attempt);
@@ -395,7 +395,7 @@ impl Agent {
         }
     }
 
-    /// Stops what runs. What has ended stays known until the leader has confirmed that it knows.
+    /// Stops the running parts. Ended parts are kept until the leader acknowledges them.
     fn stop_running(&mut self, context: &mut SimContext) {
         Arc::make_mut(&mut self.parts).retain(|part, state| {
             let running = matches!(state, PartState::Running { .. });
@@ -485,7 +485,7 @@ mod tests {
     }
 
     #[test]
-    fn no_lease_another_life_or_an_order_to_stop_keep_a_part_from_starting() {
+    fn a_part_needs_a_lease_the_right_incarnation_and_no_stop_order_to_start() {
         let (mut agent, mut context) = leased();
         agent.receive(LEADER, order(2), &mut context);
         assert_eq!(agent.running().count(), 0, "the order is for another life");

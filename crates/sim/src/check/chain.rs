@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::RunDigest;
 use switchyard_raft::{Entry, Index, Payload, Snapshot, Term};
 
-/// An entry, and by its hash everything before it.
+/// An entry's term, and a hash of the log up to and including it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Link {
     pub(super) term: Term,
@@ -28,7 +28,7 @@ impl Link {
     }
 }
 
-/// The links of entries that come after the one of `before`.
+/// The links for `entries`, continuing from `before`.
 pub(super) fn chain(before: Link, entries: &[Entry]) -> Vec<Link> {
     let next = |last: &mut Link, entry: &Entry| {
         *last = last.then(entry);
@@ -37,7 +37,7 @@ pub(super) fn chain(before: Link, entries: &[Entry]) -> Vec<Link> {
     entries.iter().scan(before, next).collect()
 }
 
-/// Where the part of a log ends that a snapshot may have taken the place of.
+/// The index just before the first entry, or the snapshot's index if there are no entries.
 pub(super) fn base(snapshot: Option<&Snapshot>, entries: &[Entry]) -> Index {
     let covered = snapshot.map_or(0, |snapshot| snapshot.index);
     entries.first().map_or(covered, |entry| entry.index - 1)
@@ -57,7 +57,7 @@ impl Chain {
         (self.full.len() * CHUNK + self.tail.len()) as Index
     }
 
-    /// The link at an index; that of the empty log at 0.
+    /// The link at `index`. Index 0 gives the link of the empty log.
     pub(super) fn at(&self, index: Index) -> Option<Link> {
         let Some(place) = index.checked_sub(1) else { return Some(Link::default()) };
         let place = usize::try_from(place).ok()?;
@@ -75,7 +75,7 @@ impl Chain {
     }
 }
 
-/// A replica's log: like the chosen one up to some index, and then links of its own.
+/// A replica's log: a prefix of the committed log, followed by its own links.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Branch {
     from: Index,
@@ -83,7 +83,7 @@ pub(super) struct Branch {
 }
 
 impl Branch {
-    /// A log of which the part up to `base` is chosen, and may be forgotten.
+    /// A log that consists of the committed entries up to `base`, which may have been compacted.
     pub(super) const fn after(base: Index) -> Self {
         Branch { from: base, own: Vec::new() }
     }
@@ -99,7 +99,7 @@ impl Branch {
         }
     }
 
-    /// Replaces everything from `first` on. False if that takes away what was chosen.
+    /// Replaces everything from `first` on. Returns false if that removes committed entries.
     pub(super) fn replace(&mut self, first: Index, links: &[Link], chosen: &Chain) -> bool {
         let keep = first.saturating_sub(1);
         let before = self.from;
@@ -110,7 +110,7 @@ impl Branch {
         self.from >= before
     }
 
-    /// Lets go of links that the chosen log has too.
+    /// Drops its own links that are now in the committed log.
     pub(super) fn grow_together(&mut self, chosen: &Chain) {
         let same = self
             .own

@@ -1,7 +1,8 @@
-//! What the checker holds of the replicas: votes, leaders, every log and what of it is on disk, and the chosen log.
+//! The checker's record of consensus: votes, leaders, each log and its durable part, and the committed
+//! ("chosen") log.
 //!
-//! It hears of writes, messages and commits as they happen and computes each log anew from the writes; it takes no
-//! component's word for anything. Each hearing costs a few comparisons, however long the logs are.
+//! It observes writes, messages and commits, and rebuilds each log from the writes instead of trusting the
+//! replica. Each event costs a few comparisons, regardless of log length.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -23,16 +24,16 @@ use crate::disk::{self, Damage, Mark};
 #[derive(Clone, Debug)]
 struct Write {
     ballot: (Term, Option<u64>),
-    /// It replaces the whole log: what is before this is in a snapshot.
+    /// Set if the write replaces the whole log. A snapshot covers the entries up to this index.
     base: Option<Index>,
     first: Index,
     links: Vec<Link>,
 }
 
-/// One replica.
+/// What the checker has observed of one replica.
 #[derive(Clone, Debug, Default)]
 struct Seen {
-    /// Its name in the consensus core, which a new life changes.
+    /// Its Raft peer ID, which changes when the replica is replaced.
     peer: PeerId,
     leads: Option<Term>,
     written: Branch,
@@ -46,7 +47,7 @@ struct Seen {
     commit: Index,
     applied: Index,
     applied_link: Link,
-    /// As a leader it has just written this new group.
+    /// The index of a membership entry that it just wrote as leader.
     regroups: Option<Index>,
     /// The newest write that it acknowledged, with all before it.
     promised: Mark,
@@ -62,7 +63,7 @@ pub(super) struct Consensus {
     chosen: Chain,
     /// The first link that was written with this term at this index, above the chosen log.
     written: BTreeMap<(Index, Term), Link>,
-    /// What the log leads to where snapshots were taken.
+    /// The digest of the state at each index where a snapshot was taken.
     images: BTreeMap<Index, RunDigest>,
 }
 
@@ -75,12 +76,12 @@ impl Consensus {
         }
     }
 
-    /// The group by the log of this replica: the newest one in it counts.
+    /// The newest membership in this replica's log.
     pub(super) fn group_of(&self, replica: ReplicaId) -> &Membership {
         self.group_before(replica, Index::MAX).1
     }
 
-    /// The newest group before `end` in its log, and where it stands.
+    /// The newest membership before `end` in the replica's log, with its index.
     pub(super) fn group_before(&self, replica: ReplicaId, end: Index) -> (Index, &Membership) {
         self.groups.newest(end, |index, term| self.link(replica, index).is_some_and(|link| link.term == term))
     }
@@ -96,7 +97,7 @@ impl Consensus {
         }
     }
 
-    /// The highest term that somebody has won.
+    /// The highest term that had a leader.
     pub(super) fn last_elected(&self) -> Term {
         self.leaders.last_key_value().map_or(0, |(term, _)| *term)
     }
@@ -105,7 +106,7 @@ impl Consensus {
         self.replicas.get(replica.index())?.leads
     }
 
-    /// Where its log ends.
+    /// The last index of the replica's log.
     pub(super) fn last_written(&self, replica: ReplicaId) -> Index {
         self.replicas.get(replica.index()).map_or(0, |seen| seen.written.last())
     }
@@ -126,7 +127,7 @@ impl Consensus {
         }
     }
 
-    /// A process begins with what its disk gave back; false if it can't.
+    /// Checks the state that a starting replica recovered from disk. Returns false if it can't start.
     pub(super) fn starts(
         &mut self,
         peer: PeerId,
@@ -193,7 +194,7 @@ impl Consensus {
         }
     }
 
-    /// A replica hands a write to its disk.
+    /// Records and checks a write that a replica hands to its disk.
     pub(super) fn writes(&mut self, replica: ReplicaId, persist: &Persist, findings: &mut Findings) {
         self.groups.note(persist.snapshot.as_ref(), &persist.entries);
         let Consensus { replicas, chosen, written, .. } = self;
@@ -204,7 +205,7 @@ impl Consensus {
         let base = persist.snapshot.as_ref().map(|snapshot| base(Some(snapshot), &persist.entries));
         let mut links = Vec::new();
         if let Some(base) = base {
-            // What stays of the log is written anew, and must be what it was.
+            // The retained entries are written again, and must be unchanged.
             let again = chain(chosen.at(base).unwrap_or_default(), &persist.entries);
             let stays = |(link, index): (&Link, Index)| seen.written.at(index, chosen) == Some(*link);
             if seen.leads.is_some()
@@ -252,7 +253,7 @@ impl Consensus {
         seen.pending.push_back(Write { ballot: (hard.term, hard.vote), base, first, links });
     }
 
-    /// Its oldest write is durable.
+    /// Records that the replica's oldest pending write is durable.
     pub(super) fn synced(&mut self, replica: ReplicaId) {
         let Some(seen) = self.replicas.get_mut(replica.index()) else { return };
         let Some(write) = seen.pending.pop_front() else { return };
@@ -266,7 +267,7 @@ impl Consensus {
         }
     }
 
-    /// A replica has done something: what does it hold for committed now?
+    /// Checks a replica's term, commit index and applied index after a step.
     pub(super) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>, findings: &mut Findings) {
         let Some(seen) = self.replicas.get_mut(replica.index()) else { return };
         let (term, log) = (node.term(), node.log());
@@ -284,7 +285,7 @@ impl Consensus {
         let before = std::mem::replace(&mut seen.commit, commit);
         seen.term = term;
         if commit > before {
-            // A leader that is no longer in the group stands down with the entry that says so.
+            // A removed leader steps down as soon as it commits its own removal.
             if node.role() == Role::Leader || self.leaders.get(&term) == Some(&replica) {
                 self.leader_commits(replica, term, commit, findings);
             } else if self.link(replica, commit).is_none()

@@ -1,6 +1,7 @@
-//! Who hears whom: from this the checker tells whether a leader may stay, and whether somebody disturbs one that should.
+//! Tracks contact between replicas, to check that isolated leaders step down and healthy ones aren't
+//! disrupted.
 //!
-//! Time is counted in each replica's own ticks, as the rules do, so that a pause or a slow clock is nobody's fault.
+//! Time is counted in each replica's own ticks, as in Raft, so a pause or slow clock isn't a violation.
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Body, Index, Membership, Message, Term};
@@ -10,14 +11,16 @@ use super::consensus::Consensus;
 use super::invariant::Invariant;
 use crate::cluster_state::replica_of;
 
-/// In longest election timeouts: after so long without a disturbance somebody leads. Votes are split now and then.
+/// A leader must emerge within this many maximum election timeouts without faults. This allows for split
+/// votes.
 const PATIENCE: u64 = 20;
-/// In shortest election timeouts: nobody who has heard a leader for so long has a vote for another on its way.
+/// After following a leader for this many minimum election timeouts, a replica has no other vote in flight.
 const SETTLED: u64 = 4;
-/// In ticks: no leader waits so long for one write.
+/// A leader must step down before one write has been pending for this many ticks.
 const STUCK: u64 = 60;
 
-/// The leader that a replica hears: of which term, who, since when without a pause, and when last.
+/// A replica's contact with its leader: the term, the leader, and the first and last tick of unbroken
+/// contact.
 #[derive(Clone, Copy, Debug)]
 struct Heard {
     term: Term,
@@ -44,7 +47,7 @@ pub(super) struct Contact {
     election_ticks: u64,
     patience: SimDuration,
     highest: Term,
-    /// Since when nothing was done to the world, and somebody could have been elected.
+    /// The start of the current fault-free period, in which an election could have succeeded.
     quiet_since: SimTime,
 }
 
@@ -84,7 +87,7 @@ impl Contact {
         }
     }
 
-    /// Somebody from outside did something, or something broke.
+    /// Records an intervention or fault that lasts until `until`.
     pub(super) fn disturbed(&mut self, until: SimTime) {
         self.quiet_since = self.quiet_since.max(until);
     }
@@ -96,12 +99,12 @@ impl Contact {
         }
     }
 
-    /// A replica in this term, whose log ends here, gets a message.
+    /// Records a received message. `own_term` and `last` are the recipient's term and last log index.
     pub(super) fn hears(&mut self, message: &Message, own_term: Term, last: Index) {
         if let Body::TimeoutNow { last_index } = message.body
             && (message.term, last_index) == (own_term, last)
         {
-            // The leader hands over: nobody needs to stick to it any more. A word that comes late changes nothing.
+            // A leadership transfer ends stickiness, unless the request is stale.
             self.receptions.iter_mut().for_each(|reception| reception.leader = None);
         }
         let Some(reception) = self.receptions.get_mut(replica_of(message.to).index()) else { return };
@@ -119,18 +122,19 @@ impl Contact {
         }
     }
 
-    /// Whether a replica has heard the leader of this term for at least so many election timeouts, and still does.
+    /// The replica's contact with its leader, if that has lasted at least `timeouts` election timeouts and
+    /// continues.
     fn settled(&self, reception: &Reception, timeouts: u64) -> Option<Heard> {
         let heard = reception.leader.filter(|_| reception.up)?;
         let hears = reception.ticks - heard.last < self.election_ticks;
         (hears && heard.last - heard.since >= timeouts * self.election_ticks).then_some(heard)
     }
 
-    /// Whoever hears a leader helps nobody else to power.
+    /// Checks that a replica in contact with a leader grants no pre-vote to another replica.
     pub(super) fn decides(&self, message: &Message, findings: &mut Findings) {
         let Body::PreVoteReply { granted: true, campaign_term } = message.body else { return };
         let reception = self.receptions.get(replica_of(message.from).index());
-        // A leader that was restarted may ask those who still stick to it.
+        // A restarted leader may request votes from its own followers.
         let hears = reception.and_then(|reception| self.settled(reception, 1));
         let hears = hears.filter(|heard| heard.term < campaign_term && heard.from != message.to);
         if let Some(Heard { term, .. }) = hears {
@@ -141,7 +145,7 @@ impl Contact {
         }
     }
 
-    /// A replica is in this term now.
+    /// Checks that a replica's move to a new term doesn't disrupt a healthy leader.
     pub(super) fn stands(
         &mut self,
         replica: ReplicaId,
@@ -176,7 +180,7 @@ impl Contact {
         }
     }
 
-    /// A replica's clock ticks; `linked` tells whether two hear each other.
+    /// Runs the checks for one tick of a replica. `linked` tells whether one replica can reach another.
     pub(super) fn ticks(
         &mut self,
         replica: ReplicaId,
@@ -207,7 +211,7 @@ impl Contact {
                 let other = replica_of(peer);
                 other == replica || reception.peers.get(other.index()).is_some_and(|heard| recent(*heard))
             };
-            // It can't know of a group that its log doesn't have.
+            // Use the membership in its own log, the only one that it can know.
             if consensus.settled_group().is_some() && !consensus.group_of(replica).has_quorum(hears) {
                 findings.broken(Invariant::LeaderStepsDown, || {
                     format!(
@@ -217,7 +221,7 @@ impl Contact {
                 });
             }
         } else if findings.now.since(self.quiet_since) > self.patience {
-            // Once for each disturbance; then its time begins anew.
+            // Restart the timer, so that this isn't reported on every tick.
             self.quiet_since = findings.now;
             if consensus.settled_group().is_some_and(|group| self.connected_quorum(group, linked)) {
                 findings.broken(Invariant::Progress, || {
@@ -227,7 +231,7 @@ impl Contact {
         }
     }
 
-    /// Whether a quorum of the group runs and all in it hear each other.
+    /// Whether a quorum of the group is running and fully connected.
     fn connected_quorum(&self, group: &Membership, linked: impl Fn(ReplicaId, ReplicaId) -> bool) -> bool {
         let all = self.receptions.len();
         let hears = |one: usize| {

@@ -1,4 +1,4 @@
-//! The groups that were ever written to a log, and whether each could take the place of the one before.
+//! Records every membership written to a log, and checks that each change is safe.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use super::invariant::Invariant;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     founders: Membership,
-    /// By the place and the term of the entry.
+    /// Keyed by the entry's index and term.
     written: BTreeMap<(Index, Term), Arc<Membership>>,
 }
 
@@ -36,13 +36,13 @@ impl Groups {
         }
     }
 
-    /// The newest group before `end` in a log that `has` these entries, and where it stands.
+    /// The newest membership before `end`, with its index, in the log described by `has`.
     pub(super) fn newest(&self, end: Index, has: impl Fn(Index, Term) -> bool) -> (Index, &Membership) {
         let newest = self.written.range(..(end, 0)).rev().find(|((index, term), _)| has(*index, *term));
         newest.map_or((0, &self.founders), |((index, _), group)| (*index, group))
     }
 
-    /// The group, unless it is changing: the log is committed up to `chosen`.
+    /// The current membership, or `None` during a change. `chosen` is the commit index.
     pub(super) fn settled(&self, chosen: Index) -> Option<&Membership> {
         match self.written.last_key_value() {
             Some(((index, _), group)) => (*index <= chosen && !group.is_joint()).then_some(&**group),
@@ -52,7 +52,7 @@ impl Groups {
 }
 
 impl Consensus {
-    /// A leader, in this term and with so much committed, has written a new group.
+    /// Checks the membership entry that a leader wrote at `index`, given its term and commit index.
     pub(super) fn leader_regroups(
         &self,
         leader: ReplicaId,
@@ -73,13 +73,12 @@ impl Consensus {
     }
 }
 
-/// The sets of voters of which each must agree.
+/// The voter sets that each need a majority: two in a joint configuration, and otherwise one.
 fn halves(group: &Membership) -> impl Iterator<Item = &[PeerId]> {
     [&group.voters[..], &group.outgoing].into_iter().filter(|half| !half.is_empty())
 }
 
-/// Whether no quorum of one group can decide without a member of any quorum of the other: two majorities that they need are too
-/// large for that.
+/// Whether every quorum of one group must intersect every quorum of the other.
 pub(super) fn overlap(one: &Membership, other: &Membership) -> bool {
     let meet = |a: &[PeerId], b: &[PeerId]| {
         let all = a.len() + b.iter().filter(|voter| !a.contains(voter)).count();
@@ -102,7 +101,7 @@ mod tests {
         let three = group(&[1, 2, 3], &[]);
         assert!(overlap(&three, &group(&[1, 2, 3, 4], &[])));
         assert!(overlap(&three, &group(&[1, 2], &[])));
-        // 2 and 3, or 1 and 4 and 5.
+        // The quorums {2, 3} and {1, 4, 5} are disjoint.
         assert!(!overlap(&three, &group(&[1, 2, 3, 4, 5], &[])));
         assert!(!overlap(&three, &group(&[1], &[])));
         let joint = group(&[1, 4, 5], &[1, 2, 3]);

@@ -1,4 +1,4 @@
-//! The checker's own accounts of the committed cluster state: requests, jobs and what they hold.
+//! The checker's independent record of committed requests, jobs and allocations.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -37,7 +37,7 @@ pub(super) struct Ledger {
     held: BTreeMap<NodeId, Vec<(JobId, NodeShare)>>,
     /// The named resources that running jobs hold on each of their nodes. Jobs without any are left out.
     named: BTreeMap<JobId, NamedResources>,
-    /// GPUs that nobody may be given.
+    /// Broken GPUs, which must not be allocated.
     broken: BTreeMap<NodeId, GpuSet>,
     /// For each session, the last request that took effect.
     effective: BTreeMap<u64, u64>,
@@ -52,7 +52,7 @@ impl Ledger {
         needed.is_some_and(|gpus| u64::from(placement.total().gpus) >= gpus)
     }
 
-    /// An answer reaches the login host.
+    /// Checks that the login host always gets the same reply to a request.
     pub(super) fn answered(&mut self, seq: u64, reply: Reply, findings: &mut Findings) {
         match self.answered {
             Some((last, first)) if last == seq && first != reply => findings
@@ -64,7 +64,7 @@ impl Ledger {
         }
     }
 
-    /// An entry was applied for the first time, and the cluster state is now like this.
+    /// Checks an entry when it is first applied. `cluster_state` is the resulting state.
     pub(super) fn committed(
         &mut self,
         entry: &Entry,
@@ -92,7 +92,7 @@ impl Ledger {
             Entry::Request(request) => match &request.op {
                 Op::Submit(spec) => self.moves(spec.id, None, (Stage::Waits, 0), findings),
                 Op::Order { order: Order::Cancel(job), .. } => {
-                    // One that runs ends when all its parts have stopped.
+                    // A running job only ends once all its parts have stopped.
                     if let Some(record) =
                         cluster_state.job(*job).filter(|record| record.state != JobState::Running)
                     {
@@ -109,7 +109,7 @@ impl Ledger {
                     (Stage::Runs, *attempt),
                     findings,
                 );
-                // What ran before the run began holds what it was seen to hold.
+                // Jobs that started before the run keep their recorded placement.
                 if let Some(record) = cluster_state.job(*job)
                     && !self.environment.is_past(*at)
                     && !is_whole(&record.spec.shape, placement, self.pods_share_nodes)
@@ -210,7 +210,8 @@ impl Ledger {
         }
     }
 
-    /// No pod may hold these GPUs but those of `binding`, and no running job those of a pod.
+    /// Checks that only pods of `binding` hold these GPUs. When a pod is being bound, no running job may
+    /// either.
     fn must_be_free(
         &self,
         binding: Option<JobId>,
@@ -237,7 +238,7 @@ impl Ledger {
         }
     }
 
-    /// What the cluster state has in use on these nodes must be what running jobs hold there.
+    /// Checks that the recorded usage of these nodes equals what their running jobs hold.
     fn balance(
         &self,
         placement: &Placement,
@@ -291,7 +292,7 @@ const fn covers(has: &Resources, asked: &Resources) -> bool {
     has.cpus >= asked.cpus && has.gpus >= asked.gpus && has.memory_mib >= asked.memory_mib
 }
 
-/// What is free on each node at some time to come.
+/// The free resources of each node at a future time.
 struct Free(Vec<Resources>);
 
 impl Free {
@@ -309,8 +310,8 @@ impl Free {
     }
 }
 
-/// Whether jobs that pass the first one in the queue leave it what is kept for it, if all use up the limits that they
-/// asked for. `cluster` is as the leader's scheduler saw it; the limits are those of the cluster state.
+/// Checks that backfilled jobs leave the first job's reservation intact, even if every job runs to its limit.
+/// `cluster` is the scheduler's view, but the limits come from the cluster state.
 pub(super) fn reservation_is_kept(
     plan: &Plan,
     cluster: &Cluster,

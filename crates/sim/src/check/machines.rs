@@ -1,4 +1,4 @@
-//! What really runs on the nodes, as the checker heard it from each start and end.
+//! What actually runs on the nodes, according to the starts and ends that the checker observed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -29,7 +29,7 @@ impl Machines {
         here.map(|(_, node)| *node)
     }
 
-    /// Just these GPUs of a node are broken.
+    /// Sets which of a node's GPUs are broken.
     pub(super) fn gpus_are(&mut self, node: NodeId, broken: GpuSet) {
         match broken.is_empty() {
             true => self.broken.remove(&node),

@@ -51,7 +51,7 @@ pub struct Violation {
 /// The maximum number of violations kept per invariant. The first ones are the most informative.
 const KEPT: usize = 5;
 
-/// What was found.
+/// The violations found so far.
 #[derive(Clone, Debug, Default)]
 struct Findings {
     now: SimTime,
@@ -67,7 +67,7 @@ impl Findings {
     }
 }
 
-/// The history that verdicts rest on.
+/// Checks the invariants against its own history of the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct InvariantChecker {
     asleep: bool,
@@ -83,7 +83,7 @@ pub(crate) struct InvariantChecker {
 
 impl InvariantChecker {
     pub(crate) fn new(founders: u32, replicas: u32, timing: &Timing) -> Self {
-        // Where many messages are lost, or take as long as an election, nobody can promise when there is a leader.
+        // With heavy message loss, or delays as long as an election, progress can't be guaranteed.
         let shortest = timing.tick_micros * u64::from(timing.election_ticks);
         let odd = timing.tail_ppm + timing.clog_ppm + timing.capacity > 0;
         let fair = !odd
@@ -111,7 +111,7 @@ impl InvariantChecker {
         self.ledger.dump = dump;
     }
 
-    /// Starts may come from this discipline from now on.
+    /// Records that this discipline may start jobs from now on.
     pub(crate) const fn schedules_by(&mut self, discipline: &Discipline) {
         self.ledger.pods_share_nodes |= discipline.binds_pods();
     }
@@ -155,7 +155,7 @@ impl InvariantChecker {
         self.highest_applied
     }
 
-    /// Time moves on.
+    /// Sets the current time.
     pub(crate) const fn at(&mut self, now: SimTime) {
         self.findings.now = now;
     }
@@ -165,7 +165,7 @@ impl InvariantChecker {
         self.contact.disturbed(self.findings.now);
     }
 
-    /// With what a replica starts, or why it doesn't.
+    /// Checks what a starting replica recovered from disk, or the damage that stops it.
     pub(crate) fn replica_starts(
         &mut self,
         peer: PeerId,
@@ -184,7 +184,7 @@ impl InvariantChecker {
         }
     }
 
-    /// The disk of a replica was formatted for a new member, who has promised nothing.
+    /// Records that a replica's disk was formatted for a new member, which has acknowledged nothing.
     pub(crate) fn formatted(&mut self, replica: ReplicaId) {
         self.consensus.formatted(replica);
         self.contact.disk(replica, false);
@@ -209,21 +209,21 @@ impl InvariantChecker {
         }
     }
 
-    /// A replica hands a write to its disk.
+    /// Records and checks a write that a replica hands to its disk.
     pub(crate) fn writes(&mut self, replica: ReplicaId, persist: &Persist) {
         if !self.asleep {
             self.consensus.writes(replica, persist, &mut self.findings);
         }
     }
 
-    /// Its oldest write is durable.
+    /// Records that the replica's oldest pending write is durable.
     pub(crate) fn synced(&mut self, replica: ReplicaId) {
         if !self.asleep {
             self.consensus.synced(replica);
         }
     }
 
-    /// A replica tells others, or itself, that a write is safe.
+    /// Records that a replica acknowledged a write as durable.
     pub(crate) fn acknowledged(&mut self, replica: ReplicaId, promised: Mark) {
         if !self.asleep {
             self.consensus.acknowledged(replica, promised);
@@ -254,7 +254,7 @@ impl InvariantChecker {
         }
     }
 
-    /// A replica in this term gets a message.
+    /// Records a received message. `own_term` is the recipient's term.
     pub(crate) fn hears(&mut self, message: &Message, own_term: Term) {
         if !self.asleep {
             let last = self.consensus.last_written(replica_of(message.to));
@@ -287,7 +287,7 @@ impl InvariantChecker {
         }
     }
 
-    /// A replica applies an entry; tells whether it is the first to do so.
+    /// Checks an applied entry, and returns whether this replica is the first to apply it.
     pub(crate) fn applies(&mut self, replica: ReplicaId, entry: &Entry) -> bool {
         if !self.asleep {
             self.consensus.applies(replica, entry, &mut self.findings);
@@ -297,7 +297,7 @@ impl InvariantChecker {
         first
     }
 
-    /// An entry was applied for the first time, and the cluster state is like this now.
+    /// Checks an entry when it is first applied. `cluster_state` is the resulting state.
     pub(crate) fn committed(
         &mut self,
         line: &Line,
@@ -313,7 +313,7 @@ impl InvariantChecker {
         }
     }
 
-    /// The login host gets an answer.
+    /// Checks a reply that reached the login host.
     pub(crate) fn answered(&mut self, seq: u64, reply: Reply) {
         if !self.asleep {
             self.ledger.answered(seq, reply, &mut self.findings);
@@ -343,14 +343,14 @@ impl InvariantChecker {
         }
     }
 
-    /// What a replica holds for the state after the entry at `index`: it has taken a snapshot there, or begins with one.
+    /// Checks a snapshot at `index` that a replica took or restored.
     pub(crate) fn snapshot(&mut self, replica: ReplicaId, index: Index, image: &[u8]) {
         if !self.asleep {
             self.consensus.snapshot(replica, index, image, &mut self.findings);
         }
     }
 
-    /// A leader has caught up with its term and begins to act on this cluster state.
+    /// Checks that a new leader has every accepted job when it starts to act.
     pub(crate) fn leader_acts(&mut self, replica: ReplicaId, cluster_state: &ClusterState) {
         if let Some(job) = self.promised.iter().find(|job| cluster_state.job(**job).is_none()) {
             let letter = replica.letter();
@@ -360,8 +360,8 @@ impl InvariantChecker {
         }
     }
 
-    /// The leader's scheduler has decided; `cluster` is as it was before. Other disciplines keep sums free and no certain nodes, or
-    /// plan anew before the time has come.
+    /// Checks a plan against the `cluster` it was made for. Reservations are only checked for disciplines
+    /// that commit to specific nodes, since the others reserve totals or replan.
     pub(crate) fn planned(
         &mut self,
         discipline: &Discipline,
@@ -376,7 +376,7 @@ impl InvariantChecker {
         }
     }
 
-    /// Just these GPUs of a node are broken.
+    /// Sets which of a node's GPUs are broken.
     pub(crate) fn gpus_are(&mut self, node: NodeId, broken: GpuSet) {
         if !self.asleep {
             self.machines.gpus_are(node, broken);

@@ -66,7 +66,7 @@ impl QuotaLedger {
         }
     }
 
-    /// An entry has taken effect.
+    /// Tracks and checks quota usage after an entry takes effect.
     pub(super) fn committed(&mut self, entry: &Entry, state: &ClusterState, findings: &mut Findings) {
         if self.limits.is_empty() {
             return;

@@ -1,4 +1,4 @@
-//! The checker's own accounts of preemptions and licences.
+//! The checker's independent record of preemptions and licenses.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,16 +11,16 @@ use crate::cluster_state::{Cause, ClusterState, Entry, Preempted};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SiteLedger {
-    /// Running jobs that have to make room.
+    /// Running jobs that are being preempted.
     victims: BTreeMap<JobId, Preempted>,
     /// The ends of requeue delays.
     delayed: BTreeMap<JobId, SimTime>,
-    /// What running jobs hold.
+    /// The licenses held by running jobs.
     licences: BTreeMap<Arc<str>, u64>,
 }
 
 impl SiteLedger {
-    /// An entry has taken effect.
+    /// Tracks and checks preemptions and licenses after an entry takes effect.
     pub(super) fn committed(
         &mut self,
         entry: &Entry,

@@ -1,4 +1,4 @@
-//! Each invariant is seen to break, and to hold where it should.
+//! Tests that each invariant detects a violation and accepts correct behavior.
 
 #![allow(clippy::unwrap_used)]
 
@@ -158,7 +158,7 @@ fn write(
     vote: Option<u64>,
     entries: Vec<Entry>,
 ) {
-    // Marks come from the core alone; zeros are as good as any here.
+    // Only the Raft core can construct a mark, so deserialize one. Its value doesn't matter.
     let mark: Result<PersistMark, _> = postcard::from_bytes(&[0]);
     if let Ok(mark) = mark {
         let hard_state = HardState { term, vote, ..HardState::default() };
@@ -203,7 +203,7 @@ fn what_is_acknowledged_must_be_on_the_disk_and_what_the_leader_has() {
     assert_eq!(broken(&checker)[3..], [Invariant::LeaderAppendOnly, Invariant::LogMatching]);
 }
 
-/// A has led for long when B hears that it shall take over, and begins a new term.
+/// The violations found when A, a stable leader, tells B to take over and B starts a new term.
 fn taken_over(last_index: Index) -> Vec<Invariant> {
     let mut checker = checker();
     let replicas = [A, B, ReplicaId(2)];
@@ -228,7 +228,7 @@ fn taken_over(last_index: Index) -> Vec<Invariant> {
 }
 
 #[test]
-fn only_a_timely_word_to_take_over_excuses_a_new_term() {
+fn only_a_timely_transfer_request_excuses_a_new_term() {
     assert_eq!(taken_over(1), []);
     assert_eq!(taken_over(0), [Invariant::NoDisruption]);
 }

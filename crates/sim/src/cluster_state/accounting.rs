@@ -42,7 +42,7 @@ impl AccountingRecord {
             Entry::Finish { job, outcome, at, .. } => (*job, *at, Change::Ended(*outcome)),
             Entry::Requeue { job, at, .. } => (*job, *at, Change::Requeued),
             Entry::Request(request) => match request.op {
-                // One that runs ends when all its parts have stopped.
+                // A running job only ends once all its parts have stopped.
                 Op::Order { order: Order::Cancel(job), at } if jobs.get(job)?.state != JobState::Running => {
                     (job, at, Change::Ended(Outcome::Cancelled))
                 }

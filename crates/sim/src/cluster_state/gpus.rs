@@ -11,7 +11,7 @@ impl ClusterState {
     }
 
     pub(super) fn apply_gpus(&mut self, node: NodeId, incarnation: u32, faults: GpuFaults) -> Applied {
-        // What an earlier life reported is over: with a boot all GPUs are back.
+        // Ignore reports from an earlier incarnation, since a reboot restores all GPUs.
         if self.nodes.get(node.index()).is_none_or(|record| incarnation < record.incarnation) {
             return Applied::Stale;
         }

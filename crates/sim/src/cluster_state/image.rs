@@ -7,7 +7,7 @@ use switchyard_model::RunDigest;
 use super::ClusterState;
 
 impl ClusterState {
-    /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
+    /// Serializes the state for a snapshot. It includes sessions, so that retries are still deduplicated.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
         let optional = self.optional_parts();
@@ -19,7 +19,7 @@ impl ClusterState {
         Some(image.into())
     }
 
-    /// From the bytes of a snapshot.
+    /// Deserializes a snapshot.
     pub(crate) fn decode(image: &[u8]) -> Option<ClusterState> {
         let (mut cluster_state, mut rest): (ClusterState, &[u8]) = postcard::take_from_bytes(image).ok()?;
         if !rest.is_empty() {

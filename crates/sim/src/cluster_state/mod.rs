@@ -106,7 +106,7 @@ pub struct ClusterState {
     newest: Option<JobId>,
     roster: Roster,
     accounting: Vector<AccountingRecord>,
-    /// Nodes without a broken GPU are left out. In an image it follows the rest, and only if there is any.
+    /// The faults of nodes with broken GPUs. Snapshots store them as an optional trailing section.
     #[serde(skip)]
     gpus: BTreeMap<NodeId, GpuFaults>,
     #[serde(skip)]
@@ -193,7 +193,7 @@ impl ClusterState {
         &self.roster
     }
 
-    /// The log has a new group of replicas.
+    /// Applies a membership change.
     pub(crate) fn regroup(&mut self, group: &Membership) {
         self.roster.regroup(group);
     }
@@ -358,7 +358,7 @@ impl ClusterState {
 
     fn apply_node(&mut self, node: NodeId, incarnation: u32, state: NodeState) -> Applied {
         let Some(record) = self.nodes.get_mut(node.index()) else { return Applied::Stale };
-        // A node that is down stays so in this life: its agent has stopped everything and must begin a new one.
+        // A down node can only return in a new incarnation, because its agent has stopped everything.
         let over = record.state == NodeState::Down && incarnation == record.incarnation;
         if incarnation < record.incarnation || over {
             return Applied::Stale;

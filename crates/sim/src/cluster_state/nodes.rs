@@ -31,7 +31,7 @@ pub struct NodeRecord {
 }
 
 impl NodeRecord {
-    /// What jobs have taken of it.
+    /// The resources and GPUs allocated to jobs.
     pub(crate) const fn taken(&self) -> (Resources, GpuSet) {
         (self.used, self.used_gpus)
     }

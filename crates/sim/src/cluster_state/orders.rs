@@ -12,7 +12,7 @@ use thiserror::Error;
 use super::{ClusterState, JobState, Reply};
 use crate::scenario_syntax;
 
-/// An order. In a scenario file: `{"drain": "n7"}`, `{"cancel": 12}`.
+/// An operator's request. In a scenario file: `{"drain": "n7"}`, `{"cancel": 12}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
@@ -166,7 +166,7 @@ impl ClusterState {
                     Order::Cancel(_) if record.state == JobState::Pending => {
                         record.state = JobState::Finished(Outcome::Cancelled);
                         record.ended_at = at;
-                        // It holds nothing, and nobody is charged for what it held before it was requeued.
+                        // Clear the placement from before a requeue, so that it isn't charged.
                         record.placement.0.clear();
                         record.incarnations.clear();
                         self.release_quota(job);
@@ -195,7 +195,7 @@ impl ClusterState {
         }
     }
 
-    /// Grows with every request and preemption that is applied, alike under all leaders.
+    /// A counter that grows with each applied request and preemption, and is the same on every leader.
     pub(crate) fn revision(&self) -> u64 {
         self.sessions.values().map(|(seq, _)| seq).sum::<u64>() + self.extras.preemptions.len() as u64
     }

@@ -7,7 +7,7 @@ use switchyard_scheduler::Preempt;
 use super::{Applied, ClusterState, JobRecord, JobState};
 use crate::wire::Allowance;
 
-/// Slurm's controller looks at whole seconds.
+/// Slurm's controller works in whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
 
 /// Marks the terms of a suspension, because a new field would change the digests of stored runs. It counts as all of the work.
@@ -75,7 +75,7 @@ impl Preempted {
 pub(crate) struct Requeued {
     /// The attempt that was preempted.
     pub attempt: u32,
-    /// It counts as submitted then.
+    /// Its new submit time.
     pub submitted: SimTime,
     /// Zero if it may start again at once.
     pub not_before: SimTime,

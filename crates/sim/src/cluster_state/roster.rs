@@ -38,14 +38,14 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// A group of the first `founders` replicas, and some hosts to spare.
+    /// A group of the first `founders` replicas, plus spare hosts.
     pub(crate) fn new(founders: u32, spares: u32) -> Self {
         let assignment = |id| HostAssignment { takes_part: id < founders, life: 0 };
         let group = Membership { voters: (0..founders).map(PeerId::from).collect(), ..Membership::default() };
         Roster { founders, assignments: (0..founders + spares).map(assignment).collect(), group }
     }
 
-    /// How many replicas began, with names that are their numbers.
+    /// The number of initial replicas. Their peer IDs equal their replica numbers.
     pub(crate) const fn founders(&self) -> u32 {
         self.founders
     }
@@ -60,14 +60,14 @@ impl Roster {
         (0..).map(ReplicaId).zip(self.assignments.iter().copied())
     }
 
-    /// The names under which replicas should take part.
+    /// The peer IDs of the desired members.
     fn wanted(&self) -> impl Iterator<Item = PeerId> {
         self.assignments()
             .filter(|(_, assignment)| assignment.takes_part)
             .map(|(replica, assignment)| peer_id(replica, assignment.life))
     }
 
-    /// Whether this one should take part, in this life.
+    /// Whether this peer is a desired member.
     pub(crate) fn wants(&self, peer: PeerId) -> bool {
         self.wanted().any(|wanted| wanted == peer)
     }
@@ -89,7 +89,7 @@ impl Roster {
         others.into_iter().find(votes).unwrap_or(after)
     }
 
-    /// Whether nothing was ever ordered.
+    /// Whether the desired membership is still the initial one.
     pub(super) fn is_as_founded(&self) -> bool {
         self.assignments()
             .all(|(id, assignment)| assignment.life == 0 && assignment.takes_part == (id.0 < self.founders))
@@ -106,7 +106,7 @@ impl Roster {
         let needed = match order {
             Order::AddReplica(_) => 0,
             Order::RemoveReplica(_) => 1,
-            // A single one couldn't do without its disk.
+            // Replacing the only replica would lose its data.
             _ => 2,
         };
         match order {
@@ -130,7 +130,7 @@ impl Roster {
         self.assignments.iter_mut().skip(id.index()).take(1).for_each(|assignment| *assignment = next);
     }
 
-    /// The log has a new group.
+    /// Applies a membership change.
     pub(crate) fn regroup(&mut self, group: &Membership) {
         self.group.clone_from(group);
     }
@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_roster_is_settled_when_just_those_take_part_who_should() {
+    fn a_roster_is_settled_when_it_has_exactly_the_desired_members() {
         let mut roster = Roster::new(3, 1);
         let (b, d) = (ReplicaId(1), ReplicaId(3));
         assert!(roster.is_settled() && roster.is_as_founded());

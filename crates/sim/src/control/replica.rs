@@ -16,7 +16,7 @@ use crate::wire::Wire;
 
 /// Messages in flight to one follower: a few round trips' worth.
 const MESSAGES_IN_FLIGHT: usize = 16;
-/// The part of a log that stays when a snapshot takes its place, for followers that lag a little.
+/// Compaction retains `snapshot_entries / KEPT_SHARE` entries, for followers that lag slightly.
 const KEPT_SHARE: u32 = 8;
 
 /// A replica of the control plane, on a host and with a disk of its own.
@@ -36,7 +36,7 @@ pub struct Replica {
     last_overwrite: Option<Overwrite>,
 }
 
-/// What a crash wipes out.
+/// The volatile state, which a crash loses.
 #[derive(Clone, Debug)]
 struct Process {
     node: RawNode<Stream>,
@@ -127,7 +127,7 @@ impl Replica {
     /// Starts the process from what the disk holds.
     pub(crate) fn start(&mut self, context: &mut SimContext) {
         self.epoch += 1;
-        // Who joins later learns from the leader who is in the group.
+        // A replica that joins later learns the membership from the leader.
         let founders = if self.life == 0 { context.roster.founders() } else { 0 };
         let config = Config {
             election_ticks: context.timing.election_ticks,
@@ -151,8 +151,8 @@ impl Replica {
             }
             Err(damage) => return context.tell(Event::DiskDistrusted { replica: self.id, damage }),
         };
-        // The scenario's timing was validated, and the log was checked: a failure here would be a broken core, and the
-        // replica stays down for everyone to see.
+        // The timing and the log were validated, so a failure here is a bug in the core. The replica then
+        // stays visibly down.
         let Ok(node) = RawNode::new(config, restored, timers) else { return };
         let cluster_state = ClusterState::clone(&context.initial_state);
         self.process = Some(Process { node, cluster_state, applied: 0, applied_term: 0, controller: None });
@@ -163,7 +163,7 @@ impl Replica {
         self.carry_out(context);
     }
 
-    /// The host begins a new life as a new member, with an empty disk, if it has power and has not done so yet.
+    /// Formats the disk and starts as a new member, unless the host has no power or has already done so.
     fn join(&mut self, life: u32, context: &mut SimContext) {
         let feed = context.net.hosts().feed(self.endpoint());
         if life <= self.life || feed.is_some_and(|feed| context.dark_feeds.contains(&feed)) {
@@ -198,7 +198,7 @@ impl Replica {
         self.disk.break_rule(rule);
     }
 
-    /// From now on it breaks these rules, and keeps all others.
+    /// Sets which rules are deliberately broken.
     pub(crate) fn set_broken_rules(&mut self, broken: Broken) {
         self.disk.set_broken_rules(broken.of_disks());
         if let Some(process) = &mut self.process {
@@ -207,7 +207,7 @@ impl Replica {
         }
     }
 
-    /// The disk works again, and does what it has left undone.
+    /// Repairs the disk and resumes its pending writes.
     pub(crate) fn mend_disk(&mut self, context: &mut SimContext) {
         context.checker.disk_is_mended(self.id, self.disk.was_destroyed(), self.disk.busy_until());
         for _ in 0..self.disk.mend() {
@@ -234,7 +234,7 @@ impl Replica {
     /// expired leases.
     pub(crate) fn make_up_for(&mut self, late: SimDuration, context: &mut SimContext) {
         let Some(process) = self.process.as_mut() else { return };
-        // After two of the longest timeouts nothing is left that could run out.
+        // Every timer has expired after two maximum election timeouts, so more ticks aren't needed.
         let most = u64::from(context.timing.election_ticks) * 4;
         for _ in 0..(late.as_micros() / context.timing.tick_micros).min(most) {
             process.node.tick();
@@ -288,7 +288,7 @@ impl Replica {
                     self.last_overwrite = overwrite;
                 }
             }
-            // Without a leader there is no answer; who wants to know asks again.
+            // Without a leader there is no reply, and the client has to retry.
             Wire::Ask { question, by } => drop(process.node.read(question, by)),
             wire => match &mut process.controller {
                 Some(controller) => {
@@ -304,7 +304,7 @@ impl Replica {
         self.carry_out(context);
     }
 
-    /// Its election timer fires now.
+    /// Starts an election now.
     pub(crate) fn campaign(&mut self, context: &mut SimContext) {
         if let Some(process) = &mut self.process {
             process.node.campaign();
@@ -312,7 +312,7 @@ impl Replica {
         self.carry_out(context);
     }
 
-    /// Hands the leadership over; false if that can't be.
+    /// Starts a leadership transfer. Returns false if that isn't possible.
     pub(crate) fn hand_over(&mut self, to: PeerId, context: &mut SimContext) -> bool {
         let begun = self.process.as_mut().is_some_and(|process| process.node.transfer(to).is_ok());
         self.carry_out(context);
@@ -369,7 +369,7 @@ impl Replica {
         }
     }
 
-    /// Takes up or lays down the leader's duties as the core's role changes.
+    /// Creates or drops the leader's controller when the Raft role changes.
     fn follow_role(id: ReplicaId, epoch: u32, process: &mut Process, context: &mut SimContext) {
         let (role, term) = (process.node.role(), process.node.term());
         let leads = role == Role::Leader;
@@ -396,7 +396,7 @@ impl Replica {
 }
 
 impl Process {
-    /// A write is safe, as far as the disk says: what waited for it may go on.
+    /// Acknowledges a write that the disk reported as durable, and sends the messages that waited for it.
     fn acknowledge(&mut self, id: ReplicaId, write: Acknowledgement, context: &mut SimContext) {
         context.checker.acknowledged(id, write.promised);
         self.node.on_persisted(write.mark);
@@ -405,7 +405,7 @@ impl Process {
         }
     }
 
-    /// Takes a snapshot for the cluster state: its own after a restart, or a leader's.
+    /// Restores the cluster state from a snapshot, either its own after a restart or a leader's.
     fn begin_with(&mut self, id: ReplicaId, snapshot: &Snapshot, context: &mut SimContext) {
         context.checker.snapshot(id, snapshot.index, &snapshot.data);
         if let Some(cluster_state) = ClusterState::decode(&snapshot.data) {
@@ -421,7 +421,7 @@ impl Process {
             && let Some(image) = self.cluster_state.encode()
         {
             context.checker.snapshot(id, entry.index, &image);
-            // It was applied a moment ago, and no earlier snapshot reaches as far.
+            // This can't fail: the entry was just applied, and is newer than any snapshot.
             drop(self.node.compact(entry.index, image));
         }
     }
@@ -437,7 +437,7 @@ impl Process {
             }
             return;
         }
-        // An entry without a command is a new leader's first word, and says nothing to the cluster state.
+        // Skip entries without a command, such as a new leader's no-op.
         let command = entry.command();
         let Some(said) = Entry::decode(command).filter(|_| !command.is_empty()) else { return };
         let broken = context.broken_since.at(entry.index);
@@ -453,7 +453,7 @@ impl Process {
 
 fn send_raft(from: ReplicaId, message: switchyard_raft::Message, context: &mut SimContext) {
     context.checker.sends(&message);
-    // If another life has begun there, it won't take the message.
+    // If the replica on that host was replaced, it will reject the message.
     let to = replica_of(message.to);
     context.send(Endpoint::Replica(from), Endpoint::Replica(to), Wire::Raft(message));
 }

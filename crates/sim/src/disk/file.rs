@@ -6,12 +6,12 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-/// What copies of a file share.
+/// The size of the pages that clones of a file share.
 const PAGE: usize = 4096;
-/// What a disk writes whole or not at all.
+/// The size of an atomic disk write.
 const SECTOR: usize = 512;
 
-/// A file that grows at its end.
+/// An append-only file.
 #[derive(Clone, Debug, Default)]
 pub(super) struct File {
     pages: Vec<Arc<Vec<u8>>>,
@@ -60,17 +60,17 @@ impl File {
         }
     }
 
-    /// Everything up to `end` is on the platter.
+    /// Makes everything up to `end` durable.
     pub(super) fn sync(&mut self, end: usize) {
         self.durable = self.durable.max(end.min(self.len));
     }
 
-    /// Bytes that never reached the platter read as zeros.
+    /// Zeroes bytes that never reached the disk.
     pub(super) fn forget(&mut self, range: Range<usize>) {
         self.change(range, |byte| *byte = 0);
     }
 
-    /// One bit at `place` turns over.
+    /// Flips one bit of the byte at `place`.
     pub(super) fn flip(&mut self, place: usize, bit: u32) {
         self.change(place..place + 1, |byte| *byte ^= 1 << (bit % 8));
     }
@@ -83,7 +83,7 @@ impl File {
         }
     }
 
-    /// Power is gone. `survives` says of each sector with unsynced bytes whether the disk had written it already.
+    /// Simulates a power loss. `survives` decides whether each unsynced sector had reached the disk.
     pub(super) fn lose_power(&mut self, mut survives: impl FnMut(Range<usize>) -> bool) {
         let mut end = self.durable;
         for sector in self.durable / SECTOR..self.len.div_ceil(SECTOR) {

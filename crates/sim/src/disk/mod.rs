@@ -37,7 +37,7 @@ pub(crate) use self::recovery::last;
 /// The minimum file size for a rewrite, in bytes.
 const REWRITE_FROM: usize = 16 * 1024;
 
-/// What a record amounts to, with all before it.
+/// A summary of the log's state after a given record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Mark {
     pub(crate) number: u64,
@@ -59,10 +59,10 @@ pub(crate) struct Acknowledgement {
 struct Pending {
     /// Where it ends in its file.
     end: usize,
-    /// It is the first of a new file.
+    /// Whether it is the first write of a new file.
     begins: bool,
     mark: Mark,
-    /// `None` if it was given away too early.
+    /// `None` if the write was acknowledged before its fsync.
     acknowledgement: Option<Acknowledgement>,
 }
 
@@ -76,7 +76,7 @@ pub struct Disk {
     begun_with: usize,
     pending: VecDeque<Pending>,
     written: Mark,
-    /// What the watchdog holds.
+    /// The newest fsynced record's mark, which the separate watchdog device stores.
     durable: Mark,
     /// When the newest write will be durable: writes are synced in order.
     busy_until: SimTime,
@@ -120,17 +120,17 @@ impl Disk {
         !self.broken.contains(&rule)
     }
 
-    /// From now on this rule isn't kept.
+    /// Stops enforcing this rule.
     pub(crate) fn break_rule(&mut self, rule: DiskRule) {
         self.broken.insert(rule);
     }
 
-    /// From now on these rules aren't kept, and all others are.
+    /// Sets which rules are deliberately broken.
     pub(crate) fn set_broken_rules(&mut self, broken: impl Iterator<Item = DiskRule>) {
         self.broken = broken.collect();
     }
 
-    /// Takes a write, and says when it will be durable; `None` if the disk hangs.
+    /// Starts a write and returns when it will be durable, or `None` if the disk hangs.
     pub(crate) fn write(
         &mut self,
         persist: Persist,
@@ -147,7 +147,7 @@ impl Disk {
         let promised = Mark { number, hard_state, last };
         let whole = snapshot.is_some() || number == 1;
         let mut record = Record { number, whole, hard_state, snapshot, entries };
-        // A snapshot makes everything before it superfluous, the old file with it.
+        // A snapshot supersedes everything before it, so it starts a new file.
         let mut begins = whole && self.next.is_none();
         if !whole && let Some(mut contents) = self.what_still_counts() {
             contents.take(record);
@@ -206,7 +206,7 @@ impl Disk {
         self.pending.back_mut()?.acknowledgement.take()
     }
 
-    /// The fsync of the oldest write returns; hands back what waited for it.
+    /// Completes the oldest write's fsync, and returns its acknowledgment.
     pub(crate) fn synced(&mut self) -> Result<Option<Acknowledgement>, WriteError> {
         if self.has(DiskFault::Hung) {
             self.stalled += 1;
@@ -221,7 +221,7 @@ impl Disk {
         let mut next = self.next.take_if(|_| write.begins);
         let file = next.as_mut().unwrap_or(&mut self.log);
         if fails {
-            // The cache holds these pages for clean from now on: a second fsync won't write them, and reports success.
+            // The cache now marks these pages clean, so a second fsync skips them and reports success.
             file.forget(file.durable()..write.end);
             self.faults.retain(|fault| *fault != DiskFault::FsyncFails);
             if stops {
@@ -238,7 +238,7 @@ impl Disk {
         Ok(write.acknowledgement)
     }
 
-    /// Power is gone: what was not synced is lost, or some of it.
+    /// Simulates a power loss, which drops some or all unsynced data.
     pub(crate) fn crash(&mut self) {
         self.pending.clear();
         self.next = None;
@@ -280,7 +280,7 @@ impl Disk {
         Ok((contents.log, rest))
     }
 
-    /// Everything on it is gone, on purpose, the mark included. What is wrong with the device stays so.
+    /// Erases everything, including the durable mark. Faults of the device remain.
     pub(crate) fn format(&mut self) {
         self.crash();
         self.log = File::default();
@@ -327,7 +327,7 @@ impl Disk {
         std::mem::take(&mut self.stalled)
     }
 
-    /// When the last write that it has taken will be done, if nothing happens to it.
+    /// When the last pending write will complete, barring faults.
     pub(crate) const fn busy_until(&self) -> SimTime {
         self.busy_until
     }

@@ -1,6 +1,6 @@
-//! The records of a log file: length, checksum, and what one write of the Raft core says.
+//! The records of a log file. Each has a length, a checksum, and one write of the Raft core.
 //!
-//! One record per write, so that a write is there whole or not at all.
+//! One record per write makes writes atomic.
 
 use std::sync::Arc;
 
@@ -10,19 +10,20 @@ use switchyard_raft::{Entry, HardState, Index, Membership, Payload, Snapshot, Te
 /// Length and checksum, four bytes each.
 const FRAME: usize = 8;
 
-/// What one write says.
+/// The contents of one write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Record {
     /// Records are numbered from 1, across files.
     pub(super) number: u64,
-    /// It says everything: nothing before it counts. So does the first record of every file.
+    /// Whether it holds the full state and supersedes earlier records. The first record of a file always
+    /// does.
     pub(super) whole: bool,
     pub(super) hard_state: HardState,
     pub(super) snapshot: Option<Snapshot>,
     pub(super) entries: Vec<Entry>,
 }
 
-/// What a record begins with.
+/// A record's header.
 #[derive(Serialize, Deserialize)]
 struct Head {
     number: u64,
@@ -52,7 +53,7 @@ fn as_block<S: Serializer>(data: &&[u8], serializer: S) -> Result<S::Ok, S::Erro
 }
 
 impl Record {
-    /// Puts the record into `frame`, in place of what was there.
+    /// Serializes the record into `frame`, replacing its contents.
     pub(super) fn encode(&self, frame: &mut Vec<u8>) -> Result<(), postcard::Error> {
         let Record { number, whole, hard_state, ref snapshot, ref entries } = *self;
         frame.clear();
@@ -78,7 +79,7 @@ impl Record {
         Ok(())
     }
 
-    /// The record at the beginning of `bytes`, and how long it is; `None` if there is none that is whole.
+    /// Decodes the first record in `bytes` and its length. Returns `None` if it is incomplete or corrupt.
     pub(super) fn decode(bytes: &[u8], verify: bool) -> Option<(Self, usize)> {
         let ([a, b, c, d, e, f, g, h], rest) = bytes.split_first_chunk::<FRAME>()?;
         let len = usize::try_from(u32::from_le_bytes([*a, *b, *c, *d])).ok()?;
@@ -142,7 +143,7 @@ mod tests {
         }
 
         #[test]
-        fn rubbish_is_no_record_and_does_no_harm(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+        fn garbage_is_not_decoded_as_a_record(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             prop_assert!(Record::decode(&bytes, true).is_none());
             drop(Record::decode(&bytes, false));
         }

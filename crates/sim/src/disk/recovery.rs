@@ -1,11 +1,11 @@
-//! What a log file says, read from its bytes alone.
+//! Recovers the state from the bytes of a log file.
 
 use switchyard_raft::Restored;
 
 use super::Mark;
 use super::record::Record;
 
-/// The sum of the records of a file, up to the first that can't be read.
+/// The state after replaying a file's records, up to the first unreadable one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Contents {
     /// The number of the last record.
@@ -19,7 +19,7 @@ impl Contents {
     pub(super) fn read(bytes: &[u8], verify: bool) -> Self {
         let mut contents = Contents::default();
         while let Some((record, len)) = Record::decode(&bytes[contents.end..], verify) {
-            // A wiped file that was written on begins in the middle; a hole may be followed by sound records.
+            // Stop at a gap. Valid records may follow a hole, or may have been written after a wipe.
             let follows = if contents.end == 0 { record.whole } else { record.number == contents.number + 1 };
             if !follows {
                 break;
@@ -30,7 +30,7 @@ impl Contents {
         contents
     }
 
-    /// What a write does to what was there.
+    /// Applies one record.
     pub(super) fn take(&mut self, record: Record) {
         self.number = record.number;
         self.log.hard_state = record.hard_state;
@@ -44,7 +44,7 @@ impl Contents {
         }
     }
 
-    /// The record that says all of it.
+    /// Converts the whole state into a single record.
     pub(super) fn into_record(self) -> Record {
         let Restored { hard_state, snapshot, entries } = self.log;
         Record { number: self.number, whole: true, hard_state, snapshot, entries }

@@ -1,4 +1,4 @@
-//! A snapshot and the log that it replaces: one of them is always there.
+//! Tests that either a snapshot or the log that it replaces always survives.
 
 use switchyard_raft::{Membership, Payload, Snapshot};
 
@@ -48,7 +48,7 @@ fn until_a_snapshot_is_durable_the_old_log_stays() {
 }
 
 #[test]
-fn who_lets_the_old_file_go_first_may_lose_both() {
+fn dropping_the_old_file_first_may_lose_both() {
     let disk = with_snapshot_under_way(Some(DiskRule::NewFileDurableFirst));
     assert_eq!(after_crash(disk).unwrap_err().readable, 0);
 }

@@ -16,7 +16,7 @@ use crate::world::World;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct FaultEntry {
-    /// Its word in files and in the terminal.
+    /// Its name in files and in the terminal.
     pub word: &'static str,
     /// Its name in a sentence.
     pub name: &'static str,
@@ -128,7 +128,7 @@ pub(crate) const NORMAL_UTILIZATION: Range<u32> = 91..101;
 /// The kind of target that a fault has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// A service, or everything.
+    /// A shared service or the whole cluster. The fault takes no target.
     Cluster,
     /// An account.
     Account,
@@ -159,7 +159,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// What has to be named.
+    /// Describes the target that a fault of this scope requires.
     pub const fn needs(self) -> &'static str {
         match self {
             Scope::Cluster => "no target",

@@ -45,7 +45,7 @@ impl TryFrom<String> for FaultKind {
 }
 
 impl FaultKind {
-    /// Its word in files and in the terminal.
+    /// Its name in files and in the terminal.
     pub const fn word(self) -> &'static str {
         self.entry().word
     }
@@ -55,7 +55,7 @@ impl FaultKind {
         self.entry().scope
     }
 
-    /// What it does.
+    /// A description of its effect.
     pub const fn about(self) -> &'static str {
         self.entry().about
     }
@@ -115,7 +115,7 @@ pub struct Fault {
 }
 
 impl Fault {
-    /// Without a target.
+    /// Creates a fault without a target.
     pub const fn new(kind: FaultKind) -> Self {
         Fault {
             kind,
@@ -224,7 +224,8 @@ impl Command {
     }
 }
 
-/// Whether this job is among those of [`FaultKind::RandomFailures`]: slurm-rca-bench's rule (S10), a multiplicative hash of its number.
+/// Whether [`FaultKind::RandomFailures`] affects this job. This uses a multiplicative hash of its ID, as
+/// slurm-rca-bench does (S10).
 pub const fn fails_at_random(job: JobId) -> bool {
     ((job.0 as u32).wrapping_mul(2_654_435_761) >> 16).is_multiple_of(50)
 }

@@ -50,15 +50,15 @@ pub struct LinkConditions([u64; 11]);
 pub(super) struct DeliveryOutcome {
     pub lost: bool,
     pub takes: SimDuration,
-    /// How much later it comes again.
+    /// The extra delay of a duplicate, if there is one.
     pub again: Option<SimDuration>,
     pub may_overtake: bool,
     pub clogs_for: Option<SimDuration>,
 }
 
-/// An even draw from `0..below`.
+/// Maps a random word uniformly to `0..below`.
 fn even(word: u32, below: u64) -> u64 {
-    // Below 2^32 times a number that fits 64 bits, shifted back: fits.
+    // The result is less than `below`, so it fits in 64 bits.
     ((u128::from(word) * u128::from(below)) >> 32) as u64
 }
 
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dial_decides_its_own_share_and_leaves_the_rest_as_it_was() {
+    fn each_link_parameter_affects_only_its_own_outcome() {
         let usual = rolls(&[]);
         assert!(
             usual

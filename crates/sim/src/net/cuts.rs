@@ -14,7 +14,7 @@ use crate::scenario_syntax::{End, Link};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Cuts {
     partitions: Vec<BTreeSet<Endpoint>>,
-    /// Those whom nobody on the other side hears.
+    /// Groups whose messages to all other endpoints are dropped.
     muted: Vec<BTreeSet<Endpoint>>,
     links: BTreeSet<(Endpoint, Endpoint)>,
     /// Links that were healed although a partition or a muted set stands on them.
@@ -133,12 +133,12 @@ impl Network {
         self.change_cuts(|cuts| cuts.links.extend(pairs));
     }
 
-    /// Whether anything changed.
+    /// Fails or restores a rack's leaf switch. Returns whether anything changed.
     pub(crate) fn set_leaf(&mut self, rack: RackId, works: bool) -> bool {
         self.change_cuts(|cuts| if works { cuts.leaves.remove(&rack) } else { cuts.leaves.insert(rack) })
     }
 
-    /// Takes back the cut that has just these on one side; tells whether there was one.
+    /// Heals the partition that has exactly these endpoints on one side. Returns whether there was one.
     pub(crate) fn heal_side(&mut self, side: &BTreeSet<Endpoint>) -> bool {
         self.change_cuts(|cuts| {
             let before = cuts.partitions.len() + cuts.muted.len();
@@ -180,7 +180,7 @@ impl Network {
         })
     }
 
-    /// Cuts change seldom and messages come often: each link remembers whether one stands on it.
+    /// Applies a change and updates each link's cached `cut` flag, which keeps sending cheap.
     fn change_cuts<T>(&mut self, change: impl FnOnce(&mut Cuts) -> T) -> T {
         let result = change(&mut self.cuts);
         let (cuts, hosts) = (&self.cuts, &self.hosts);
@@ -217,7 +217,7 @@ impl Network {
         Ok(())
     }
 
-    /// These links let nothing through until then.
+    /// Blocks delivery on these links until `until`.
     pub(crate) fn clog(&mut self, on: Link, until: SimTime) {
         self.links.each_mut(|from, to, link| {
             if on.covers(from, to) {
@@ -226,7 +226,7 @@ impl Network {
         });
     }
 
-    /// Takes everything back that was done to links. What was held is on its way again; `None` if nothing was done.
+    /// Clears all link faults and returns the released messages, or `None` if there was nothing to heal.
     pub(crate) fn heal(&mut self, now: SimTime) -> Option<Vec<(u32, SimTime)>> {
         let mut done = self.cuts != Cuts::default() || !self.held.is_empty();
         self.change_cuts(|cuts| *cuts = Cuts::default());

@@ -18,7 +18,7 @@ pub(crate) struct InFlightMessage {
     pub wire: Wire,
     /// It was held back and released: it is not held again.
     pub freed: bool,
-    /// A message that comes once more. It takes no room on the link, or a few late ones would block it for long.
+    /// Whether this is a duplicate. Duplicates use no link capacity, or a few late ones would block the link.
     pub double: bool,
 }
 
@@ -44,7 +44,7 @@ pub struct Flight {
 }
 
 impl InFlightMessage {
-    /// What can be told from outside.
+    /// The public view of this message.
     pub(crate) fn look(&self) -> Flight {
         let InFlightMessage { number, from, to, sent, arrives, .. } = *self;
         let (term, job) = match &self.wire {

@@ -102,7 +102,7 @@ impl Network {
         self.flights.len()
     }
 
-    /// These are held back from now on, or not any more.
+    /// Starts or stops holding back the matching messages.
     pub(crate) fn hold(&mut self, filter: MessageFilter, hold: bool) {
         self.links.each_mut(|from, to, link| {
             if filter.on.covers(from, to) {
@@ -111,7 +111,8 @@ impl Network {
         });
     }
 
-    /// Puts the held ones on their way again, to arrive now in their old order; those that are kept can come again.
+    /// Delivers the matching held messages now, in order. With `keep`, they also stay held for a later
+    /// replay.
     pub(crate) fn release(&mut self, filter: MessageFilter, keep: bool, now: SimTime) -> Vec<(u32, SimTime)> {
         let freed: Vec<InFlightMessage> = if keep {
             self.held.iter().filter(|in_flight| filter.include(in_flight)).cloned().collect()
@@ -124,7 +125,7 @@ impl Network {
             .collect()
     }
 
-    /// The held ones are gone; tells which.
+    /// Drops the matching held messages and returns them.
     pub(crate) fn drop_held(&mut self, filter: MessageFilter) -> Vec<InFlightMessage> {
         self.held.extract_if(.., |in_flight| filter.include(in_flight)).collect()
     }

@@ -11,28 +11,28 @@ use crate::endpoint::Endpoint;
 /// One direction between two endpoints.
 #[derive(Clone, Debug)]
 pub(super) struct LinkState {
-    /// Its own stream, so that nothing on other links changes its link conditions. Small, since there are many.
+    /// A random stream per link, so that links don't affect each other. It is small because there are many.
     pub chance: Xoshiro128PlusPlus,
     /// Place in the list of link conditions.
     pub conditions: u16,
     /// Kinds of messages that are held back, one bit each.
     pub held: u16,
-    /// Whether a cut stands on it.
+    /// Whether a partition or cut blocks it.
     pub cut: bool,
     /// Messages under way.
     pub flying: u32,
     pub clogged_until: SimTime,
-    /// When the last one arrives of those that were sent so far.
+    /// The latest arrival time of any message sent so far.
     pub last_arrival: SimTime,
 }
 
-/// The table.
+/// The state of every link.
 #[derive(Clone, Debug)]
 pub(super) struct Links {
     replicas: usize,
     ends: usize,
-    /// For each replica the links from it to everyone, and those to it from everyone but replicas. Copies of the world share
-    /// rows on which nothing was sent since: nodes talk to the leader only.
+    /// Two rows per replica: its outgoing links, and its incoming links from non-replicas. Clones of the
+    /// world share unchanged rows, which is common because nodes only talk to the leader.
     rows: Vec<Arc<Vec<LinkState>>>,
 }
 
@@ -63,7 +63,7 @@ impl Links {
         links
     }
 
-    /// Everyone: replicas, nodes, the login host.
+    /// All endpoints: the replicas, the nodes and the login host.
     pub(super) fn endpoints(&self) -> impl Iterator<Item = Endpoint> + use<> {
         let (replicas, ends) = (self.replicas, self.ends);
         (0..ends).map(move |place| match place {
@@ -73,7 +73,7 @@ impl Links {
         })
     }
 
-    /// Calls for each link, in the order of the table.
+    /// Calls `call` with the endpoints of each link.
     fn each(&self, mut call: impl FnMut(Endpoint, Endpoint)) {
         for replica in self.endpoints().take(self.replicas) {
             self.endpoints().for_each(|to| call(replica, to));
@@ -83,7 +83,7 @@ impl Links {
         }
     }
 
-    /// Calls for each link and its ends.
+    /// Calls `call` with the endpoints and state of each link.
     pub(super) fn each_mut(&mut self, mut call: impl FnMut(Endpoint, Endpoint, &mut LinkState)) {
         let mut pairs = Vec::new();
         self.each(|from, to| pairs.push((from, to)));
@@ -106,13 +106,12 @@ impl Links {
         Arc::make_mut(self.rows.get_mut(row)?).get_mut(place)
     }
 
-    /// The same, to look at.
     pub(super) fn get(&self, from: Endpoint, to: Endpoint) -> Option<&LinkState> {
         let (row, place) = self.link(from, to)?;
         self.rows.get(row)?.get(place)
     }
 
-    /// Its row, and its place there.
+    /// The link's row and column.
     fn link(&self, from: Endpoint, to: Endpoint) -> Option<(usize, usize)> {
         match (self.place(from)?, self.place(to)?) {
             (from, to) if from < self.replicas => Some((2 * from, to)),

@@ -44,22 +44,22 @@ pub struct Network {
 /// What became of a message that was given to the network.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sent {
-    /// Those under way now, with the moments of their arrival: the message, and perhaps a double.
+    /// The ID and arrival time of the message, and of its duplicate if there is one.
     pub flying: [Option<(u32, SimTime)>; 2],
-    /// The message, if it was lost at once. That is rare, and a message is large.
+    /// The message, if it was dropped immediately. Boxed because that is rare and messages are large.
     pub lost: Option<Box<InFlightMessage>>,
 }
 
 /// What becomes of a message when it arrives.
 #[derive(Clone, Debug)]
 pub(crate) enum Landed {
-    /// It is handed over.
+    /// It is delivered.
     Here(InFlightMessage),
-    /// A cut came before it.
+    /// The link was cut before it arrived.
     Lost(InFlightMessage),
     /// The link is clogged until then.
     Later(SimTime),
-    /// It is kept back, or was never there.
+    /// It is held back, or doesn't exist.
     Held,
 }
 
@@ -81,8 +81,8 @@ impl Network {
         &self.hosts
     }
 
-    /// Takes a message. It may be lost at once, or later if a cut comes before it arrives. With `at_once` it takes no time on a link
-    /// that has the usual conditions.
+    /// Sends a message. It may be dropped immediately, or later if its link is cut before it arrives. With
+    /// `at_once`, a link with the default conditions has no latency.
     pub(crate) fn send(
         &mut self,
         from: Endpoint,
@@ -129,7 +129,7 @@ impl Network {
         Sent { flying: [Some(self.launch(in_flight)), double.map(|double| self.launch(double))], lost: None }
     }
 
-    /// Puts it on its way to the moment at which it says it arrives.
+    /// Puts a message in flight, and returns its ID and arrival time.
     fn launch(&mut self, in_flight: InFlightMessage) -> (u32, SimTime) {
         if let Some(link) = self.links.get_mut(in_flight.from, in_flight.to) {
             link.flying += u32::from(!in_flight.double);
@@ -138,17 +138,15 @@ impl Network {
         (self.flights.insert(in_flight) as u32, arrives)
     }
 
-    /// A message under way.
     pub(crate) fn flight(&self, flight: u32) -> Option<&InFlightMessage> {
         self.flights.get(flight as usize)
     }
 
-    /// Messages under way.
     pub(crate) fn flights(&self) -> impl Iterator<Item = &InFlightMessage> {
         self.flights.iter().map(|(_, in_flight)| in_flight)
     }
 
-    /// A message is due.
+    /// Decides what happens to a message at its arrival time.
     pub(crate) fn land(&mut self, flight: u32, now: SimTime) -> Landed {
         let Some(in_flight) = self.flights.get_mut(flight as usize) else { return Landed::Held };
         let Some(link) = self.links.get_mut(in_flight.from, in_flight.to) else { return Landed::Held };

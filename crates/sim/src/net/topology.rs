@@ -39,7 +39,7 @@ impl Topology {
 
     /// The directed links that it cuts.
     pub(crate) fn cuts(self, leader: ReplicaId, replicas: u32) -> Vec<(ReplicaId, ReplicaId)> {
-        // By their distance from the leader: 0 is the leader itself, 1 the follower that matters.
+        // Number the replicas starting from the leader, which is 0.
         let place = |id: u32| (id + replicas - leader.0) % replicas;
         let last = replicas - 1;
         let cut = |from: u32, to: u32| match self {

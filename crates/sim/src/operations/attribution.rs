@@ -15,7 +15,7 @@ pub enum Attribution {
     Job(JobId),
     /// This many jobs (none, or several) use the port, so only the device has counters.
     Device(usize),
-    /// It is not known who uses it.
+    /// The port can't be attributed to a job.
     Unknown,
 }
 

@@ -24,7 +24,7 @@ impl Daemon {
     /// Every daemon.
     pub const ALL: [Daemon; 3] = [Daemon::Reaper, Daemon::Validator, Daemon::Ports];
 
-    /// Its word in files and in the terminal.
+    /// Its name in files and in the terminal.
     pub const fn word(self) -> &'static str {
         ["reaper", "validator", "ports"][self as usize]
     }
@@ -47,7 +47,7 @@ impl Mode {
     /// Every mode.
     pub const ALL: [Mode; 3] = [Mode::Off, Mode::Observe, Mode::Enforce];
 
-    /// Its word in files and in the terminal.
+    /// Its name in files and in the terminal.
     pub const fn word(self) -> &'static str {
         ["off", "observe", "enforce"][self as usize]
     }

@@ -206,7 +206,7 @@ fn filled_with_zeros(sample: Option<Sample>, now: SimTime) -> Sample {
     }
 }
 
-/// The tool's order: no samples, too few, a gap, a peak, coverage.
+/// Classifies the samples. The checks follow gpu-reaper's order: no samples, too few, gaps, peak, coverage.
 fn signature(nodes: &[Vec<Sample>], now: SimTime) -> Result<Signature, Reason> {
     let any_node = |test: &dyn Fn(&[Sample]) -> bool| nodes.iter().any(|samples| test(samples));
     let all = || nodes.iter().flatten();
@@ -230,7 +230,7 @@ fn signature(nodes: &[Vec<Sample>], now: SimTime) -> Result<Signature, Reason> {
     if any_node(&|samples| samples[samples.len() - 1].at.since(samples[0].at) < WINDOW - MOST_GAP) {
         return Err(Reason::TooShort);
     }
-    // What the job holds now decides; its peak decides whether it works.
+    // The newest samples show what the job holds, and the peak shows whether it does any work.
     let newest = || nodes.iter().filter_map(|samples| samples.last());
     let holds = |sample: &Sample| sample.memory_mib.map(|held| u64::from(held) * 20 >= GPU_MEMORY_MIB.into());
     let is_empty = |sample: &Sample| {
@@ -248,7 +248,8 @@ fn signature(nodes: &[Vec<Sample>], now: SimTime) -> Result<Signature, Reason> {
 }
 
 impl Watch {
-    /// A stage needs its time, a signature that allows it, and the stage before it in an earlier cycle.
+    /// Moves to the next stage if enough time has passed, the signature allows it, and the previous stage was
+    /// reached in an earlier cycle.
     fn escalate(&mut self, signature: Signature, is_drained: bool, now: SimTime) -> Breach {
         let first = self.samples.iter().filter_map(|samples| samples.first()).map(|sample| sample.at).max();
         let since = *self.breach_since.get_or_insert(first.unwrap_or(now));

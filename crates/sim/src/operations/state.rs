@@ -8,8 +8,8 @@ use switchyard_model::{GpuSet, JobId, NodeId, SimDuration, SimTime};
 use super::reaper::Reaper;
 use super::{Daemon, Fault, FaultKind, Mode, Tally, fails_at_random};
 
-/// A controller that waits for the accounting, or for a free thread, gets to a scheduling pass this often: starts were seen to take
-/// "tens of seconds" (slurm-rca-bench, S01).
+/// The interval between passes while the controller is blocked on accounting or out of threads.
+/// slurm-rca-bench (S01) observed starts taking "tens of seconds".
 const SLOW_PASSES: SimDuration = SimDuration::from_secs(30);
 
 /// A fault and its time.
@@ -103,7 +103,7 @@ impl Operations {
         self.active.iter().filter_map(arrival).any(|at| at <= now)
     }
 
-    /// When a pass that is wanted at `at` gets its turn.
+    /// When a pass requested for `at` actually runs.
     pub(crate) fn pass_time(&self, at: SimTime) -> SimTime {
         if !self.scheduler_is_slow(at) {
             return at;
@@ -116,7 +116,7 @@ impl Operations {
         self.active.push(Outage { fault, since: now, until: None });
     }
 
-    /// Ends the faults that are picked.
+    /// Ends the active faults that match `picks`.
     pub(crate) fn end(&mut self, now: SimTime, picks: &dyn Fn(&Fault) -> bool) {
         for outage in self.active.extract_if(.., |outage| picks(&outage.fault)) {
             self.past.push_back(Outage { until: Some(now), ..outage });

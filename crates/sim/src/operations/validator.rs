@@ -54,7 +54,7 @@ fn checks(gpu: &GpuReading) -> [(bool, Severity, &'static str); 11] {
         (gpu.remap_pending, Severity::Transient, "remap-pending"),
         (gpu.software_slowdown, Severity::Transient, "sw-throttle"),
         (gpu.celsius >= 90, Severity::Transient, "temperature"),
-        // Links shift down at rest.
+        // Idle PCIe links downshift to save power, so this proves nothing.
         (gpu.narrow_link, Severity::Unknown, "pcie-link"),
     ]
 }

@@ -36,7 +36,7 @@ pub struct Scenario {
     pub version: u32,
     /// The scenario's name.
     pub name: Arc<str>,
-    /// What it shows, for whoever reads the file.
+    /// A description for readers of the file.
     pub about: Option<Arc<str>>,
     /// The seed for all randomness.
     pub seed: u64,

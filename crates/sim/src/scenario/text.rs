@@ -6,7 +6,7 @@ use switchyard_model::Reliability;
 use crate::scenario::Scenario;
 use crate::timing::Timing;
 
-/// In the order in which they are read.
+/// The order of the keys in a written file.
 const KEYS: &[&str] = &[
     "version",
     "name",
@@ -68,7 +68,7 @@ impl Scenario {
     }
 }
 
-/// Lists of objects take a line for each, everything else stays on one.
+/// Formats JSON with one line per item for lists of objects, and a single line for anything else.
 fn text(value: &Value, depth: usize) -> String {
     let indent = "  ".repeat(depth);
     match value {
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_is_a_line_and_the_text_is_read_as_it_was_meant() {
+    fn each_command_takes_one_line_and_the_text_round_trips() {
         let mut scenario = Scenario::yard(3);
         scenario.timing.loss_ppm = 7;
         let at = SimTime::from_secs(90);

@@ -86,24 +86,24 @@ const KINDS: [(Kind, u32); 25] = [
     (Kind::Pattern, 8),
 ];
 
-/// GPUs break in this share of the runs, and then with this weight. A stream of its own decides it, so that the other runs stay as
-/// they were before there were faults of GPUs.
+/// The fraction of runs with GPU faults, and the weight of those faults. This uses a separate random stream,
+/// so that it doesn't affect the other runs.
 const GPUS: (f64, u32) = (0.3, 6);
 
-/// What mends is always there, or a run would soon stand still.
+/// Whether this kind is a repair. Repairs are always enabled, or a run would soon stall.
 const fn mends(kind: Kind) -> bool {
     matches!(kind, Kind::RestartReplica | Kind::RestartNode | Kind::Heal | Kind::Resume)
 }
 
-/// What a seed has drawn.
+/// The scenario and fault schedule drawn from a seed.
 pub(super) struct Plan {
     pub(super) scenario: Scenario,
-    /// How many faults are still to come, and when the next one.
+    /// The number of faults left to inject.
     faults: u32,
     next_fault: SimTime,
     /// What is left of a fault pattern.
     pattern: VecDeque<Intervention>,
-    /// Nothing else happens before a fault pattern is over.
+    /// Whether other faults wait until the current fault pattern is over.
     undisturbed: bool,
     gap_millis: u64,
     kinds: Vec<(Kind, u32)>,
@@ -153,14 +153,14 @@ impl Plan {
         }
     }
 
-    /// When something is to be done next; `None` once that was all.
+    /// The time of the next intervention, if any are left.
     pub(super) fn next_at(&self) -> Option<SimTime> {
         let pattern = self.pattern.front().map(|intervention| intervention.at);
         let fault = (self.faults > 0).then_some(self.next_fault);
         if self.undisturbed { pattern.or(fault) } else { pattern.into_iter().chain(fault).min() }
     }
 
-    /// What is to be done now.
+    /// The command to apply now.
     pub(super) fn intervention(&mut self, world: &World, chance: &mut Stream) -> Option<Command> {
         if let Some(intervention) = self.pattern.pop_front_if(|intervention| intervention.at <= world.now()) {
             return Some(intervention.command);
@@ -176,7 +176,7 @@ impl Plan {
         }
     }
 
-    /// The last ones stay broken.
+    /// Whether this replica is repaired at the end. The last `doomed` initial replicas are not.
     pub(super) const fn is_in_core(&self, replica: ReplicaId) -> bool {
         replica.0 < self.scenario.replicas - self.doomed || replica.0 >= self.scenario.replicas
     }
@@ -190,7 +190,7 @@ impl Plan {
         all[chance.random_range(0..all.len())]
     }
 
-    /// Everyone on the network, spare hosts left out.
+    /// All endpoints except the spare hosts.
     pub(super) fn endpoints(&self) -> Vec<Endpoint> {
         let replicas = (0..self.scenario.replicas).map(|id| Endpoint::Replica(ReplicaId(id)));
         let nodes = (0..self.nodes).map(|id| Endpoint::Node(NodeId(id)));
@@ -207,7 +207,7 @@ impl Plan {
         kind.map_or(Kind::Heal, |(kind, _)| *kind)
     }
 
-    /// The next thing to go wrong, or to get better.
+    /// Draws a fault or repair of this kind.
     fn fault(&self, kind: Kind, world: &World, chance: &mut Stream) -> Command {
         let replica = ReplicaId(chance.random_range(0..self.scenario.replicas));
         let node = NodeId(chance.random_range(0..self.nodes));
@@ -264,14 +264,14 @@ impl Plan {
             Kind::Ask => {
                 let by =
                     if chance.random_bool(0.5) { ReadConsistency::Quorum } else { ReadConsistency::Lease };
-                // Whoever leads by its own opinion answers, be it deposed or not.
+                // Prefer replicas that consider themselves leader, even deposed ones.
                 let leaders = leaders(world);
                 let at = leaders.get(chance.random_range(0..=leaders.len())).copied().unwrap_or(replica);
                 Command::Ask { at, by }
             }
             Kind::Regroup => Command::Order(self.regroup(chance)),
             Kind::Orders => Command::Order(self.order(node, chance)),
-            // It costs little, and gives the log something to quarrel about.
+            // This is a cheap way to create log entries that can conflict.
             Kind::Backfill | Kind::Pattern => Command::SetBackfill(chance.random_bool(0.5)),
             Kind::Policy => {
                 Command::SetPolicy(Policy::NAMES[chance.random_range(0..Policy::NAMES.len())].into())
@@ -279,7 +279,8 @@ impl Plan {
         }
     }
 
-    /// Where some may lose their disks, only they are replaced, or a majority could be gone at once.
+    /// Draws a membership change. Of the initial replicas, only doomed ones are replaced if there are any, or
+    /// a majority could be lost at once.
     fn regroup(&self, chance: &mut Stream) -> Order {
         let any = ReplicaId(chance.random_range(0..self.hosts()));
         let kind = chance.random_range(0..3);
@@ -319,7 +320,7 @@ impl Plan {
         }
     }
 
-    /// Messages are held, and come later, or again, or never.
+    /// Draws a command that holds, releases, replays or drops messages.
     fn filter(&self, chance: &mut Stream) -> Command {
         let kinds = [
             MessageClass::VoteRequest,
@@ -357,7 +358,7 @@ impl Plan {
         if chance.random_bool(0.3) {
             return Command::MendDisk(replica);
         }
-        // What destroys befalls only those that nobody counts on.
+        // The last three faults destroy data, so only doomed replicas get them.
         let possible = if self.is_in_core(replica) { faults.len() - 3 } else { faults.len() };
         Command::BreakDisk { replica, fault: faults[chance.random_range(0..possible)] }
     }
@@ -415,7 +416,7 @@ fn conditions(scenario: &mut Scenario, chance: &mut Stream) {
     }
     if chance.random_bool(0.2) {
         timing.jitter_micros = chance.random_range(1_000..1_500_000);
-        // A network as slow as that needs patience, or nobody is ever elected.
+        // Such a slow network needs longer timeouts, or no election would succeed.
         timing.election_ticks = 40;
         timing.client_retry_micros = 8_000_000;
     }

@@ -1,7 +1,7 @@
 //! Fault patterns: short sequences of commands that trigger a known kind of bug, with random times and targets.
 //!
-//! Chance draws single interventions; that five of them follow in the right order, at the right distance, it hardly ever brings
-//! about. What a fault pattern can't foresee (who wins, what is under way) is left to chance all the same.
+//! Independent random faults rarely produce five steps in the right order and with the right timing. Details
+//! such as election winners and messages in flight are still random.
 
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
@@ -22,17 +22,17 @@ use crate::net::{MessageClass, MessageFilter};
 use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
-/// All replicas that lead by their own opinion, deposed ones included.
+/// All replicas that consider themselves leader, including deposed ones.
 pub(super) fn leaders(world: &World) -> Vec<ReplicaId> {
     world.replicas().iter().filter(|replica| replica.controller().is_some()).map(Replica::id).collect()
 }
 
-/// Messages of this kind, whoever sends them.
+/// Matches messages of this kind on every link.
 const fn all_of(kind: MessageClass) -> MessageFilter {
     MessageFilter { on: Link { from: End::Everyone, to: End::Everyone, both: false }, only: Some(kind) }
 }
 
-/// A fault pattern in the making.
+/// A builder for a fault pattern.
 pub(super) struct FaultPattern<'a> {
     world: &'a World,
     plan: &'a Plan,
@@ -40,7 +40,7 @@ pub(super) struct FaultPattern<'a> {
     /// When the next intervention comes.
     at: SimTime,
     interventions: VecDeque<Intervention>,
-    /// Who leads, if anybody does, and somebody else.
+    /// The current leader, if there is one. `other` is a different replica.
     leader: ReplicaId,
     other: ReplicaId,
 }
@@ -54,7 +54,7 @@ impl<'a> FaultPattern<'a> {
         FaultPattern { world, plan, chance, at: world.now(), interventions: VecDeque::new(), leader, other }
     }
 
-    /// One of them, with everything that was done to the network taken back in the end.
+    /// Draws a pattern, which ends by healing the network.
     pub(super) fn draw(mut self) -> VecDeque<Intervention> {
         let all: [fn(&mut Self); 11] = [
             Self::ask_the_deposed,
@@ -110,13 +110,13 @@ impl<'a> FaultPattern<'a> {
         (0..self.plan.scenario.replicas).map(ReplicaId).filter(|replica| *replica != self.leader).collect()
     }
 
-    /// Something for the log.
+    /// Causes a log write.
     fn write(&mut self) {
         let on = self.chance.random_bool(0.5);
         self.then(Command::SetBackfill(on));
     }
 
-    /// Asks a few times, while things go on.
+    /// Sends several reads to a replica, with random pauses.
     fn ask(&mut self, at: ReplicaId) {
         for _ in 0..6 {
             self.wait(0..=50);
@@ -139,7 +139,7 @@ impl<'a> FaultPattern<'a> {
         }
     }
 
-    /// A leader that doesn't know yet that another one was elected answers questions about jobs that the other one accepts.
+    /// Reads from a deposed leader while its successor accepts jobs.
     fn ask_the_deposed(&mut self) {
         self.then(Command::Ask { at: self.leader, by: ReadConsistency::Quorum });
         self.wait(5..=20);
@@ -171,7 +171,7 @@ impl<'a> FaultPattern<'a> {
         self.ask(self.other);
     }
 
-    /// Two stand for election at once, and ask for votes once more when one of them has won.
+    /// Two candidates campaign at once, and their vote requests are delivered again after one has won.
     fn ask_for_votes_again(&mut self) {
         let requests = all_of(MessageClass::VoteRequest);
         self.then(Command::Hold(requests));
@@ -182,7 +182,7 @@ impl<'a> FaultPattern<'a> {
         for candidate in self.others().into_iter().take(2) {
             self.then(Command::Campaign(candidate));
         }
-        // First they ask whether they could win, and then for the votes.
+        // Once for the pre-vote, and once for the vote.
         for _ in 0..2 {
             self.wait(1..=5);
             self.then(Command::Replay(requests));
@@ -191,7 +191,7 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::Release(requests));
     }
 
-    /// What the others answer takes long to reach the leader, and they hear nothing more of it.
+    /// Delays the followers' replies to the leader, and drops its further messages to them.
     fn answer_late(&mut self) {
         let to_leader =
             Link { from: End::Everyone, to: End::One(Endpoint::Replica(self.leader)), both: false };
@@ -205,7 +205,7 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::Campaign(self.other));
     }
 
-    /// The word to take over comes when nobody means it any more.
+    /// Delays a leadership transfer request until it is stale.
     fn hand_over_late(&mut self) {
         let link = Link::one_way(Endpoint::Replica(self.leader), Endpoint::Replica(self.other));
         let word = MessageFilter { on: link, only: Some(MessageClass::Notice) };
@@ -217,7 +217,7 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::Release(word));
     }
 
-    /// A replica misses something and catches up; then a message of that time comes once more.
+    /// Lets a replica fall behind and catch up, and then delivers an old message again.
     fn repeat_what_is_old(&mut self) {
         let (leader, other) = (Endpoint::Replica(self.leader), Endpoint::Replica(self.other));
         let (there, back) = (Link::one_way(leader, other), Link::one_way(other, leader));
@@ -242,9 +242,9 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::Release(filter));
     }
 
-    /// Two are to leave at once, and just then the network splits.
+    /// Removes two replicas at once, and partitions the network during the change.
     fn shrink_the_group_in_haste(&mut self) {
-        // Where disks may be destroyed, nobody can be spared.
+        // No replica can be spared if disks may be destroyed.
         if self.plan.has_doomed() {
             return self.lose_power_while_writing();
         }
@@ -255,7 +255,7 @@ impl<'a> FaultPattern<'a> {
             self.then(Command::Order(Order::RemoveReplica(*replica)));
         }
         self.wait(0..=15);
-        // Half of those who stay are a majority of the new group, and the rest is one of the old group.
+        // Split so that one side is a majority of the new group, and the other a majority of the old one.
         let side = others.iter().copied().take(others.len() / 2).chain([self.leader]);
         self.then(Command::Partition(side.map(Endpoint::Replica).collect()));
         self.wait(100..=200);
@@ -288,7 +288,7 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::RestartReplica(replica));
     }
 
-    /// A leader's disk does nothing for longer than anybody should wait for it.
+    /// Hangs the leader's disk for long enough that it must step down.
     fn hang_the_leaders_disk(&mut self) {
         let replica = self.leader;
         self.then(Command::BreakDisk { replica, fault: DiskFault::Hung });
@@ -297,7 +297,7 @@ impl<'a> FaultPattern<'a> {
         self.then(Command::MendDisk(replica));
     }
 
-    /// A node hears late that its lease is renewed, and is then alone with its jobs.
+    /// Delays a node's lease renewal, and then isolates the node while it runs jobs.
     fn grant_a_lease_late(&mut self) {
         let busy = self.world.agents().iter().zip(0..).filter(|(agent, _)| agent.running().next().is_some());
         let busy: Vec<NodeId> = busy.map(|(_, node)| NodeId(node)).collect();

@@ -8,7 +8,7 @@ use crate::faults::{Fault, FaultKind};
 use crate::operations::{Daemon, Mode};
 use crate::world::World;
 
-/// A fault, the repair of one, or a switch. It may be one that the world refuses.
+/// Draws a fault, a repair or a daemon setting. The world may refuse it.
 pub(super) fn draw(world: &World, chance: &mut Stream) -> Option<Command> {
     let mut below = |count: usize| chance.random_range(0..count.max(1) as u32) as usize;
     let active = world.operations().active();
@@ -26,7 +26,7 @@ pub(super) fn draw(world: &World, chance: &mut Stream) -> Option<Command> {
     })
 }
 
-/// What ends them all.
+/// The commands that repair all active faults and turn off all daemons.
 pub(super) fn repairs(world: &World) -> Vec<Command> {
     let off = Daemon::ALL.map(|daemon| Command::SetDaemon { daemon, mode: Mode::Off });
     world

@@ -27,11 +27,11 @@ use crate::scenario::Scenario;
 use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
-/// A healthy core needs this many of the longest election timeouts until somebody leads.
+/// A healthy majority must elect a leader within this many maximum election timeouts.
 const TIMEOUTS_TO_LEAD: u64 = 40;
-/// Jobs end within so many times what they need one after the other, after a leader was found.
+/// Once there is a leader, the jobs must end within this multiple of the time they would take serially.
 const PATIENCE_WITH_JOBS: u64 = 4;
-/// One seed in so many also has silent faults and daemons.
+/// One in this many seeds also has silent faults and daemons.
 const SILENT_FAULTS_EVERY: u64 = 5;
 /// One seed in so many runs on modeled hardware.
 const HARDWARE_EVERY: u64 = 7;
@@ -127,7 +127,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         let failure = failure.filter(|(failure, scenario)| is_due_to_the_first(scenario, failure, steps));
         Explored { steps: world.steps(), failure }
     };
-    // Not where a broken rule is looked for: they stop jobs, and would only hide it.
+    // Skip silent faults when testing a broken rule. They stop jobs, which would hide the violation.
     let mut silent =
         (broken.is_none() && seed % SILENT_FAULTS_EVERY == 1).then(|| stream(seed, "silent faults"));
     while let Some(at) = plan.next_at() {
@@ -136,7 +136,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             if let Some(chance) = &mut teams {
                 intervention = queues::adapt(intervention, chance);
             }
-            // What can't be done now is left out.
+            // Skip commands that aren't possible now.
             drop(world.apply(intervention));
         }
         if let Some(command) = silent.as_mut().and_then(|chance| injections::draw(&world, chance)) {
@@ -185,8 +185,8 @@ fn as_it_was(scenario: &Scenario, world: &World, at: SimTime) -> Scenario {
     Scenario { interventions: done.cloned().collect(), until: Some(at), ..scenario.clone() }
 }
 
-/// Mends a majority, all machines and the network between them; the other replicas are dead from now on. Tells by when
-/// somebody must lead, and by when all jobs must have ended.
+/// Repairs a majority of replicas, all nodes and the network. The other replicas stay down. Returns the
+/// deadlines for electing a leader and for finishing all jobs.
 fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     let replicas = plan.hosts();
     let everywhere = Link { from: End::Everyone, to: End::Everyone, both: false };
@@ -207,12 +207,12 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     }
     for (node, agent) in world.fleet().nodes().iter().zip(world.agents()) {
         interventions.push(Command::Resume(Endpoint::Node(node.id)));
-        // Nothing else brings back what is off the bus.
+        // Only a reboot restores a GPU that fell off the bus.
         interventions.extend((!agent.gpus().is_empty()).then_some(Command::CrashNode(node.id)));
         interventions.push(Command::RestartNode(node.id));
     }
     for intervention in interventions {
-        // Much of it is whole already.
+        // Many of these repairs are refused because nothing is broken.
         drop(world.apply(intervention));
     }
     let timing = world.timing();
@@ -225,7 +225,7 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     (lead_by, world.services().map_or(lead_by, |plan| plan.end().max(lead_by)) + work)
 }
 
-/// Lets the leader answer what was asked before, and then all nodes and jobs be what they were.
+/// Waits for pending requests to be answered, then resumes all nodes and releases all jobs.
 fn take_back_orders(world: &mut World, steps: u64) {
     let patience = world.now() + world.timing().election_timeout_max().saturating_mul(TIMEOUTS_TO_LEAD);
     while world.login().unanswered() > 0 && world.now() < patience {
@@ -235,7 +235,7 @@ fn take_back_orders(world: &mut World, steps: u64) {
     let resume = world.fleet().nodes().iter().map(|node| Order::Resume(node.id));
     let release = world.jobs().iter().map(|job| Order::Release(job.spec.id));
     for order in resume.chain(release).collect::<Vec<_>>() {
-        // Most of them are.
+        // Most of these are refused because there is nothing to undo.
         drop(world.apply(Command::Order(order)));
     }
 }
@@ -247,7 +247,7 @@ pub fn play(scenario: &Scenario, steps: u64) -> Option<Failure> {
     run(scenario, wanted, steps).filter(|failure| is_due_to_the_first(scenario, failure, steps))
 }
 
-/// Whether the first of the broken rules was needed: the others alone do no such harm.
+/// Whether the failure needs the first broken rule, meaning that the others alone don't cause it.
 fn is_due_to_the_first(scenario: &Scenario, failure: &Failure, steps: u64) -> bool {
     let (Failure::Broke(broke), [_, others @ ..]) = (failure, &*scenario.broken) else { return true };
     let interventions =

@@ -28,7 +28,7 @@ struct Attempt {
 }
 
 impl Attempt {
-    /// Keeps a smaller scenario if it still fails alike.
+    /// Keeps a smaller scenario if it still fails in the same way.
     fn try_this(&mut self, mut smaller: Scenario) -> bool {
         if self.runs >= self.most || smaller == self.best {
             return false;
@@ -89,7 +89,7 @@ pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> 
             WorkloadSource::Jobs(jobs) => jobs.clone(),
             _ => Vec::new(),
         };
-        // Fewer jobs than must end would fail for that alone, and so would jobs that no longer find enough nodes.
+        // Only shrink jobs and nodes for violations. With fewer, an expectation would fail trivially.
         if let Failure::Broke(_) = attempt.failure {
             attempt.thin_out(jobs, |scenario, fewer| *scenario.jobs_mut() = WorkloadSource::Jobs(fewer));
             while attempt.try_this(with_fewer_nodes(&attempt.best)) {}

@@ -70,7 +70,7 @@ impl World {
             }
             Command::SetClock { of, drift_ppm, ahead } => {
                 context.clocks.set(*of, *drift_ppm, *ahead, now);
-                // The check that is pending was meant for another pace.
+                // The pending lease check was scheduled for the old clock rate.
                 if let Endpoint::Node(id) = of {
                     find_agent(&mut self.agents, *id)?.look_at_lease(context);
                 }

@@ -1,4 +1,4 @@
-//! What the run's digest takes in of everything that happens.
+//! What each event contributes to the run's digest.
 
 use switchyard_model::SimTime;
 
@@ -6,7 +6,7 @@ use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
 use crate::net::Network;
 
-/// What the digest takes in of a happening: its moment, its kind, and enough to tell two of a kind apart.
+/// Encodes an event's time, its kind, and enough detail to distinguish it from others of that kind.
 pub(super) fn fingerprint(at: SimTime, scheduled: &ScheduledEvent, net: &Network) -> [u8; 40] {
     let end = |endpoint: &Endpoint| match endpoint {
         Endpoint::Replica(id) => u64::from(id.0),

@@ -10,7 +10,7 @@ use crate::control::LeaderController;
 
 /// Enough for a few thousand pending jobs under EASY, and a few hundred where each has a reservation.
 const EFFORT: usize = 1 << 23;
-/// What a frame can afford.
+/// The forecast effort that fits in one frame.
 const QUICK_EFFORT: usize = 1 << 15;
 
 impl World {

@@ -81,7 +81,8 @@ impl World {
         (fault.kind.entry().effect)(self, fault, phase)
     }
 
-    /// The site as it was given, with the limits of the faults. Limits come from the accounting, not through the log.
+    /// Rebuilds the site with the job limits that active faults impose. Limits come from the accounting
+    /// database, so they bypass the log.
     pub(crate) fn set_job_limits(&mut self) -> Result<(), CommandError> {
         let context = &mut self.context;
         let mut site =
@@ -161,7 +162,7 @@ impl World {
             }
             Endpoint::Login => {}
         }
-        // What waited for a process that is gone finds nobody.
+        // Release the events that queued up during a pause. Their process no longer exists.
         self.context.wake(host);
         Ok(())
     }
@@ -282,7 +283,7 @@ impl World {
         Ok(())
     }
 
-    /// The process goes on: first it learns how much time has passed, then it sees what came meanwhile.
+    /// Resumes a paused process. It catches up on elapsed time before it handles queued events.
     fn resume(&mut self, host: Endpoint) -> Result<(), CommandError> {
         let waited = self.context.paused.get(&host).ok_or(CommandError::NothingToResume)?;
         let missed =

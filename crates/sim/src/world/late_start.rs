@@ -16,7 +16,7 @@ use crate::sabotage::Broken;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::wire::Part;
 
-/// The control plane boots so many election timeouts early: time for several split votes.
+/// The control plane boots this many election timeouts early, which allows for several split votes.
 const BOOT_TIMEOUTS: u64 = 8;
 
 const EARLY_INTERVENTION: ScenarioError = ScenarioError::Timing(
@@ -61,7 +61,7 @@ impl LateStart {
         let timeouts = if environment.is_instant() { 0 } else { BOOT_TIMEOUTS };
         let boot = scenario.timing.election_timeout_max().saturating_mul(timeouts);
         let mut world = World::switched_off(scenario, fleet, jobs)?;
-        // Where time saturates, timers would fire for ever.
+        // If time saturated, timers would fire forever.
         if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
             return Err(NO_REPLAY);
         }
@@ -115,7 +115,7 @@ impl LateStart {
                     self.phase = Phase::Boot;
                 }
             }
-            // What is planned for this very moment is left to the run, as it is at 0.
+            // Interventions planned for this exact moment are left to the run, as they are at time 0.
             Phase::Boot
                 if world.next_at().is_some_and(|at| at < moment)
                     || world.context.queue.next_at().is_some_and(|at| at <= moment) =>
@@ -194,7 +194,8 @@ impl World {
         }
         let (fleet, policy) = (Arc::clone(&self.context.fleet), self.policy().without_foresight());
         let (environment, options) = (self.environment(), self.environment().replay_options());
-        // A replay stops its timers when no job is to come, so one that is taken over knows of the next.
+        // A replay stops its timers when no more jobs will arrive, so give it the next job if it will be
+        // continued.
         let known = self.jobs.partition_point(|job| job.spec.submit <= moment)
             + usize::from(environment.is_instant());
         let jobs = self.jobs.get(..known).unwrap_or(&self.jobs);

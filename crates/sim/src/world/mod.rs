@@ -56,7 +56,7 @@ use crate::scenario::HandJob;
 
 /// The maximum clock drift, in microseconds gained or lost per second.
 const DRIFT_MAX: i32 = 500_000;
-/// The most characters of a note on a node.
+/// The maximum length of a node's reason, in characters.
 const REASON_MAX: usize = 1_000;
 
 /// The simulated world.
@@ -68,7 +68,7 @@ pub struct World {
     login: Login,
     failures: Option<Box<Failures>>,
     jobs: Arc<Vec<Job>>,
-    /// The same with the time limits that they came with.
+    /// The same jobs with their original time limits.
     given: Arc<Vec<Job>>,
     limits: LimitModel,
     price: Option<Price>,
@@ -77,13 +77,13 @@ pub struct World {
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,
-    /// Faults that nobody is told of.
+    /// Faults that appear in no scenario, event or link.
     hidden: Arc<Vec<Command>>,
     /// Commands that were carried out.
     interventions: Vec<Intervention>,
     /// What was planned and couldn't be done, and why.
     left_out: Vec<(SimTime, CommandError)>,
-    /// What is expected and was not looked at yet, earliest first.
+    /// The expectations that haven't been checked yet, earliest first.
     expected: VecDeque<Expectation>,
     unmet: Vec<Unmet>,
     digest: RunDigest,
@@ -181,7 +181,7 @@ impl World {
     fn carry_out_planned(&mut self) {
         if let Some(planned) = self.planned.pop_front() {
             self.move_to(planned.at);
-            // A file may ask to kill what is dead already; nothing is changed then, as by hand.
+            // A scenario may kill something that is already down. As with a manual command, nothing changes.
             if let Err(refusal) = self.carry_out(planned.command) {
                 self.left_out.push((planned.at, refusal));
             }
@@ -201,7 +201,7 @@ impl World {
         }
     }
 
-    /// Whether a command names only what this world has.
+    /// Checks that the command's targets exist.
     fn check_targets(&self, command: &Command) -> Result<(), CommandError> {
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
@@ -294,7 +294,7 @@ impl World {
                 if let Order::Resume(node) = *order
                     && self.cluster_state().node_reason(node).is_some_and(|reason| reason.down)
                 {
-                    // It may have had power all along.
+                    // The node may already be up.
                     drop(self.boot(Endpoint::Node(node)));
                 }
             }

@@ -24,7 +24,7 @@ impl World {
     pub(super) fn set_daemon(&mut self, daemon: Daemon, mode: Mode) {
         let operations = &mut self.context.operations;
         operations.modes[daemon as usize] = mode;
-        // What it has only observed earns no action: the stages begin anew.
+        // Restart escalation, so that earlier observations don't trigger an action.
         match daemon {
             Daemon::Reaper => operations.reaper = reaper::Reaper::default(),
             Daemon::Ports => operations.ports.clear(),
@@ -97,14 +97,14 @@ impl World {
         }
     }
 
-    /// All work that a job has done is in vain.
+    /// Counts all of a job's work so far as wasted.
     pub(super) fn count_as_wasted(&mut self, job: JobId) {
         let Some(record) = self.cluster_state().job(job) else { return };
         let worked = self.now().since(record.started_at + self.context.progress.lost(Part::of(record)));
         self.context.operations.tally.wasted += gpus_of(record) * (worked.as_micros() / 1_000_000);
     }
 
-    /// Asks for a drain, unless there is one or one is asked for. The daemons give their orders from the login host.
+    /// Requests a drain through the login host, unless the node is drained or a request is pending.
     fn drain_for_daemon(&mut self, node: NodeId, reason: &str) {
         let is_asked =
             self.login.asked().any(|op| matches!(op, Op::Drain { node: other, .. } if *other == node));
@@ -133,13 +133,13 @@ impl World {
         }
     }
 
-    /// `None` for a job that is left alone.
+    /// Runs the reaper on one job. Returns `None` if the job is left alone.
     fn reap(&mut self, job: JobId) -> Option<()> {
         let (now, record) = (self.now(), self.cluster_state().job(job).filter(|job| gpus_of(job) > 0)?);
         let (start, nodes) = (record.started_at, record.placement.nodes().collect::<Vec<_>>());
         let mut samples = Vec::new();
         for node in &nodes {
-            // A sample is of a node, so that it says nothing about one of several jobs there.
+            // Samples are per node, so they can't be attributed if several GPU jobs share it.
             let mut with_gpus =
                 self.agents.get(node.index())?.running().filter(|part| !part.share.gpus.is_empty());
             let gpus =
@@ -180,7 +180,8 @@ impl World {
         Some(())
     }
 
-    /// Runs the epilogs of the parts that have just ended. They ask the driver, not the collector, and fail to read where it does.
+    /// Runs the epilogs of the parts that just ended. They query the driver directly, but unreadable
+    /// telemetry affects them too.
     pub(super) fn run_epilogs(&mut self) {
         for (node, job, gpus) in std::mem::take(&mut self.context.operations.epilogs) {
             let operations = self.operations();

@@ -44,7 +44,7 @@ impl World {
         is_free && (last_step == StepKind::NoRoom || !is_waking())
     }
 
-    /// Whether a reason stays as long as no job runs.
+    /// Whether a pending reason persists while the cluster is idle.
     fn lasts(&self, reason: &Reason) -> bool {
         match reason {
             Reason::Reservation { problem, .. } => !matches!(problem, ReservationProblem::Ahead { .. }),

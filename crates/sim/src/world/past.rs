@@ -1,4 +1,4 @@
-//! The log entries that lead to the state at which a replay stands.
+//! Builds the log entries that lead to a replay's current state.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,10 +10,10 @@ use crate::cluster_state::{Cause, Entry, Evidence, NodeState, Op, Order, Preempt
 use crate::event_queue::EventQueue;
 use crate::policies::preemption_rules;
 
-/// The session of the requests of the past; the login host has another.
+/// The session for reconstructed requests, which differs from the login host's.
 const PAST_SESSION: u64 = 0;
 
-/// The entries by their moments. Requests get their numbers as they are committed.
+/// The entries in time order. Requests get their sequence numbers as they are committed.
 pub(super) fn entries_of(
     replay: &StepwiseReplay<'_>,
     jobs: &[Job],
@@ -95,7 +95,7 @@ fn add_orders(entries: &mut EventQueue<Entry>, initial: &InitialState) {
     }
 }
 
-/// Every node is in its first life.
+/// An entry that sets a node's state in its first incarnation.
 const fn node_entry(node: NodeId, state: NodeState, at: SimTime) -> Entry {
     Entry::Node { node, incarnation: 1, state, evidence: Evidence::Report, at }
 }

@@ -145,7 +145,7 @@ impl World {
     /// How the scheduler will be set once all that the operator has asked for is committed.
     pub fn asked_setting(&self) -> Setting {
         self.login.asked().fold(self.setting().clone(), |setting, op| {
-            // What was asked for was found possible then.
+            // This can't fail, because the request was validated when it was made.
             self.context.policies.after(&setting, op).unwrap_or(setting)
         })
     }

@@ -10,9 +10,9 @@ use crate::operations::attribution::{Attribution, attribute};
 use crate::operations::validator::Probe;
 use crate::operations::{GpuReading, Operations, PortCounters, Telemetry};
 
-/// How old late samples are.
+/// The age of delayed telemetry samples.
 const LATE_BY: SimDuration = SimDuration::from_secs(300);
-/// Of a bad port: ib-slurm-exporter's example has 48,221 in five minutes.
+/// The error rate of a bad port. ib-slurm-exporter's example has 48,221 in five minutes.
 const ERRORS_PER_SECOND: u64 = 161;
 /// What a port carries in a second without a job across nodes, and with one: 8 MB and 12 GB.
 const WORDS_PER_SECOND: (u64, u64) = (2_000_000, 3_000_000_000);
@@ -89,7 +89,8 @@ impl World {
         }
     }
 
-    /// A number below `span` that depends on the seed and the key alone, so that looking changes nothing.
+    /// A number below `span` that depends only on the seed and the key, so that readings don't affect the
+    /// run.
     fn noise(&self, key: [u64; 2], span: u32) -> u32 {
         let mut digest = RunDigest::default();
         [self.seed(), key[0], key[1]].iter().for_each(|word| digest.absorb(&word.to_le_bytes()));

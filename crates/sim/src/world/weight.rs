@@ -2,9 +2,9 @@
 
 use super::World;
 
-/// What any copy takes that it doesn't share with the one before it, in bytes.
+/// The fixed number of bytes that a copy doesn't share with the previous one.
 const BASE: usize = 100_000;
-/// What each node adds: an agent, its lines in the cluster states of all replicas, its reports on their way.
+/// The bytes per node: its agent, its records in each replica's state, and its reports in flight.
 const PER_NODE: usize = 2_400;
 
 impl World {

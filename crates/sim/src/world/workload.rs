@@ -129,7 +129,7 @@ pub(super) fn limit_model(name: &str) -> Result<LimitModel, CommandError> {
     name.parse::<LimitModel>().map_err(|error| CommandError::Workload(error.to_string()))
 }
 
-/// What a job of whole nodes takes of each.
+/// The capacity of the smallest node, which a whole-node job requests per node.
 pub(super) fn smallest_node(fleet: &Fleet) -> Resources {
     let capacities = fleet.nodes().iter().map(|node| node.capacity);
     capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(HandJob::NODE)

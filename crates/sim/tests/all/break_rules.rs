@@ -1,4 +1,4 @@
-//! A rule can be broken while the world runs, and mended: the checker notices, and every replica still reads the log alike.
+//! Breaking and restoring a rule during a run: the checker notices, and the replicas still agree.
 
 use crate::harness::{assert_sound, job, pass, world};
 use switchyard_model::{NodeId, RunDigest, SimDuration, SimTime};
@@ -14,7 +14,7 @@ fn sabotaged(rule: Sabotage) -> World {
 }
 
 #[test]
-fn what_a_broken_rule_prevented_comes_and_ends_when_it_is_mended() {
+fn violations_begin_when_a_rule_is_broken_and_stop_when_it_is_restored() {
     // One rule of the consensus core, one of the disks.
     for rule in [Sabotage::DurableAcks, Sabotage::AcknowledgeAfterFsync] {
         let mut world = sabotaged(rule);
@@ -35,9 +35,9 @@ fn what_a_broken_rule_prevented_comes_and_ends_when_it_is_mended() {
 }
 
 #[test]
-fn replicas_that_read_the_log_later_read_it_by_the_rules_of_its_time() {
+fn entries_are_applied_with_the_rules_in_force_at_their_index() {
     let mut world = sabotaged(Sabotage::RequeuedJobsHoldNothing);
-    // What ran there goes back to the queue, and the cluster state keeps its resources for ever.
+    // What ran there goes back to the queue, and the cluster state keeps its resources forever.
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     pass(&mut world, 60);
     assert!(world.violations().iter().any(|seen| seen.invariant == Invariant::Conserved));

@@ -1,4 +1,4 @@
-//! What must hold when replicas die, part and come back.
+//! What must hold when replicas crash, are partitioned and recover.
 
 use std::collections::BTreeSet;
 
@@ -64,7 +64,7 @@ fn a_minority_commits_nothing_and_after_healing_all_logs_agree() {
     let before = world.replicas()[old.index()].applied();
     world.apply(Command::Partition(side)).unwrap();
     pass(&mut world, 60);
-    // What had committed before the cut may still be learned of; nothing new can be.
+    // The minority may still learn of earlier commits, but can't commit anything new.
     for cut in [old, mate] {
         assert!(world.replicas()[cut.index()].applied() <= before + 2);
     }
@@ -118,7 +118,7 @@ fn a_submission_is_retried_without_a_duplicate() {
     let jobs: Vec<_> = (1..=30).map(|id| job(id, 20 + id, 5, 60, 1)).collect();
     let mut world = world(6, 3, 4, jobs);
     pass(&mut world, 20);
-    // The answers are lost, the requests are not: every job is asked for at least twice.
+    // Only the replies are lost, so every job is submitted at least twice.
     for id in 0..3 {
         let from = Endpoint::Replica(ReplicaId(id));
         world.apply(Command::CutLink(Link::one_way(from, Endpoint::Login))).unwrap();
@@ -183,7 +183,7 @@ fn a_node_that_reboots_gives_its_jobs_back_at_once() {
 }
 
 #[test]
-fn what_can_not_be_done_is_refused_in_a_sentence() {
+fn impossible_commands_are_rejected_with_a_message() {
     let mut world = world(9, 3, 2, Vec::new());
     let mut said = |command| world.apply(command).unwrap_err().to_string();
     insta::assert_snapshot!(said(Command::RestartReplica(ReplicaId(1))), @"Replica B is already running.");

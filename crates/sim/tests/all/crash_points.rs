@@ -1,8 +1,8 @@
-//! Power is lost between every two disk operations of a run, in each way in which a disk can lose it; whatever was
-//! acknowledged is there afterwards. With any rule of the disk broken, the same sweep finds what is missed.
+//! Cuts the power after every disk operation of a run, in every failure mode, and checks that acknowledged
+//! data survives. With any disk rule broken, the same sweep must find a violation.
 //!
-//! The world is copied at each point and the copy loses power, so that one run serves all points. Operations that fall into one
-//! event count as one: the last of them is not acknowledged yet, and losing it is one of the ways.
+//! A clone of the world loses power at each point, so one run covers them all. Operations within one event
+//! count as one point: the last isn't acknowledged yet, and losing it is one of the failure modes.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use switchyard_sim::{Command, DiskFault, DiskRule, Invariant, World};
 enum Way {
     /// The unsynced tail is lost.
     Plain,
-    /// Right before the power goes, or a second before it.
+    /// This fault begins the given number of seconds before the power loss.
     After(DiskFault, u64),
 }
 
@@ -46,7 +46,7 @@ fn operations(world: &World) -> u64 {
 fn lose_power(world: &mut World, way: Way) {
     let all: Vec<_> = (0..world.replicas().len() as u32).map(ReplicaId).collect();
     if let Way::After(fault, secs) = way {
-        // Rot takes what was acknowledged: with more than a minority struck, nobody could go on.
+        // Bit rot destroys acknowledged data, so the group only survives it on a minority.
         let struck = if fault.destroys() { 1 } else { all.len() };
         for &replica in &all[..struck] {
             world.apply(Command::BreakDisk { replica, fault }).unwrap();

@@ -9,7 +9,7 @@ use switchyard_sim::operations::validator::{Probe, Severity, validate};
 
 const MINUTE: u64 = 60;
 
-/// Utilisation, memory, power, and whether there are processes.
+/// Utilization, memory, power, and whether there are processes.
 type Load = (u32, u32, u32, bool);
 const WORKING: Load = (95, 60_000, 650, true);
 const IDLE: Load = (0, 0, 55, false);
@@ -31,7 +31,7 @@ fn job(samples: &[Option<Sample>], is_drained: bool) -> Allocation<'_> {
     Allocation { job: JobId(1), start: SimTime::ZERO, samples, is_drained }
 }
 
-/// What the test itself has written down of a stream, in seconds.
+/// The test's own record of a telemetry stream. Times are in seconds.
 #[derive(Debug, Default)]
 struct Record {
     /// The load from `onset` on; `None` for a job that works in bursts to its end.
@@ -44,7 +44,7 @@ struct Record {
     drained_at: Option<u64>,
 }
 
-/// Eight hours of cycles with jitter; the collector has its troubles in the first three.
+/// Plays eight hours of jittered cycles. The collector is unreliable during the first three.
 fn play(seed: u64, acts_on_absent_evidence: bool) -> Record {
     let mut chance = stream(seed, "telemetry");
     let (waste, onset) = (
@@ -67,7 +67,7 @@ fn play(seed: u64, acts_on_absent_evidence: bool) -> Record {
             .map(|node| {
                 let load = match waste {
                     Some(load) if now >= onset => load,
-                    // Work on one node in one cycle of seven is work.
+                    // A job counts as working even if only one node is busy, in one cycle out of seven.
                     None if (node, cycle % 7) != (0, 0) => HUNG,
                     _ => WORKING,
                 };
@@ -207,7 +207,7 @@ fn gpu(change: fn(&mut GpuReading)) -> Probe {
     Probe::Read(gpu)
 }
 
-/// epilog-gpu-validator's demos. By its first rules the narrow link drained, too.
+/// epilog-gpu-validator's demos. Its original rules also drained a node for a narrow link.
 #[test]
 fn the_eight_demos_give_their_exit_codes() {
     let demos = [

@@ -1,10 +1,10 @@
-//! What a replica does about each fault of its disk, and what an onlooker is told.
+//! How a replica handles each disk fault, and which events are reported.
 
 use crate::harness::{assert_sound, job, pass, world};
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_sim::{Command, DiskFault, Event, World};
 
-/// Five replicas, some of them busy; a follower among them.
+/// Returns a busy world with five replicas, and one of its followers.
 fn busy(seed: u64) -> (World, ReplicaId) {
     let mut world = world(seed, 5, 4, (1..=60).map(|id| job(id, 2 * id, 3, 60, 1)).collect());
     pass(&mut world, 30);
@@ -18,7 +18,7 @@ fn strike(world: &mut World, replica: ReplicaId, faults: &[DiskFault]) {
     }
 }
 
-/// Loses power and comes back; tells whether the process runs.
+/// Restarts a replica after a power loss, and returns whether it came up.
 fn power_cycle(world: &mut World, replica: ReplicaId) -> bool {
     if world.replicas()[replica.index()].is_up() {
         world.apply(Command::CrashReplica(replica)).unwrap();

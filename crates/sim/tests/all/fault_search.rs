@@ -1,5 +1,5 @@
-//! Two thousand random runs: whatever breaks, the invariants hold, and a healed majority brings every job to its end.
-//! And with a rule broken, one doesn't.
+//! Two thousand random fault schedules. The invariants must hold, and a healed majority must finish every
+//! job. With a rule broken, some run must fail.
 
 use switchyard_sim::search::{explore, explore_under, play, shrink};
 use switchyard_sim::{Invariant, Sabotage, Scenario};
@@ -48,9 +48,9 @@ fn first_to_notice(rule: Sabotage) -> Scenario {
     found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1
 }
 
-/// `switchyard check --sabotage all` breaks them all; these take a course of several interventions.
+/// `switchyard check --sabotage all` covers every rule. These need a sequence of several faults.
 #[test]
-fn a_broken_rule_is_missed() {
+fn a_broken_rule_is_detected() {
     let sample = [
         Sabotage::OneVotePerTerm,
         Sabotage::ReadsAwaitTerm,
@@ -65,7 +65,7 @@ fn a_broken_rule_is_missed() {
 }
 
 #[test]
-fn a_rule_that_another_one_backs_is_missed_once_both_are_broken() {
+fn a_redundant_rule_is_detected_once_both_are_broken() {
     for rule in [Sabotage::JointChanges, Sabotage::IgnoreOldRejections] {
         let backup = rule.backed_by().unwrap();
         let both = first_to_notice(rule);

@@ -1,4 +1,4 @@
-//! Single GPUs that break: who notices, what becomes of the jobs on them, and how they come back.
+//! GPU faults: how they are detected, what happens to their jobs, and how they are repaired.
 
 use std::sync::Arc;
 
@@ -106,7 +106,7 @@ fn what_a_silent_node_lost_is_known_when_it_is_heard_again() {
 }
 
 #[test]
-fn a_paused_agent_tells_when_it_goes_on_what_died_even_if_the_gpu_was_reset() {
+fn a_resumed_agent_reports_killed_parts_even_if_the_gpu_was_reset() {
     let mut world = world(4, 3, 1, vec![small(1, 5, 200, 1)]);
     pass(&mut world, 20);
     world.apply(Command::Pause(Endpoint::Node(N0))).unwrap();
@@ -123,7 +123,7 @@ fn a_paused_agent_tells_when_it_goes_on_what_died_even_if_the_gpu_was_reset() {
 }
 
 #[test]
-fn what_makes_no_sense_is_refused_in_a_sentence() {
+fn invalid_gpu_commands_are_rejected_with_a_message() {
     let mut world = world(5, 3, 1, Vec::new());
     pass(&mut world, 10);
     let fault = GpuFault::MemoryError;
@@ -141,7 +141,7 @@ fn what_makes_no_sense_is_refused_in_a_sentence() {
 }
 
 #[test]
-fn it_is_written_in_a_scenario_and_outlasts_a_snapshot() {
+fn a_gpu_fault_can_be_written_in_a_scenario_and_survives_a_snapshot() {
     let text = r#"{"at": "20 s", "do": {"break_gpu": {"node": "n0", "gpu": 5, "fault": "memory_error"}}}"#;
     let intervention: Intervention = serde_json::from_str(text).unwrap();
     let back = r#"{"at": "80 s", "do": {"reset_gpu": {"node": "n0", "gpu": 5}}}"#;

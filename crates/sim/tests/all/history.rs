@@ -15,7 +15,7 @@ fn start(scenario: &Scenario) -> World {
     World::new(scenario, scenario.fleet.clone().unwrap().build().unwrap(), jobs()).unwrap()
 }
 
-/// Faults and orders; those with an odd place come from the scenario, the others from a hand.
+/// Faults and requests. Those at odd positions go into the scenario, and the others are applied manually.
 fn interventions() -> Vec<Intervention> {
     let at = |millis: u64, command| Intervention { at: SimTime::from_micros(millis * 1_000), command };
     let clock = Command::SetClock { of: Endpoint::Node(NodeId(2)), drift_ppm: 50, ahead: SimDuration::ZERO };
@@ -41,7 +41,7 @@ fn interventions() -> Vec<Intervention> {
     ]
 }
 
-/// A run with copies every `interval` seconds, at most `most`; and what its digest was at `moments`, as it first went.
+/// Runs with up to `most` saved copies, one every `interval` seconds. Also returns the digests at `moments`.
 fn run(policy: &str, interval: u64, most: usize, moments: &[u64]) -> (History, Vec<RunDigest>) {
     let mut scenario = Scenario { policy: policy.into(), ..scenario(11, 3, 4) };
     let (planned, mut by_hand): (Vec<_>, Vec<_>) =
@@ -83,7 +83,7 @@ proptest! {
             let mut past = history.at(SimTime::from_micros(*moment));
             prop_assert_eq!(past.now().as_micros(), *moment);
             prop_assert_eq!(past.digest(), digest);
-            // It is no picture, but goes on, with what the scenario has still to come.
+            // The restored world can keep running, with the scenario's remaining interventions.
             past.run_until(SimTime::from_secs(END + 1), u64::MAX);
             prop_assert!(past.interventions().len() <= history.world().interventions().len());
         }
@@ -112,7 +112,7 @@ fn acting_in_the_past_begins_a_branch_and_leaves_the_old_future() {
     assert_eq!(history.at(middle).digest(), digests[0]);
     assert_eq!(history.world().digest(), digests[1]);
     assert_eq!(history.branches()[0].copies().len(), copies);
-    // The scenario's own interventions belong to both futures; those of a hand only to the first.
+    // The scenario's interventions happen in both branches, and manual ones only in the first.
     let later = |branch: usize| {
         let done = history.branches()[branch].world().interventions().iter();
         done.filter(|intervention| intervention.at > middle && intervention.at < SimTime::from_secs(130))
@@ -131,7 +131,7 @@ fn what_is_played_again_goes_the_same_way_up_to_now() {
         again.run_until(SimTime::from_secs(END), u64::MAX);
         assert_eq!(again.digest(), digests[1], "from second {start}");
     }
-    // Also across the beginning of a branch.
+    // Replaying also works across the start of a branch.
     history.branch("without C", SimTime::from_secs(100), Command::CrashReplica(ReplicaId(2))).unwrap();
     history.run_until(SimTime::from_secs(150), u64::MAX);
     let mut again = history.again(SimTime::from_secs(50));

@@ -1,7 +1,8 @@
-//! An independent opinion on what clients see: whole histories of submissions and questions go to a linearizability checker that knows
-//! nothing of logs, leaders or leases.
+//! Checks histories of submissions and reads with an independent linearizability checker that knows nothing
+//! of logs, leaders or leases.
 //!
-//! The checker follows each answer while the world runs; this is the slow, general search, on a sample.
+//! The invariant checker already checks each reply during a run. This general search is slow, so it only runs
+//! on a sample.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -41,7 +42,7 @@ impl Model for Counter {
     }
 }
 
-/// Notes who asked for what when, and when the answer came; the clock is the number of events, so that no two moments are one.
+/// Records when each call starts and returns. Time is the event count, so that timestamps are distinct.
 #[derive(Default)]
 struct Clerk {
     history: Vec<Operation<Counter>>,
@@ -82,7 +83,7 @@ impl Clerk {
         }
     }
 
-    /// What nobody heard of may have happened at any time since, or never.
+    /// Checks the history. An unanswered submission may have taken effect at any later time, or never.
     fn verdict(mut self) -> CheckResult {
         for call in std::mem::take(&mut self.submitted) {
             self.note(0, call, i64::MAX, Call::Submit);
@@ -98,7 +99,7 @@ fn world(seed: u64, broken: &[Sabotage]) -> World {
 }
 
 #[test]
-fn what_clients_see_could_have_come_from_one_machine() {
+fn client_histories_are_linearizable() {
     let (mut answers, mut elections) = (0, 0);
     for seed in 0..80 {
         let mut chance = stream(seed, "linearizable");
@@ -132,7 +133,7 @@ fn what_clients_see_could_have_come_from_one_machine() {
     assert!(answers > 200 && elections > 80, "{answers} {elections}");
 }
 
-/// A leader that is cut off from the others, but not from the login host, answers from the past if it asks nobody.
+/// A leader that is partitioned from its followers serves stale reads if it doesn't confirm with a quorum.
 #[test]
 fn a_stale_answer_is_found_out() {
     let stale = [Sabotage::ReadsAskQuorum, Sabotage::CheckQuorum];

@@ -1,4 +1,4 @@
-//! Replicas join and leave the control plane, on the operator's word, whoever leads meanwhile.
+//! Replicas join and leave the control plane at the operator's request, even across leader changes.
 
 use crate::harness::{assert_sound, job, pass, scenario};
 use switchyard_model::ReplicaId;
@@ -52,7 +52,7 @@ fn a_spare_host_joins_learns_and_votes() {
     assert_eq!(voters(&world), "ABCD");
     let learned = |event: &Event| matches!(event, Event::Regrouped { learners, .. } if learners == &[D]);
     assert!(world.events().iter().any(|record| learned(&record.event)), "first it learned");
-    // With it, the group can do without one more.
+    // With the new member, the group can afford to lose one more.
     for id in [A, B] {
         order(&mut world, Order::RemoveReplica(id)).unwrap();
         pass(&mut world, 25);
@@ -65,7 +65,7 @@ fn a_spare_host_joins_learns_and_votes() {
 }
 
 #[test]
-fn whoever_leads_can_be_replaced_and_the_change_outlasts_it() {
+fn the_leader_can_be_replaced_and_its_successor_finishes_the_change() {
     let mut world = world(2);
     let old = world.leader().unwrap().0.id();
     order(&mut world, Order::ReplaceReplica(old)).unwrap();
@@ -75,7 +75,7 @@ fn whoever_leads_can_be_replaced_and_the_change_outlasts_it() {
     pass(&mut world, 20);
     assert_eq!(voters(&world), "ABC");
     assert_eq!(world.replicas()[old.index()].raft().unwrap().id() >> 32, 1, "under a new name");
-    // The order stands in the cluster state; the leader dies before it has done anything about it.
+    // The leader crashes after the request is committed, but before acting on it.
     let leader = world.leader().unwrap().0.id();
     order(&mut world, Order::AddReplica(D)).unwrap();
     while world.cluster_state().roster().is_settled() {
@@ -104,11 +104,11 @@ fn all_replicas_are_replaced_one_after_the_other() {
 }
 
 #[test]
-fn nobody_leaves_while_a_vote_counts_whose_disk_is_gone() {
+fn no_replica_leaves_while_a_voter_without_a_disk_still_counts() {
     let mut world = world(6);
     let leader = world.leader().unwrap().0.id();
     let others: Vec<_> = [A, B, C].into_iter().filter(|id| *id != leader).collect();
-    // The new replica can't catch up: the old vote stays.
+    // The new replica can't catch up, so the old voter stays.
     let on = Link { from: End::Everyone, ..Link::one_way(Endpoint::Login, Endpoint::Replica(others[1])) };
     world.apply(Command::Hold(MessageFilter { on, only: Some(MessageClass::Append) })).unwrap();
     world.apply(Command::Hold(MessageFilter { on, only: Some(MessageClass::Snapshot) })).unwrap();
@@ -138,7 +138,7 @@ fn a_replica_that_cannot_trust_its_disk_comes_back_as_a_new_member() {
 }
 
 #[test]
-fn nobody_is_replaced_while_the_others_could_not_decide_alone() {
+fn no_replica_is_replaced_unless_the_others_have_a_quorum() {
     let mut world = world(4);
     let leader = world.leader().unwrap().0.id();
     let others: Vec<_> = [A, B, C].into_iter().filter(|id| *id != leader).collect();

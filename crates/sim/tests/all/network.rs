@@ -1,4 +1,4 @@
-//! What a hand from outside can do to the network, each by a small case.
+//! A small test for each kind of network fault.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -145,9 +145,9 @@ fn cuts_are_mended_one_by_one_or_all_at_once() {
     assert!(world.apply(Command::Heal).is_err());
 }
 
-/// What each shape must come to: published systems stood still or flapped in them.
+/// Other systems are reported to have stalled or flapped in these partial partitions.
 #[test]
-fn in_every_half_broken_network_that_has_a_quorum_somebody_leads_and_terms_rest() {
+fn every_partial_partition_with_a_quorum_has_a_stable_leader() {
     for topology in Topology::ALL {
         let mut world = world(7, 5, 4, jobs());
         pass(&mut world, 15);

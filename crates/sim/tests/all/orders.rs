@@ -1,4 +1,4 @@
-//! What the operator orders about jobs and nodes, and that it outlasts the leader who heard it.
+//! Operator requests for jobs and nodes, which must survive a leader change.
 
 use crate::harness::{assert_sound, job, pass, world};
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
@@ -24,7 +24,7 @@ fn kill_the_leader(world: &mut World) {
 }
 
 #[test]
-fn nobody_new_starts_on_a_drained_node_and_what_runs_there_runs_on() {
+fn a_drained_node_keeps_its_jobs_but_starts_no_new_ones() {
     let jobs = vec![job(1, 5, 60, 60, 1), job(2, 20, 30, 30, 2)];
     let mut world = world(1, 3, 2, jobs);
     pass(&mut world, 10);
@@ -77,7 +77,7 @@ fn a_cancelled_job_ends_when_all_its_nodes_have_stopped_it() {
     pass(&mut world, 10);
     order(&mut world, Order::Cancel(JobId(2)));
     assert_eq!(state(&world, 2), JobState::Finished(Outcome::Cancelled));
-    // One node can't hear the order: the job ends only when that node's lease must have.
+    // One node is unreachable, so the job only ends once that node's lease has expired.
     world.apply(Command::Partition([switchyard_sim::Endpoint::Node(NodeId(1))].into())).unwrap();
     order(&mut world, Order::Cancel(JobId(1)));
     assert_eq!(state(&world, 1), JobState::Running);
@@ -118,7 +118,7 @@ fn a_requeue_that_is_under_way_does_not_undo_a_cancellation() {
 }
 
 #[test]
-fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
+fn invalid_orders_are_rejected_with_a_message() {
     let mut world = world(5, 3, 2, vec![job(1, 5, 10, 60, 1), job(2, 6, 100, 100, 1)]);
     pass(&mut world, 30);
     let refused = |world: &mut World, order| world.apply(Command::Order(order)).unwrap_err();
@@ -132,7 +132,8 @@ fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
     assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. }));
 }
 
-/// The search found it: the leader hands over and takes no proposals, a job ends, and its node dies before it can say so again.
+/// Found by fault injection: a job ends while a leadership transfer blocks proposals, and its node dies
+/// before it can report the end again.
 #[test]
 fn an_end_that_could_not_be_entered_at_once_is_not_forgotten() {
     let mut world = world(8, 3, 1, vec![job(1, 5, 12, 60, 1), job(2, 6, 5, 60, 1)]);

@@ -60,7 +60,7 @@ fn without_a_leader_a_policy_is_a_request_and_the_next_leader_follows_it() {
 }
 
 #[test]
-fn the_switch_is_about_the_policy_that_was_chosen() {
+fn the_backfill_switch_applies_to_the_chosen_policy() {
     let mut world = world(3, 3, 2, Vec::new());
     pass(&mut world, 30);
     let mut after = |command| {
@@ -94,7 +94,7 @@ fn a_scenario_brings_policies_of_its_own_and_sets_them_by_name() {
 }
 
 #[test]
-fn policies_that_can_not_be_are_refused_in_a_sentence() {
+fn invalid_policies_are_rejected_with_a_message() {
     let mut running = world(4, 3, 2, Vec::new());
     let said = running.apply(Command::SetPolicy("eazy".into())).unwrap_err().to_string();
     assert!(said.starts_with("Unknown policy \"eazy\"; choose one of fcfs, sjf, ") && said.ends_with('.'));
@@ -113,8 +113,8 @@ fn policies_that_can_not_be_are_refused_in_a_sentence() {
 }
 
 #[test]
-fn an_order_by_use_knows_what_was_used_before_it_was_chosen() {
-    // Two accounts; the first has run for an hour before use counts for anything.
+fn a_fair_share_order_counts_usage_from_before_it_was_chosen() {
+    // The first of two accounts runs for an hour before the policy starts to consider usage.
     let of = |id, submit, account: &str| {
         let mut job = job(id, submit, 3_600, 3_600, 2);
         std::sync::Arc::get_mut(&mut job.spec).unwrap().account = account.into();

@@ -1,4 +1,4 @@
-//! Processes that stand still, clocks that are off, and power that goes: hosts and what runs on them.
+//! Host faults: paused processes, clock skew and power failures.
 
 use crate::harness::{assert_sound, job, pass, scenario, world};
 use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
@@ -36,7 +36,7 @@ fn a_leader_that_slept_knows_at_once_that_it_leads_no_more() {
 }
 
 #[test]
-fn a_short_nap_costs_nothing() {
+fn a_short_pause_has_no_effect() {
     let mut world = world(2, 3, 2, Vec::new());
     pass(&mut world, 20);
     let old = leader(&world).unwrap();
@@ -64,8 +64,8 @@ fn a_node_that_sleeps_beyond_its_lease_is_stopped_by_its_watchdog() {
     assert_sound(&world);
 }
 
-/// A node with a job is cut off while its clock loses `drift` millionths and those of all replicas gain as much, in a
-/// world that was told to count on `bound`.
+/// Partitions a busy node whose clock is `drift` ppm slow, while the replicas' clocks are as much too fast.
+/// The world is configured to tolerate `bound` ppm.
 fn cut_off_with_drift(bound: u32, drift: i32) -> World {
     let mut scenario = scenario(4, 3, 2);
     scenario.timing.drift_ppm = bound;
@@ -97,8 +97,8 @@ fn leases_hold_within_the_stated_drift_and_not_far_beyond_it() {
     assert_eq!(beyond.violations()[0].invariant, Invariant::RunsOnce, "a lease is a promise about clocks");
 }
 
-/// The leader is cut off from the others, but not from the nodes, while its clock loses `drift` millionths and the others' gain as
-/// much, in a world that was told to count on `bound`.
+/// Partitions the leader from its followers, but not from the nodes. Its clock is `drift` ppm slow, and
+/// theirs are as much too fast. The world is configured to tolerate `bound` ppm.
 fn deposed_with_drift(bound: u32, drift: i32) -> World {
     let mut scenario = scenario(6, 3, 40);
     scenario.timing.drift_ppm = bound;
@@ -117,7 +117,7 @@ fn deposed_with_drift(bound: u32, drift: i32) -> World {
         let link = Link { both: true, ..Link::one_way(Endpoint::Replica(old), Endpoint::Replica(*other)) };
         world.apply(Command::CutLink(link)).unwrap();
     }
-    // One of them stands as soon as the other lets it.
+    // One follower campaigns as soon as the other's stickiness expires.
     for _ in 0..40 {
         world.run_until(world.now() + SimDuration::from_millis(100), u64::MAX);
         drop(world.apply(Command::Campaign(others[0])));

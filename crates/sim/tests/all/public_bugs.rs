@@ -26,7 +26,7 @@ fn play(scenario: &Scenario) -> (Vec<Invariant>, Vec<String>) {
 }
 
 #[test]
-fn each_ends_well() {
+fn each_scenario_passes_with_all_rules() {
     assert_eq!(files().len(), 39);
     for file in files() {
         let scenario = read(&file);
@@ -43,7 +43,7 @@ fn each_goes_wrong_without_its_rules() {
         let (_, unmet) = play(&broken);
         assert_eq!(unmet, Vec::<String>::new(), "{}", file.display());
         rules += 1;
-        // None of the rules is named in vain.
+        // Each listed rule must be needed for the failure.
         for rule in broken.broken.iter().filter(|_| broken.broken.len() > 1) {
             let others = broken.broken.iter().filter(|other| *other != rule).copied().collect();
             let (_, unmet) = play(&Scenario { broken: others, ..broken.clone() });

@@ -1,4 +1,4 @@
-//! Questions that the control plane answers without writing to the log, the leadership handed over, timers that fire on demand.
+//! Reads that bypass the log, leadership transfers, and forced elections.
 
 use crate::harness::{assert_sound, job, pass, scenario};
 use switchyard_model::{JobId, ReplicaId};
@@ -70,7 +70,7 @@ fn a_leader_that_was_deposed_gives_no_answer_and_without_the_rule_a_stale_one() 
         assert_eq!((answers(&world).len(), world.login().unanswered_questions()), (0, 1));
         assert_sound(&world);
     }
-    // It must go on believing that it leads.
+    // The deposed leader must keep believing that it leads.
     let broken = [Sabotage::ReadsAskQuorum, Sabotage::CheckQuorum];
     let world = ask_a_deposed_leader(&broken, ReadConsistency::Quorum);
     let broke: Vec<_> = world.violations().iter().map(|violation| violation.invariant).collect();
@@ -87,7 +87,7 @@ fn the_leadership_is_handed_over_and_no_job_notices() {
     world.apply(Command::Transfer(next)).unwrap();
     pass(&mut world, 1);
     assert_eq!(leader(&world), next, "without waiting for any timer");
-    // Nobody can take over who can't be reached; the leader goes on with what waited meanwhile.
+    // A transfer to an unreachable replica fails, and the leader then handles the requests that waited.
     world.apply(Command::Partition([Endpoint::Replica(old)].into())).unwrap();
     world.apply(Command::Transfer(old)).unwrap();
     pass(&mut world, 100);

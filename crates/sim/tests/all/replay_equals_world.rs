@@ -1,13 +1,13 @@
 //! Without faults and latency, the world gives the schedule that `replay` gives: the same jobs in the same order, at the same
 //! microsecond, on the same GPUs.
 //!
-//! The tolerance is nothing. Where messages and writes take no time, all that follows from an end or a submission happens in
-//! its instant, through the login host, the log, its majority and the agents, and the leader's scheduler comes last in that
-//! instant. So it sees what the replay's driver sees: at one instant all ends, all submissions, then one pass. With real
-//! latencies there is no such equality: what falls together in a replay is milliseconds apart then, and a pass comes between.
+//! The match is exact. When messages and writes take no time, every consequence of an end or a submission
+//! happens in the same instant, and the scheduler runs last. So it sees what a replay sees: all ends, all
+//! submissions, then one pass. With real latencies, those events are milliseconds apart, and a pass can run
+//! between them.
 //!
-//! One rule differs on purpose, and is taken from both here: nobody in the world knows how long a job is going to run, so what a
-//! replay charges at dispatch, the world charges at the end ([`Policy::without_foresight`]).
+//! One intended difference is removed here. The world doesn't know runtimes in advance, so it charges usage
+//! when a job ends, while a replay can charge it at dispatch ([`Policy::without_foresight`]).
 
 mod hardware;
 
@@ -26,7 +26,7 @@ use switchyard_workload::{LimitModel, Workload};
 /// The leader is elected and every node has reported by then.
 const BEGIN: u64 = 600;
 
-/// Messages, writes and the leader's patience take no time. All that only costs events is rare.
+/// Messages, writes and the pass delay take no time. Periodic events are rare, to keep the test fast.
 fn instant() -> Timing {
     Timing {
         tick_micros: 5_000_000,
@@ -67,7 +67,7 @@ fn shape(chance: &mut Stream) -> Shape {
     }
 }
 
-/// A queue under pressure. In `coarse` ones all times are whole minutes, so that much falls together.
+/// A heavy workload. With `coarse`, all times are whole minutes, so that many events coincide.
 fn jobs(seed: u64, count: u64, coarse: bool) -> Vec<Job> {
     let mut chance = stream(seed, "replay equals world");
     let unit = if coarse { 60_000_000 } else { 1 };
@@ -97,7 +97,7 @@ fn jobs(seed: u64, count: u64, coarse: bool) -> Vec<Job> {
     (1..=count).map(one).collect()
 }
 
-/// Who started when and where, in order.
+/// Each start's job, time, placement and whether it was backfilled.
 type Starts = Vec<(JobId, SimTime, Placement, bool)>;
 
 fn replayed(policy: &Policy, jobs: &[Job]) -> Starts {
@@ -152,7 +152,7 @@ fn named() -> impl Iterator<Item = Policy> {
 }
 
 #[test]
-fn every_named_policy_gives_one_schedule_when_much_falls_together() {
+fn every_named_policy_gives_one_schedule_with_simultaneous_events() {
     for policy in named() {
         for seed in 0..4 {
             assert_equal(&policy, seed, &jobs(seed, 150, true));
@@ -161,7 +161,7 @@ fn every_named_policy_gives_one_schedule_when_much_falls_together() {
 }
 
 #[test]
-fn every_named_policy_gives_one_schedule_when_nothing_falls_together() {
+fn every_named_policy_gives_one_schedule_without_simultaneous_events() {
     for policy in named() {
         for seed in 4..7 {
             assert_equal(&policy, seed, &jobs(seed, 150, false));
@@ -218,7 +218,7 @@ fn the_workload_is_one_that_tells_policies_apart() {
     let starts: Vec<Starts> = named().map(|policy| replayed(&policy, &jobs)).collect();
     for (place, starts_of) in starts.iter().enumerate() {
         if Policy::NAMES[place] == "conservative-machine" {
-            // It is `conservative` wherever somebody in the queue wants more than single processors.
+            // It behaves like `conservative` whenever a pending job requests more than single CPUs.
             continue;
         }
         let twin = starts.iter().take(place).position(|other| other == starts_of);

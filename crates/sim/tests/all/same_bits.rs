@@ -1,4 +1,4 @@
-//! The same run has the same digest however time is cut, and whether commands come from a hand or from a file.
+//! A run's digest doesn't depend on the step size, or on whether commands are manual or come from a file.
 
 use crate::harness::{job, scenario};
 use proptest::prelude::*;

@@ -40,7 +40,7 @@ fn a_frozen_database_stops_nothing_and_unwritable_storage_stops_new_jobs_only() 
 }
 
 #[test]
-fn a_trace_that_nobody_read_is_asked_for() {
+fn a_missing_trace_is_reported() {
     let workload = WorkloadSource::Trace { file: "my.swf".into(), as_is: false };
     let scenario = Scenario { workload, ..Scenario::yard(1) };
     let refused = World::from_scenario(&scenario, None).unwrap_err();

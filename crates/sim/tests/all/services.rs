@@ -8,7 +8,7 @@ fn told(world: &World, wanted: impl Fn(&Event) -> bool) -> usize {
     world.events().iter().filter(|record| wanted(&record.event)).count()
 }
 
-/// What the database should hold, by what an onlooker was told.
+/// The expected accounting records, derived from the events.
 fn story(world: &World) -> Vec<(JobId, Change)> {
     let change = |event: &Event| match event {
         Event::JobPlaced { job, .. } => Some((*job, Change::Started)),
@@ -111,7 +111,7 @@ fn no_record_is_lost_or_doubled_over_freezes_crashes_and_new_leaders() {
 }
 
 #[test]
-fn without_storage_new_jobs_are_refused_and_what_runs_runs_on() {
+fn without_storage_new_jobs_are_refused_and_running_jobs_continue() {
     let jobs = vec![job(1, 10, 60, 90, 1), job(2, 30, 10, 60, 1), job(3, 50, 10, 60, 1)];
     let mut world = world(1, 3, 2, jobs);
     pass(&mut world, 20);
@@ -148,7 +148,7 @@ fn a_refusal_stands_even_if_the_request_arrives_again_when_the_storage_is_well()
 }
 
 #[test]
-fn what_is_so_already_is_refused_in_a_sentence() {
+fn redundant_commands_are_rejected_with_a_message() {
     let mut world = world(1, 1, 1, Vec::new());
     let cases = [
         (

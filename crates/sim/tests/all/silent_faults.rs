@@ -27,7 +27,7 @@ fn run_to(world: &mut World, secs: u64) {
     assert_eq!(world.violations(), []);
 }
 
-/// On the first node, its first GPU, or job 1.
+/// A fault that targets the first node, its first GPU, or job 1.
 fn fault(world: &World, kind: FaultKind) -> Fault {
     Fault::on(kind, NodeId(0), 0, JobId(1), &world.jobs()[0].spec.account)
 }
@@ -40,7 +40,7 @@ fn switch(world: &mut World, daemon: Daemon, mode: Mode) {
     world.apply(Command::SetDaemon { daemon, mode }).unwrap();
 }
 
-/// How a job stands, and the seconds of its start and its end.
+/// A job's state, and its start and end in seconds.
 fn course(world: &World, job: u64) -> (JobState, u64, u64) {
     let record = world.cluster_state().job(JobId(job)).unwrap();
     (record.state, record.started_at.as_micros() / 1_000_000, record.ended_at.as_micros() / 1_000_000)
@@ -151,7 +151,7 @@ fn a_hung_driver_fails_the_health_check_until_its_node_restarts() {
     assert_eq!(world.operations().active(), []);
 }
 
-/// Job 1 on two nodes for seven hours, five hours later.
+/// The world five hours into a seven-hour job on two nodes.
 fn reaped(mode: Mode, kind: FaultKind, acts_on_absent_evidence: bool) -> World {
     let mut world = world(&[(10, 2, 25_200)]);
     switch(&mut world, Daemon::Reaper, mode);

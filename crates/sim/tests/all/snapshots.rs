@@ -39,7 +39,7 @@ fn logs_stay_short_and_a_restart_begins_with_the_snapshot() {
 }
 
 #[test]
-fn who_lags_too_far_gets_the_snapshot_of_the_leader() {
+fn a_lagging_follower_gets_the_snapshot_of_the_leader() {
     let mut world = world(2, 3, jobs(30));
     pass(&mut world, 10);
     let leader = world.leader().unwrap().0.id();
@@ -59,7 +59,7 @@ fn who_lags_too_far_gets_the_snapshot_of_the_leader() {
 fn a_request_that_is_repeated_after_a_snapshot_counts_once() {
     let mut world = world(3, 3, jobs(1));
     pass(&mut world, 6);
-    // The first job's request is written down, and nobody hears so: all answers to the login host are held back.
+    // The first submission is committed, but all replies to the login host are held back.
     let on = Link::one_way(Endpoint::Login, Endpoint::Login);
     let replies = MessageFilter {
         on: Link { from: switchyard_sim::End::Everyone, ..on },
@@ -68,7 +68,7 @@ fn a_request_that_is_repeated_after_a_snapshot_counts_once() {
     world.apply(Command::Hold(replies)).unwrap();
     pass(&mut world, 10);
     assert_eq!((world.cluster_state().jobs().len(), world.login().unanswered()), (1, 1));
-    // Nodes that come and go fill the log until the request is forgotten there.
+    // Restart a node repeatedly to fill the log, until the request is compacted.
     for _ in 0..12 {
         world.apply(Command::CrashNode(switchyard_model::NodeId(0))).unwrap();
         world.apply(Command::RestartNode(switchyard_model::NodeId(0))).unwrap();

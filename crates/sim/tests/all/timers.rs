@@ -1,4 +1,4 @@
-//! The leader makes passes when its scheduler wants one, though nothing happens then.
+//! The leader runs the scheduler's timed passes even when no event triggers them.
 
 use std::sync::Arc;
 
@@ -47,7 +47,7 @@ fn a_new_leader_looks_at_the_clock_anew() {
 }
 
 #[test]
-fn who_waits_for_the_start_of_another_goes_with_it() {
+fn a_job_that_waits_for_another_to_start_starts_with_it() {
     let after = Dependency { job: JobId(1), kind: DependencyKind::After };
     let second = with(job(2, 10, 60, 60, 1), |terms| terms.after = vec![after]);
     let mut world = world(3, 3, 2, vec![job(1, 20, 60, 60, 1), second]);
@@ -72,7 +72,7 @@ fn a_new_leader_knows_how_those_ended_that_others_depend_on() {
 
 #[test]
 fn timers_run_while_jobs_wait_and_rest_when_all_is_done() {
-    // Priorities are calculated anew every five minutes.
+    // Priorities are recalculated every five minutes.
     let mut setup = scenario(5, 3, 2);
     setup.policy = "seed-lab-off".into();
     let fleet = setup.fleet.clone().unwrap().build().unwrap();

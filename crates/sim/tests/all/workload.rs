@@ -148,7 +148,7 @@ fn an_added_job_runs_among_the_others_and_its_submitter_gets_an_answer() {
 }
 
 #[test]
-fn what_makes_no_sense_is_refused_and_leaves_no_trace() {
+fn invalid_commands_are_rejected_and_leave_no_trace() {
     let mut world = blocked(&[]);
     pass(&mut world, 330);
     let digest = world.digest();

@@ -1,4 +1,4 @@
-//! The leader and the accounting: it sends the starts and ends that the database lacks, and tries again if nobody takes them.
+//! The leader sends job starts and ends to the accounting database, and retries if it is unavailable.
 
 use switchyard_model::SimDuration;
 
@@ -9,8 +9,7 @@ use crate::context::{ScheduledEvent, SimContext};
 use crate::event::Event;
 
 impl LeaderController {
-    /// Sends what there is to send. It comes with the ticks of the leader's clock, so that nothing has to happen for it while there is
-    /// nothing to say.
+    /// Sends the records that the database lacks. It runs on the leader's ticks, so it needs no timer events.
     pub(crate) fn keep_accounts(&mut self, cluster_state: &ClusterState, context: &mut SimContext) {
         let accounting = &mut context.accounting;
         if accounting.lacks(cluster_state) == 0

@@ -11,7 +11,7 @@ use crate::endpoint::Endpoint;
 use crate::wire::{Part, Wire};
 
 impl LeaderController {
-    /// Hears that an entry was applied to the cluster state.
+    /// Reacts to an entry that was applied to the cluster state.
     pub(crate) fn applied(
         &mut self,
         entry: &Entry,
@@ -51,11 +51,11 @@ impl LeaderController {
                 let up = *state == NodeState::Up;
                 if up && matches!(evidence, Evidence::NewIncarnation { .. }) {
                     *liveness = NodeLiveness::new(now, context);
-                    // It waits for a lease: let it ask again at once.
+                    // The node is waiting for a lease, so prompt it to report again.
                     context.send(self.endpoint(), Endpoint::Node(*node), Wire::Greeting { term: self.term });
                 }
                 self.follow_availability(*node, cluster_state);
-                // A start that was proposed for the old life may have been applied a moment ago.
+                // A start proposed for the previous incarnation may have just been applied.
                 self.lose_parts_of_past_lives(*node, cluster_state, context);
                 self.want_pass(context);
             }
@@ -79,7 +79,7 @@ impl LeaderController {
         match &request.op {
             Op::Submit(spec) => {
                 if let Some(cluster) = &mut self.planner.cluster {
-                    // The cluster state has accepted it, so its number is new here too.
+                    // The cluster state accepted the job, so its ID can't be a duplicate.
                     drop(cluster.submit(told(spec, context), spec.submit));
                 }
                 return self.want_prompt_pass(context);
@@ -106,7 +106,7 @@ impl LeaderController {
     ) {
         if applied != Applied::Done {
             if let Some(cluster) = &mut self.planner.cluster {
-                // What was planned did not come to be; back to the queue with it, if it is still there to go.
+                // The start didn't take effect, so requeue the job if it still exists.
                 drop(cluster.requeue(job));
             }
             self.catch_up_with_orders(job, cluster_state);
@@ -118,7 +118,7 @@ impl LeaderController {
         let part = Part::of(record);
         let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
         if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
-            // It was lost between the decision and now.
+            // The node was lost after the start was proposed.
             self.lose_part(part, node, evidence, cluster_state, context);
             return;
         }

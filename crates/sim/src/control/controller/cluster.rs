@@ -11,10 +11,10 @@ use super::preemption::{note_grace, note_requeue_delay, note_saved};
 use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobState};
 use crate::context::SimContext;
 
-/// When an attempt ended, of which job, and what it costs.
+/// An attempt's end time, its job, and the usage to charge.
 type Charge<'a> = (SimTime, &'a JobSpec, f64);
 
-/// Charges accounts for the jobs that have ended; what ends from now on the scheduler sees by itself.
+/// Charges accounts for jobs that have already ended. The scheduler tracks later ones itself.
 pub(super) fn charge_for_the_past(
     cluster_state: &ClusterState,
     scheduler: &mut Scheduler,
@@ -31,7 +31,7 @@ pub(super) fn charge_for_the_past(
             rate * record.ended_at.since(record.started_at).as_secs_f64(),
         ));
     }
-    // The digests of plain scenarios rest on leaving these out.
+    // Including these would change the digests of plain scenarios.
     if !context.environment.is_plain() {
         charges.extend(requeued_attempts(cluster_state, policy, site));
     }
@@ -41,7 +41,8 @@ pub(super) fn charge_for_the_past(
     }
 }
 
-/// Their placements are not kept, so they are billed by the processors that they held and by what else they asked for.
+/// The charges for requeued attempts. Their placements aren't stored, so they are billed for the CPUs they
+/// held and the other resources they requested.
 fn requeued_attempts<'a>(cluster_state: &'a ClusterState, policy: &Policy, site: &Site) -> Vec<Charge<'a>> {
     let (mut starts, mut charges) = (BTreeMap::new(), Vec::new());
     for &AccountingRecord { job, at, cpus, change, .. } in cluster_state.accounting() {
@@ -87,7 +88,7 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
             continue;
         }
         let running = record.state == JobState::Running;
-        // The cluster state holds each job once and gives no resource twice, and all nodes are still in service here.
+        // These calls can't fail: jobs are unique, allocations don't overlap, and no node is marked down yet.
         let before = record.attempt - u32::from(running);
         let submitted = cluster_state.requeued(*job).map_or(record.spec.submit, |last| last.submitted);
         drop(cluster.resubmit(told(&record.spec, context), submitted, before));

@@ -1,4 +1,4 @@
-//! The leader's policy played forward from its last pass, as far as onlookers ask. It has no effect on the run.
+//! Forecasts start times on demand by running the leader's policy forward. This doesn't affect the run.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -9,12 +9,12 @@ use switchyard_scheduler::{Discipline, Forecast};
 use super::LeaderController;
 use crate::context::SimContext;
 
-/// Effort is counted in waiting jobs that a pass looks at. Giving one a reservation costs about so many times more.
+/// The cost of giving a pending job a reservation. One unit of effort is examining one pending job.
 const RESERVATION_EFFORT: usize = 16;
-/// A pass looks at so many nodes for the effort of one job.
+/// Examining this many nodes costs one unit of effort.
 const NODES_PER_EFFORT: usize = 4;
 
-/// A copy begins anew, so that kept moments of a run stay small.
+/// A clone starts empty, which keeps saved copies of the world small.
 #[derive(Debug, Default)]
 pub(super) struct ForecastCache(Mutex<Option<Box<Played>>>);
 
@@ -63,7 +63,7 @@ impl LeaderController {
         self.played.lock().as_mut().is_some_and(|played| self.play(played))
     }
 
-    /// Plays one instant, unless all is known.
+    /// Advances the forecast by one instant, unless it is complete.
     fn play(&self, played: &mut Played) -> bool {
         if played.is_complete {
             return false;

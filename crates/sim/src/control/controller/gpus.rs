@@ -1,4 +1,4 @@
-//! The leader and single GPUs: what nodes report of them goes into the cluster state, and the scheduler leaves the broken ones alone.
+//! The leader commits the GPU faults that nodes report, and keeps the scheduler off broken GPUs.
 
 use switchyard_model::{GpuFaults, NodeId};
 
@@ -34,7 +34,7 @@ impl LeaderController {
         }
     }
 
-    /// What was proposed is in the cluster state, or turned out to be old. A later proposal may be under way.
+    /// Handles an applied GPU health entry, even a stale one. A later proposal may still be pending.
     pub(super) fn gpus_applied(
         &mut self,
         node: NodeId,

@@ -1,9 +1,9 @@
 //! Membership changes: the leader adds and removes replicas as the operator ordered.
 //!
-//! One step at a time, each from what the cluster state and the core say at that moment, so that the next leader goes on where this
-//! one stopped. Who is to begin anew leaves the group first, while its disk still counts; then the disk is formatted, and the new
-//! replica learns until it has caught up, and votes. Other changes wait for that, but only for a time: after it they go on,
-//! except for the replacement of a voter that still answers.
+//! Each step depends only on the current cluster state and Raft status, so a new leader can continue a
+//! change. A replica being replaced leaves the group while its disk is still intact. Then the disk is
+//! formatted, and the new replica joins as a learner and becomes a voter once it has caught up. Other changes
+//! wait for this until a timeout. After that they proceed, except for replacing a voter that still responds.
 
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::{MemberChange, PeerId, Status};
@@ -14,14 +14,14 @@ use crate::context::SimContext;
 use crate::endpoint::Endpoint;
 use crate::wire::Wire;
 
-/// Between two steps.
+/// The delay between two steps.
 const PAUSE: SimDuration = SimDuration::from_secs(1);
 /// How long a new replica may keep other changes waiting, on top of the longest election timeout.
 const JOIN_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 /// A learner that lacks no more entries than this has caught up.
 const LAG: u64 = 16;
 
-/// What the group can do, by who has answered lately.
+/// The group's health, based on which members replied recently.
 struct Health<'a> {
     status: &'a Status,
     roster: &'a Roster,
@@ -35,12 +35,12 @@ impl Health<'_> {
             || self.status.peers.iter().any(|one| one.id == peer && one.contact.is_some_and(answered))
     }
 
-    /// Whether a majority of `voters` lives.
+    /// Whether a majority of `voters` is responding.
     fn can_decide(&self, voters: &[PeerId]) -> bool {
         voters.iter().filter(|peer| self.lives(**peer)).count() > voters.len() / 2
     }
 
-    /// The members that this host is, apart from `wanted`.
+    /// The members on this host, other than `wanted`.
     fn former(&self, replica: ReplicaId, wanted: Option<PeerId>) -> Vec<PeerId> {
         let mut members = self.status.membership.everyone();
         members.retain(|peer| replica_of(*peer) == replica && Some(*peer) != wanted);
@@ -100,7 +100,7 @@ impl LeaderController {
         });
     }
 
-    /// The next step for a replica that isn't a voter yet; perhaps there is none but to wait.
+    /// Takes the next step toward making a replica a voter, which may be just to wait.
     fn bring_in(
         &self,
         replica: ReplicaId,
@@ -120,7 +120,7 @@ impl LeaderController {
         }
     }
 
-    /// Lets members go, if the others can decide without them. Whether something was done.
+    /// Removes members if the rest have a quorum without them. Returns whether it took any action.
     fn let_go(
         &mut self,
         peers: &[PeerId],
@@ -140,8 +140,8 @@ impl LeaderController {
         health.can_decide(&voters) && core.change_members(&changes).is_ok()
     }
 
-    /// Who is to go can't lead on: of the voters that stay, the one that has most of the log takes over, and does the rest. If none
-    /// stays as it is, others are renewed first; or they would hand the leadership round for ever.
+    /// Transfers leadership from a leader being removed to the most up-to-date voter that stays. If no voter
+    /// stays, others are replaced first, since leadership would otherwise circulate forever.
     fn step_aside(&mut self, health: &Health<'_>, core: &mut Core, context: &SimContext) -> bool {
         let votes = |peer| health.status.membership.is_voter(peer);
         let able = |peer| votes(peer) && health.lives(peer) && health.roster.wants(peer);

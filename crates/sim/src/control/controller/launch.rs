@@ -36,7 +36,7 @@ impl LeaderController {
         self.relaunch(job, cluster_state, context);
     }
 
-    /// Tells the nodes of a job, if it runs, how long it may now.
+    /// Sends a running job's current time limit to its nodes.
     pub(super) fn relaunch(&mut self, job: JobId, cluster_state: &ClusterState, context: &mut SimContext) {
         let Some(record) = cluster_state.job(job) else { return };
         let part = Part::of(record);

@@ -1,4 +1,4 @@
-//! The leader and what was lost: stops the rest of a job that lost a part, and requeues it when nothing of it can run.
+//! When a job loses a part, the leader stops its other parts, and requeues it once none can be running.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::endpoint::Endpoint;
 use crate::wire::{Part, Wire};
 
 impl LeaderController {
-    /// A node is lost: its parts are over.
+    /// Marks a node as lost, along with the parts running on it.
     pub(super) fn mark_node_lost(
         &mut self,
         node: NodeId,
@@ -33,8 +33,7 @@ impl LeaderController {
         }
     }
 
-    /// What runs of a job on this node is over, and what belongs to it elsewhere must stop. A part whose end was
-    /// reported before is not lost.
+    /// Stops the rest of a job whose part on this node was lost, unless that part had already ended.
     pub(super) fn lose_part(
         &mut self,
         part: Part,
@@ -75,7 +74,7 @@ impl LeaderController {
         }
     }
 
-    /// Parts that were started in an earlier life of this node are over, even if nobody has requeued them yet.
+    /// Treats parts started in an earlier incarnation of this node as lost.
     pub(super) fn lose_parts_of_past_lives(
         &mut self,
         node: NodeId,
@@ -91,7 +90,7 @@ impl LeaderController {
         }
     }
 
-    /// Proposes what is to become of jobs of which every part is known to have stopped: back to the queue, unless they are cancelled.
+    /// Proposes to requeue or cancel each job whose parts have all stopped.
     pub(super) fn conclude_stopped(
         &mut self,
         core: &mut Core,

@@ -31,7 +31,7 @@ pub(super) fn told_queues(cluster_state: &ClusterState, context: &SimContext) ->
     queues
 }
 
-/// Spoils a plan.
+/// Corrupts a plan according to the rules in `broken`.
 pub(super) fn mislead(
     plan: &mut Plan,
     scheduler: &Scheduler,
@@ -42,7 +42,7 @@ pub(super) fn mislead(
     if broken.has(Sabotage::ReservationsHold)
         && let Some(kept) = plan.head_reservation()
     {
-        // Without the job that has the reservation, nobody is in the way.
+        // Plan without the job that holds the reservation, so that it blocks nothing.
         let mut others = cluster.clone();
         drop(others.cancel(kept.job));
         let greedy = scheduler.clone().plan(&others, now).starts;

@@ -50,14 +50,14 @@ use crate::policies::Policies;
 use crate::sabotage::{Broken, Sabotage};
 use crate::wire::{Part, Wire};
 
-/// A start order that a node did not mention after this long is given again.
+/// A launch order is resent if the node hasn't reported the part after this long.
 const LAUNCH_PATIENCE: SimDuration = SimDuration::from_secs(1);
 
-/// What the leader holds of a node beside the cluster state.
+/// The leader's volatile state for one node.
 #[derive(Clone, Debug)]
 struct NodeLiveness {
     last_heard: SimTime,
-    /// No lease that the node can hold lasts beyond this. By the leader's clock, as the above.
+    /// The latest time that the node's lease can expire. Like `last_heard`, it uses the leader's clock.
     lease_bound: SimTime,
     /// The evidence that this incarnation is over. It then gets no new lease.
     lost: Option<Evidence>,
@@ -65,12 +65,12 @@ struct NodeLiveness {
     proposed: bool,
     /// When the newest report was sent, by the node's clock, and its number: reports overtake each other.
     newest: (SimTime, u64),
-    /// What is proposed to be wrong with its GPUs, and not applied yet.
+    /// GPU faults that are proposed but not applied yet.
     gpus: Option<GpuFaults>,
 }
 
 impl NodeLiveness {
-    /// Heard of just now, with a lease for all that this leader knows.
+    /// Assumes that the node just reported and holds a fresh lease.
     fn new(now: SimTime, context: &SimContext) -> Self {
         NodeLiveness {
             last_heard: now,
@@ -112,14 +112,14 @@ pub struct LeaderController {
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,
-    /// The bound pods as they will stand in the cluster state when everything proposed is applied.
+    /// The bound pods as they will be once all proposals are applied.
     proposed_pods: BTreeMap<JobId, Vec<BoundPod>>,
     /// The same for Kueue's admissions.
     proposed_admissions: BTreeMap<JobId, Admission>,
     /// Kueue, Volcano or KAI has acted on a decision that didn't reach the log, so it must be rebuilt from the cluster state.
     is_out_of_step: bool,
     liveness_of: Vec<NodeLiveness>,
-    /// No node can be silent for too long before this, unless one is lost or changes its state.
+    /// No node can time out before this. It is reset when a node is lost or changes state.
     calm_until: SimTime,
     /// The highest request proposed for each session.
     asked: BTreeMap<u64, u64>,
@@ -128,11 +128,11 @@ pub struct LeaderController {
     ended: BTreeMap<Part, BTreeMap<NodeId, (Outcome, SimTime)>>,
     finishing: BTreeSet<Part>,
     stopping: BTreeMap<Part, Stopping>,
-    /// The group isn't changed again before this.
+    /// The earliest time for the next membership step.
     next_step: SimTime,
     /// When this leader began to bring in each new replica.
     joining_since: BTreeMap<switchyard_raft::PeerId, SimTime>,
-    /// The accounting isn't tried again before this.
+    /// The earliest time to retry the accounting database.
     next_try: SimTime,
 }
 
@@ -201,7 +201,7 @@ impl LeaderController {
         &self.plan
     }
 
-    /// When that pass was.
+    /// The time of its last scheduling pass.
     pub const fn planned_at(&self) -> SimTime {
         self.planned_at
     }
@@ -241,12 +241,12 @@ impl LeaderController {
         Endpoint::Replica(self.replica)
     }
 
-    /// What its host's clock shows. It counts silence and leases by it.
+    /// The time on its host's clock, which is used for node timeouts and leases.
     fn clock(&self, context: &SimContext) -> SimTime {
         context.clocks.reading(self.endpoint(), context.now)
     }
 
-    /// From now on it breaks these rules, and keeps all others.
+    /// Sets which rules are deliberately broken.
     pub(crate) const fn set_broken_rules(&mut self, broken: Broken) {
         let rule = Sabotage::BorrowingLimitsHold;
         self.is_out_of_step |= self.broken.has(rule) != broken.has(rule);
@@ -257,7 +257,7 @@ impl LeaderController {
     pub(crate) fn begin(&mut self, cluster_state: &ClusterState, context: &mut SimContext) {
         self.acts = true;
         self.broken = context.broken;
-        // What it learned as it caught up counts, not what stood in its cluster state when it was elected.
+        // Rebuild now, since more entries may have been applied since the election.
         self.plan_anew(cluster_state, context);
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
         self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];
@@ -306,7 +306,7 @@ impl LeaderController {
         self.stopping.remove(&part);
     }
 
-    /// Whether a quorum has answered recently enough that nobody else can lead, however wrong clocks may be.
+    /// Whether it holds the leader lease, which rules out another leader within the allowed clock drift.
     fn holds_quorum(core: &Core, context: &mut SimContext) -> bool {
         let holds = core.holds_lease() || context.broken.has(Sabotage::LeadersNeedALease);
         if holds {
@@ -361,8 +361,8 @@ impl LeaderController {
             context.send(self.endpoint(), from, Wire::Reply { seq, reply });
             return;
         }
-        // A job's script is saved before the job is taken. That it could not be stands in the log, too: however often and of whomever
-        // the client asks, it gets one answer.
+        // A job is only accepted if its script can be saved. The failure also goes through the log, so that
+        // every retry gets the same reply from any leader.
         if let Op::Submit(spec) = &request.op
             && context.storage_is_read_only
         {
@@ -380,7 +380,7 @@ impl LeaderController {
     }
 }
 
-/// The record of the job, if the cluster state has just this attempt running.
+/// The job's record, if this is the attempt that is currently running.
 fn running(cluster_state: &ClusterState, part: Part) -> Option<&JobRecord> {
     cluster_state
         .job(part.job)

@@ -1,4 +1,4 @@
-//! The leader and the nodes: what it makes of their reports, of their silence, and of parts that ended or were lost.
+//! How the leader handles node reports, silent nodes, and parts that ended or were lost.
 
 use switchyard_model::{NodeId, Outcome, SimDuration, SimTime};
 
@@ -46,7 +46,7 @@ impl LeaderController {
             self.mark_node_lost(node, evidence, cluster_state, context);
             self.conclude_stopped(core, cluster_state, context);
         }
-        // Up again: after suspicion, or in a new life.
+        // The node is back, after being suspect or in a new incarnation.
         if !known || (granted && record.state != NodeState::Up) {
             let evidence = if known {
                 Evidence::Report
@@ -93,7 +93,7 @@ impl LeaderController {
             }
             let there = report.running.contains(&(*part, *limit))
                 || report.ended.iter().any(|(ended, ..)| ended == part);
-            // By when it was heard: the node's clock may show anything.
+            // Use the time of receipt, because the node's clock may be wrong.
             if !there && *ordered + LAUNCH_PATIENCE < context.now {
                 *ordered = context.now;
                 if let Some(order) = launch_order(*part, report.node, cluster_state) {
@@ -103,7 +103,7 @@ impl LeaderController {
         }
     }
 
-    /// Notes the end of a part; false when the cluster state has nothing running that it belongs to.
+    /// Records the end of a part. Returns false if that attempt isn't running on this node.
     pub(super) fn part_ended(
         &mut self,
         node: NodeId,
@@ -122,7 +122,8 @@ impl LeaderController {
         true
     }
 
-    /// Proposes the end of jobs of which all parts have ended. A proposal may be refused, and the node gone before it says so again.
+    /// Proposes to finish jobs whose parts have all ended. The leader retries refused proposals itself,
+    /// because the node may fail before it reports again.
     pub(super) fn conclude_ended(&mut self, core: &mut Core, cluster_state: &ClusterState) {
         for (part, ends) in &self.ended {
             let Some(record) = running(cluster_state, *part).filter(|_| !self.finishing.contains(part))
@@ -131,7 +132,7 @@ impl LeaderController {
             };
             let all =
                 ends.len() >= record.placement.0.len() || self.broken.has(Sabotage::JobsEndWithAllParts);
-            // The worst outcome and the last end are the job's.
+            // The job gets the worst outcome and the latest end time of its parts.
             let last = ends.values().copied().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1)));
             let Some((outcome, at)) = last.filter(|_| all) else { continue };
             let finish = Entry::Finish { job: part.job, attempt: part.attempt, outcome, at };
@@ -209,7 +210,7 @@ impl LeaderController {
                 (NodeState::Suspect, Evidence::Silence { since: liveness.last_heard })
             } else {
                 if live {
-                    // Reports only put these off.
+                    // Reports can only move these deadlines later.
                     calm_until = calm_until.min(liveness.lease_bound);
                 }
                 if record.state == NodeState::Up {

@@ -1,4 +1,4 @@
-//! The leader and the operator's orders: they stand in the cluster state already; what is left is to act on them.
+//! The leader acts on operator requests after they are applied to the cluster state.
 
 use switchyard_model::{JobId, NodeId, Outcome};
 
@@ -30,7 +30,7 @@ impl LeaderController {
                     note_requeue_delay(cluster, job, cluster_state);
                 }
             }
-            // The group is tended at every tick.
+            // Membership is reconciled on every tick.
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {}
             Order::SetLimit { job, .. } => self.follow_limit(job, cluster_state, context),
             Order::SetNice { job, nice } => {
@@ -65,7 +65,8 @@ impl LeaderController {
         let (Some(record), Some(cluster)) = (cluster_state.job(job), &mut self.planner.cluster) else {
             return;
         };
-        // Who isn't pending there was started a moment ago; it comes back when that start turns out to be stale.
+        // A job that isn't pending in the scheduler was just started. It returns when that start proves
+        // stale.
         match record.state {
             JobState::Finished(Outcome::Cancelled) => drop(cluster.cancel(job)),
             JobState::Pending if record.held => drop(cluster.hold(job)),

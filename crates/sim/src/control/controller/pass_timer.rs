@@ -1,7 +1,7 @@
 //! When the leader's next scheduling pass is due.
 //!
-//! Passes follow what happens, and timers: backfill cycles, priorities that are calculated anew, begin times. What was put
-//! on the list of what is to come can't be taken off again, so every event is checked against what is wanted by then.
+//! Passes are triggered by events and by timers, such as backfill cycles, priority updates and begin times.
+//! Queued events can't be canceled, so each is checked against the current deadline when it fires.
 
 use switchyard_model::SimTime;
 
@@ -9,7 +9,7 @@ use switchyard_model::SimTime;
 #[derive(Clone, Debug, Default)]
 pub(super) struct PassTimer {
     due: Option<SimTime>,
-    /// The moments for which an event is on the list.
+    /// The times that already have an event in the queue.
     events: Vec<SimTime>,
 }
 
@@ -18,7 +18,7 @@ impl PassTimer {
         self.due
     }
 
-    /// Asks for a pass at `at`, unless one is due before. Tells whether an event has to be scheduled for that.
+    /// Requests a pass at `at`, unless one is due earlier. Returns whether the caller must schedule an event.
     #[must_use]
     pub(super) fn set(&mut self, at: SimTime) -> bool {
         if self.due.is_some_and(|due| due <= at) {
@@ -32,7 +32,7 @@ impl PassTimer {
         new
     }
 
-    /// An event of the timer has come. Tells whether a pass is due, and clears the request if so.
+    /// Handles a timer event. Returns whether a pass is due, and clears the request if so.
     #[must_use]
     pub(super) fn fire(&mut self, now: SimTime) -> bool {
         self.events.retain(|at| *at > now);

@@ -1,4 +1,4 @@
-//! The leader and its scheduler: when it makes a pass, what becomes of the plan, how it is set.
+//! The leader's scheduling passes: when they run, how plans are proposed, and how the policy changes.
 
 use std::sync::Arc;
 
@@ -14,18 +14,18 @@ use crate::context::SimContext;
 use crate::record::OvertakenJob;
 use crate::sabotage::Broken;
 
-/// A pass that could not run for want of a quorum is tried again after this long.
+/// The delay before retrying a pass that couldn't run, for example without a quorum.
 const PASS_RETRY: SimDuration = SimDuration::from_secs(1);
 
 impl LeaderController {
-    /// Something happened: a pass is due, a little later, so that what happens together is looked at together.
+    /// Requests a pass after a short delay, so that nearby events are handled together.
     pub(super) fn want_pass(&mut self, context: &mut SimContext) {
         self.plan_is_current = false;
         let delay = SimDuration::from_micros(context.timing.pass_delay_micros);
         self.want_pass_at(context.now + delay, context);
     }
 
-    /// Something happened that a replay follows with a pass in the same instant.
+    /// Requests a pass for an event that a replay would follow with a pass in the same instant.
     pub(super) fn want_prompt_pass(&mut self, context: &mut SimContext) {
         if context.is_instant() {
             self.want_pass_at(context.now, context);
@@ -44,7 +44,7 @@ impl LeaderController {
         old.is_some_and(|old| old != new)
     }
 
-    /// Makes scheduler and cluster from the cluster state alone.
+    /// Rebuilds the scheduler and its cluster from the cluster state.
     pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         self.planner.scheduler = scheduler_for(context.policies.in_force(cluster_state.setting()));
         charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
@@ -59,12 +59,12 @@ impl LeaderController {
         self.plan_is_current
     }
 
-    /// Goes on with the scheduler of the replay that led up to this moment.
+    /// Continues with the scheduler of the replay that led up to this moment.
     pub(crate) fn take_over(&mut self, replay: &StepwiseReplay<'_>, context: &mut SimContext) {
         let (mut scheduler, cluster) = replay.hand_over();
         let has_passed = !context.environment.is_past(replay.now());
         let due = if has_passed { scheduler.wake_at(&cluster, replay.now()) } else { Some(context.now) };
-        // Onlookers want reasons before the next pass. Jobs that it could start still wait.
+        // Plan now so that pending reasons can be shown before the next pass. No job is started.
         let is_at_dump = cluster.queues().dump.as_ref().is_some_and(|dump| context.now <= dump.at);
         let Plan { starts, reservations, waiting, .. } =
             if is_at_dump && scheduler.policy().discipline.queue_kind().is_some() {
@@ -104,7 +104,7 @@ impl LeaderController {
             return;
         }
         if self.is_out_of_step || self.has_old_site(context) {
-            // What is proposed and not applied would be missing in a cluster that is made anew.
+            // A rebuilt cluster would miss proposals that aren't applied yet.
             let status = core.status();
             if status.applied < status.last_index {
                 return self.want_pass_at(context.now + PASS_RETRY, context);
@@ -170,28 +170,28 @@ impl LeaderController {
             self.conclude_ended(core, cluster_state);
         }
         if frees_nodes {
-            // The victims' ends bring that pass, unless a node is silent.
+            // The victims' ends also trigger a pass, but not if their node is silent.
             self.want_pass(context);
         }
         let Some(cluster) = &self.planner.cluster else { return };
-        // Who waits for a job that is held waits for no moment.
+        // A job that depends on a held job has no wake-up time.
         if let Some(at) = self.planner.scheduler.wake_at(cluster, context.now).filter(|at| *at < SimTime::MAX)
         {
             self.want_pass_at(at.max(context.now), context);
         }
         if refused {
-            // It is handing over; perhaps that comes to nothing.
+            // A leadership transfer is in progress. Retry in case it fails.
             self.want_pass_at(context.now + PASS_RETRY, context);
         }
     }
 
-    /// Schedules as the cluster state says from now on.
+    /// Switches to the policy set in the cluster state.
     pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
         if policy.order == self.planner.scheduler.policy().order {
             self.planner.scheduler.set_policy(policy);
         } else {
-            // Another order keeps other accounts; they begin as those of a new leader would.
+            // A different queue order tracks usage differently, so rebuild it as a new leader would.
             self.planner.scheduler = scheduler_for(policy);
             charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         }

@@ -7,7 +7,7 @@ pub(super) fn scheduler_for(policy: Policy) -> Scheduler {
     Scheduler::without_forecasts(policy.without_foresight()).keeping_time_limits()
 }
 
-/// A copy plans on exactly as the original does, so that a copy of the world has the same future.
+/// A clone plans exactly like the original, so that a cloned world runs identically.
 #[derive(Debug)]
 pub(super) struct Planner {
     pub(super) scheduler: Scheduler,

@@ -7,13 +7,14 @@ use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry};
 
 impl LeaderController {
-    /// Gives a scheduler that has just been made the pods that are bound.
+    /// Restores the bound pods in a newly created scheduler.
     pub(super) fn restore_pods(&mut self, cluster_state: &ClusterState) {
         self.proposed_pods = cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect();
         self.proposed_pods.iter().for_each(|(job, pods)| self.planner.scheduler.restore_pods(*job, pods));
     }
 
-    /// Proposes what the last pass has changed: first what is given back, since others may have got it. Whether all was taken.
+    /// Proposes the last pass's binding changes. Releases go first, since other pods may reuse their
+    /// resources. Returns whether all proposals were accepted.
     pub(super) fn propose_bindings(&mut self, core: &mut Core, at: SimTime) -> bool {
         let bound: Vec<(JobId, &[BoundPod])> = self.planner.scheduler.bound_pods().collect();
         let kept = |(job, before): (&JobId, &Vec<BoundPod>)| {

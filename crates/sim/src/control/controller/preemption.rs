@@ -1,7 +1,8 @@
 //! The leader and preemption.
 //!
-//! A committed preemption reaches the victim's nodes as a shorter time limit. So the grace time ends even while nobody leads, and a node
-//! that missed it is told again after its next report. The victim leaves its nodes as any job does: when all parts are known to be over.
+//! A committed preemption reaches the victim's nodes as a shorter time limit, so the grace time ends even
+//! without a leader. A node that missed it is told again after its next report. Like any job, the victim
+//! releases its nodes once all its parts are known to have ended.
 
 use switchyard_model::{JobId, Outcome, PerMille, SimTime};
 use switchyard_scheduler::{Cluster, Preemption};

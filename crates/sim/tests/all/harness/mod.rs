@@ -66,7 +66,7 @@ pub(crate) fn pass(world: &mut World, secs: u64) {
     world.run_until(until, u64::MAX);
 }
 
-/// Fails with everything that broke.
+/// Asserts that no invariant was violated.
 pub(crate) fn assert_sound(world: &World) {
     assert_eq!(world.violations(), [], "seed {}", world.seed());
 }

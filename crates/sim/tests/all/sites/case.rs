@@ -47,7 +47,7 @@ impl Case {
         }
     }
 
-    /// A queue under pressure from time 0, in which much falls together.
+    /// A heavy workload that starts at time 0 and has many simultaneous events.
     pub(crate) fn random(seed: u64) -> Case {
         let (mut chance, mut submit) = (stream(seed, "site"), 0);
         let job = |id| {
@@ -70,7 +70,7 @@ impl Case {
         case
     }
 
-    /// With each feature or without, by chance.
+    /// A case with a random subset of the features.
     pub(crate) fn mixed(seed: u64) -> Case {
         let (mut case, mut chance) = (Case::random(seed), stream(seed, "features"));
         FEATURES.iter().filter(|_| chance.random_bool(0.3)).for_each(|(_, add)| add(&mut case));
@@ -86,7 +86,7 @@ impl Case {
         Arc::make_mut(&mut self.environment.site)
     }
 
-    /// The low one and the high one.
+    /// The `low` and `high` partitions, which are created on first use.
     fn partitions(&mut self) -> &mut [Partition] {
         if self.site().partitions.is_empty() {
             self.site().partitions = vec![Partition::new("low", None), Partition::new("high", None)];
@@ -294,7 +294,7 @@ pub(crate) const FEATURES: &[Feature] = &[
     ("checkpoints", |case| case.preempt().checkpoint = PerMille(700)),
 ];
 
-/// So many seeds, or as many as `SITE_SEEDS` says.
+/// `usual` seeds, unless `SITE_SEEDS` sets another count.
 pub(crate) fn seeds(usual: u64) -> std::ops::Range<u64> {
     0..std::env::var("SITE_SEEDS").map_or(usual, |count| count.parse().unwrap())
 }

@@ -99,7 +99,7 @@ fn any_snapshot_goes_on_as_the_resumed_replay() {
 }
 
 #[test]
-fn a_state_that_can_not_be_is_refused() {
+fn an_invalid_initial_state_is_rejected() {
     let spoilers: [fn(&mut InitialState); 4] = [
         |state| state.running[1].placement.0[0].node = NodeId(0),
         |state| state.running[1].start = at(NOW + 1),

@@ -12,7 +12,7 @@ use crate::sites::case::{Case, at, finish, secs, seeds};
 
 const VICTIM: JobId = JobId(1);
 
-/// Job 2 comes at 100 s, and job 1 has 40 s to go.
+/// Job 2 arrives at 100 s and preempts job 1, which gets 40 s of grace time.
 fn contest(mode: PreemptMode) -> Case {
     let mut case = Case::of(2, vec![job(1, 0, 300, 400, 2), job(2, 100, 20, 20, 1)]);
     let rules = case.preempt();
@@ -56,7 +56,7 @@ fn nodes_end_the_grace_time_while_nobody_leads() {
 }
 
 #[test]
-fn what_befalls_a_victim_in_its_grace_time() {
+fn a_victim_can_be_disrupted_during_its_grace_time() {
     for (mode, command, outcome, attempt) in [
         (PreemptMode::Cancel, Command::CrashNode(NodeId(1)), Outcome::Preempted, 1),
         (PreemptMode::Requeue, Command::CrashNode(NodeId(1)), Outcome::Completed, 2),
@@ -93,7 +93,7 @@ fn a_new_leader_lets_nobody_preempt_a_job_that_ranked_higher() {
     assert_eq!(attempts(&world), [[1, 0, 90], [2, 90, 100]]);
 }
 
-/// A fault or an order, and what takes it back.
+/// A random fault or operator request, and the command that undoes it.
 fn disturbance(world: &World, chance: &mut Stream) -> (Command, Command) {
     let leader = world.leader().map_or(ReplicaId(0), |(leader, _)| leader.id());
     let node = NodeId(chance.random_range(0..6));
