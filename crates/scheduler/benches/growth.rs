@@ -1,4 +1,4 @@
-//! What ten times the jobs cost: the same load for ten times as long, by each policy.
+//! Measures how each policy scales, by running the same load for ten times as long.
 //!
 //! `cargo bench -p switchyard-scheduler --bench growth`
 #![allow(missing_docs, clippy::unwrap_used)]

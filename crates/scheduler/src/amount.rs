@@ -11,10 +11,10 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// Scarcest first: what people count a cluster in.
+    /// All kinds, scarcest first.
     pub(crate) const ALL: [Kind; 3] = [Kind::Gpus, Kind::Cpus, Kind::Memory];
 
-    /// The first kind of which `free` has less than `need`; if there is none, the first that is needed at all.
+    /// The first kind that `free` has too little of, or else the first kind that `need` requests.
     pub(crate) fn short(need: &Resources, free: &Resources) -> Kind {
         let is_short = |kind: &Kind| kind.of(free) < kind.of(need);
         let is_needed = |kind: &Kind| kind.of(need) > 0;
@@ -31,7 +31,7 @@ impl Kind {
         }
     }
 
-    /// "1 GPU", "12 CPUs", "64 GiB of memory".
+    /// Formats an amount: "1 GPU", "12 CPUs", "64 GiB of memory".
     pub(crate) fn count(self, n: u64) -> String {
         match self {
             Kind::Gpus => counted(n, "GPU"),
@@ -54,7 +54,7 @@ impl Kind {
     }
 }
 
-/// All that is in an amount: "2 GPUs, 8 CPUs and 64 GiB of memory".
+/// Lists the nonzero resources: "2 GPUs, 8 CPUs and 64 GiB of memory".
 pub(crate) fn list(amount: &Resources) -> String {
     let counted = Kind::ALL.into_iter().filter(|kind| kind.of(amount) > 0);
     let said: Vec<String> = counted.map(|kind| kind.count(kind.of(amount))).collect();

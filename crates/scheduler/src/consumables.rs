@@ -1,13 +1,13 @@
-//! Licences: what a cluster has a number of and no node holds.
+//! Licenses: counted resources that belong to the cluster rather than to a node.
 
-/// Some licences of one kind: a place in the site's list of them.
+/// A request for licenses of one kind. `kind` is an index into the site's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LicenceNeed {
     pub(crate) kind: usize,
     pub(crate) count: u32,
 }
 
-/// How many of each kind there are at some moment.
+/// A license count for each kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Consumables(Vec<u32>);
 
@@ -16,7 +16,7 @@ impl Consumables {
         Consumables(counts.collect())
     }
 
-    /// As many as these ask for.
+    /// Exactly enough licenses to cover `needs`.
     pub(crate) fn enough_for(needs: &[LicenceNeed]) -> Consumables {
         let kinds = needs.iter().map(|need| need.kind + 1).max().unwrap_or(0);
         let mut all = Consumables(vec![0; kinds]);
@@ -24,7 +24,6 @@ impl Consumables {
         all
     }
 
-    /// How many of this kind.
     pub(crate) fn of(&self, kind: usize) -> u32 {
         self.0.get(kind).copied().unwrap_or(0)
     }
@@ -34,17 +33,15 @@ impl Consumables {
         self.short(needs).is_none()
     }
 
-    /// The first of these of which there is not enough.
+    /// The first request that can't be met.
     pub(crate) fn short(&self, needs: &[LicenceNeed]) -> Option<LicenceNeed> {
         needs.iter().copied().find(|need| self.of(need.kind) < need.count)
     }
 
-    /// A job takes these.
     pub(crate) fn take(&mut self, needs: &[LicenceNeed]) {
         self.change(needs, u32::saturating_sub);
     }
 
-    /// A job gives these back.
     pub(crate) fn give(&mut self, needs: &[LicenceNeed]) {
         self.change(needs, u32::saturating_add);
     }

@@ -7,15 +7,15 @@ use crate::request::parts_on;
 /// What the domains of a fleet have for a job, at some moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DomainCount {
-    /// How many of the job's parts the best of them could hold.
+    /// The most parts of the job that a single domain could hold.
     pub(crate) parts: u64,
-    /// The most GPUs that one of them has.
+    /// The most free GPUs in a single domain.
     pub(crate) gpus: u32,
-    /// How many have GPUs at all.
+    /// The number of domains with a free GPU.
     pub(crate) domains: u32,
 }
 
-/// Counts by domain what nodes have; `free` says it for each node that the job may use.
+/// Sums free capacity by domain. `free` gives it for each node that the job may use.
 pub(crate) fn count(
     fleet: &Fleet,
     shape: &Shape,

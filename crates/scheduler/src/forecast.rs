@@ -1,4 +1,4 @@
-//! When those who wait are going to start, as far as time limits tell: for disciplines that don't plan that themselves.
+//! Estimates the start times of pending jobs from time limits, for disciplines that don't plan them.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -10,16 +10,16 @@ use crate::pass::Pass;
 use crate::pass::eligibility::Ineligible;
 use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, any_piece_will_do, planned_length};
 
-/// So many jobs get a forecast at most,
+/// The maximum number of jobs that get a forecast.
 const JOBS_MAX: usize = 1000;
-/// and fewer on large fleets: each of them may have to be tried on each node,
+/// The maximum of jobs times nodes, since each job may have to be tried on each node.
 const TRIES_MAX: usize = 1 << 18;
-/// but these at least.
+/// This many jobs get a forecast however large the cluster is.
 const JOBS_MIN: usize = 50;
 
-/// Plans those who wait in queue order on what the pass leaves, and notes when they would start if all jobs ran to their time
-/// limits and nobody else arrived. Whoever has a reservation starts by that. Without backfill, each job starts only when all
-/// before it have.
+/// Estimates when the pending jobs would start, in queue order, if every job ran to its limit and no others
+/// arrived. A job with a reservation starts by that time. Without backfill, no job starts before those ahead
+/// of it.
 pub(crate) fn forecast(pass: &mut Pass<'_>) {
     if !pass.forecasts {
         return;
@@ -37,7 +37,7 @@ fn forecast_on_timetable(pass: &mut Pass<'_>) {
     let held = pass.held_back().map(|(job, _)| job).take(most);
     let by_node = waiting.iter().copied().chain(held).any(|job| !any_piece_will_do(job, pass.cluster));
     let mut table = after_starts(pass, by_node);
-    // Whoever was refused would be refused again until something ends.
+    // A job that doesn't fit now won't fit until something ends.
     let Some(next) = table.sums().next_rise(pass.now) else { return expect_released(pass, table) };
     let mut from = next;
     for job in waiting {
@@ -73,7 +73,7 @@ fn forecast_on_bookings(pass: &mut Pass<'_>) {
     pass.room.cancel_reservations(None);
 }
 
-/// What the running jobs and those that the pass starts leave.
+/// The capacity left by the running jobs and those that this pass starts.
 fn after_starts(pass: &Pass<'_>, by_node: bool) -> Timetable {
     let mut table = Timetable::of_running(pass.cluster, by_node, pass.now);
     for (job, start) in &pass.starts {
@@ -84,7 +84,8 @@ fn after_starts(pass: &Pass<'_>, by_node: bool) -> Timetable {
     table
 }
 
-/// The same with what is kept for others who wait, from when on, on nodes where somebody who is held back needs certain pieces.
+/// Returns a copy of `table`. If an ineligible job needs per-node planning, rebuilds it by node with the
+/// other pending jobs booked at the times in `promises`.
 pub(crate) fn beside_promises(
     pass: &Pass<'_>,
     table: &Timetable,
@@ -104,8 +105,7 @@ pub(crate) fn beside_promises(
     table
 }
 
-/// Notes when those are expected to start who are held back until a moment that is known: they stand in nobody's way, and come when they may,
-/// beside what is planned.
+/// Estimates the starts of jobs that become eligible at a known time. They fit around the existing plan.
 pub(crate) fn expect_released(pass: &mut Pass<'_>, mut table: Timetable) {
     for (at, job) in released(pass).into_iter().take(JOBS_MIN) {
         if !table.is_by_node() && !any_piece_will_do(job, pass.cluster) {
@@ -119,7 +119,7 @@ pub(crate) fn expect_released(pass: &mut Pass<'_>, mut table: Timetable) {
     }
 }
 
-/// Those who are held back until a moment that is known, in the order of these.
+/// The jobs that become eligible at a known time, sorted by that time.
 fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
     let mut ends: BTreeMap<JobId, VecDeque<SimTime>> = BTreeMap::new();
     for running in pass.cluster.running() {
@@ -137,7 +137,7 @@ fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
                 let unmet = job.spec.terms.after.iter().filter(|after| pass.cluster.met(after) != Met::Yes);
                 let times = unmet.map(|after| match after.kind {
                     DependencyKind::AfterAny | DependencyKind::AfterOk => end_of(after.job),
-                    // Nobody knows whether a job is going to fail.
+                    // Failures can't be predicted.
                     DependencyKind::After | DependencyKind::AfterNotOk => None,
                 });
                 times.collect::<Option<Vec<_>>>()?.into_iter().max()

@@ -2,7 +2,7 @@
 
 use switchyard_model::{NodeId, Resources};
 
-/// A tournament of the nodes' free amounts: each inner place holds the largest amount of each resource below it.
+/// A segment tree of the nodes' free capacity. Each inner entry holds the maximum of each resource below it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FreeTree {
     /// The root is at 1, the leaves from `leaves` on.
@@ -11,7 +11,6 @@ pub(crate) struct FreeTree {
 }
 
 impl FreeTree {
-    /// Starts over.
     pub(crate) fn rebuild(&mut self, free: impl ExactSizeIterator<Item = Resources>) {
         self.leaves = free.len().next_power_of_two();
         self.most.clear();
@@ -24,7 +23,7 @@ impl FreeTree {
         }
     }
 
-    /// Node `index` has this free now.
+    /// Sets the free capacity of node `index`.
     #[inline]
     pub(crate) fn set(&mut self, index: usize, free: Resources) {
         let (mut place, mut most) = (self.leaves + index, free);
@@ -50,7 +49,8 @@ impl FreeTree {
         let mut place = self.leaves + from;
         loop {
             if covers(place) {
-                // Down to the first leaf below that has enough; if none has all at once, on from the end of this subtree.
+                // Descend to the first leaf that fits. The maxima may come from different nodes, so there may
+                // be none.
                 if let Some(leaf) = self.first_below(place, need) {
                     return Some(leaf - self.leaves);
                 }
@@ -114,7 +114,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_finds_what_a_walk_finds(
+        fn the_tree_agrees_with_a_linear_search(
             mut free in prop::collection::vec(amounts(), 1..40),
             changes in prop::collection::vec((any::<prop::sample::Index>(), amounts()), 0..20),
             need in amounts(),

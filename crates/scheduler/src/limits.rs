@@ -174,7 +174,7 @@ impl Cap {
     }
 }
 
-/// Rounded up.
+/// Converts to seconds, rounding up.
 pub(crate) const fn whole_secs(time: SimDuration) -> u64 {
     time.as_micros().div_ceil(1_000_000)
 }

@@ -172,7 +172,7 @@ impl Policy {
         let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
-            // It asks for no pass that changes nothing.
+            // It never requests a pass that would change nothing.
             Discipline::Kubernetes(_) => SimDuration::MAX,
             // Kueue retries a job that can't be placed forever, with a backoff of an hour by default.
             Discipline::Queues(_) => SimDuration::from_secs(86_400),
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_charged_for_the_future_but_in_a_replay() {
+    fn only_a_replay_charges_usage_in_advance() {
         let charge = |name| Policy::named(name).unwrap().without_foresight().charge();
         assert_eq!(charge("seed-lab-v01"), Some(Charge::AtEnd));
         assert_eq!(charge("seed-lab-easy"), Some(Charge::Periodic));

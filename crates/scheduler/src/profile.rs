@@ -1,19 +1,17 @@
-//! Free capacity over time: what is free from when to when, if what is known of goes as planned.
+//! Free capacity over time, assuming that known jobs run as planned.
 
 use std::fmt::Debug;
 use std::ops::Range;
 
 use switchyard_model::{Resources, SimDuration, SimTime};
 
-/// What there is a number of: resources, or licences of one kind.
+/// A countable quantity: resources, or licenses of one kind.
 pub(crate) trait Amount: Copy + Debug + Default + PartialEq {
     /// Whether there is at least `need` of everything.
     fn covers(&self, need: &Self) -> bool;
-    /// The sum.
     fn plus(&self, other: &Self) -> Self;
-    /// What is left without `other`.
     fn minus(&self, other: &Self) -> Self;
-    /// The smaller amount of each.
+    /// The minimum of each component.
     fn least(&self, other: &Self) -> Self;
 }
 
@@ -53,7 +51,7 @@ impl Amount for u32 {
     }
 }
 
-/// So much is free from this moment until the next step.
+/// The amount that is free from this time until the next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Step<A> {
     at: SimTime,
@@ -62,21 +60,20 @@ struct Step<A> {
 
 /// A step function of time: what is free. The last step has no end.
 ///
-/// Whoever holds something, holds it over a half-open interval: what ends at the moment at which another begins is not in
-/// its way.
+/// Intervals are half-open, so an allocation can begin at the moment that another ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Profile<A = Resources> {
-    /// Never empty but by default, neighbours differ.
+    /// Adjacent steps differ. Only the default profile has none.
     steps: Vec<Step<A>>,
 }
 
 impl<A: Amount> Profile<A> {
-    /// `free` from `from` on.
+    /// A profile with `free` available from `from` onward.
     pub(crate) fn new(from: SimTime, free: A) -> Self {
         Profile { steps: vec![Step { at: from, free }] }
     }
 
-    /// The past is over: what was before `now` is no longer told apart from what is now.
+    /// Drops the steps before `now`.
     pub(crate) fn forget_before(&mut self, now: SimTime) {
         let past = self.index(now);
         if let Some(step) = self.steps.get_mut(past) {
@@ -85,7 +82,7 @@ impl<A: Amount> Profile<A> {
         self.steps.drain(..past);
     }
 
-    /// Someone holds `amount` in [from, until).
+    /// Reserves `amount` during [from, until).
     pub(crate) fn reserve(&mut self, from: SimTime, until: SimTime, amount: &A) {
         self.change(from, until, |free| {
             debug_assert!(free.covers(amount), "{amount:?} of {free:?} is to be held from {from} to {until}");
@@ -93,15 +90,15 @@ impl<A: Amount> Profile<A> {
         });
     }
 
-    /// Whoever held `amount` in [from, until) no longer does.
+    /// Releases `amount` during [from, until).
     pub(crate) fn release(&mut self, from: SimTime, until: SimTime, amount: &A) {
         self.change(from, until, |free| free.plus(amount));
     }
 
-    /// Whoever held `amount` for `length` from `old` on holds it from the earlier `new` on.
+    /// Moves a reservation of `amount` and `length` from `old` to the earlier time `new`.
     ///
-    /// A release and a reservation would move all later steps up to four times. Here their number mostly stays, and they with it.
-    /// `near` is about where the steps of `new` are. Returns the places of those that have gained.
+    /// Releasing and reserving would shift all later steps up to four times, while this usually shifts none.
+    /// `near` is a hint for the index of `new`. Returns the indexes of the steps that gained capacity.
     pub(crate) fn move_up(
         &mut self,
         (old, new): (SimTime, SimTime),
@@ -151,7 +148,7 @@ impl<A: Amount> Profile<A> {
         gained
     }
 
-    /// What is free all the time in [from, until), of each resource.
+    /// The minimum free amount of each resource during [from, until).
     pub(crate) fn least(&self, from: SimTime, until: SimTime) -> A {
         let begun = self.steps.iter().skip(self.index(from));
         let steps = begun.take_while(|step| step.at < until || step.at <= from);
@@ -185,7 +182,7 @@ impl<A: Amount> Profile<A> {
         }
     }
 
-    /// How many steps begin before `time`. Quick if that is about `near`.
+    /// How many steps begin before `time`. It is fast if the result is close to `near`.
     pub(crate) fn count_before(&self, time: SimTime, near: usize) -> usize {
         const AROUND: usize = 4;
         let first = near.saturating_sub(AROUND);
@@ -196,19 +193,20 @@ impl<A: Amount> Profile<A> {
         }
     }
 
-    /// Since when `need` has been free without a break at the end of the first `steps`, if it is then.
+    /// Since when `need` has been continuously free, looking back from the end of the first `steps` steps.
     pub(crate) fn free_since(&self, need: &A, steps: usize) -> Option<SimTime> {
         let before = self.steps.get(..steps)?;
         before.iter().rev().take_while(|step| step.free.covers(need)).last().map(|step| step.at)
     }
 
-    /// The places of the steps that meet [from, until).
+    /// The indexes of the steps that overlap [from, until).
     pub(crate) fn places(&self, from: SimTime, until: SimTime) -> Range<usize> {
         let first = self.index(from);
         first..first + self.steps.iter().skip(first).take_while(|step| step.at < until).count()
     }
 
-    /// Tells the whole of each stretch in which `need` is free that has a step among `places` which is `wanted`.
+    /// Calls `tell` for each maximal interval in which `need` is free and that has a `wanted` step in
+    /// `places`.
     pub(crate) fn stretches(
         &self,
         need: &A,
@@ -263,7 +261,7 @@ impl<A: Amount> Profile<A> {
         self.join(begin);
     }
 
-    /// The place of the step that begins at `time`, which is made within step `index` if there is none.
+    /// The index of the step that begins at `time`, splitting step `index` to create it if needed.
     fn split(&mut self, index: usize, time: SimTime) -> usize {
         match self.steps.get(index) {
             Some(step) if step.at < time => {
@@ -355,7 +353,7 @@ mod tests {
     }
 
     proptest! {
-        /// What is found is what trying every second finds.
+        /// Compares with a brute-force search over every second.
         #[test]
         fn the_first_second_that_fits(
             held in prop::collection::vec((0u64..40, 1u64..20, 0u32..4), 0..12),

@@ -1,4 +1,4 @@
-//! The ends to come, as far as time limits tell.
+//! The expected ends of running jobs, based on their time limits.
 
 use switchyard_model::{JobId, Placement, Resources, SimTime};
 
@@ -7,7 +7,7 @@ use crate::pass::Pass;
 use crate::timetable::in_service;
 use crate::{Cluster, Pending, Running, Start};
 
-/// A job that is going to end, as far as its time limit tells.
+/// The resources that a job will release at its time limit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Release<'a> {
     /// When: start plus limit, or now if that has passed.
@@ -17,7 +17,7 @@ pub(crate) struct Release<'a> {
     pub(crate) placement: &'a Placement,
     /// The sum of what becomes free on nodes in service.
     pub(crate) total: Resources,
-    /// The licences that become free.
+    /// The licenses that become free.
     pub(crate) licences: &'a [LicenceNeed],
 }
 
@@ -44,7 +44,7 @@ impl<'a> Releases<'a> {
         Releases { cluster, started, now }
     }
 
-    /// All of them, earliest first.
+    /// All releases, earliest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = Release<'a>> + '_ {
         let mut running = self.cluster.running().map(|running| self.release(running)).peekable();
         let mut started = self.started.iter().copied().peekable();

@@ -2,7 +2,7 @@
 
 use switchyard_model::Shape;
 
-/// So many shapes are remembered; looking through more would cost what it saves.
+/// The maximum number of cached shapes. Searching more would cost as much as it saves.
 const SHAPES_MAX: usize = 64;
 
 /// Answers of one pass, by shape, or by a shape and what else matters.
@@ -18,7 +18,7 @@ impl<T: Copy, K: Copy + PartialEq> ShapeMemo<T, K> {
         ShapeMemo { known: Vec::new(), misses: 0 }
     }
 
-    /// What was answered for `shape`, or else what `answer` says now.
+    /// The cached value for `shape`, computed with `answer` on a miss.
     pub(crate) fn get(&mut self, shape: &K, answer: impl FnOnce() -> T) -> T {
         if let Some(&(_, known)) = self.known.iter().find(|(known, _)| known == shape) {
             return known;
@@ -38,7 +38,7 @@ mod tests {
     use switchyard_model::Resources;
 
     #[test]
-    fn equal_shapes_are_asked_once_and_too_many_are_still_answered_right() {
+    fn equal_shapes_are_cached_and_a_full_cache_still_gives_correct_results() {
         let shape = |tasks| Shape::Tasks { tasks, per_task: Resources::cpus(1) };
         let mut memo = ShapeMemo::new();
         let mut asked = 0;

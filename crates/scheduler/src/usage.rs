@@ -46,7 +46,7 @@ impl Usage {
         self.add_at(slot, cpu_seconds);
     }
 
-    /// The same for a user whose slot is known.
+    /// Adds usage to the user in `slot`.
     pub(crate) fn add_at(&mut self, slot: usize, cpu_seconds: f64) {
         if let Some(used) = self.amounts.get_mut(slot) {
             *used += cpu_seconds;

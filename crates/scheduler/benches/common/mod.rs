@@ -7,7 +7,7 @@ use switchyard_model::{
     Fleet, FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth,
 };
 
-/// Numbers that look like chance and are the same everywhere (Knuth's MMIX generator).
+/// A portable pseudorandom generator (Knuth's MMIX).
 pub(crate) struct Dice(u64);
 
 impl Dice {
@@ -28,8 +28,8 @@ pub(crate) fn steady_fleet() -> Arc<Fleet> {
     Arc::new(FleetSpec::uniform("steady", 128, node).build().unwrap())
 }
 
-/// A load of about 0.9 of [`steady_fleet`], so that there is a queue, and it ends: 4.75 nodes for 30 minutes on average, every
-/// 74 seconds. Limits are up to four times the runtime.
+/// Loads [`steady_fleet`] to about 90%, so that a queue forms but stays bounded. On average, a job of 4.75
+/// nodes and 30 minutes arrives every 74 seconds. Limits are up to four times the runtime.
 pub(crate) fn steady(jobs: u64) -> Vec<Job> {
     let mut dice = Dice::new(7);
     let mut submit = 0;

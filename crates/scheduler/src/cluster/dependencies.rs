@@ -1,4 +1,4 @@
-//! What became of jobs, for those who wait for them.
+//! Tracks job outcomes to resolve dependencies.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +6,7 @@ use switchyard_model::{Dependency, DependencyKind, JobId, Outcome};
 
 use super::{Cluster, Place};
 
-/// How things stand with a dependency.
+/// Whether a dependency is satisfied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Met {
     Yes,
@@ -14,13 +14,13 @@ pub(crate) enum Met {
     Never,
 }
 
-/// What became of jobs.
+/// The job history that dependencies need.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
     ended: BTreeMap<JobId, Outcome>,
     /// Left the queue without running.
     cancelled: BTreeSet<JobId>,
-    /// For how many waiting jobs it matters that this one starts.
+    /// For each job, how many pending jobs are waiting for it to start.
     awaited: BTreeMap<JobId, u32>,
 }
 
@@ -56,12 +56,12 @@ impl Past {
 }
 
 impl Cluster {
-    /// Whether someone waits for `job` to start.
+    /// Whether a pending job is waiting for `job` to start.
     pub(crate) fn is_awaited(&self, job: JobId) -> bool {
         self.past.awaited.contains_key(&job)
     }
 
-    /// How things stand with a dependency. One on a job that nobody knows is not met: it may still come.
+    /// Whether a dependency is satisfied. One on an unknown job is `NotYet`, since that job may still arrive.
     pub(crate) fn met(&self, dependency: &Dependency) -> Met {
         let job = dependency.job;
         match self.places.get(&job) {

@@ -8,16 +8,16 @@ use switchyard_model::{JobId, NamedResources, NodeId, Placement, SimTime};
 use super::{Cluster, Rules};
 use crate::limits::{Cap, Excess, Measure, Used, whole_secs};
 
-/// What some jobs hold. Costs nothing as long as no job holds anything.
+/// What a set of jobs holds of limited resources. It allocates nothing while empty.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Holdings {
-    /// By the number of the sum.
+    /// The usage counted against each group limit, keyed by the cap's `sum`.
     sums: BTreeMap<u32, u64>,
     /// For the sums that count a shared node once, how many jobs are on each node.
     nodes: BTreeMap<u32, BTreeMap<NodeId, u32>>,
     /// For the sums that are multiplied by time, what the cluster's running jobs have left. Only the holdings of a pass have it.
     time_left: OnceLock<BTreeMap<u32, u64>>,
-    /// By kind.
+    /// The licenses in use, by kind.
     licences: BTreeMap<usize, u32>,
     /// Running tasks, by array.
     tasks: BTreeMap<JobId, u32>,
@@ -25,7 +25,7 @@ pub(crate) struct Holdings {
 }
 
 impl Holdings {
-    /// A job starts.
+    /// Adds the usage of a job that starts.
     pub(crate) fn take(&mut self, rules: &Rules, placement: &Placement) {
         self.change_named(rules, placement, NamedResources::add_all);
         if !rules.caps.is_empty() {
@@ -48,7 +48,7 @@ impl Holdings {
         }
     }
 
-    /// A job ends.
+    /// Removes the usage of a job that ends.
     pub(crate) fn give_back(&mut self, rules: &Rules, placement: &Placement) {
         self.change_named(rules, placement, NamedResources::remove_all);
         if !rules.caps.is_empty() {

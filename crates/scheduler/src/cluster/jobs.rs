@@ -111,7 +111,7 @@ pub struct Running {
     pub expected_end: SimTime,
     /// The resources that the job will release when it ends. GPUs that failed while it was running are left out.
     pub placement: Placement,
-    /// Where it was started, if GPUs have broken under it since.
+    /// Its original placement, if some of its GPUs have broken since it started.
     pub(super) was_given: Option<Placement>,
     pub(super) machines: Arc<Machines>,
     pub(crate) rules: Option<Arc<Rules>>,

@@ -1,4 +1,4 @@
-//! What changed, so that a scheduler that looked before need not look at everything again.
+//! A log of changes to the cluster, so that a scheduler can update incrementally.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -7,10 +7,11 @@ use switchyard_model::{JobId, NodeId};
 
 use super::Cluster;
 
-/// So many changes are kept beside two for each node; who is further behind looks at everything.
+/// The journal keeps this many changes, plus two per node. A reader that is further behind rescans
+/// everything.
 const KEPT: usize = 1 << 14;
 
-/// One change. The cluster says how things stand now.
+/// Identifies what changed. The new state is read from the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     /// A job arrived, started, ended, went back or left.
@@ -21,7 +22,7 @@ pub(crate) enum Change {
     Service(NodeId),
 }
 
-/// The last changes of one cluster. A copy of a cluster has a history of its own.
+/// A cluster's recent changes. A cloned cluster gets a separate journal.
 #[derive(Debug, Default)]
 pub(crate) struct Journal {
     of: Arc<()>,
@@ -31,7 +32,7 @@ pub(crate) struct Journal {
     spare: usize,
 }
 
-/// How far someone has read.
+/// A reader's position in a journal.
 #[derive(Clone, Debug)]
 pub(crate) struct Bookmark {
     of: Arc<()>,
@@ -78,7 +79,7 @@ impl Clone for Journal {
 }
 
 impl Cluster {
-    /// A copy with all that the owner of `bookmark` has not read yet, and the bookmark for it.
+    /// Clones the cluster along with the changes after `bookmark`, and returns a bookmark for the clone.
     pub(crate) fn copy_for(&self, bookmark: &Bookmark) -> Option<(Cluster, Bookmark)> {
         let unread = self.journal.since(bookmark)?;
         let mut copy = self.clone();
@@ -94,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reader_gets_what_is_new_or_hears_that_it_is_too_late() {
+    fn a_reader_gets_new_changes_unless_it_is_too_far_behind() {
         let mut journal = Journal::new(0);
         let start = journal.bookmark();
         journal.note(Change::Job(JobId(1)));

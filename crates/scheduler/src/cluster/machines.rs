@@ -57,7 +57,7 @@ impl NodeSet {
         NodeId(at * 64 + word.trailing_zeros())
     }
 
-    /// All of them, in order.
+    /// The nodes in ascending order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         let mut from = Some(NodeId(0));
         std::iter::from_fn(move || {
@@ -88,11 +88,11 @@ impl NodeSet {
 pub struct Machines {
     /// Which nodes; `None` means all.
     pub(crate) only: Option<NodeSet>,
-    /// Each kind of node, with its number.
+    /// Each distinct node capacity, with its node count.
     pub(crate) kinds: Vec<(Resources, u32)>,
-    /// The sum over all of them.
+    /// The total capacity of these nodes.
     pub(crate) total: Resources,
-    /// Each kind of NVSwitch domain: what each node of it has, with the GPUs of the domain alone, and how many nodes it has.
+    /// Each kind of NVSwitch domain: its per-node capacity (counting only that domain's GPUs) and node count.
     domains: Vec<(Resources, u32)>,
     /// An ID that is unique among this cluster's node sets. 0 is the set of all nodes.
     pub(crate) number: u32,
@@ -212,7 +212,7 @@ fn has_one_of(node: &Node, choice: &str) -> bool {
     choice.split('|').any(|feature| node.features.iter().any(|known| **known == *feature))
 }
 
-/// The sets of machines that jobs may use, each made once.
+/// Caches the eligible nodes for each distinct set of requirements.
 #[derive(Clone, Debug)]
 pub(super) struct MachineSetCache {
     all: Arc<Machines>,
@@ -230,7 +230,6 @@ impl MachineSetCache {
         }
     }
 
-    /// All nodes.
     pub(super) const fn all(&self) -> &Arc<Machines> {
         &self.all
     }
@@ -280,7 +279,7 @@ impl MachineSetCache {
         machines
     }
 
-    /// Different requirements can come down to the same nodes.
+    /// Reuses an equal set or numbers a new one, since different requirements can select the same nodes.
     fn numbered(&self, machines: Machines) -> Arc<Machines> {
         let same =
             self.some.values().find(|other| other.only == machines.only && other.named == machines.named);

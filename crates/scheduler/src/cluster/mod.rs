@@ -341,7 +341,7 @@ impl Cluster {
         self.journal.note(Change::Job(id));
     }
 
-    /// What a job asks for, where, and under which rules.
+    /// Resolves a job's request, eligible nodes and site rules.
     fn measure(
         &mut self,
         spec: &JobSpec,
@@ -426,7 +426,8 @@ impl Cluster {
                 return Err(ClusterError::NodeUnavailable { job, node });
             }
             let free = state.free.covers(&share.resources()) && share.gpus.minus(state.free_gpus).is_empty();
-            // Shares are of distinct nodes, in order; a repeated node would be checked twice against the same room.
+            // Require distinct, sorted nodes. A repeated node would be checked twice against the same free
+            // capacity.
             if !free || previous >= Some(node) || named.is_some_and(|job| !self.has_named_room(job, share)) {
                 return Err(ClusterError::NoRoom { job, node });
             }

@@ -1,4 +1,4 @@
-//! Nodes that advance reservations keep, and when.
+//! The nodes and time windows of advance reservations.
 
 use std::ops::Deref;
 
@@ -17,7 +17,7 @@ pub(crate) struct ReservedWindow {
 }
 
 impl ReservedWindow {
-    /// Whether someone without a right to them can't use them from one moment to another.
+    /// Whether the reservation overlaps this interval, which closes its nodes to other jobs.
     pub(crate) fn shuts(&self, from: SimTime, to: SimTime) -> bool {
         from < self.end && to > self.start
     }

@@ -10,28 +10,28 @@ use crate::consumables::LicenceNeed;
 use crate::limits::{Cap, LimitScope, Limited, Used};
 use crate::pass::eligibility::Ineligible;
 
-/// The rules for a job that needs more than room. The default is a job that doesn't.
+/// A job's constraints other than free capacity. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Rules {
-    /// Its place at the site.
+    /// The index of its partition in the site.
     pub(crate) partition: Option<usize>,
     /// The name of that partition.
     pub(crate) partition_name: Option<Arc<str>>,
-    /// What its partition's tier has above the lowest one.
+    /// How far its partition's tier is above the lowest.
     pub(crate) tier: u16,
-    /// It shares its nodes with nobody.
+    /// Whether it needs its nodes exclusively.
     pub(crate) exclusive: bool,
     /// It needs GPUs of a single NVSwitch domain.
     pub(crate) one_domain: bool,
-    /// The advance reservation that it runs in: its place at the site.
+    /// The index of its advance reservation in the site.
     pub(crate) reservation: Option<usize>,
-    /// It has to wait for others.
+    /// Whether it has dependencies.
     pub(crate) after: bool,
     /// The array whose throttle holds it back.
     pub(crate) array: Option<ArrayTask>,
     /// Limits on what it holds, alone or with others.
     pub(crate) caps: Vec<Cap>,
-    /// The licences that it needs, each kind once.
+    /// The licenses that it needs, with one item per kind.
     pub(crate) licences: Vec<LicenceNeed>,
     /// The named resources that it needs.
     pub(crate) named: Option<Arc<NamedNeeds>>,
@@ -49,7 +49,7 @@ impl Rules {
         rules.as_ref().and_then(|rules| rules.named.as_deref()).unwrap_or(NamedNeeds::NONE)
     }
 
-    /// The rules for a job, or `None` when nothing but room can hold it back.
+    /// The rules for a job, or `None` if only capacity constrains it.
     pub(super) fn of(
         site: &Site,
         spec: &JobSpec,
@@ -96,7 +96,7 @@ impl Rules {
         (rules != Rules::default()).then(|| Arc::new(rules))
     }
 
-    /// What forbids the job for good.
+    /// Why the job can never run, if there is such a reason.
     fn forbids(&self, site: &Site, spec: &JobSpec, least: &Used<'_>, caps: &[Cap]) -> Option<Ineligible> {
         let partition = self.partition.and_then(|place| site.partitions.get(place));
         if let Some(partition) = partition {
@@ -147,7 +147,7 @@ pub(super) fn request_of(spec: &JobSpec, machines: &Machines, is_exclusive: bool
     request
 }
 
-/// Whether a job shares its nodes with nobody.
+/// Whether the job or its partition requires exclusive nodes.
 pub(super) fn is_exclusive(spec: &JobSpec, partition: Option<&Partition>) -> bool {
     spec.terms.exclusive || partition.is_some_and(|partition| partition.exclusive)
 }
@@ -157,7 +157,7 @@ pub(super) fn wants_one_domain(spec: &JobSpec) -> bool {
     spec.terms.one_domain && spec.shape.total().gpus > 0
 }
 
-/// The licences that a job needs and the site has, each kind once.
+/// The job's requests for licenses that the site has, summed by kind.
 fn licences(site: &Site, spec: &JobSpec) -> Vec<LicenceNeed> {
     let mut needs: Vec<LicenceNeed> = Vec::new();
     for ask in spec.terms.licences.iter().filter(|ask| ask.count > 0) {

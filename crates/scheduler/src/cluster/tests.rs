@@ -1,4 +1,4 @@
-//! The cluster refuses the impossible and counts right.
+//! Tests that the cluster rejects invalid operations and tracks resources correctly.
 #![allow(clippy::unwrap_used)]
 use super::*;
 use switchyard_model::{FleetSpec, JobConstraints, PerMille, Shape, SimDuration};
@@ -102,7 +102,7 @@ fn what_is_impossible_is_refused_and_changes_nothing() {
 }
 
 #[test]
-fn a_broken_gpu_is_nobodys_and_comes_back_to_whom_it_belongs() {
+fn a_broken_gpu_is_unusable_and_returns_to_its_job_when_repaired() {
     let mut cluster = cluster();
     (1..4).for_each(|id| cluster.submit(spec(id), at(0)).unwrap());
     cluster.start(JobId(1), on(0, 0b0011), at(0)).unwrap();

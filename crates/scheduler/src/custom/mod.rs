@@ -113,7 +113,7 @@ pub struct Hooks {
 }
 
 impl Hooks {
-    /// No functions.
+    /// No hooks are defined.
     pub const NONE: Hooks =
         Hooks { priority: false, priority_is_fixed: false, node_score: false, schedule: false };
     /// Only `priority`.

@@ -49,7 +49,7 @@ impl AddAssign for ResourceTime {
     }
 }
 
-/// Stops at zero.
+/// Subtraction saturates at zero.
 impl Sub for ResourceTime {
     type Output = ResourceTime;
     fn sub(self, rhs: ResourceTime) -> ResourceTime {
@@ -101,12 +101,12 @@ impl Resource {
         }
     }
 
-    /// How much of it a placement holds.
+    /// The amount of this resource in a placement.
     pub(super) fn held(self, placement: &CompactPlacement) -> u64 {
         self.amount(&placement.total())
     }
 
-    /// How much of it a node gives.
+    /// The amount of this resource in a node's share.
     pub(super) const fn given(self, share: &NodeShare) -> u64 {
         self.amount(&share.resources())
     }

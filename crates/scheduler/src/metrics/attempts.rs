@@ -1,4 +1,4 @@
-//! The attempts of each job together, and what each of them was worth.
+//! Groups a run's attempts by job, and decides which of them delivered work.
 
 use switchyard_model::{Outcome, SimDuration, SimTime};
 
@@ -36,7 +36,7 @@ impl<'a> Attempts<'a> {
     }
 }
 
-/// Whether the attempt did what it was started for, as far as the cluster had a hand in it.
+/// Whether the attempt counts as delivered work: it wasn't preempted, canceled or lost with a node.
 pub(super) const fn delivers(span: &Span) -> bool {
     match span.outcome {
         Outcome::Completed | Outcome::TimeLimit | Outcome::Failed => true,
@@ -44,7 +44,7 @@ pub(super) const fn delivers(span: &Span) -> bool {
     }
 }
 
-/// Where an attempt's work is lost from: its selection for preemption, or its end.
+/// When an attempt was selected for preemption, or else when it ended.
 pub(super) fn taken_at(span: &Span) -> SimTime {
     span.preempted_at.unwrap_or(span.end).min(span.end)
 }

@@ -75,7 +75,7 @@ impl Definition {
     }
 }
 
-/// Constants whose docs are their own texts, and the list of all of them.
+/// Defines one constant per metric, documented by its own text, and the list `ALL`.
 macro_rules! definitions {
     ($($name:ident: $key:literal, $unit:ident, $formula:literal, $source:literal;)*) => {
         $(
@@ -164,9 +164,9 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
 
-    /// A misspelt key would judge nothing.
+    /// A misspelled key would silently leave its metric without a direction.
     #[test]
-    fn judged_figures_are_those_that_are_meant() {
+    fn the_expected_number_of_metrics_have_a_direction() {
         let judged = |wanted| ALL.iter().filter(|definition| definition.better() == Some(wanted)).count();
         assert_eq!((judged(Better::Lower), judged(Better::Higher)), (20, 4));
     }

@@ -73,7 +73,7 @@ impl Ledgers {
         }
     }
 
-    /// `idle` has walked through the same spans and window.
+    /// `idle` must have observed the same spans and window.
     pub(super) fn new(spans: &[Span], window: Window, idle: &Idle) -> Ledgers {
         let ledger = |resource, units, idle| Ledger::of(spans, resource, units, window, idle);
         let [cpus, gpus, memory] = idle.capacity;
@@ -89,7 +89,7 @@ impl Ledgers {
     }
 }
 
-/// Integrates what is free, and which nodes have jobs, from the state of the machine; knows nothing of lengths of attempts.
+/// Integrates free capacity and busy nodes from the cluster's state, independently of attempt durations.
 pub(super) struct Idle {
     /// By resource.
     capacity: [u64; 3],

@@ -176,13 +176,14 @@ fn t_mass(angle: f64, degrees: u64) -> f64 {
     if is_odd { (angle + sin * sum) / FRAC_PI_2 } else { sin * sum }
 }
 
-/// Twice the probability of at most min(better, worse) heads among so many throws of a coin.
+/// The two-sided sign test: twice the probability of at most min(better, worse) heads in better + worse
+/// tosses.
 fn sign_test(better: u64, worse: u64) -> Option<f64> {
     let throws = better + worse;
     if throws == 0 {
         return None;
     }
-    // In logarithms: 2^-n is no number for long series.
+    // Use logarithms, because 2^-n underflows for long series.
     let ln_choose = |k: u64| {
         libm::lgamma(throws as f64 + 1.0)
             - libm::lgamma(k as f64 + 1.0)
@@ -234,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn one_pair_has_no_interval_and_equal_differences_have_none_to_speak_of() {
+    fn one_pair_has_no_interval_and_equal_differences_have_a_negligible_one() {
         assert_eq!(Paired::of(&[1.0], &[2.0], Better::Lower, "x").interval, None);
         let shifted = Paired::of(&[1.0, 5.0, 9.0], &[3.0, 7.0, 11.0], Better::Lower, "x");
         assert_eq!(shifted.interval, Some(Interval { low: 2.0, high: 2.0 }));

@@ -1,4 +1,4 @@
-//! Random schedules, counted second by second and node by node: slow, plain, and equal to the figures.
+//! Compares the metrics of random schedules with a brute-force count by second and node.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use super::testing::{at, fleet, job, run, span};
 use super::*;
 use crate::{Reason, Run, Span};
 
-/// All happens before this second.
+/// Every schedule ends before this second.
 const END: u64 = 60;
 
 #[derive(Clone, Debug)]
@@ -54,7 +54,8 @@ fn used(spans: &[Span], node: &Node, second: u64) -> (GpuSet, u32, usize) {
     })
 }
 
-/// Starts the jobs that fit, in order of their starts. An attempt after another one of its job had that one preempted.
+/// Starts the jobs that fit, in start order. When a job has a later attempt, the earlier one counts as
+/// preempted.
 fn schedule(fleet: &Fleet, mut drawn_jobs: Vec<DrawnJob>) -> (Run, Vec<Job>) {
     drawn_jobs.sort_by_key(|drawn_job| drawn_job.start);
     let mut spans: Vec<Span> = Vec::new();
@@ -119,7 +120,7 @@ fn secs(time: ResourceTime) -> u64 {
     (time.as_micros() / 1_000_000) as u64
 }
 
-/// What is true of each node in a second.
+/// The state of one node during one second.
 struct Second {
     /// Node, rack, switch.
     domains: [u32; 3],

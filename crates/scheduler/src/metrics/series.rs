@@ -118,7 +118,7 @@ fn changes(run: &Run, amount: impl Fn(&Span) -> i64) -> Series {
     Series::of_changes(starts_and_ends(&run.spans).into_iter().map(change).collect())
 }
 
-/// Node by node the union of its jobs' intervals.
+/// The number of busy nodes over time, from the union of each node's job intervals.
 fn nodes(run: &Run) -> Series {
     let lasting = run.spans.iter().filter(|span| span.start < span.end);
     let mut intervals: Vec<_> =

@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_threshold_of_nothing_divides_by_nothing() {
+    fn a_zero_threshold_does_not_divide_by_zero() {
         let rule = SlowdownRule::SEED_LAB.with_threshold(SimDuration::ZERO);
         assert!(rule.of(&span(1, 0, 5, 5, &[])).is_finite());
     }

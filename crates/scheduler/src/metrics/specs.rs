@@ -1,4 +1,4 @@
-//! What each job asked for, by number, and what it would have used.
+//! Looks up each job's request and true runtime by ID.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration};
 
 /// The jobs of a workload by number.
 ///
-/// The true runtimes are opened here, after the schedule is made, to say what was demanded; no policy sees this.
+/// True runtimes are read here to compute demand, after scheduling is over. No policy sees them.
 pub(super) struct Specs<'a> {
     by_id: BTreeMap<JobId, &'a Job>,
 }
@@ -28,7 +28,7 @@ impl<'a> Specs<'a> {
         self.by_id.values().map(|job| &*job.spec)
     }
 
-    /// How long the job runs if it is let: to its end or its time limit.
+    /// How long the job runs if uninterrupted, capped by its time limit.
     pub(super) fn runtime(&self, job: JobId) -> SimDuration {
         let runtime = |job: &&Job| Oracle::new().runtime(&job.truth).min(job.spec.limit);
         self.by_id.get(&job).map(runtime).unwrap_or_default()

@@ -83,13 +83,13 @@ mod tests {
         assert_eq!(of(&[]), TimeStats::default());
     }
 
-    /// 300 -> 284 is the source's own example; 10 (9.5) and 30 (28.5) are halves, which go to the even neighbour.
+    /// 300 -> 284 is the source's own example. 10 (9.5) and 30 (28.5) are halves, which round to even.
     #[test]
     fn the_percentile_rounds_halves_to_even() {
         assert_eq!([300, 10, 30, 20, 1, 0].map(|n| percentile_index(95, n)), [284, 9, 27, 18, 0, 0]);
     }
 
-    /// 50 x 0.95 = 47.5: the even neighbour is the 48th too; 30 x 0.95 = 28.5 tells the rules apart.
+    /// The two rules differ for 30 values (30 x 0.95 = 28.5), though not for 50 (47.5).
     #[test]
     fn the_nearest_rank_rounds_up() {
         assert_eq!([300, 10, 30, 20, 21, 1, 0].map(|n| nearest_rank(95, n)), [284, 9, 28, 18, 19, 0, 0]);

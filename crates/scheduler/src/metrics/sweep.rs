@@ -1,7 +1,7 @@
-//! Walks through a schedule in time: at each instant everything that changes, then the stretch until the next one.
+//! Sweeps through a schedule in time order, reporting each change and the interval until the next.
 //!
-//! Intervals are half open: at one instant, ends come before starts, and an attempt of no length is never seen.
-//! Cost: the logarithm of the number of attempts for each of them, and what the observer does for each node touched.
+//! Intervals are half-open, so ends come before simultaneous starts, and zero-length attempts are skipped. It
+//! takes O(n log n) for n attempts, plus the observer's work.
 
 use switchyard_model::{SimDuration, SimTime};
 
@@ -19,7 +19,7 @@ pub(super) enum Change<'a> {
     Queue(Queued),
 }
 
-/// A job joins or leaves those that could start if there was room.
+/// A job enters or leaves the set of eligible pending jobs.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Queued {
     pub(super) joins: bool,
@@ -38,11 +38,11 @@ impl Change<'_> {
     }
 }
 
-/// What listens to the walk.
+/// Receives the events of a sweep.
 pub(super) trait Observer {
-    /// Something changes.
+    /// Called for each change.
     fn change(&mut self, change: &Change<'_>);
-    /// All stays as it is for so long.
+    /// Called when the state stays unchanged for `length`.
     fn hold(&mut self, length: SimDuration);
 }
 
@@ -64,7 +64,7 @@ pub(super) fn starts_and_ends(spans: &[Span]) -> Vec<(SimTime, Change<'_>)> {
     lasting.flat_map(|span| [(span.start, Change::Start(span)), (span.end, Change::End(span))]).collect()
 }
 
-/// Tells the observer everything that happens, and how much of what lies between is inside the window.
+/// Reports every change to the observer, along with the time between changes that lies within the window.
 pub(super) fn walk(mut changes: Vec<(SimTime, Change<'_>)>, window: Window, observer: &mut impl Observer) {
     changes.sort_by_key(|(at, change)| (*at, change.rank()));
     let mut now = SimTime::ZERO;

@@ -55,7 +55,6 @@ pub(super) fn preempted(
     Span { outcome, preempted_at: Some(at(taken)), ..span(job, submit, start, end, shares) }
 }
 
-/// A run of these on that fleet.
 pub(super) fn run(fleet: &Fleet, spans: Vec<Span>) -> Run {
     Run { policy: "test".into(), capacity: fleet.capacity(), spans, never_started: Vec::new() }
 }

@@ -1,4 +1,4 @@
-//! Who is charged what and when: the ticks at which usage fades, running jobs are charged and fair shares assessed.
+//! Usage accounting: the periodic ticks that decay usage, charge running jobs and update fair shares.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,9 +11,9 @@ use super::shares::{Place, Shares};
 use super::{Charge, Multifactor, PriorityOptions, ShareRow, UsageReset};
 use crate::{Cluster, Pending, Running, Usage};
 
-/// So many ticks in a row are made one by one; more are summed by a formula.
+/// After this many consecutive ticks, the rest are summed in closed form.
 const SINGLE_TICKS: u32 = 10_000;
-/// More than lies between two resets of usage.
+/// An upper bound on the time between two usage resets.
 const LONGEST_RESET_PERIOD: SimDuration = SimDuration::from_secs(400 * 86_400);
 
 /// What a running job will be charged for.
@@ -43,7 +43,7 @@ impl Meter {
     }
 }
 
-/// The books of a multifactor order.
+/// The usage and fair-share state of a multifactor order.
 #[derive(Clone, Debug)]
 pub(super) struct Accounting {
     options: Arc<PriorityOptions>,
@@ -83,13 +83,13 @@ impl Accounting {
         self.last_tick
     }
 
-    /// Who runs will be told anew.
+    /// Marks all meters as unseen, before the running jobs are rescanned.
     pub(super) fn forget(&mut self) {
         self.meters.values_mut().for_each(|meter| meter.seen = false);
         self.forgot = true;
     }
 
-    /// Goes on by other rules. What everyone has used stays.
+    /// Switches to new rules, keeping the recorded usage.
     pub(super) fn go_by(&mut self, rules: &Multifactor, options: Arc<PriorityOptions>, site: &Site) {
         self.options = options;
         self.usage.set_half_life(rules.half_life);
@@ -97,13 +97,13 @@ impl Accounting {
         self.share_by(rules, site);
     }
 
-    /// From now on those share who the site says.
+    /// Rebuilds the share tree from the site's associations.
     pub(super) fn share_by(&mut self, rules: &Multifactor, site: &Site) {
         self.shares = Shares::new(&rules.shares, site);
         self.assess(rules);
     }
 
-    /// Puts a user on the books.
+    /// Registers a user.
     pub(super) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) {
         self.usage.know(account, user);
         self.shares.know(account, user);
@@ -119,7 +119,7 @@ impl Accounting {
         self.shares.factor(owner)
     }
 
-    /// Someone outside knows what was used.
+    /// Adds usage that the caller measured.
     pub(super) fn charge(
         &mut self,
         rules: Option<&Multifactor>,
@@ -128,7 +128,7 @@ impl Accounting {
         cpu_seconds: f64,
         now: SimTime,
     ) {
-        // No tick has seen the resets that lie within the past.
+        // Before the first tick, resets in the past have to be applied here.
         if let Some(rules) = rules.filter(|_| self.last_tick.is_none()) {
             self.reset_if_due(rules, now);
         }
@@ -139,7 +139,7 @@ impl Accounting {
         self.run(rules, cluster, &job.spec, &job.placement, job.start);
     }
 
-    /// The job is to start now.
+    /// Starts metering a job that the plan is about to start.
     pub(super) fn expect(
         &mut self,
         rules: &Multifactor,
@@ -152,8 +152,8 @@ impl Accounting {
         self.expected.push((job.spec.id, job.attempt));
     }
 
-    /// The jobs that were to start when the last pass ended, and those that ran before all was told anew and of which
-    /// nothing was heard since. Nobody counts on them from now on.
+    /// Takes the jobs whose state must be verified: the last pass's planned starts, and metered jobs that a
+    /// rescan didn't find.
     pub(super) fn doubtful(&mut self) -> Vec<(JobId, u32)> {
         let mut jobs = std::mem::take(&mut self.expected);
         if std::mem::take(&mut self.forgot) {
@@ -162,7 +162,7 @@ impl Accounting {
         jobs
     }
 
-    /// The job did not start.
+    /// Drops the meter of a job that didn't start after all.
     pub(super) fn dismiss(&mut self, job: JobId) {
         self.meters.remove(&job);
     }
@@ -197,7 +197,7 @@ impl Accounting {
         }
     }
 
-    /// Charges what a meter has counted, faded for as long as it took.
+    /// Charges a meter's usage, decayed over the metered interval.
     fn read(&mut self, meter: &Meter, now: SimTime) {
         let left = self.usage.left_after(now.since(meter.since));
         self.usage.add(&meter.account, &meter.user, meter.cpu_seconds(now) * left);
@@ -208,7 +208,7 @@ impl Accounting {
         assess(rules.fair_share, &self.options, &mut self.shares);
     }
 
-    /// The tree as priorities see it. Where they give it no weight, the ticks leave it out and it is assessed now.
+    /// The rows of the share tree. If fair share has no weight, ticks skip it, so it is computed here.
     pub(super) fn rows(&self, rules: &Multifactor) -> Vec<ShareRow> {
         if rules.weights.fairshare > 0 {
             return self.shares.rows();
@@ -223,7 +223,7 @@ impl Accounting {
         self.recalculate(rules, now, true);
     }
 
-    /// The recalculation at `now`; without the factors, if nobody is going to see them before the next.
+    /// Recalculates usage at `now`. The factors are only updated if they will be `seen` before the next tick.
     fn recalculate(&mut self, rules: &Multifactor, now: SimTime, seen: bool) {
         let seen = seen && rules.weights.fairshare > 0;
         self.reset_if_due(rules, now);
@@ -261,7 +261,7 @@ impl Accounting {
 
 /// The ticks: a grid of `calc_period` from the first submission.
 impl Accounting {
-    /// A job was submitted then. The first that is seen is where the grid begins.
+    /// Anchors the tick grid at the earliest submission seen before the first tick.
     pub(super) fn anchor(&mut self, submitted: SimTime) {
         if self.last_tick.is_none() {
             self.origin = Some(self.origin.map_or(submitted, |origin| origin.min(submitted)));
@@ -276,7 +276,7 @@ impl Accounting {
         }
     }
 
-    /// Makes up for the ticks up to `until` that have passed since the last one. Whether there were any.
+    /// Runs the ticks that are due up to `until`. Returns whether there were any.
     pub(super) fn catch_up(&mut self, rules: &Multifactor, until: SimTime) -> bool {
         let mut idle = 0;
         let mut ticks = 0;
@@ -284,7 +284,7 @@ impl Accounting {
             let seen = grid(rules).is_none_or(|period| next + period > until);
             self.recalculate(rules, next, seen);
             ticks += 1;
-            // When nothing runs, nothing but the time of the last tick changes after the second.
+            // With no running jobs, ticks after the second only change the time of the last tick.
             idle = if self.meters.is_empty() { idle + 1 } else { 0 };
             if idle == 2 {
                 self.skip_to(rules, until);
@@ -295,10 +295,11 @@ impl Accounting {
         ticks > 0
     }
 
-    /// Makes all ticks but the last before `until`, the next reset that matters or the next start, as a geometric series.
+    /// Sums ticks as a geometric series, stopping one tick before `until`, the next relevant reset or the
+    /// next start.
     fn sum_ticks(&mut self, rules: &Multifactor, until: SimTime) {
         let (Some(last), Some(period)) = (self.last_tick, grid(rules)) else { return };
-        // A reset before this is overtaken by a later one.
+        // Any reset before this is superseded by a later one.
         let recent = SimTime::from_micros(until.as_micros().saturating_sub(LONGEST_RESET_PERIOD.as_micros()));
         let starts = self.meters.values().map(|meter| meter.since).filter(|since| *since > last);
         self.skip_to(
@@ -320,7 +321,7 @@ impl Accounting {
         }
     }
 
-    /// As if the last tick had been the last but one up to `until`.
+    /// Moves `last_tick` to the second-to-last tick at or before `until`.
     fn skip_to(&mut self, rules: &Multifactor, until: SimTime) {
         let (Some(last), Some(period)) = (self.last_tick, grid(rules)) else { return };
         let steps = until.since(last).as_micros() / period.as_micros().max(1);
@@ -340,7 +341,7 @@ mod tests {
 
     const DAY: u64 = 86_400;
 
-    /// What a job that starts on day 50 has used, when the books are looked at on these days.
+    /// The usage of a job that starts on day 50, when the accounting catches up on these days.
     fn used(reset_months: u32, half_life: u64, days: impl Iterator<Item = u64>) -> f64 {
         let options = Arc::new(PriorityOptions { reset_months, ..PriorityOptions::default() });
         let mut books = Accounting::new(SimDuration::from_secs(half_life * DAY), options);

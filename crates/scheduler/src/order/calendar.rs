@@ -10,7 +10,7 @@ const DAY_SECS: u64 = 86_400;
 const FIRST_YEAR: i64 = 1967;
 const DAYS_BEFORE_1970: u64 = 1096;
 
-/// The next beginning of a period of so many `months` after `now`; `None` for 0 months.
+/// The start of the next period of `months` months after `now`, or `None` for 0 months.
 pub(super) fn next_period(months: u32, now: SimTime, offset: SimDuration) -> Option<SimTime> {
     let day = (now + offset).as_micros() / (DAY_SECS * 1_000_000);
     let (year, month, _) = calendar::date_of(day as i64 - DAYS_BEFORE_1970 as i64);

@@ -41,7 +41,7 @@ pub struct PriorityBreakdown {
 pub(super) struct Scale {
     site: Arc<Site>,
     qos_table: Arc<QosTable>,
-    /// Whether it has looked at the site.
+    /// Whether the site has been read.
     known: bool,
     largest_partition: u16,
     highest_qos: u32,
@@ -52,7 +52,7 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// Whether this is about another site than before.
+    /// Reads the site if it has changed, and returns whether it has.
     pub(super) fn look_at(&mut self, site: &Arc<Site>, qos_table: &Arc<QosTable>, fleet: &Fleet) -> bool {
         if self.known && Arc::ptr_eq(&self.site, site) {
             return false;
@@ -97,12 +97,12 @@ impl Scale {
         }
     }
 
-    /// `amount` as a part of `whole`, unless this flag says that it counts as it is.
+    /// `amount` as a fraction of `whole`, unless the flag turns normalization off.
     fn normal(&self, unless: Flag, amount: u64, whole: u64) -> f64 {
         if self.options.has(unless) { amount as f64 } else { part(amount, whole) }
     }
 
-    /// Without partitions all nodes are one, and it is the largest.
+    /// The partition factor, which is 1 if the site has no partitions.
     fn partition(&self, job: &JobSpec) -> f64 {
         if self.site.partitions.is_empty() {
             return 1.0;
@@ -189,7 +189,7 @@ impl Multifactor {
         }
     }
 
-    /// Relative to the job's partition (`_get_tres_factors` in `priority_multifactor.c`).
+    /// The TRES factor, relative to the job's partition (`_get_tres_factors` in `priority_multifactor.c`).
     fn tres(&self, job: &Pending, scale: &Scale) -> f64 {
         let whole = match scale.site.destination(&job.spec.terms) {
             Destination::Partition(place) => scale.capacities.get(place),

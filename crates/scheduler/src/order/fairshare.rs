@@ -1,11 +1,11 @@
-//! Fair shares: who used less than their share goes first.
+//! Fair-share factors, which favor users that have used less than their share.
 
 use std::cmp::Ordering;
 
 use super::shares::{Member, Place, ROOT, Shares};
 use super::{FairShare, Flag, Multifactor, PriorityOptions};
 
-/// Gives all who share their factor, from what they have used.
+/// Computes each member's fair-share factor from its usage.
 pub(super) fn assess(rule: FairShare, options: &PriorityOptions, shares: &mut Shares) {
     match rule {
         FairShare::Classic => classic(options, shares),
@@ -15,9 +15,9 @@ pub(super) fn assess(rule: FairShare, options: &PriorityOptions, shares: &mut Sh
 
 /// Slurm's classic formula: F = 2^(-U/S).
 ///
-/// S is the part of all shares: the product of the normalised shares from the root down. U is the part of all usage; below an
-/// account, U = A + (U of the account - A)·s, where A is the member's own part and s its shares among its siblings, so that
-/// siblings of a heavy user pay, too.
+/// S is the fraction of all shares: the product of the normalized shares from the root down. U is the
+/// effective usage. Below an account, U = A + (U of the account - A)·s, where A is the member's own fraction
+/// of usage and s its share among its siblings. So the siblings of a heavy user are penalized too.
 fn classic(options: &PriorityOptions, shares: &mut Shares) {
     let normal = shares.normal_shares();
     let all = shares.members.first().map_or(0.0, |root| root.used);
@@ -49,8 +49,8 @@ fn classic(options: &PriorityOptions, shares: &mut Shares) {
     }
 }
 
-/// U/S of a member from that of its parent and its own among its siblings, which counts less where the two disagree
-/// (`priority_multifactor.c`).
+/// Combines the parent's U/S with a member's U/S among its siblings. The latter counts less if one is above 1
+/// and the other below (`priority_multifactor.c`).
 fn depth_oblivious(parent: f64, local: f64) -> f64 {
     let (above, own) = (libm::log2(parent), libm::log2(local));
     let distance = 5.0 * above * std::f64::consts::LN_2;
@@ -64,12 +64,12 @@ struct FairTree<'a> {
     levels: Vec<f64>,
 }
 
-/// Siblings on their way to a rank, the best first.
+/// Siblings that are being ranked, best first.
 struct Siblings {
     sorted: Vec<Place>,
     /// How many of them are done.
     done: usize,
-    /// The first of them shares its rank with the one that got the last.
+    /// Whether the first of them is tied with the user that was ranked last.
     tied: bool,
 }
 
@@ -98,7 +98,7 @@ impl<'a> FairTree<'a> {
         self.shares.members.get(place).is_none_or(|member| member.children.is_empty())
     }
 
-    /// Of two that are level, who has jobs comes before who has members.
+    /// Orders by level fair share, with users before accounts on a tie.
     fn compare(&self, a: Place, b: Place) -> Ordering {
         self.level(b).total_cmp(&self.level(a)).then(self.is_leaf(b).cmp(&self.is_leaf(a)))
     }
@@ -110,8 +110,8 @@ impl<'a> FairTree<'a> {
         Siblings { sorted, done: 0, tied }
     }
 
-    /// Users get the ranks from the highest down; those that are level share one, and the next gets the rank of its
-    /// position. The members of accounts that are level compete as if they were siblings.
+    /// Ranks users from the top down. Tied users share a rank, and the next gets the rank of its position.
+    /// The members of tied accounts compete as if they were siblings.
     fn rank(&mut self) {
         let leaves =
             (ROOT + 1..self.shares.members.len()).filter(|place| self.is_leaf(*place)).count() as u32;
@@ -298,7 +298,7 @@ mod tests {
         assert_eq!(rows, [(0, 100.0, None), (1, 30.0, None), (2, 5.0, Some(1.0))]);
     }
 
-    /// Two departments that used alike: their users compete as if there were one.
+    /// The users of two departments with equal usage are ranked together.
     #[test]
     fn users_of_accounts_that_are_level_compete_with_each_other() {
         let used = [
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_not_listed_gets_one_share_where_they_belong() {
+    fn unlisted_accounts_and_users_get_one_share() {
         let tree =
             tree(FairShare::FairTree, two_departments(), &[("physics", "eve", 1.0), ("guests", "gil", 1.0)]);
         // The guests have half the shares and half the usage of the root, and so has science: gil competes with its departments.
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn accounts_that_are_above_each_other_are_under_the_root() {
+    fn cyclic_accounts_are_attached_to_the_root() {
         let circle = vec![
             member("a", None, Some("b"), 1),
             member("b", None, Some("a"), 1),
@@ -341,7 +341,7 @@ mod tests {
     }
 
     proptest! {
-        /// On one level, a rank is one plus the number of those that are worse or level, less the ties above.
+        /// In a flat tree, a member's rank is the number of members that are no better than it.
         #[test]
         fn competition_ranking(used in prop::collection::vec(0u32..6, 1..20)) {
             let names: Vec<String> = (0..used.len()).map(|n| format!("{n:02}")).collect();

@@ -184,7 +184,7 @@ pub enum PriorityError {
 }
 
 impl Multifactor {
-    /// The shortest period there is, except for none.
+    /// The shortest nonzero calculation period.
     pub(crate) const SHORTEST_PERIOD: SimDuration = SimDuration::from_secs(1);
 
     /// Slurm's defaults: Fair Tree, a maximum age and half-life of 7 days, and recalculation every 5 minutes. All

@@ -20,7 +20,7 @@ pub struct PriorityOptions {
     /// The items of `PriorityWeightTRES` that [`TresWeights`](super::TresWeights) can't hold.
     pub(crate) tres: ByResource,
     pub(crate) flags: Vec<Flag>,
-    /// Usage is forgotten every so many months, counted from January; 0 for never.
+    /// The months between usage resets, counted from January, or 0 for no resets.
     pub(crate) reset_months: u32,
     /// `FairShareDampeningFactor`, unless it is 1.
     pub(crate) dampening: Option<u32>,
@@ -29,7 +29,7 @@ pub struct PriorityOptions {
 // Neither `set` nor JSON lets a weight be NaN.
 impl Eq for PriorityOptions {}
 
-/// Of `PriorityFlags`.
+/// A value of Slurm's `PriorityFlags`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub(crate) enum Flag {
@@ -72,7 +72,7 @@ impl Order {
         }
     }
 
-    /// The plain variant wherever it will do.
+    /// Builds a multifactor order, using the plain variant if the options are the defaults.
     pub(crate) fn of_priorities(rules: Multifactor, options: PriorityOptions) -> Order {
         match options == PriorityOptions::default() {
             true => Order::Multifactor(rules),

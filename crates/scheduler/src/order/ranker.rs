@@ -1,4 +1,4 @@
-//! Gives each waiting job its rank, and remembers what that takes.
+//! Ranks the pending jobs, and keeps the state needed for that.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::custom::CustomOrder;
 use crate::pass::ranking::Rank;
 use crate::{Cluster, CustomError, Pending, Running, Start, Usage};
 
-/// What speaks for a job however long it waits.
+/// The priority factors that don't change while a job is pending.
 #[derive(Clone, Copy, Debug, Default)]
 struct StaticFactors {
     /// Whose fair-share factor counts.
@@ -22,7 +22,7 @@ struct StaticFactors {
     parts: PriorityBreakdown,
 }
 
-/// The order of a policy at work.
+/// Applies a policy's queue order.
 #[derive(Clone, Debug)]
 pub(crate) struct Ranker {
     order: Order,
@@ -30,7 +30,7 @@ pub(crate) struct Ranker {
     books: Accounting,
     /// When the jobs that arrived since the last tick got their priority.
     newcomers: BTreeMap<JobId, SimTime>,
-    /// What speaks for each waiting job however long it waits, by its handle.
+    /// The static factors of each pending job, indexed by handle.
     statics: Vec<StaticFactors>,
     /// There was a tick since the last pass.
     ticked: bool,
@@ -67,7 +67,6 @@ impl Ranker {
         self.custom.as_ref()?.peek(job, now)
     }
 
-    /// What everyone has used.
     pub(crate) const fn usage(&self) -> &Usage {
         self.books.usage()
     }
@@ -76,7 +75,7 @@ impl Ranker {
         self.order.multifactor().map(|rules| self.books.rows(rules)).unwrap_or_default()
     }
 
-    /// Orders differently from now on. What everyone has used is kept, as far as the new order looks at that.
+    /// Changes the order. Usage is kept if both orders are multifactor.
     pub(crate) fn set_order(&mut self, order: &Order) {
         if self.order == *order {
             return;
@@ -91,7 +90,7 @@ impl Ranker {
         }
     }
 
-    /// Who waits and who runs will be told anew.
+    /// Forgets the pending and running jobs before a rescan.
     pub(crate) fn forget(&mut self) {
         self.books.forget();
         self.newcomers.clear();
@@ -116,7 +115,7 @@ impl Ranker {
         }
     }
 
-    /// What the plan wants to start. It is taken at its word until the next pass.
+    /// Assumes that the planned starts happen, until the next pass verifies them.
     pub(crate) fn planned(&mut self, cluster: &Cluster, starts: &[Start], now: SimTime) {
         if let Some(rules) = self.order.multifactor() {
             for start in starts {
@@ -127,7 +126,7 @@ impl Ranker {
         }
     }
 
-    /// Looks what has become of what was planned, once it is known who runs.
+    /// Reconciles the planned starts with the jobs that actually ran.
     pub(crate) fn settle(&mut self, cluster: &Cluster, now: SimTime) {
         for (job, attempt) in self.books.doubtful() {
             let back = cluster.pending_job(job).map(|pending| pending.attempt > attempt);
@@ -169,7 +168,7 @@ impl Ranker {
         self.statics.get_mut(place).into_iter().for_each(|place| *place = known);
     }
 
-    /// Gets ready for a pass. Whether all ranks have to be taken anew.
+    /// Prepares for a pass. Returns whether all ranks must be recomputed.
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
         if let Some(custom) = &mut self.custom {
@@ -187,14 +186,14 @@ impl Ranker {
         std::mem::take(&mut self.ticked)
     }
 
-    /// When ranks change of themselves.
+    /// The time of the next priority recalculation, if any job is pending.
     pub(crate) fn wake_at(&self, cluster: &Cluster) -> Option<SimTime> {
         let rules = self.order.multifactor().filter(|_| cluster.waiting() > 0)?;
         self.books.next_tick(rules)
     }
 
-    /// The rank of a job that has [arrived](Self::arrived), as it is now, lowest first. `id` is its number: to look it up takes
-    /// longer than all the rest.
+    /// The current rank of a job that has [arrived](Self::arrived), lowest first. `id` is passed in because
+    /// looking it up would dominate the cost.
     pub(crate) fn rank(&self, id: JobId, job: &Pending, now: SimTime) -> Rank {
         if let Some(custom) = &self.custom {
             return Rank::new(job.tier(), custom.value(job));
@@ -209,7 +208,7 @@ impl Ranker {
         }
     }
 
-    /// Why a job has the priority that it has, if it has one.
+    /// The factors of a job's priority, under a multifactor order.
     pub(crate) fn priority_of(
         &self,
         cluster: &Cluster,
@@ -252,7 +251,7 @@ impl Ranker {
         }
     }
 
-    /// What happens now comes after the ticks that have passed, but before one that is due now.
+    /// Runs the ticks that were due before `now`. A tick at exactly `now` runs after this instant's events.
     fn catch_up_before(&mut self, now: SimTime) {
         let Some(rules) = self.order.multifactor() else { return };
         if let Some(before) = now.as_micros().checked_sub(1)

@@ -42,7 +42,7 @@ fn cube(x: f64) -> f64 {
     x * x * x
 }
 
-/// 0 / 0 is no wait at all; anything else by 0 is endless.
+/// Divides, with 0 / 0 giving 0. Any other division by 0 gives infinity.
 fn ratio(a: f64, b: f64) -> f64 {
     if a > 0.0 { a / b } else { 0.0 }
 }

@@ -29,13 +29,13 @@ pub struct ShareRow {
     pub factor: Option<f64>,
 }
 
-/// The place of an account or a user in the tree.
+/// The index of an account or user in the tree.
 pub(super) type Place = usize;
 
 /// An account or a user of an account.
 #[derive(Clone, Debug)]
 pub(super) struct Member {
-    /// Where its parent is, always before its own place. The root is its own parent.
+    /// The parent's index, which is lower than its own. The root is its own parent.
     pub(super) parent: Place,
     pub(super) children: Vec<Place>,
     pub(super) shares: u32,
@@ -47,7 +47,7 @@ pub(super) struct Member {
 
 impl Member {
     const fn new(parent: Place, shares: u32) -> Member {
-        // Nobody knows anything against a newcomer.
+        // A new member has no usage, so it gets the best factor.
         Member { parent, children: Vec::new(), shares, used: 0.0, factor: 1.0 }
     }
 }
@@ -68,7 +68,8 @@ pub(super) struct Shares {
 pub(super) const ROOT: Place = 0;
 
 impl Shares {
-    /// The accounts of `listed` right under the root, and what `site` says; where both speak of an account, the site counts.
+    /// Builds the tree from the site, with the `listed` accounts directly under the root. The site wins if
+    /// both define an account.
     pub(super) fn new(listed: &BTreeMap<Arc<str>, u32>, site: &Site) -> Shares {
         let mut tree = Shares {
             members: vec![Member::new(ROOT, 1)],
@@ -91,7 +92,7 @@ impl Shares {
         tree
     }
 
-    /// Parents first. A parent that isn't listed is the root, and so is one that is below its own child.
+    /// Adds accounts, parents first. An unknown or cyclic parent is replaced by the root.
     fn add_accounts(&mut self, mut waiting: BTreeMap<&Arc<str>, (Option<&Arc<str>>, u32)>) {
         while !waiting.is_empty() {
             let before = waiting.len();
@@ -134,7 +135,7 @@ impl Shares {
         place
     }
 
-    /// Where an account is; one that isn't there yet gets one share under the root.
+    /// Finds an account, or adds it under the root with one share.
     fn account(&mut self, name: &Arc<str>) -> Place {
         match self.accounts.get(name) {
             Some(&place) => place,
@@ -142,7 +143,7 @@ impl Shares {
         }
     }
 
-    /// The leaf that has the jobs of a user; one that isn't there yet gets one share.
+    /// Finds the leaf for a user's jobs, or adds it with one share.
     pub(super) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) -> Place {
         let account = self.account(account);
         if !self.by_user && self.members.get(account).is_none_or(|account| account.children.is_empty()) {
@@ -203,7 +204,7 @@ impl Shares {
         Some(user.unwrap_or(account))
     }
 
-    /// The fair-share factor of the jobs that belong there.
+    /// The fair-share factor of the jobs of `owner`.
     pub(super) fn factor(&self, owner: Option<Place>) -> f64 {
         owner.and_then(|owner| self.members.get(owner)).map_or(1.0, |member| member.factor)
     }
@@ -211,7 +212,7 @@ impl Shares {
     /// Copies each member's usage from the ledger.
     pub(super) fn settle(&mut self, usage: &Usage) {
         self.members.iter_mut().for_each(|member| member.used = 0.0);
-        // Nobody is ever taken off the books.
+        // Users are never removed, so an unchanged count means unchanged users.
         if self.on_the_books.len() != usage.known() {
             self.on_the_books = usage.users().map(|(account, user, _)| self.know(account, user)).collect();
         }
@@ -228,7 +229,7 @@ impl Shares {
         }
     }
 
-    /// Shares of a member over those of it and its siblings.
+    /// Each member's shares as a fraction of the total for it and its siblings.
     pub(super) fn normal_shares(&self) -> Vec<f64> {
         let mut sums = vec![0_u64; self.members.len()];
         for member in self.members.iter().skip(1) {

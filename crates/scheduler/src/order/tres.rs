@@ -18,7 +18,7 @@ pub(crate) struct Amounts {
 }
 
 impl Amounts {
-    /// Of a job whose nodes are unknown: its GPUs have a model only if it asks for exactly one.
+    /// The amounts of a job whose nodes are unknown. Its GPUs only have a model if it requests exactly one.
     pub(super) fn of_job(job: &JobSpec, total: Resources, nodes: u32) -> Amounts {
         let mut amounts =
             Amounts { total, nodes, licences: job.terms.licences.clone(), ..Amounts::default() };
@@ -35,7 +35,7 @@ impl Amounts {
         Amounts { licences: licences.collect(), ..Amounts::default() }
     }
 
-    /// Adds what is had of one node.
+    /// Adds `amount` of one node.
     pub(super) fn add(&mut self, node: &Node, amount: Resources) {
         self.total = self.total.plus(&amount);
         self.nodes += 1;

@@ -16,28 +16,28 @@ pub(crate) enum Ineligible {
     UnknownPartition,
     PartitionDown,
     PartitionTime,
-    /// It needs at least so many nodes.
+    /// It needs at least this many nodes, more than its partition allows.
     PartitionNodes {
         nodes: u32,
     },
-    /// A limit that it exceeds, alone or with those that run.
+    /// A limit that it exceeds, alone or together with running jobs.
     Limit {
         holder: Holder,
         scope: LimitScope,
         excess: Excess,
     },
-    /// The site has fewer than this one of its asks.
+    /// The license request at index `ask` exceeds what the site has.
     TooManyLicences {
         ask: usize,
     },
-    /// Another job has to start or end first, or never will as it should.
+    /// A dependency isn't satisfied yet, or never can be.
     Dependency {
         job: JobId,
         kind: DependencyKind,
         never: bool,
     },
     Begin,
-    /// So many tasks of its array run.
+    /// Its array already has the maximum number of running tasks.
     Throttle {
         running: u32,
     },
@@ -49,15 +49,15 @@ pub(crate) enum Ineligible {
     /// Its limit is longer than what is left of the reservation.
     ReservationClosing,
     ReservationAhead,
-    /// The reservation at this place keeps nodes that it needs.
+    /// The advance reservation at this index holds nodes that it needs.
     Reserved {
         reservation: usize,
     },
 }
 
 impl Pass<'_> {
-    /// Why a job can't start whatever ends now: as [`Pass::out_of_the_plan`], or as long as advance reservations keep nodes
-    /// that it needs.
+    /// Why a job couldn't start now even if other jobs ended. Like [`Pass::out_of_the_plan`], but also
+    /// considers advance reservations on the nodes it needs.
     pub(crate) fn ineligible_now(&mut self, job: &Pending) -> Option<PassOutcome> {
         self.out_of_the_plan(job).or_else(|| {
             let reservation = kept_from(self.cluster, self.room, job, &mut self.unreserved)?;
@@ -65,7 +65,8 @@ impl Pass<'_> {
         })
     }
 
-    /// Why a job can't be planned: nothing that ends, at a time that is known, could let it start. It blocks nobody.
+    /// Why a job can't be planned, meaning that no predictable end would let it start. It blocks no other
+    /// job.
     pub(crate) fn out_of_the_plan(&mut self, job: &Pending) -> Option<PassOutcome> {
         if !job.request.fits_fleet() {
             return Some(PassOutcome::NeverFits);
@@ -107,7 +108,7 @@ impl Pass<'_> {
         self.exceeds(rules, &asked)
     }
 
-    /// The first dependency that is not met; one that never will be counts before all others.
+    /// The first unmet dependency, preferring one that can never be met.
     fn has_to_wait(&self, job: &Pending) -> Option<Ineligible> {
         let after = &job.spec.terms.after;
         let find = |met| after.iter().find(|dependency| self.cluster.met(dependency) == met);
@@ -132,7 +133,7 @@ impl Pass<'_> {
         if rules.caps.is_empty() { 1 } else { job.machines.least_nodes(&job.request) }
     }
 
-    /// The limit that a job with this would exceed, alone or with those that run.
+    /// The limit that the request would exceed, alone or together with running jobs.
     pub(crate) fn exceeds(&self, rules: &Rules, asked: &Used<'_>) -> Option<Ineligible> {
         rules.caps.iter().find_map(|cap| {
             let excess = self.taken.exceeded(self.cluster, self.now, cap, asked)?;
@@ -169,8 +170,7 @@ impl Pass<'_> {
     }
 }
 
-/// The first advance reservation that keeps nodes from a job, if those that are left to it now are too few even without the
-/// jobs that run there.
+/// The first advance reservation in the job's way, if the remaining nodes couldn't hold it even when idle.
 pub(crate) fn kept_from(
     cluster: &Cluster,
     room: &FreeCapacity,

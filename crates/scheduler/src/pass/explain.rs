@@ -69,7 +69,7 @@ impl Free {
     }
 }
 
-/// Each amount once, and how often it was there: on a large fleet most nodes are full or empty.
+/// Groups equal amounts and counts them. In a large cluster, most nodes are either full or idle.
 fn alike(amounts: impl Iterator<Item = Resources>) -> Vec<(Resources, u32)> {
     let mut amounts: Vec<Resources> = amounts.collect();
     amounts.sort_by_key(|amount| (amount.gpus, amount.cpus, amount.memory_mib));
@@ -85,9 +85,9 @@ pub(crate) struct Explainer<'a> {
     taken: Holdings,
     now: SimTime,
     passing: PassingBy,
-    /// Worked out once for all jobs that may use the same nodes: a pass must not cost jobs times nodes.
+    /// Cached for all jobs that may use the same nodes, so that a pass isn't O(jobs × nodes).
     usable: BTreeMap<Access, Usable>,
-    /// How many parts the empty nodes could hold that are in service, and those of them that are not reserved.
+    /// How many parts the nodes in service could hold if they were idle.
     in_service: ShapeMemo<u64, Demand>,
     unreserved: ShapeMemo<u64, Demand>,
     /// Which of its named resources a job is short of, and how many parts that leaves room for.
@@ -172,7 +172,7 @@ impl<'a> Explainer<'a> {
             let most = domains::count(self.cluster.fleet(), &ask.shape, empty).gpus;
             return match most < ask.total.gpus {
                 true => Reason::NoSuchDomain { ask, most },
-                // The GPUs are there, but not what goes with them, or not on as many nodes.
+                // There are enough GPUs, but not enough other resources or nodes.
                 false => Reason::NeverFits { ask },
             };
         }
@@ -182,7 +182,7 @@ impl<'a> Explainer<'a> {
         Reason::BadConstraints { ask, wants: self.wants(job), nodes: job.machines.count() }
     }
 
-    /// What a job wants of its nodes, in words.
+    /// Describes a job's node requirements.
     fn wants(&self, job: &Pending) -> String {
         let (terms, site) = (&job.spec.terms, self.cluster.site());
         let mut words = Vec::new();
@@ -245,7 +245,7 @@ impl<'a> Explainer<'a> {
             if most < ask.total.gpus {
                 return Reason::ScatteredDomains { ask, free: free.gpus, domains, most };
             }
-            // Some domain has the GPUs, but not what goes with them.
+            // A domain has enough GPUs, but lacks other resources.
             return Reason::FragmentedResources(Shortage { fits: capped(parts).min(fits), ..shortage });
         }
         if fits >= ask.parts()
@@ -375,7 +375,7 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// An advance reservation keeps nodes that the job needs.
+    /// The pending reason when an advance reservation holds nodes that the job needs.
     fn reserved(&mut self, job: &Pending, reservation: usize) -> Reason {
         let Some(reservation) = self.cluster.site().reservations.get(reservation) else {
             return Reason::NeverFits { ask: job.request };

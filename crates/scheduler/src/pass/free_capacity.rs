@@ -23,13 +23,13 @@ pub(crate) struct FreeCapacity {
     /// The nodes that this pass has taken from.
     taken: Vec<NodeId>,
     fleet: Option<Arc<Fleet>>,
-    /// The nodes of advance reservations, and the moment of the pass.
+    /// The nodes of advance reservations.
     kept: Arc<ReservedWindows>,
     /// GPUs that don't work.
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
     now: SimTime,
     rule: PlacementRule,
-    /// What the queue asks for, if the rule looks at that.
+    /// The mix of job shapes, if the placement rule uses it.
     mix: Option<Mix>,
     /// The scheduler that scores the nodes, under a custom rule.
     custom: Option<Runner>,
@@ -38,7 +38,7 @@ pub(crate) struct FreeCapacity {
     pub(crate) bookings: Option<Box<Bookings>>,
 }
 
-/// Equal for jobs that find the same room in a pass.
+/// A cache key that is equal for jobs that fit the same capacity during a pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Demand {
     shape: Shape,
@@ -48,7 +48,7 @@ pub(crate) struct Demand {
     /// Its segments, its node limit and its topology, where the topology looks at them.
     topology: Option<(Segments, Option<u32>, Option<usize>)>,
     reservation: Option<usize>,
-    /// How many advance reservations it runs into. A longer job runs into the same ones and more.
+    /// How many advance reservations it overlaps. A count is enough, since a longer job overlaps a superset.
     meets: usize,
 }
 
@@ -68,7 +68,7 @@ impl FreeCapacity {
         }
     }
 
-    /// A room in which jobs are placed by this rule.
+    /// Creates an empty instance that places jobs by `rule`.
     pub(crate) fn ruled_by(rule: PlacementRule) -> Self {
         let mix = (rule == PlacementRule::LeastFragmentation).then(Mix::default);
         FreeCapacity { rule, mix, ..FreeCapacity::default() }
@@ -101,7 +101,7 @@ impl FreeCapacity {
         self.begin(cluster, now);
     }
 
-    /// These jobs came, went or changed.
+    /// Updates the job mix for jobs that arrived, left or changed.
     pub(crate) fn jobs_changed(&mut self, cluster: &Cluster, jobs: impl Iterator<Item = JobId>) {
         let Some(mix) = &mut self.mix else { return };
         for job in jobs {
@@ -111,7 +111,7 @@ impl FreeCapacity {
         mix.refresh();
     }
 
-    /// Reads anew what a node has.
+    /// Rereads a node's state from the cluster.
     #[inline]
     pub(crate) fn refresh(&mut self, cluster: &Cluster, node: NodeId) {
         let (Some(state), Some(now)) = (self.nodes.get_mut(node.index()), cluster.node(node)) else { return };
@@ -121,7 +121,7 @@ impl FreeCapacity {
         }
     }
 
-    /// All changed nodes have been read: a pass begins.
+    /// Starts a pass. Call it after refreshing the changed nodes.
     pub(crate) fn begin(&mut self, cluster: &Cluster, now: SimTime) {
         // The last plan has usually been carried out, and then these nodes are right already.
         while let Some(node) = self.taken.pop() {
@@ -171,8 +171,8 @@ impl FreeCapacity {
         self.mix.as_ref()
     }
 
-    /// What a job may use of a node now, and which GPUs; `None` if that is out of service, not among its machines, kept for
-    /// others, or not idle while the job shares with nobody.
+    /// The resources and GPUs that a job may use on a node now. `None` if the node is out of service,
+    /// ineligible, reserved for others, or busy while the job is exclusive.
     pub(crate) fn usable_by(&self, job: &Pending, node: NodeId) -> Option<(Resources, GpuSet)> {
         let state = self.nodes.get(node.index()).filter(|_| self.is_open_to(job, node))?;
         if job.is_exclusive() && !self.is_idle(node) {
@@ -197,12 +197,12 @@ impl FreeCapacity {
         Some((free.min(&Resources { gpus: gpus.len(), ..state.free }), gpus))
     }
 
-    /// The same, where nothing is as good as none.
+    /// The resources from `usable_by`, or zero if the node can't be used.
     pub(crate) fn free_for(&self, job: &Pending, node: NodeId) -> Resources {
         self.usable_by(job, node).map(|(free, _)| free).unwrap_or_default()
     }
 
-    /// Whether a job may use a node now, as far as that has room.
+    /// Whether a job may use a node now, regardless of free capacity.
     pub(crate) fn is_open_to(&self, job: &Pending, node: NodeId) -> bool {
         self.is_open_at(job, node, self.now)
     }
@@ -214,7 +214,7 @@ impl FreeCapacity {
             && !self.is_kept_at(job, node, at)
     }
 
-    /// Whether an advance reservation of others begins before the job ends, and is not over.
+    /// Whether an advance reservation for other jobs holds this node at some time during the job.
     pub(crate) fn is_kept_from(&self, job: &Pending, node: NodeId) -> bool {
         self.is_kept_at(job, node, self.now)
     }
@@ -272,12 +272,11 @@ impl FreeCapacity {
         self.nodes.get(node.index()).is_some_and(|state| state.free == self.capacity(node))
     }
 
-    /// The machines.
     pub(crate) const fn fleet(&self) -> Option<&Arc<Fleet>> {
         self.fleet.as_ref()
     }
 
-    /// What a job gets that was given room here: an exclusive one gets its nodes whole.
+    /// Expands an exclusive job's placement to whole nodes.
     pub(crate) fn whole(&self, job: &Pending, placement: Placement) -> Placement {
         if !job.is_exclusive() {
             return placement;
@@ -311,7 +310,7 @@ impl FreeCapacity {
     fn next_under_rules(&self, job: &Pending, mut from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
         let (_, need) = job.request.shape.parts();
         loop {
-            // In leaps: from the next node that the job may use to the next that has room, until that is the same.
+            // Alternate between the next eligible node and the next node with room, until they agree.
             if let Some(only) = &job.machines.only {
                 from = only.next(from)?;
             }
@@ -378,8 +377,8 @@ fn usable(state: &NodeState) -> Resources {
     if state.available { state.free } else { Resources::default() }
 }
 
-/// How many parts of a job its nodes in service could hold if they were empty, as far as they `may` be used; in a single
-/// NVSwitch domain, if it wants that. Counting stops when there is room for all.
+/// How many parts of a job would fit on its nodes that are in service and pass `may`, if they were idle.
+/// Respects a request for one NVSwitch domain, and stops counting once all parts fit.
 pub(crate) fn parts_if_empty(cluster: &Cluster, job: &Pending, may: impl Fn(NodeId) -> bool) -> u64 {
     let empty = |node: NodeId| {
         let is_open = cluster.node(node)?.available && job.machines.contains(node) && may(node);

@@ -32,10 +32,10 @@ use crate::reason::{PassingBy, Reason};
 use crate::shape_memo::ShapeMemo;
 use crate::work::{Throttle, Work};
 
-/// So many refusals are remembered; looking through more would cost what it saves.
+/// The maximum number of cached refusals. Searching more would cost as much as it saves.
 const REFUSED_MAX: usize = 64;
 
-/// A pass under way. A queue discipline walks the queue and tells it what it decides.
+/// A pass in progress. A queue discipline walks the queue and records its decisions here.
 pub(crate) struct Pass<'a> {
     pub(crate) policy: &'a Policy,
     pub(crate) cluster: &'a Cluster,
@@ -55,19 +55,19 @@ pub(crate) struct Pass<'a> {
     outcomes: Vec<(&'a Pending, PassOutcome)>,
     /// One for each outcome that is [`PassOutcome::Given`].
     given: Vec<Reason>,
-    /// What was refused for want of room. A pass only takes: who asks for the same later is refused, too.
+    /// The demands that didn't fit. Free capacity only shrinks during a pass, so they won't fit later either.
     refused: RefCell<Vec<Demand>>,
-    /// Whether anybody wants to know when they are going to start.
+    /// Whether to estimate the start times of pending jobs.
     pub(crate) forecasts: bool,
-    /// It looks at the queue not for the first time.
+    /// Whether the pass is walking the queue again.
     over_again: bool,
-    /// When those who stay are expected to start.
+    /// The expected start times of jobs that stay pending.
     expected: BTreeMap<JobId, SimTime>,
     /// How many parts of a shape the nodes in service could hold if they were empty.
     pub(crate) in_service: ShapeMemo<u64, (Shape, u32, bool)>,
-    /// The same beside advance reservations.
+    /// Like `in_service`, but excluding the nodes of advance reservations.
     unreserved: ShapeMemo<u64, Demand>,
-    /// What the jobs that it starts take beside their nodes.
+    /// The licenses and limited resources taken by the jobs that this pass starts.
     pub(crate) taken: Holdings,
     /// Whether timers can change anything before something happens.
     pub(crate) standstill: Standstill,
@@ -157,7 +157,7 @@ impl<'a> Pass<'a> {
             .ok_or(PassOutcome::Held(hold))
     }
 
-    /// The same for a job that may not have more nodes than its rules say.
+    /// Places a job on as few nodes as possible, for jobs with a node limit.
     fn on_few_nodes(&self, job: &Pending, cap: Option<&[Resources]>) -> Option<Placement> {
         if self.room.topology.restricting(job).is_some() {
             return None;
@@ -185,7 +185,7 @@ impl<'a> Pass<'a> {
         }
     }
 
-    /// The licences that are free now.
+    /// The licenses that are free now.
     pub(crate) fn licences(&self) -> Consumables {
         self.cluster.licences_beside(&self.taken)
     }
@@ -210,32 +210,33 @@ impl<'a> Pass<'a> {
         self.over_again && self.starts.iter().any(|(_, start)| start.job == job)
     }
 
-    /// Looks at the queue once more: what has been found out about those who stay no longer counts.
+    /// Discards the outcomes and reservations of pending jobs, before walking the queue again.
     pub(crate) fn forget_those_who_stay(&mut self) {
         self.over_again = true;
         self.outcomes.clear();
         self.reservations.clear();
     }
 
-    /// Notes why `job` stays, if anybody wants to know.
+    /// Records why `job` stays pending, if reasons were requested.
     pub(crate) fn note(&mut self, job: &'a Pending, outcome: PassOutcome) {
         if self.explains {
             self.outcomes.push((job, outcome));
         }
     }
 
-    /// The same where the discipline has the reason itself.
+    /// Records a pending reason that the discipline computed itself.
     pub(crate) fn note_reason(&mut self, job: &'a Pending, reason: Reason) {
         self.outcomes.push((job, PassOutcome::Given));
         self.given.push(reason);
     }
 
-    /// Notes when `job`, which stays, is expected to start.
+    /// Records the expected start of a pending job.
     pub(crate) fn expect(&mut self, job: JobId, at: SimTime) {
         self.expected.insert(job, at);
     }
 
-    /// Those who stay and could start if there were room, in queue order; known after the verdicts.
+    /// The pending jobs that could start given capacity, in queue order. Requires the outcomes to be
+    /// recorded.
     pub(crate) fn eligible_jobs(&self) -> impl Iterator<Item = &'a Pending> + '_ {
         let eligible = |outcome: &PassOutcome| {
             matches!(
@@ -246,10 +247,11 @@ impl<'a> Pass<'a> {
         self.outcomes.iter().filter(move |(_, outcome)| eligible(outcome)).map(|(job, _)| *job)
     }
 
-    /// The same verdict, if it holds at the end of the pass; else a truer one.
+    /// Corrects an outcome that no longer holds at the end of the pass.
     ///
-    /// A job that ends by the time of a head does not delay it. Under Slurm's schedulers, one that fits beside the nodes of the head
-    /// would not either, but waits for a cycle; and one for whom there is room may be first.
+    /// A job that ends by the head's start time doesn't delay it. Under Slurm's schedulers, neither does one
+    /// that fits beside the head's nodes, so it is only waiting for a cycle. The same goes for a first job
+    /// that fits.
     fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
         let by_cycles = self.policy.discipline.slurm_params().is_some();
         match outcome {
@@ -270,7 +272,7 @@ impl<'a> Pass<'a> {
         }
     }
 
-    /// Whether a job finds room now on nodes that are not kept for a head.
+    /// Whether a job fits now on the nodes that aren't reserved for `head`.
     fn fits_beside(&self, head: JobId, job: &Pending) -> bool {
         let Some(kept) = self.reservations.iter().find(|promise| promise.job == head) else { return false };
         let nodes = (0..).map(NodeId).zip(self.room.nodes());
@@ -280,7 +282,7 @@ impl<'a> Pass<'a> {
         self.attempt(job, Some(&cap)).is_ok()
     }
 
-    /// Those whom something beside room holds back, in queue order; known after the verdicts.
+    /// The ineligible jobs, in queue order. Requires the outcomes to be recorded.
     pub(crate) fn held_back(&self) -> impl Iterator<Item = (&'a Pending, Ineligible)> + '_ {
         self.outcomes.iter().filter_map(|(job, outcome)| match outcome {
             PassOutcome::Held(hold) => Some((*job, *hold)),

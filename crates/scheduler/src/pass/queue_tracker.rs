@@ -34,13 +34,13 @@ pub(crate) struct Changes {
     pub(crate) service: bool,
     /// Nodes went out of service or came back.
     pub(crate) nodes: bool,
-    /// All ranks were taken anew.
+    /// All ranks were recomputed.
     pub(crate) reordered: bool,
-    /// And the order is no longer what it was.
+    /// Recomputing the ranks changed the queue order.
     pub(crate) overtaken: bool,
-    /// In so many passes in a row, this one included, nothing but ranks changed.
+    /// The number of consecutive passes, including this one, in which only ranks changed.
     pub(crate) calm_passes: u64,
-    /// Someone who was held back may be eligible now: a moment has come, or a job has started for which others wait.
+    /// A job may have become eligible, because its time has come or a job that it depends on has started.
     pub(crate) released: bool,
     /// A job has stopped waiting for its `--switches`.
     pub(crate) switch_timeout: bool,
@@ -81,7 +81,7 @@ pub(crate) struct QueueTracker {
     bookmark: Option<Bookmark>,
     known: BTreeMap<JobId, Known>,
     ranking: Ranking,
-    /// The places of the waiting jobs in it, by handle.
+    /// Each pending job's key in the ranking, indexed by handle.
     keys: Vec<Key>,
     /// The moment of the last pass.
     looked: SimTime,
@@ -103,8 +103,8 @@ impl QueueTracker {
         &self.changes
     }
 
-    /// The copy of a cluster for a copy of this, which goes on from where this one stands. What it would look at anew in another
-    /// copy is not all there was: when a job came that waits, and who has ended since the last pass.
+    /// Clones the cluster and moves this tracker's bookmark to the clone. A plain clone would force a rescan,
+    /// which loses when pending jobs arrived and which jobs ended since the last pass.
     pub(crate) fn follow(&mut self, cluster: &Cluster) -> Cluster {
         match self.bookmark.as_ref().and_then(|bookmark| cluster.copy_for(bookmark)) {
             Some((copy, bookmark)) => {
@@ -198,7 +198,7 @@ impl QueueTracker {
                 (None, None) => {}
             }
         }
-        // In the order in which it happened: an earlier start may be what a later one was charged against.
+        // Keep chronological order, since an earlier start can affect how a later one is charged.
         let position = |job: &JobId| touched[touched.partition_point(|(other, _)| other < job)].1;
         for jobs in [&mut changes.started, &mut changes.ended].into_iter().filter(|jobs| jobs.len() > 1) {
             jobs.sort_by_cached_key(position);
@@ -219,7 +219,7 @@ impl QueueTracker {
         changes.arrived.sort_unstable();
     }
 
-    /// Whether that changes the order.
+    /// Recomputes all ranks, and returns whether the order changed.
     fn rank_all(&mut self, cluster: &Cluster, ranker: &Ranker, now: SimTime) -> bool {
         let mut entries: Vec<Entry> = self.ranking.entries().copied().collect();
         for entry in &mut entries {

@@ -1,7 +1,7 @@
-//! The queue in order, in blocks that can be passed over when nobody in them could start.
+//! The sorted queue, in blocks that can be skipped when none of their jobs could start.
 //!
-//! A pass looks for jobs that fit into what is free and end in time. In a long queue nearly all are too large or too long, so
-//! each block knows the shortest limit among its small jobs, its middling ones, and so on.
+//! A pass looks for jobs that fit the free capacity and end in time. In a long queue, nearly all are too
+//! large or too long, so each block stores the shortest time limit for each size class.
 
 use std::cmp::Reverse;
 
@@ -20,21 +20,20 @@ const WHOLE: u32 = 1 << 24;
 const NO_JOB: SimDuration = SimDuration::from_micros(u64::MAX);
 const LONGEST: SimDuration = SimDuration::from_micros(u64::MAX - 1);
 
-/// The part of the fleet's `whole` that `amount` is, in 2^-24, rounded down: if one amount fits into another, its part is no
-/// larger.
+/// `amount` as a fraction of `whole`, in units of 2^-24 and rounded down. It is monotonic in `amount`.
 fn part(amount: u32, whole: u32) -> u32 {
     let scaled = u64::from(amount) * u64::from(WHOLE);
     let part = scaled.checked_div(u64::from(whole)).unwrap_or(0);
     u32::try_from(part).unwrap_or(WHOLE).min(WHOLE)
 }
 
-/// The smallest class that holds all parts up to this.
+/// The smallest size class that contains this fraction.
 fn class(part: u32) -> usize {
     let power = part.max(1).next_power_of_two().ilog2() as usize;
     (power + CLASSES - 1).saturating_sub(WHOLE.ilog2() as usize).min(CLASSES - 1)
 }
 
-/// What jobs are counted in: those that want GPUs in GPUs, all others in processors.
+/// The unit of a job's size: GPUs if it requests any, and otherwise CPUs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Unit {
     Cpus,
@@ -55,7 +54,7 @@ impl Unit {
     }
 }
 
-/// What decides first about a place in the queue: higher tiers first, then lower values.
+/// The primary sort key of the queue: higher tiers first, then lower values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Rank {
     tier: Reverse<u16>,
@@ -63,7 +62,7 @@ pub(crate) struct Rank {
 }
 
 impl Rank {
-    /// `value` in the total order of floats.
+    /// Encodes `value` so that integer comparison gives the total order of floats.
     pub(crate) const fn new(tier: u16, value: f64) -> Rank {
         let bits = value.to_bits();
         Rank { tier: Reverse(tier), value: if bits >> 63 == 1 { !bits } else { bits | 1 << 63 } }
@@ -88,13 +87,12 @@ impl Key {
         (self.rank, self.submitted) == (other.rank, other.submitted)
     }
 
-    /// The place of the same job with another rank.
+    /// The same job's key with another rank.
     pub(crate) const fn with(self, rank: Rank) -> Key {
         Key { rank, ..self }
     }
 
-    /// The rank's value without the tier, in an order of its own: lower first. Equal where only arrival or number tell two jobs
-    /// apart.
+    /// The rank's value without the tier, as a sortable integer. Lower comes first.
     pub(crate) const fn value(self) -> u64 {
         self.rank.value
     }
@@ -106,7 +104,7 @@ impl Key {
     }
 }
 
-/// A waiting job, as much of it as tells whether it is worth a look.
+/// The fields of a pending job that are needed to skip it quickly.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Entry {
     pub(crate) key: Key,
@@ -116,7 +114,7 @@ pub(crate) struct Entry {
     /// The array of which it is a task.
     pub(crate) array: Option<JobId>,
     pub(crate) limit: SimDuration,
-    /// Where the cluster has it.
+    /// Its handle in the cluster's queue.
     pub(crate) handle: Handle,
 }
 
@@ -129,7 +127,7 @@ impl Entry {
         }
     }
 
-    /// The place of its partition at the site.
+    /// The index of its partition in the site.
     pub(crate) const fn partition(&self) -> usize {
         self.partition as usize
     }
@@ -147,7 +145,7 @@ impl Entry {
     }
 }
 
-/// Who could start: what fits into `free`, and either is no longer than `left` or fits into `spare`.
+/// Matches the jobs that fit into `free`, and either are no longer than `left` or fit into `spare`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StartFilter {
     pub(crate) free: Resources,
@@ -220,7 +218,7 @@ pub(crate) struct Ranking {
 }
 
 impl Ranking {
-    /// All of these, in any order.
+    /// Builds a ranking from unsorted entries.
     pub(crate) fn of(mut entries: Vec<Entry>) -> Ranking {
         entries.sort_unstable_by_key(|entry| entry.key);
         let blocks = entries.chunks(BLOCK_MAX / 2).map(|chunk| Block::of(chunk.to_vec())).collect();
@@ -277,8 +275,8 @@ impl Ranking {
         self.entries().map(|entry| entry.key)
     }
 
-    /// Gives the jobs behind `after` (all, if `None`) to `look` that the start filter lets through; `look` says how the start filter is from
-    /// then on, or `None` to stop.
+    /// Calls `look` for each job behind `after` (or from the front) that passes the filter. `look` returns
+    /// the filter for the remaining jobs, or `None` to stop.
     pub(crate) fn sift(
         &self,
         after: Option<Key>,

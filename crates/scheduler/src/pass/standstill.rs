@@ -8,9 +8,11 @@ use super::ranking::Key;
 use crate::preempt::{Claim, Rights};
 use crate::{Multifactor, Order, Pending};
 
-/// After so many passes without an event the whole queue is examined: a day of Slurm's priority ticks.
+/// After this many passes without an event, the whole queue is examined. It is a day of Slurm's priority
+/// ticks.
 const CALM_PASSES: u64 = 288;
-/// The same where reasons are given. They name the last pass and what it planned, which should be recent.
+/// The threshold when reasons are requested. It is higher because they cite the last pass, which should be
+/// recent.
 const CALM_PASSES_WITH_REASONS: u64 = 50_000;
 
 /// What holds until a job comes or goes, a node changes, or a begin time or an edge of an advance reservation is reached.
@@ -66,7 +68,7 @@ impl Pass<'_> {
         }
     }
 
-    /// What holds after this pass.
+    /// The standstill that remains valid after this pass.
     pub(crate) const fn standstill_after(&self) -> Standstill {
         if self.is_without_effect() { self.standstill } else { Standstill::No }
     }
@@ -90,7 +92,8 @@ impl Pass<'_> {
             || self.policy.discipline.slurm_params().is_some_and(|params| params.bf_min_prio_reserve > 0);
         let stays_ahead = |[(key, job), (next_key, next)]: &[(Key, &Pending); 2]| {
             let (one, other) = (&job.spec, &next.spec);
-            // Fair share moves the jobs of one user alike, but for rounding and for the floor that `nice` can reach.
+            // Fair share affects one user's jobs equally, except for rounding and the floor that `nice` can
+            // reach.
             let alike = one.user == other.user && one.account == other.account && one.terms.nice <= 0;
             let reach = if alike { 0.0 } else { f64::from(rules.weights.fairshare) };
             job.tier() != next.tier() || next_key.value_as_given() - key.value_as_given() > reach + 2.0
@@ -99,7 +102,7 @@ impl Pass<'_> {
             && (rules.weights.age == 0 || jobs.iter().all(is_of_age))
     }
 
-    /// Whether each pass takes the ranks anew, so that any timer may find another order.
+    /// Whether every pass recomputes the ranks, so that the order may differ at any timer.
     pub(crate) fn ranks_move_between_ticks(&self) -> bool {
         match &self.policy.order {
             Order::Multifactor(rules) => rules.calc_period.is_zero() && self.standstill == Standstill::No,
@@ -112,7 +115,7 @@ impl Pass<'_> {
         self.cluster.running().len() == 0 && self.changes.calm_passes < CALM_PASSES
     }
 
-    /// Whether it has started and preempted nobody so far.
+    /// Whether the pass hasn't started or preempted any job so far.
     pub(crate) const fn is_without_effect(&self) -> bool {
         self.starts.is_empty() && self.preemptions.is_empty()
     }

@@ -4,7 +4,7 @@ use switchyard_model::{Fleet, GpuSet, NodeId, Resources};
 
 use crate::amount::Kind;
 
-/// Who could take parts.
+/// A node that could take parts of the job.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Candidate {
     pub(super) node: NodeId,
@@ -15,13 +15,13 @@ pub(crate) struct Candidate {
     pub(super) slots: GpuSet,
 }
 
-/// Who takes how many parts; distinct nodes, each with at least one.
+/// How many parts each chosen node takes. Nodes are distinct, and each takes at least one.
 pub(super) type Taken = Vec<(Candidate, u32)>;
 
-/// Amounts to compare, the one that counts most first.
+/// Remaining resources as a sort key, most significant first.
 pub(super) type Left = [u64; 3];
 
-/// The order in which resources count for parts like this one: the scarcest that it asks for, then the others.
+/// The order in which to compare resources: the scarcest one that the part requests, then the others.
 pub(super) fn order(each: &Resources) -> [Kind; 3] {
     let asked = Kind::ALL.into_iter().find(|kind| kind.of(each) > 0);
     match asked {
@@ -32,14 +32,14 @@ pub(super) fn order(each: &Resources) -> [Kind; 3] {
 }
 
 impl Candidate {
-    /// What it has left after so many parts.
+    /// What the node has left after taking `parts` parts.
     pub(super) fn left(&self, each: &Resources, parts: u32, order: &[Kind; 3]) -> Left {
         let left = self.free.minus(&each.scaled(parts));
         order.map(|kind| kind.of(&left))
     }
 }
 
-/// What groups nodes.
+/// A level of the topology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Level {
     Node,
@@ -50,9 +50,9 @@ pub(super) enum Level {
 }
 
 impl Level {
-    /// What one looks at without NVSwitches, the nearest first.
+    /// The levels without NVSwitch domains, innermost first.
     pub(super) const TREE: [Level; 3] = [Level::Node, Level::Rack, Level::Switch];
-    /// The same with them.
+    /// The levels with NVSwitch domains, innermost first.
     pub(super) const DOMAINS: [Level; 3] = [Level::Domain, Level::Rack, Level::Switch];
 
     /// The number of the group that a candidate is in.
@@ -70,7 +70,7 @@ impl Level {
         }
     }
 
-    /// Whether the room for parts counts before what is free.
+    /// Whether groups are compared by how many parts fit, before their free capacity.
     pub(super) const fn counts_parts(self) -> bool {
         matches!(self, Level::Rack | Level::Switch)
     }

@@ -56,7 +56,7 @@ fn other_resources_break_ties_then_the_lowest_number() {
     assert_eq!(on(&mut yard, WorstFit, nodes(1, amount(1, 0))), [0]);
 }
 
-/// The sign of spreading and packing (HAMi 1589): one node is empty, the other one half in use.
+/// Packing and spreading must not be swapped (HAMi 1589). One node is idle and the other half used.
 #[test]
 fn best_fit_packs_and_worst_fit_spreads() {
     for half_used in [0, 1] {
@@ -84,7 +84,7 @@ fn one_node_is_the_smallest_subtree() {
     yard.gpus_in_use(7, 0b1);
     assert_eq!(yard.place(Topology, tasks(2, amount(1, 1)), false), Some(vec![(4, 0b1100)]));
     assert_eq!(yard.place(Topology, tasks(3, amount(1, 1)), false), Some(vec![(7, 0b1110)]));
-    // Of the eleven empty nodes, those in the racks with the least room, the lowest of them.
+    // Of the eleven idle nodes, it picks the lowest in the racks with the least room.
     assert_eq!(yard.place(Topology, tasks(4, amount(1, 1)), false), Some(vec![(3, 0b1111)]));
 }
 
@@ -93,7 +93,7 @@ fn the_rack_with_the_least_room_that_is_enough() {
     let mut yard = two_switches();
     yard.gpus_in_use(4, 0b1);
     assert_eq!(on(&mut yard, Topology, nodes(2, amount(4, 4))), [3, 5]);
-    // Racks 0, 2 and 3 have room for three; beside rack 0 there is less room than beside the others.
+    // Racks 0, 2 and 3 have room for three. Rack 0 wins because its switch has the least room.
     assert_eq!(on(&mut yard, Topology, nodes(3, amount(4, 4))), [0, 1, 2]);
     yard.gpus_in_use(4, 0b10);
     yard.gpus_in_use(9, 0b1);
@@ -101,7 +101,8 @@ fn the_rack_with_the_least_room_that_is_enough() {
     assert_eq!(on(&mut yard, Topology, nodes(3, amount(4, 4))), [6, 7, 8]);
 }
 
-/// Five tasks fit on no node. Racks 1 to 3 have room for 12, rack 0 for 10: there the fullest node first.
+/// Five tasks fit on no single node. Rack 0 has the least room (10 against 12), and its fullest node fills
+/// first.
 #[test]
 fn within_a_rack_best_fit() {
     let mut yard = two_switches();
@@ -142,7 +143,8 @@ fn single_gpus_pack_rack_then_node() {
     }
 }
 
-/// The first NVL72 is nearly empty, of the second 3 GPUs are left on one node: those first, though a node of the first has fewer.
+/// The first NVL72 is nearly idle, and the second has 3 free GPUs on one node. Those are used first, although
+/// a node of the first has fewer free.
 #[test]
 fn the_domain_with_the_fewest_free_gpus_comes_before_the_node() {
     let mut yard = Yard::new(two_nvl72());
@@ -194,13 +196,13 @@ fn domain_prefers_one_board_to_the_fullest_node() {
     for rule in PlacementRule::ALL {
         assert_eq!(yard.place(rule, shape, true), Some(vec![(1, 0b1111)]), "{rule:?}");
     }
-    // A third board with just two free is what is left of node 1.
+    // Now node 1 also has a board with only two free GPUs.
     yard.gpus_in_use(1, 0b0011);
     assert_eq!(yard.place(Domain, nodes(1, amount(1, 3)), false), Some(vec![(1, 0b0111_0000)]));
     assert_eq!(yard.place(BestFit, nodes(1, amount(1, 3)), false), Some(vec![(0, 0b0001_0011)]));
 }
 
-/// A rack of four domains of two nodes; of the first nothing is left, of the second one node.
+/// A rack has four domains of two nodes. The first is full, and the second has one free node.
 #[test]
 fn a_job_that_no_domain_holds_gets_as_few_as_can_be() {
     let pairs = class(8, amount(4, 4), 8, Domains::Nodes { nodes: 2 });
@@ -224,7 +226,7 @@ fn least_fragmentation_keeps_what_the_queue_wants() {
     assert_eq!(on(&mut yard, LeastFragmentation, one), [1]);
 }
 
-/// The last CPUs of a node are what its GPUs need.
+/// Taking a node's last CPUs would strand its GPUs.
 #[test]
 fn least_fragmentation_keeps_cpus_for_the_gpus() {
     let mut yard = Yard::new(fleet(vec![class(2, amount(16, 4), 4, Domains::Node)], 0));

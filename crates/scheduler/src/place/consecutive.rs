@@ -1,4 +1,4 @@
-//! Runs of consecutive nodes, the tightest that is enough: how Slurm chooses nodes where it knows no network.
+//! Picks the tightest sufficient run of consecutive nodes, as Slurm does when it has no topology.
 //!
 //! The rule is that of `_eval_nodes` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05), for nodes of equal weight.
 //! What it counts are free CPUs.
@@ -24,7 +24,8 @@ pub(crate) struct Offer {
 struct Missing {
     parts: u32,
     nodes: i64,
-    /// Of what counts. Nodes count with all that they have free, so that this may fall below nothing.
+    /// The amount still needed of the counted resource. Nodes count with all they have free, so it can go
+    /// negative.
     size: i64,
 }
 
@@ -34,13 +35,13 @@ impl Missing {
     }
 }
 
-/// Chooses from offers in node order: the places of those that are taken, with the parts that each takes. `None` if they aren't
-/// enough.
+/// Chooses from offers sorted by node. Returns each chosen index and its part count, or `None` if they don't
+/// suffice.
 ///
-/// Again and again the best run of neighbours is used up, until nothing is missing. The best is one that is enough and has the least
-/// free, the first if there are several. If none is enough, it is the one that has the most free. A run with too few nodes that has
-/// more free than one that is enough, and comes after it, is taken for better: so does Slurm. Where one node is left to choose,
-/// it is the one in the run that has the least free.
+/// It repeatedly takes the best run of neighbors until the job is placed. The best is the first sufficient
+/// run with the least free, or else the run with the most free. As in Slurm, a later run with more free but
+/// too few nodes beats a sufficient one. If only one node is needed, it takes the run's node with the least
+/// free.
 pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)>> {
     let (parts, each) = shape.parts();
     if parts == 0 {
@@ -76,7 +77,7 @@ pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)
     Some(taken)
 }
 
-/// The offers of neighbours, and their sums.
+/// A run of offers from consecutive nodes, with their totals.
 struct Run {
     places: Range<usize>,
     has: i64,
@@ -95,7 +96,7 @@ fn runs(offers: &[Offer], size: impl Fn(&Offer) -> i64) -> Vec<Run> {
     runs
 }
 
-/// The place of the best run, if there is any.
+/// The index of the best run, if there is one.
 fn best(runs: &[Run], missing: &Missing) -> Option<usize> {
     let mut best: Option<(usize, bool, i64)> = None;
     for (place, &Run { ref places, has, parts }) in runs.iter().enumerate() {
@@ -129,7 +130,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    /// On nodes with so many CPUs free each.
+    /// Places `shape` on nodes with these numbers of free CPUs.
     fn on(shape: Shape, free: &[u32]) -> Option<Vec<(u32, u32)>> {
         let offer = |(node, &cpus): (u32, &u32)| {
             let free = Resources::cpus(cpus);
@@ -156,14 +157,15 @@ mod tests {
         assert_eq!(nodes(2, 1, &[2, 0, 2, 2]), Some(vec![2, 3]));
         assert_eq!(nodes(2, 2, &[2, 0, 2, 1]), Some(vec![0, 2]));
         assert_eq!(nodes(3, 2, &[2, 0, 2, 1]), None);
-        // Within a run, the node that has the least left for a job of one, and the lowest for others.
+        // Within a run, a one-node job gets the fullest node, and larger jobs get the lowest nodes.
         assert_eq!(nodes(1, 1, &[2, 2, 1, 2]), Some(vec![2]));
         assert_eq!(nodes(2, 1, &[2, 2, 1, 2]), Some(vec![0, 1]));
     }
 
     #[test]
-    fn a_larger_run_behind_that_is_not_enough_goes_first() {
-        // Three nodes with 1 free are enough, two with 2 are not and have more. Then one is missing, from the first run.
+    fn a_later_larger_run_wins_even_if_it_is_insufficient() {
+        // The two nodes with 2 free beat the three with 1, although they are too few. The first run adds the
+        // third.
         assert_eq!(nodes(3, 1, &[1, 1, 1, 0, 2, 2]), Some(vec![0, 4, 5]));
         assert_eq!(nodes(3, 1, &[2, 2, 0, 1, 1, 1]), Some(vec![3, 4, 5]));
     }

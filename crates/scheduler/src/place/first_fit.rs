@@ -9,7 +9,7 @@ use crate::Pending;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
 
-/// First fit on what a room has free, from no more than `cap` on each node; steps over nodes where nothing fits.
+/// First fit on the free capacity, using at most `cap` of each node and skipping nodes where nothing fits.
 pub(super) fn first_fit_in(
     job: &Pending,
     room: &FreeCapacity,
@@ -37,7 +37,7 @@ pub(super) fn first_fit_in(
     Some(Placement(chosen))
 }
 
-/// Tasks on as few nodes as possible: those first that hold the most. Returns what each chosen node gives, in node order.
+/// Places tasks on as few nodes as possible, roomiest first. Returns each chosen node's share, in node order.
 pub(crate) fn densest(
     shape: &Shape,
     free: impl Iterator<Item = Resources>,

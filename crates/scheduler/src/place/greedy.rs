@@ -1,4 +1,4 @@
-//! One part after the other to whoever suits best then.
+//! Greedy placement, which assigns each part in turn to the best candidate.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -7,7 +7,7 @@ use switchyard_model::Resources;
 
 use super::candidate::{Candidate, Taken, order};
 
-/// The first candidates, each as far as it goes.
+/// Fills the candidates in the given order.
 pub(super) fn in_order<'c>(mut parts: u32, candidates: impl Iterator<Item = &'c Candidate>) -> Taken {
     let mut taken = Vec::new();
     for candidate in candidates {
@@ -21,17 +21,17 @@ pub(super) fn in_order<'c>(mut parts: u32, candidates: impl Iterator<Item = &'c 
     taken
 }
 
-/// Each part to the candidate that has the least left then. Whoever has taken one has still less left, so that each is filled
-/// before the next one begins.
+/// Best fit: each part goes to the candidate with the least left afterward. Taking a part only improves a
+/// candidate, so each is filled before the next.
 pub(super) fn least_left(parts: u32, each: &Resources, candidates: &[Candidate]) -> Taken {
     let order = order(each);
     fill(parts, candidates, |candidate| candidate.left(each, 1, &order))
 }
 
-/// Each part to the candidate that has the most left then.
+/// Worst fit: each part goes to the candidate with the most left afterward.
 ///
-/// That evens out what is left: the parts go down to some level of it, the same for all. The level is searched, so that the cost
-/// doesn't grow with the number of parts.
+/// This evens out the free capacity to a common level. Searching for that level keeps the cost independent of
+/// the number of parts.
 pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) -> Taken {
     let order = order(each);
     let left = |candidate: &Candidate, parts| candidate.left(each, parts, &order);
@@ -39,7 +39,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
     if parts == 1 || need == 0 {
         return fill(parts, candidates, |candidate| Reverse(left(candidate, 1)));
     }
-    // How many parts a candidate takes if each is to leave at least so much.
+    // How many parts a candidate can take while keeping at least `level` free.
     let down_to = |level: u64, candidate: &Candidate| {
         let room = order[0].of(&candidate.free).saturating_sub(level) / need;
         u32::try_from(room).unwrap_or(u32::MAX).min(candidate.parts)
@@ -55,7 +55,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
             false => too_high = middle,
         }
     }
-    // All that leave more than the level; and of those that leave just that, as many as are missing.
+    // Place all parts that leave more than the level, then the remainder where they leave exactly the level.
     let mut taken: Taken = Vec::new();
     let mut last = Vec::new();
     let mut missing = parts;
@@ -103,7 +103,7 @@ pub(super) fn by<K: Ord>(
     while parts > 0 {
         let Some(mut top) = heap.pop() else { break };
         let Some(candidate) = candidates.get(top.0.1) else { break };
-        // On as long as nobody else is better.
+        // Stay with this candidate while it is still the best.
         loop {
             top.0.2 += 1;
             parts -= 1;
@@ -130,7 +130,7 @@ mod tests {
     use switchyard_model::{GpuSet, NodeId};
 
     proptest! {
-        /// Against the definition: the smallest key of all, again and again.
+        /// Compares with a naive loop that picks the smallest key each time.
         #[test]
         fn each_part_goes_to_the_smallest_key_then(
             keys in prop::collection::vec(prop::collection::vec(0u32..5, 1..5), 1..8),

@@ -1,5 +1,5 @@
-//! What the jobs of the moment ask for, and how many GPUs of a node are of no use to them: F(n) of the fragmentation
-//! gradient.
+//! The mix of current job shapes, and how many of a node's free GPUs they can't use: F(n) in fragmentation
+//! gradient descent.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, Resources};
 
-/// The most frequent shapes count until they make up this part of all, in percent.
+/// The most frequent shapes are counted until they cover this percentage of all parts.
 const TYPICAL_PERCENT: u64 = 95;
-/// At most so many shapes count, so that a motley queue doesn't cost more.
+/// The maximum number of shapes counted, which bounds the cost of a varied queue.
 const TYPICAL_MAX: usize = 64;
 
 /// What one node or task of a job needs, as far as fragmentation looks at it.
@@ -26,13 +26,13 @@ struct Want {
 pub(crate) struct Mix {
     live: BTreeMap<JobId, (Want, u64)>,
     counts: BTreeMap<Want, u64>,
-    /// The typical ones, with the numbers of their parts.
+    /// The most frequent shapes, with their part counts.
     typical: Vec<(Want, u64)>,
     stale: bool,
 }
 
 impl Mix {
-    /// A job is alive with this request, or no longer alive.
+    /// Adds or updates a job, or removes it if `spec` is `None`.
     pub(crate) fn set(&mut self, job: JobId, spec: Option<&JobSpec>) {
         let now = spec.map(|spec| {
             let (parts, each) = spec.shape.parts();
@@ -60,7 +60,7 @@ impl Mix {
         }
     }
 
-    /// Finds out anew what is typical, if anything changed.
+    /// Recomputes the typical shapes if the jobs changed.
     pub(crate) fn refresh(&mut self) {
         if !std::mem::take(&mut self.stale) {
             return;
@@ -78,7 +78,7 @@ impl Mix {
         self.typical = typical.map(|(want, count)| (want.clone(), count)).collect();
     }
 
-    /// F of a node that has this free, times the number of typical parts.
+    /// The fragmentation F of a node with this free capacity, times the number of typical parts.
     pub(crate) fn useless(&self, free: &Resources, model: Option<&Arc<str>>) -> i64 {
         if free.gpus == 0 {
             return 0;
@@ -108,9 +108,9 @@ mod tests {
         JobSpec::new(JobId(0), SimTime::ZERO, SimDuration::ZERO, shape)
     }
 
-    /// 6 parts of 1 GPU, 3 of 8 GPUs, 1 without: of 4 free GPUs and 2 CPUs, 4 are useless to the last four.
+    /// There are 6 parts of 1 GPU, 3 of 8 GPUs and 1 without. The last four can't use a node's 4 free GPUs.
     #[test]
-    fn free_gpus_are_useless_to_those_whom_they_do_not_fit() {
+    fn free_gpus_are_useless_to_shapes_that_do_not_fit() {
         let mut mix = Mix::default();
         mix.set(JobId(1), Some(&spec(6, 1, 1)));
         mix.set(JobId(2), Some(&spec(3, 4, 8)));

@@ -1,4 +1,4 @@
-//! What holds for every rule, room and job.
+//! Property tests for all placement rules.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -98,7 +98,7 @@ proptest! {
                 let free = room.free_for(&job, share.node);
                 prop_assert!(capped(share.node, free).covers(&share.resources()), "{rule:?} {share:?}");
                 prop_assert!(share.gpus.minus(room.nodes()[share.node.index()].free_gpus).is_empty());
-                // Whole parts, of which the node can take so many.
+                // Each share is a whole number of parts that fit the node.
                 let here = share.resources().times(each).min(parts);
                 if *each != Resources::default() {
                     prop_assert!(here <= parts_on(&shape, &free));

@@ -154,7 +154,7 @@ impl PlacementRule {
         }
     }
 
-    /// Chooses from what is free; from no more than `cap` on each node, if that is given.
+    /// Places a job on the free capacity, using at most `cap` of each node if that is given.
     pub(crate) fn place(
         self,
         job: &Pending,
@@ -177,7 +177,7 @@ impl PlacementRule {
         room.topology.accepts(job, &placement, room.now()).then(|| room.whole(job, placement))
     }
 
-    /// Chooses from the nodes as a job may use them at some other time.
+    /// Places a job on the capacity that `usable` gives for another point in time.
     pub(crate) fn place_then(
         self,
         job: &Pending,

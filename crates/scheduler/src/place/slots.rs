@@ -1,4 +1,4 @@
-//! Which GPUs of a node.
+//! Chooses which of a node's GPUs a job gets.
 
 use switchyard_model::{Fleet, GpuSet};
 
@@ -15,8 +15,8 @@ pub(super) fn pick(rule: PlacementRule, fleet: &Fleet, from: &Candidate, n: u32)
     pick_from(domains.collect(), n, rule == PlacementRule::WorstFit)
 }
 
-/// As few domains as can be: the largest first; for the rest the smallest that is enough, or the largest if they are to
-/// be `spread`.
+/// Picks GPUs from as few domains as possible, largest first. The remainder comes from the smallest
+/// sufficient domain, or from the largest with `spread`.
 fn pick_from(mut domains: Vec<GpuSet>, mut n: u32, spread: bool) -> Option<GpuSet> {
     // The sort is stable: the lowest GPUs first where domains are alike.
     domains.sort_by_key(|domain| std::cmp::Reverse(domain.len()));

@@ -1,4 +1,4 @@
-//! The smallest node, rack or switch that holds a job, and as few racks as can be where it takes several.
+//! Finds the smallest node, rack or switch that fits a job, using as few racks as possible.
 
 use switchyard_model::Resources;
 
@@ -10,10 +10,10 @@ use crate::amount::Kind;
 /// How large a group is, smallest first: how many parts it has room for, and what is free there.
 type Size = [u64; 4];
 
-/// How large a group is, and the groups that it lies in, the nearest first.
+/// The sizes of a group and of its enclosing groups, innermost first.
 type Nested = [Size; Level::TREE.len()];
 
-/// Chooses among candidates that have room for all `parts` together. `levels` is what to look at, the nearest first.
+/// Chooses among candidates that together fit all `parts`. `levels` are tried innermost first.
 pub(super) fn smallest(
     view: &PlacementView<'_>,
     each: &Resources,
@@ -34,7 +34,7 @@ pub(super) fn smallest(
     taken
 }
 
-/// The smallest group of the first of `levels` that has room for all `parts`; the others are what it lies in.
+/// The smallest group at `levels[0]` that fits all `parts`. The enclosing levels break ties.
 pub(super) fn smallest_group<'c>(
     view: &PlacementView<'_>,
     each: &Resources,
@@ -80,7 +80,8 @@ impl Look<'_> {
         best.map(|(_, group)| group)
     }
 
-    /// Looks for smaller groups of the first of `levels` within groups of the others. Ties stay with the first found.
+    /// Descends through `levels`, updating `best` with any smaller group at `levels[0]`. The first wins a
+    /// tie.
     fn search<'c>(
         &self,
         levels: &[Level],
@@ -106,7 +107,8 @@ impl Look<'_> {
         }
     }
 
-    /// Takes as few groups as can be: the largest first, for the rest the smallest that is enough; and so on within that.
+    /// Uses as few groups as possible: the largest first, then recursively the smallest that fits the
+    /// remainder.
     fn fill(&self, levels: &[Level], candidates: &[Candidate], mut parts: u32, taken: &mut Taken) {
         let Some((level, below)) = levels.split_last() else {
             return self.fill_bottom(candidates, parts, taken);
@@ -145,7 +147,7 @@ impl Look<'_> {
     }
 }
 
-/// For how many parts there is room.
+/// How many parts the group can hold.
 fn room(group: &[Candidate]) -> u64 {
     group.iter().map(|candidate| u64::from(candidate.parts)).sum()
 }

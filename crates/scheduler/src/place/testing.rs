@@ -1,4 +1,4 @@
-//! Small rooms for the tests of placement.
+//! Small clusters for the placement tests.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -36,12 +36,12 @@ impl Yard {
         Yard { cluster: Cluster::new(fleet), next: 1 }
     }
 
-    /// Some GPUs of a node, with a CPU each, are in use.
+    /// Allocates the GPUs in this bit mask, with one CPU each.
     pub(super) fn gpus_in_use(&mut self, node: u32, gpus: u64) {
         self.in_use(node, gpus.count_ones(), gpus);
     }
 
-    /// CPUs and GPUs of a node are in use.
+    /// Allocates CPUs and the GPUs in this bit mask.
     pub(super) fn in_use(&mut self, node: u32, cpus: u32, gpus: u64) {
         let (gpus, node) = (GpuSet(gpus), NodeId(node));
         let shape = Shape::Tasks { tasks: 1, per_task: amount(cpus, gpus.len()) };
@@ -60,7 +60,7 @@ impl Yard {
         self.cluster.pending_job(id).unwrap().clone()
     }
 
-    /// The room in which a rule would choose now.
+    /// The current free capacity, set up for `rule`.
     pub(super) fn room(&self, rule: PlacementRule) -> FreeCapacity {
         let mut room = FreeCapacity::ruled_by(rule);
         room.rebuild(&self.cluster, SimTime::ZERO);
@@ -70,7 +70,7 @@ impl Yard {
         room
     }
 
-    /// Where a rule would put a new job, which then is forgotten: nodes with the slots of the GPUs.
+    /// The nodes and GPU masks that a rule would give a new job, without starting it.
     pub(super) fn place(
         &mut self,
         rule: PlacementRule,

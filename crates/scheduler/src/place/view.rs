@@ -23,9 +23,9 @@ pub(super) struct PlacementView<'a> {
     /// The blocks or switches, for the rules that look at those.
     pub(super) layout: Option<&'a Layout>,
     usable: &'a Usable<'a>,
-    /// Finds nodes with enough free, where there is one.
+    /// An index for finding nodes with enough free capacity, if available.
     tree: Option<&'a FreeTree>,
-    /// What the queue asks for, for the rule that looks at that.
+    /// The mix of job shapes, if the placement rule uses it.
     mix: Option<&'a Mix>,
     /// The most that may be taken of each node.
     cap: Option<&'a [Resources]>,
@@ -45,7 +45,7 @@ impl<'a> PlacementView<'a> {
         Some(PlacementView { tree: Some(room.tree()), cap, ..PlacementView::then(job, room, usable)? })
     }
 
-    /// The nodes as it may use them at some other time.
+    /// The nodes as a job may use them at another time.
     pub(super) fn then(job: &'a Pending, room: &'a FreeCapacity, usable: &'a Usable<'a>) -> Option<Self> {
         let fleet = room.fleet()?;
         let layout = room.topology.layout().map(|layout| layout.of(job));
@@ -73,7 +73,7 @@ impl<'a> PlacementView<'a> {
         }
     }
 
-    /// Who could take at least one part, in node order.
+    /// The nodes that could take at least one part, in order.
     pub(super) fn candidates(&self) -> Vec<Candidate> {
         let mut candidates = Vec::new();
         let visit = |node| candidates.extend(self.candidate(node, GpuSet(u64::MAX)));
@@ -85,7 +85,7 @@ impl<'a> PlacementView<'a> {
         candidates
     }
 
-    /// The first in node order that together take the job, or all if they can't.
+    /// The first candidates in node order that together fit the job, or all of them if they don't.
     pub(super) fn first_candidates(&self) -> Vec<Candidate> {
         let mut missing = self.job.request.parts();
         let mut candidates = Vec::new();
@@ -102,7 +102,7 @@ impl<'a> PlacementView<'a> {
         candidates
     }
 
-    /// What a node could take with these GPUs of it, if it could take anything.
+    /// The node as a candidate that is restricted to `gpus`, if it can take a part.
     pub(super) fn candidate(&self, node: NodeId, gpus: GpuSet) -> Option<Candidate> {
         let (mut free, free_gpus) = (self.usable)(node)?;
         let slots = free_gpus.intersection(gpus);
@@ -115,7 +115,7 @@ impl<'a> PlacementView<'a> {
         (parts > 0).then_some(Candidate { node, parts, free, slots })
     }
 
-    /// By how much the node's F grows from so many parts to so many.
+    /// How much the node's fragmentation F grows when it takes `to` parts instead of `from`.
     pub(super) fn growth(&self, candidate: &Candidate, from: u32, to: u32) -> i64 {
         let Some(mix) = self.mix else { return 0 };
         let Some((free, _)) = (self.usable)(candidate.node) else { return 0 };

@@ -29,7 +29,7 @@ pub enum Ties {
 /// A node and what is on it.
 #[derive(Clone, Debug)]
 struct Host {
-    /// Its place in the list of nodes.
+    /// Its index in the list of nodes.
     place: u32,
     /// What it has when it is empty.
     all: NodeRoom,
@@ -43,7 +43,7 @@ struct Host {
 #[derive(Clone, Debug)]
 pub struct PodCluster {
     rule: Rule,
-    /// In the order in which they are preferred among equals.
+    /// The nodes in tie-breaking order.
     hosts: Vec<Host>,
     fragments: Fragments,
     scores: ScoreTable,
@@ -205,7 +205,7 @@ impl PodCluster {
         PodPlacement { node: host.place, gpus }
     }
 
-    /// Why no node can take it.
+    /// Why no node can take a pod of this shape.
     fn reason(&self, shape: &PodShape, memory_mib: u64) -> PodReason {
         let mut refusals = Refusals { ask_gpu_milli: shape.total_gpu_milli(), ..Refusals::default() };
         let (mut cpu, mut memory, mut ever) = (0, 0, false);
@@ -249,7 +249,7 @@ impl Rule {
     }
 }
 
-/// The places of the nodes in the order in which they are preferred among equals.
+/// The node indexes in tie-breaking order.
 fn order(nodes: &[PodNode], ties: Ties, seed: u64) -> Vec<u32> {
     let mut places: Vec<u32> = (0u32..).zip(nodes).map(|(place, _)| place).collect();
     if ties == Ties::AsGiven {

@@ -12,7 +12,7 @@ use super::typical::TypicalPods;
 /// The best score; the worst is 0.
 const BEST: i64 = 100;
 
-/// The largest amounts that a node of the cluster has: what fractions are of.
+/// The largest node capacities in the cluster, used to normalize amounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Largest {
     cpu_milli: u64,
@@ -32,7 +32,7 @@ impl Largest {
     }
 }
 
-/// Pods that pack well together: 0 for those without GPUs, else the same number for the same cut of GPUs.
+/// Identifies GPU pods that pack well together: the same GPU count, and either whole or fractional GPUs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Kind {
     gpus: u32,
@@ -110,7 +110,7 @@ pub(super) fn gradient(
     let mut best: Option<(i64, GpuSet)> = None;
     let mut tried = Vec::new();
     for (slot, &free) in room.gpu_milli.iter().enumerate() {
-        // GPUs with equally much free are equally good, and the first of them is wanted.
+        // GPUs with the same free amount score the same, so only try the first.
         if free < shape.gpu_milli || tried.contains(&free) {
             continue;
         }
@@ -124,14 +124,14 @@ pub(super) fn gradient(
     best.unwrap_or((0, GpuSet::default()))
 }
 
-/// 100 / (1 + e^-x), x the fall of F in whole GPUs.
+/// 100 / (1 + e^-x), where x is the decrease in F in whole GPUs.
 fn sigmoid_score(typical: &TypicalPods, before: u64, after: u64) -> i64 {
     let fall = before as f64 - after as f64;
     let gpus = fall / typical.total().max(1) as f64 / f64::from(WHOLE_GPU);
     (BEST as f64 / (1.0 + libm::exp(-gpus))) as i64
 }
 
-/// The GPUs with the least free that is enough for `shape`, the first among equals; as many as it needs and there are.
+/// The fullest GPUs that still fit `shape`, up to the number it needs. The first wins a tie.
 pub(super) fn tightest(room: &NodeRoom, shape: &PodShape) -> GpuSet {
     let mut chosen = GpuSet::default();
     for _ in 0..shape.gpus {

@@ -101,7 +101,7 @@ fn gpus(milli: u64) -> String {
     format!("{} GPU{}", amount(milli), if milli > 1000 { "s" } else { "" })
 }
 
-/// "none is free", "0.5 is free", "4 are free".
+/// "none are free", "0.5 is free", "4 are free".
 fn free(milli: u64) -> String {
     match milli {
         0 => "none are free".to_owned(),

@@ -140,7 +140,7 @@ impl PodRun {
             return Vec::new();
         }
         let percent = |step: &PodStep| libm::round(100.0 * step.arrived_gpu_milli as f64 / capacity) as u64;
-        // Demand never falls, so that equal per cents stand together.
+        // Demand never decreases, so steps with the same percentage are adjacent.
         let groups = self.steps.chunk_by(|a, b| percent(a) == percent(b));
         groups.filter_map(|steps| Some((percent(steps.first()?), self.mean(steps)))).collect()
     }

@@ -1,15 +1,15 @@
-//! What is known of the scores of all nodes for all shapes, so that only what changed is computed again.
+//! Caches each node's score for each pod shape, so that only changed nodes are rescored.
 
 use std::collections::BTreeMap;
 
 use super::shape::PodShape;
 
-/// No node of the cluster has this score.
+/// Marks a score that hasn't been computed.
 const UNKNOWN: i8 = -2;
 /// The node has no room for the shape.
 const NO_ROOM: i8 = -1;
 
-/// A list of nodes for each shape: searching the best one for a pod walks through one of them.
+/// One list of node scores per pod shape.
 #[derive(Clone, Debug)]
 pub(super) struct ScoreTable {
     nodes: usize,
@@ -23,8 +23,8 @@ impl ScoreTable {
         ScoreTable { nodes, ids: BTreeMap::new(), of_shape: Vec::new() }
     }
 
-    /// The scores for a shape; negative where the node has no room. What isn't known is asked of `score`, which says nothing for a
-    /// node without room.
+    /// The node scores for a shape, negative where it doesn't fit. Missing ones are computed with `score`,
+    /// which returns `None` for a node without room.
     pub(super) fn scores(&mut self, shape: &PodShape, mut score: impl FnMut(usize) -> Option<i64>) -> &[i8] {
         let id = *self.ids.entry(shape.clone()).or_insert_with(|| {
             self.of_shape.push(vec![UNKNOWN; self.nodes]);
@@ -39,7 +39,7 @@ impl ScoreTable {
         scores
     }
 
-    /// Something changed on the node at `at`.
+    /// Invalidates the scores of the node at `at`.
     pub(super) fn forget(&mut self, at: usize) {
         for scores in &mut self.of_shape {
             if let Some(known) = scores.get_mut(at) {

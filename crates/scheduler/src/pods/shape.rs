@@ -93,7 +93,7 @@ impl NodeRoom {
         self.gpu_milli.iter().filter(|&&free| free < WHOLE_GPU).count() as u64
     }
 
-    /// Gives away the CPU of `shape` and its share of these GPUs.
+    /// Allocates the CPU of `shape` and its share of these GPUs.
     pub(super) fn take(&mut self, shape: &PodShape, gpus: GpuSet) {
         self.cpu_milli = self.cpu_milli.saturating_sub(shape.cpu_milli);
         for slot in gpus.slots() {

@@ -96,7 +96,7 @@ impl Preempt {
     /// # Errors
     /// When they form a loop, which Slurm's database also rejects.
     pub fn check(qos: &[Qos]) -> Result<(), PreemptError> {
-        // Takes away, again and again, those that may preempt nobody who is left.
+        // Repeatedly remove each QOS that can't preempt any remaining one.
         let mut left: Vec<&Qos> = qos.iter().collect();
         loop {
             let names: Vec<Arc<str>> = left.iter().map(|qos| Arc::clone(&qos.name)).collect();
@@ -106,7 +106,7 @@ impl Preempt {
                 break;
             }
         }
-        // Everyone who is left may preempt someone who is left: following that leads into a loop.
+        // Each remaining QOS can preempt another, so following those edges leads to a cycle.
         let mut chain: Vec<&str> = Vec::new();
         let mut next = left.first().map(|qos| &*qos.name);
         while let Some(name) = next {
@@ -175,7 +175,7 @@ mod tests {
         rules.set("preempt_youngest_first", "").unwrap();
         rules.set("strict_order", "1").unwrap();
         rules.set("reorder_count", "3").unwrap();
-        // Slurm reads the number and drops the rest; that is told.
+        // Slurm reads the number and ignores the rest. We do the same, but report it.
         assert!(matches!(rules.set("requeue_delay", "7s"), Err(ParamProblem::Trailing { read: 7, .. })));
         assert!(rules.youngest_first && rules.strict_order);
         assert_eq!((rules.reorder_count, rules.requeue_delay), (3, SimDuration::from_secs(7)));

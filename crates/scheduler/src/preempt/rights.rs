@@ -1,4 +1,4 @@
-//! Who may preempt whom, and what happens to the victim.
+//! Which jobs may preempt which, and what happens to the victim.
 
 use std::cmp::Reverse;
 
@@ -8,7 +8,7 @@ use super::{Preempt, PreemptBy};
 use crate::Cluster;
 use crate::queue::Partitions;
 
-/// The rules on a site.
+/// The preemption rules, applied to a site.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rights<'a> {
     pub(crate) rules: &'a Preempt,
@@ -36,7 +36,7 @@ impl<'a> Rights<'a> {
         Partitions::of_site(self.site).get(job).map_or(1, |partition| partition.tier)
     }
 
-    /// Whether `by` has a right over `victim`, whatever that one does.
+    /// Whether `by` outranks `victim` for preemption, ignoring the victim's mode and exempt time.
     pub(crate) fn has_right(&self, by: Claim<'_>, victim: Claim<'_>) -> bool {
         let (higher, lower) = (by.value < victim.value, by.value > victim.value);
         match self.rules.by {
@@ -80,7 +80,7 @@ impl<'a> Rights<'a> {
         own.filter(|grace| !grace.is_zero()).unwrap_or(self.rules.grace)
     }
 
-    /// Whether a job may be preempted now by anyone who has the right.
+    /// Whether the job's mode and exempt time allow it to be preempted now.
     pub(crate) fn is_exposed(&self, victim: &JobSpec, start: SimTime, now: SimTime) -> bool {
         let set = |exempt: &SimDuration| *exempt != SimDuration::MAX;
         let own = self.qos(victim).and_then(|qos| qos.exempt).filter(set);
@@ -88,7 +88,7 @@ impl<'a> Rights<'a> {
         self.mode(victim) != PreemptMode::Off && now >= start + exempt
     }
 
-    /// Who goes first: low tier or quality of service, then few nodes; or the youngest.
+    /// The sort key for victims: lowest tier or QOS and then fewest nodes, or youngest first if configured.
     pub(crate) fn order(
         &self,
         victim: &JobSpec,

@@ -1,4 +1,4 @@
-//! Which of the candidates have to go, so that a job fits.
+//! Selects the jobs to preempt so that a pending job fits.
 
 use std::collections::BTreeSet;
 
@@ -9,18 +9,18 @@ use crate::PlacementRule;
 use crate::place::{Offer, choose_consecutive, densest, first_fit};
 use crate::request::parts_on;
 
-/// A running job that may have to go.
+/// A running job that may be preempted.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Candidate<'a> {
     pub(crate) job: JobId,
     pub(crate) placement: &'a Placement,
 }
 
-/// What the job that needs the room asks for.
+/// The preemptor's request.
 #[derive(Clone, Copy)]
 pub(crate) struct Need<'a> {
     pub(crate) shape: &'a Shape,
-    /// Room on more nodes than this is of no use to it.
+    /// The maximum number of nodes that it may use.
     pub(crate) max_nodes: Option<u32>,
     /// Decides in place of the free amounts, on a cluster with named resources.
     pub(crate) place_without: Option<&'a PlaceWithout<'a>>,
@@ -29,22 +29,21 @@ pub(crate) struct Need<'a> {
 /// Where the job would run if these jobs were gone.
 pub(crate) type PlaceWithout<'a> = dyn Fn(&[JobId]) -> Option<Placement> + 'a;
 
-/// One search: gives up candidates in order until the job fits.
+/// The result of removing candidates in order until the job fits.
 struct Search {
-    /// How many were given up.
+    /// The number of candidates removed.
     freed: usize,
     nodes: BTreeSet<NodeId>,
 }
 
-/// Which of `candidates`, in this order, have to go; `None` when not even all of them make room.
+/// Selects victims from the ordered `candidates`. Returns `None` if preempting all of them isn't enough.
 ///
-/// `free` is what the job may use of each node now; `None` where it may use nothing whoever goes. `alone` is what each node has when
-/// it is idle, if the job shares with nobody. The candidates are given up
-/// one by one until the job fits; then they are sorted in a way that may need fewer, and it is tried
-/// again. In the end those go that were given up and hold a node that was chosen.
+/// `free` is what the job may use of each node now, or `None` for nodes it can never use. For an exclusive
+/// job, `alone` is each node's idle capacity. Candidates are removed one by one until the job fits, then
+/// reordered and tried again to need fewer. The victims are the removed candidates that hold a chosen node.
 ///
-/// After `_run_now` in Slurm's `src/plugins/select/cons_common/job_test.c`, which is followed to the letter where nodes are chosen as Slurm
-/// chooses them, by [`PlacementRule::Consecutive`]. With any other placement the lowest numbers are.
+/// With [`PlacementRule::Consecutive`], this exactly follows `_run_now` in Slurm's
+/// `src/plugins/select/cons_common/job_test.c`. With any other rule, it chooses the lowest-numbered nodes.
 pub(crate) fn select(
     need: Need<'_>,
     free: &[Option<Resources>],
@@ -162,9 +161,10 @@ mod tests {
         Some(chosen.into_iter().map(|job| job.0).collect())
     }
 
-    /// One node with 2 CPUs has two jobs, another one. A job that wants one CPU of a node for itself makes all go from that.
+    /// One node has two jobs and the other has one. An exclusive job preempts every job on the node that it
+    /// gets.
     #[test]
-    fn a_job_that_shares_with_nobody_frees_whole_nodes() {
+    fn an_exclusive_job_frees_whole_nodes() {
         let capacity = [Resources::cpus(2), Resources::cpus(2)];
         let free = [Some(Resources::cpus(0)), Some(Resources::cpus(1))];
         let shape = Shape::Nodes { nodes: 1, per_node: Resources::cpus(1) };
@@ -189,7 +189,7 @@ mod tests {
 
     /// Two nodes are needed. Giving up 0, then 1 makes room on nodes 0 and 1; in the second search 1 alone does.
     #[test]
-    fn a_second_search_spares_whoever_is_not_needed() {
+    fn a_second_search_spares_unneeded_victims() {
         let rules = Preempt::default();
         let strict = Preempt { strict_order: true, ..Preempt::default() };
         let placements: [&[u32]; 2] = [&[0], &[1, 2]];
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn one_candidate_is_taken_as_it_is_and_too_few_are_none() {
+    fn a_single_candidate_is_selected_and_too_few_give_no_victims() {
         let rules = Preempt::default();
         assert_eq!(victims(1, 2, &[&[0, 1]], &rules), Some(vec![0]));
         assert_eq!(victims(3, 2, &[&[0, 1]], &rules), None);

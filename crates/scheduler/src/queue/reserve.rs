@@ -1,4 +1,4 @@
-//! What a reservation means in nodes and jobs, for those who look at it.
+//! Works out a reservation's nodes and the jobs it waits for, for display.
 
 use std::collections::BTreeSet;
 
@@ -12,11 +12,11 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::{Release, Releases};
 use crate::request::parts_on;
 
-/// Where the head would run at its shadow time, and which jobs have to end there first. `kept` is what is kept for it, if certain
-/// nodes are.
+/// Where the head would run at its shadow time, and which jobs must end there first. `kept` holds its
+/// reserved nodes, if it has specific ones.
 ///
-/// Where the shadow time is a matter of sums, the head may not fit on single nodes then. The reservation then names all
-/// that becomes free by then.
+/// If the shadow time was computed from totals, the head may not fit on actual nodes then. The reservation
+/// then lists everything that becomes free by that time.
 pub(crate) fn reservation(
     head: &Pending,
     shadow: SimTime,
@@ -45,8 +45,7 @@ pub(crate) fn reservation(
     Reservation { job: head.spec.id, at: shadow, nodes, waits_for }
 }
 
-/// Whoever ends by then and holds a licence that the head is short of has to end first too. `free` are the licences that are
-/// free now.
+/// Adds the jobs that end by then and hold a license that the head lacks. `free` is the licenses free now.
 pub(super) fn add_holders_of_licences(
     reservation: &mut Reservation,
     head: &Pending,

@@ -165,7 +165,7 @@ fn verb(n: u32, verb: &str) -> String {
     format!("{verb}{}", if n == 1 { "s" } else { "" })
 }
 
-/// What has to become of a job.
+/// The verb for what a dependency requires of the other job.
 pub(super) const fn required(kind: DependencyKind) -> &'static str {
     match kind {
         DependencyKind::After => "start",

@@ -38,13 +38,13 @@ impl Shortage {
         self.kind().free(self.kind().of(&self.free))
     }
 
-    /// "4 nodes"; busy ones if the job wants empty ones and there is none.
+    /// "4 nodes", or "4 busy nodes" if the job needs idle ones and there are none.
     pub(super) fn where_free(&self) -> String {
         let busy = self.ask.whole_nodes && self.fits == 0;
         counted(self.on_nodes, if busy { "busy node" } else { "node" })
     }
 
-    /// " of the 4 nodes that it may use", where those are not all.
+    /// " of the 4 nodes it can use", or nothing if the job may use all nodes.
     pub(super) fn of_those(&self) -> String {
         self.among.map_or_else(String::new, |among| match among {
             1 => " (the only one it can use)".to_owned(),
@@ -52,7 +52,7 @@ impl Shortage {
         })
     }
 
-    /// " on the 4 nodes that it may use", where those are not all.
+    /// " on the 4 nodes it can use", or nothing if the job may use all nodes.
     pub(super) fn on_those(&self) -> String {
         match self.among {
             Some(1) => " on the only node it can use".to_owned(),

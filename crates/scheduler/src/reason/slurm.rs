@@ -89,7 +89,7 @@ const fn qos_code(scope: LimitScope, limited: Limited) -> &'static str {
     }
 }
 
-/// In Slurm an association is of one user, so that what one user may hold is a limit on the group of that user's jobs.
+/// A Slurm association belongs to one user, so per-user limits have the codes of group limits.
 const fn association_code(scope: LimitScope, limited: Limited) -> &'static str {
     match (scope, coded(limited)) {
         (LimitScope::Node, Limited::Cpus) => "AssocMaxCpuPerNode",

@@ -25,7 +25,7 @@ pub(super) struct Live {
     /// The end of its time limit or grace time.
     pub(super) deadline: SimTime,
     pub(super) span: usize,
-    /// It has to make room: what becomes of it then.
+    /// The preemption mode, if it is being preempted.
     pub(super) preempted: Option<PreemptMode>,
     /// The job that it makes room for.
     pub(super) evicted_for: Option<JobId>,
@@ -41,20 +41,20 @@ pub(super) struct Driver {
     pub(super) scheduler: Scheduler,
     /// By submit time, ties by number.
     pub(super) jobs: Vec<Planned>,
-    /// Places in `jobs`.
+    /// Each job's index in `jobs`.
     pub(super) index: BTreeMap<JobId, usize>,
     pub(super) submitted: usize,
     pub(super) started: usize,
     pub(super) live: BTreeMap<JobId, Live>,
     /// The progress of the running jobs whose rate was set, or of all under conditions. That of the others follows from their start.
     pub(super) progress: BTreeMap<JobId, Progress>,
-    /// One that is no longer in `live` with this end is void.
+    /// The scheduled ends. An entry is stale if `live` no longer has that job with that end.
     pub(super) ends: BinaryHeap<Reverse<(SimTime, JobId)>>,
     pub(super) spans: Vec<Span>,
-    /// The jobs for which others wait, and when they started and ended.
+    /// The jobs that others depend on.
     pub(super) waited_for: BTreeSet<JobId>,
     pub(super) turns: BTreeMap<JobId, (SimTime, Option<SimTime>)>,
-    /// The last pass, if somebody wants to know.
+    /// The time and plan of the last pass, if reasons were requested.
     pub(super) last: Option<(SimTime, Plan)>,
     pub(super) now: SimTime,
     /// When something last started, ended or was submitted.
@@ -134,7 +134,7 @@ impl Driver {
         self.jobs.get(*self.index.get(&job)?)
     }
 
-    /// From now on, before anything has happened, with a reason for every job that waits.
+    /// Turns on pending reasons. Call it before the replay starts.
     pub(super) fn explain(&mut self) {
         self.scheduler = Scheduler::new(self.policy().clone());
     }
@@ -178,7 +178,7 @@ impl Driver {
         match (happens, wake) {
             (Some(happens), Some(wake)) => Some(happens.min(wake)),
             (Some(happens), None) => Some(happens),
-            // Nothing runs and nothing will come: whoever still waits has to be started by a timer soon, or never will be.
+            // Nothing is running or will arrive, so pending jobs start from a timer soon or never.
             (None, wake) => wake.filter(|wake| *wake <= self.last_hope()),
         }
     }
@@ -225,7 +225,7 @@ impl Driver {
         Ok(())
     }
 
-    /// One scheduling pass. Whether it freed nodes at once, so that another is due.
+    /// Runs one scheduling pass. Returns whether it freed nodes immediately, which calls for another.
     fn pass(&mut self) -> Result<bool, ReplayError> {
         let plan = self.scheduler.plan(&self.cluster, self.now);
         if let Some(error) = self.scheduler.custom_error() {
@@ -350,7 +350,7 @@ impl Driver {
         Some(())
     }
 
-    /// When the last of the jobs that these terms wait for started or ended as they had to.
+    /// When the last of these dependencies was satisfied.
     fn freed(&self, terms: &JobConstraints) -> SimTime {
         let turn = |after: &Dependency| match (after.kind, self.turns.get(&after.job)?) {
             (DependencyKind::After, (started, _)) => Some(*started),

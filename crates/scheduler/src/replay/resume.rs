@@ -1,4 +1,4 @@
-//! Begins a replay on a cluster that is already at work.
+//! Starts a replay on a cluster that already has running jobs.
 
 use switchyard_model::{CompactPlacement, InitialState, JobId, Outcome, SimDuration, SimTime, StartedJob};
 
@@ -6,7 +6,7 @@ use super::Span;
 use super::driver::Driver;
 use crate::ClusterError;
 
-/// A job that should have ended by now ends in this time.
+/// An overdue job ends after this much more time.
 const ANY_MOMENT: SimDuration = SimDuration::from_secs(1);
 
 impl Driver {

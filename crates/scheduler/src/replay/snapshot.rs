@@ -32,7 +32,7 @@ impl Snapshot {
         let (pass_at, mut plan) =
             driver.last.take().map_or((None, Plan::default()), |(pass_at, plan)| (Some(pass_at), plan));
         let (scheduler, cluster) = (driver.scheduler.clone(), driver.cluster.clone());
-        // The span of an attempt that still runs knows the future.
+        // Leave out running attempts, whose spans would reveal their future end.
         let ended = driver.spans.iter().filter(|span| span.end <= at).cloned().collect();
         let mut forecast = Forecast::new(&driver.scheduler, &driver.cluster, driver.now, SimDuration::ZERO);
         for (job, live) in &driver.live {

@@ -104,7 +104,7 @@ impl SlurmSettings {
             .collect())
     }
 
-    /// Some parameters of preemption stand among those of the scheduler.
+    /// Sets `SchedulerParameters`, which also contains some preemption parameters.
     fn set_parameters(&mut self, list: &str) -> Vec<SettingNote> {
         let is_preemption = |item: &&str| preempt::is_ours(item.split('=').next().unwrap_or(item).trim());
         let mut notes = preempt::set_all(&mut self.rules, items(list).filter(is_preemption));
@@ -121,7 +121,7 @@ impl SlurmSettings {
     /// When settings conflict.
     pub fn policy(self) -> Result<Policy, SettingError> {
         let (mut priority, mut options) = (self.priority, self.priority_options);
-        // Slurm lets usage grow for ever if NONE is spelled out (`read_config.c`).
+        // Slurm lets usage grow forever if NONE is spelled out (`read_config.c`).
         if priority.half_life.is_zero() && self.reset.as_deref() == Some("none") {
             priority.half_life = SimDuration::MAX;
         }

@@ -93,7 +93,7 @@ pub enum SettingError {
     PreemptMode(#[from] PreemptSettingError),
 }
 
-/// The parameters that are there or not, and what may stand behind them: `bf_licenses` can be switched off as well.
+/// The flag parameters and their accepted values. Only `bf_licenses` can also be turned off.
 const FLAGS: [(&str, &[&str]); 3] = [
     ("bf_licenses", &["", "1", "yes", "true", "0", "no", "false"]),
     ("preempt_youngest_first", &["", "1", "yes", "true"]),
@@ -205,7 +205,8 @@ impl Policy {
     }
 }
 
-/// Refuses what is no whole number, where one is needed. `none` is what came of setting none.
+/// Rejects a numeric parameter's value unless it is an integer in range. `none` is the result of setting an
+/// empty value, which reveals the range.
 fn exact(value: &str, none: &Result<(), ParamProblem>) -> Result<(), SettingError> {
     let &Err(ParamProblem::OutOfRange { key, least, most, off, .. }) = none else { return Ok(()) };
     let fits = |n: &i64| (least..=most).contains(n) || (off && *n == -1);

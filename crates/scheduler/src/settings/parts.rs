@@ -71,7 +71,7 @@ impl Policy {
         Ok(Policy { placement, ..self.renamed(said) })
     }
 
-    /// Its name with what was changed: `easy+order=shortest`.
+    /// Appends a change to the policy's name, as in `easy+order=shortest`.
     pub(super) fn renamed(self, said: Option<String>) -> Policy {
         match said {
             Some(said) => Policy { name: format!("{}+{said}", self.name).into(), ..self },
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stays_as_it_is_leaves_the_name() {
+    fn an_unchanged_part_keeps_the_policy_name() {
         let same = named("easy").with_order("fifo").unwrap().with_discipline("easy_count").unwrap();
         assert_eq!(same.with_placement("first_fit").unwrap(), named("easy"));
         let lab = named("seed-lab-v01");
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_parts_are_answered_with_all_there_are() {
+    fn an_unknown_part_lists_the_valid_names() {
         let said = |result: Result<Policy, PartError>| result.unwrap_err().to_string();
         let order = said(named("easy").with_order("longest"));
         assert!(order.starts_with("unknown order \"longest\"; choose one of fifo, shortest,"), "{order}");

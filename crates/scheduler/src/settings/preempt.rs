@@ -9,7 +9,7 @@ use crate::{ParamProblem, Preempt, PreemptBy, PreemptError, PreemptSetting};
 const KILL_WAIT: SimDuration = SimDuration::from_secs(30);
 const MESSAGE_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 
-/// The keys that stand by themselves, as Slurm spells them; the last two are this program's.
+/// The top-level keys. All are spelled as in Slurm, except `checkpoint_fraction`, which is our own.
 const KEYS: [&str; 8] = [
     "PreemptMode",
     "PreemptExemptTime",
@@ -21,13 +21,14 @@ const KEYS: [&str; 8] = [
     "PreemptType",
 ];
 
-/// Whether this is about preemption.
+/// Whether `key` is a preemption parameter.
 pub(super) fn is_ours(key: &str) -> bool {
     let ours = |problem: Result<(), ParamProblem>| !matches!(problem, Err(ParamProblem::Unknown { .. }));
     KEYS.iter().any(|known| known.eq_ignore_ascii_case(key)) || ours(Preempt::default().set(key, "1"))
 }
 
-/// The rules for a type of preemption, with the other rules as they were: `REQUEUE`, if nothing else is said. `None` for nobody.
+/// Applies a `PreemptType`, keeping the other rules in `known`. The mode defaults to `REQUEUE`. Returns
+/// `None` if preemption is off.
 pub(super) fn of_type(value: &str, known: Option<Preempt>) -> Result<Option<Preempt>, SettingError> {
     if matches!(value.trim().to_ascii_lowercase().as_str(), "none" | "preempt/none") {
         return Ok(None);
@@ -37,7 +38,7 @@ pub(super) fn of_type(value: &str, known: Option<Preempt>) -> Result<Option<Pree
     Ok(fresh.map(|fresh| Preempt { by: fresh.by, ..known.unwrap_or(fresh) }))
 }
 
-/// Sets one rule, but for the type.
+/// Sets any preemption parameter other than the type.
 pub(super) fn set(rules: &mut Preempt, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
     let value = value.trim();
     let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
@@ -93,7 +94,7 @@ pub(super) fn set_all<'a>(rules: &mut Preempt, items: impl Iterator<Item = &'a s
     notes
 }
 
-/// A key that nobody knows is an error, everything else only a remark.
+/// Turns an unknown key into an error, and any other problem into a note.
 pub(super) fn note(key: &str, result: Result<(), ParamProblem>) -> Result<Vec<SettingNote>, SettingError> {
     match result {
         Ok(()) => Ok(Vec::new()),

@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_modelled_or_not_known_is_said() {
+    fn unmodeled_and_unknown_values_are_reported() {
         let mut rules = Multifactor::slurm();
         let said = |notes: Vec<SettingNote>| notes.iter().map(ToString::to_string).collect::<Vec<_>>();
         let notes = said(rules.set("PriorityFlags", "MAX_TRES,FAIR_TREE,BEST").unwrap());
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused_with_a_sentence() {
+    fn invalid_values_are_rejected_with_a_message() {
         let mut rules = Multifactor::slurm();
         for (key, value, said) in [
             (

@@ -1,4 +1,4 @@
-//! Parameters of priorities from text, with those for which [`Multifactor`] has no room.
+//! Parses priority parameters, including those that [`Multifactor`] has no field for.
 
 use super::{SettingError, SettingNote, items};
 use crate::order::{Amounts, ByResource, Flag};
@@ -9,7 +9,7 @@ const DAMPENING: &str = "FairShareDampeningFactor";
 /// Keeps every sum of usage finite.
 const WEIGHT_MAX: f64 = 1e18;
 
-/// Whether this is about priorities.
+/// Whether `key` is a priority parameter.
 pub(super) fn is_ours(key: &str) -> bool {
     let mut known = Multifactor::KEYS.iter().chain([&DAMPENING]);
     known.any(|known| known.eq_ignore_ascii_case(key)) || billed_partition(key).is_some()
@@ -110,7 +110,7 @@ fn flags(word: &str) -> &'static [Flag] {
     }
 }
 
-/// `CPU=1.0,Mem=0.25G`. A unit says for how much the weight stands: 0.25 for each GiB (`slurm_protocol_api.c`).
+/// Parses `CPU=1.0,Mem=0.25G`. A suffix gives the weight's unit, here 0.25 per GiB (`slurm_protocol_api.c`).
 fn weights(key: &'static str, list: &str, notes: &mut Vec<SettingNote>) -> Option<ByResource> {
     let mut weights = ByResource::new();
     for item in items(&list.to_ascii_lowercase()) {

@@ -1,4 +1,4 @@
-//! Parameters through a policy, and whole configurations.
+//! Tests for setting policy parameters, individually and from whole configurations.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use switchyard_model::{PreemptMode, SimDuration};
@@ -30,7 +30,7 @@ fn parameters_go_to_their_parts() {
 }
 
 #[test]
-fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
+fn numbers_are_validated_and_ineffective_settings_are_noted() {
     let mut policy = named("slurm");
     let said = |notes: Vec<SettingNote>| notes.iter().map(ToString::to_string).collect::<Vec<_>>();
     for (value, found) in [("abc", "\"abc\""), ("8x", "\"8x\""), ("0", "\"0\""), ("", "\"\"")] {

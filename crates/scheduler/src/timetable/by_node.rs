@@ -1,4 +1,4 @@
-//! Capacity over time on each node, for jobs that need certain pieces.
+//! Capacity over time on each node, for jobs that can't be planned by totals.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub(crate) struct ByNode {
 }
 
 impl ByNode {
-    /// What is free now, for ever.
+    /// Starts with the currently free capacity, extended indefinitely.
     pub(super) fn new(cluster: &Cluster, now: SimTime) -> ByNode {
         let states = cluster.nodes().iter();
         let nodes = states.map(|state| state.available.then(|| Profile::new(now, state.free))).collect();
@@ -54,8 +54,8 @@ impl ByNode {
         self.nodes.iter_mut().flatten().for_each(|node| node.forget_before(now));
     }
 
-    /// The most that `job` may use of each node from `from` on without being in anybody's way; nothing where it would share,
-    /// if it shares with nobody.
+    /// The most that `job` may use of each node from `from` on without a conflict. An exclusive job gets
+    /// nothing on nodes that it would share.
     pub(crate) fn cap(&self, job: &Pending, from: SimTime) -> Vec<Resources> {
         let until = from + planned_length(job.spec.limit);
         let least = |(node, profile): (NodeId, &Option<Profile>)| {
@@ -65,7 +65,7 @@ impl ByNode {
         (0..).map(NodeId).zip(&self.nodes).map(|node| least(node).unwrap_or_default()).collect()
     }
 
-    /// So much of each node, and no more.
+    /// A per-node cap that allows exactly these amounts.
     pub(crate) fn just(&self, on: &[(NodeId, Resources)]) -> Vec<Resources> {
         let mut cap = vec![Resources::default(); self.nodes.len()];
         for (node, amount) in on {
@@ -92,7 +92,7 @@ impl ByNode {
         without(capacity, self.broken.get(&node).copied().unwrap_or_default())
     }
 
-    /// Until when an advance reservation of others keeps the node from a job that would run from one moment to another.
+    /// The end of the last advance reservation that closes this node to the job between `from` and `to`.
     pub(super) fn kept_until(
         &self,
         job: &Pending,
@@ -142,7 +142,7 @@ impl ByNode {
         }
     }
 
-    /// Whoever runs in an advance reservation begins and ends in it.
+    /// Narrows the request so that the job starts and ends within its advance reservation.
     fn within_its_reservation<'a>(&self, slot_request: &SlotRequest<'a>) -> Option<SlotRequest<'a>> {
         let Some(own) = slot_request.job.reservation() else { return Some(*slot_request) };
         let own = self.kept.get(own)?;

@@ -1,10 +1,10 @@
-//! What is planned for the future: who holds what from when to when, and the earliest slot for one more job.
+//! The planned allocations over time, and the search for another job's earliest slot.
 //!
-//! Where any free piece will do for everyone in the queue, sums are exact: whoever starts takes what is free at that moment,
-//! and intervals that are nowhere deeper than the machine always find room on it. Where someone needs certain pieces (whole
-//! nodes, several GPUs on one node, nodes of a partition), enough in sum is not enough; then each slot names its nodes.
+//! If every pending job can use any free units, totals are exact: intervals that never exceed the cluster's
+//! capacity always fit on it. If some job needs specific resources (whole nodes, several GPUs on one node, or
+//! a partition's nodes), totals aren't enough, and each slot names its nodes.
 //!
-//! Licences take part, and the nodes of advance reservations are closed to others.
+//! Licenses are planned too, and the nodes of advance reservations are closed to other jobs.
 
 mod by_node;
 mod search;
@@ -19,10 +19,10 @@ use crate::{Cluster, Pending, Running};
 
 pub(crate) use by_node::ByNode;
 
-/// A job that runs past its limit is expected to end any moment: in this time.
+/// An overdue job is expected to end after this much more time.
 const ANY_MOMENT: SimDuration = SimDuration::from_secs(1);
 
-/// A place in the future.
+/// A planned start time and allocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Slot {
     /// When it begins.
@@ -31,27 +31,27 @@ pub(crate) struct Slot {
     pub(crate) on: Vec<(NodeId, Resources)>,
 }
 
-/// What someone looks for.
+/// A search for a job's slot.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SlotRequest<'a> {
     pub(crate) job: &'a Pending,
-    /// Not before this moment,
+    /// The earliest allowed start.
     pub(crate) from: SimTime,
-    /// and earlier than this one.
+    /// The start must be earlier than this.
     pub(crate) before: SimTime,
 }
 
 /// What a job holds.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Claim<'a> {
-    /// In sum; of no meaning where nodes are named.
+    /// The total. Unused if the timetable names nodes.
     pub(crate) total: &'a Resources,
     /// On which nodes.
     pub(crate) on: &'a [(NodeId, Resources)],
     pub(crate) licences: &'a [LicenceNeed],
 }
 
-/// How long a job is planned to run: its limit, but not less than an instant, so that it is there at all.
+/// A job's planned duration: its time limit, but at least one microsecond so that it occupies its slot.
 pub(crate) fn planned_length(limit: SimDuration) -> SimDuration {
     limit.max(SimDuration::from_micros(1))
 }
@@ -66,7 +66,7 @@ pub(crate) fn planned_end(expected: SimTime, now: SimTime) -> SimTime {
 pub(crate) fn any_piece_will_do(job: &Pending, cluster: &Cluster) -> bool {
     let units = match job.request.shape {
         Shape::Tasks { per_task, .. } => is_unit(&per_task),
-        // Nodes with a single unit are nothing but units.
+        // If each node has only one unit, nodes are interchangeable units.
         Shape::Nodes { per_node, .. } => {
             is_unit(&per_node) && job.machines.kinds.iter().all(|(node, _)| node.times(&per_node) <= 1)
         }
@@ -94,9 +94,9 @@ pub(crate) struct Timetable {
     sums: Profile,
     /// On each node, if slots have to name them.
     nodes: Option<ByNode>,
-    /// The licences of each kind, by place in the site's list.
+    /// The licenses of each kind, indexed like the site's list.
     licences: Vec<Profile<u32>>,
-    /// Room to work in.
+    /// A reused buffer.
     scratch: Profile,
 }
 
@@ -139,7 +139,7 @@ impl Timetable {
         self.nodes.as_ref()
     }
 
-    /// The earliest slot that is as wished.
+    /// The earliest slot that satisfies the request.
     pub(crate) fn earliest(&self, slot_request: &SlotRequest<'_>) -> Option<Slot> {
         let job = slot_request.job;
         let length = planned_length(job.spec.limit);
@@ -162,7 +162,7 @@ impl Timetable {
         self.earliest(&SlotRequest { job, from: at, before })
     }
 
-    /// The earliest moment at which there is enough in sum, and licences: no slot is earlier.
+    /// The earliest time with enough total capacity and licenses, which is a lower bound for any slot.
     ///
     /// `own` is when the asking job's own reservation begins, if it has one: from then on there is room for it.
     pub(crate) fn earliest_in_sum(
@@ -202,7 +202,7 @@ impl Timetable {
         }
     }
 
-    /// Someone is going to hold this in [from, until).
+    /// Reserves `claim` during [from, until).
     pub(crate) fn take(&mut self, from: SimTime, until: SimTime, claim: &Claim<'_>) {
         match &mut self.nodes {
             Some(nodes) => {
@@ -218,7 +218,7 @@ impl Timetable {
         }
     }
 
-    /// Whoever was to hold this in [from, until) won't.
+    /// Releases `claim` during [from, until).
     pub(crate) fn give(&mut self, from: SimTime, until: SimTime, claim: &Claim<'_>) {
         match &mut self.nodes {
             Some(nodes) => {
@@ -234,8 +234,8 @@ impl Timetable {
         }
     }
 
-    /// Whoever was to hold this for `length` from `old` on does so from the earlier `new` on.
-    /// Places of steps are those of the sums, as for [`Profile::move_up`].
+    /// Moves a reservation from `old` to the earlier time `new`. Step indexes refer to the totals, as in
+    /// [`Profile::move_up`].
     pub(crate) fn move_up(
         &mut self,
         (old, new): (SimTime, SimTime),
@@ -251,7 +251,7 @@ impl Timetable {
         self.sums.places(old.max(new + length), old + length)
     }
 
-    /// The past is over.
+    /// Drops everything before `now`.
     pub(crate) fn forget_before(&mut self, now: SimTime) {
         self.sums.forget_before(now);
         self.nodes.iter_mut().for_each(|nodes| nodes.forget_before(now));

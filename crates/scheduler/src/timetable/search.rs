@@ -35,7 +35,7 @@ impl<'a> Search<'a> {
         range.map(NodeId).filter(may).filter_map(|node| Some((node, table.node(node)?)))
     }
 
-    /// What a job of one part gets: each node is asked whether it is free before the best so far.
+    /// The earliest slot for a one-part job, found by checking each node against the best time so far.
     pub(super) fn earliest_of_one(&self, from: SimTime, before: SimTime) -> Option<Slot> {
         let mut best: Option<(SimTime, NodeId)> = None;
         for (node, profile) in self.nodes() {
@@ -70,7 +70,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The same on as few nodes as can be.
+    /// Like `fit`, but on as few nodes as possible, and at most `most`.
     fn fit_densely(&mut self, at: SimTime, most: usize) -> Option<Vec<(NodeId, Resources)>> {
         let nodes = self.nodes();
         let mut parts: Vec<_> =
@@ -92,7 +92,7 @@ impl<'a> Search<'a> {
     /// How many parts the node can hold from `at` on.
     fn parts_at(&mut self, node: NodeId, profile: &Profile, at: SimTime) -> u32 {
         let known = self.ready_of(node);
-        // A search may begin at the very beginning, when everything is yet unknown.
+        // Zero also means "not computed yet", which matters for a search that starts at time zero.
         let ready = match known < at || known == SimTime::ZERO {
             true => self.ready_at(node, profile, at, SimTime::MAX).unwrap_or(SimTime::MAX),
             false => known,
@@ -136,8 +136,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// What so many parts take of the node: all of it, if the job shares with nobody. Where a domain is a part of a node, all
-    /// GPUs, since it is not known which will be free.
+    /// What `parts` parts take of the node. An exclusive job takes all of it. If the domain covers only part
+    /// of the node, it takes all GPUs, since which ones will be free is unknown.
     fn given(&self, node: NodeId, parts: u32) -> Resources {
         let each = self.job.request.shape.parts().1;
         if self.job.is_exclusive() {
@@ -156,7 +156,7 @@ impl<'a> Search<'a> {
         (domain.gpus.intersection(GpuSet::first(all)).len() < all).then_some(domain.gpus)
     }
 
-    /// A moment after `at` before which it certainly doesn't fit; `fit` has just said that it doesn't at `at`.
+    /// The next time that the job might fit, after `fit` failed at `at`.
     pub(super) fn next_chance(&self, at: SimTime) -> Option<SimTime> {
         let enough = match self.job.request.shape {
             Shape::Nodes { nodes, .. } => self.when_ready(nodes),
@@ -165,7 +165,7 @@ impl<'a> Search<'a> {
         if enough? > at {
             return enough;
         }
-        // Those that can take some may soon take more.
+        // Nodes that already fit some parts may soon fit more.
         let more = self.nodes().filter_map(|(node, profile)| {
             let ready = self.ready_of(node);
             if ready > at { Some(ready) } else { profile.next_rise(at) }
@@ -177,7 +177,7 @@ impl<'a> Search<'a> {
         self.ready.get(node.index()).copied().unwrap_or(SimTime::MAX)
     }
 
-    /// When so many nodes might have been ready at least once.
+    /// The earliest time by which this many nodes may have become ready.
     fn when_ready(&self, nodes: u32) -> Option<SimTime> {
         let mut ready: Vec<SimTime> = self.nodes().map(|(node, _)| self.ready_of(node)).collect();
         let last = usize::try_from(nodes).ok()?.checked_sub(1).filter(|last| *last < ready.len())?;
@@ -185,7 +185,7 @@ impl<'a> Search<'a> {
         Some(*last).filter(|last| *last < SimTime::MAX)
     }
 
-    /// The same, with as many tasks on each node as it could ever take.
+    /// Like `when_ready` for tasks, assuming that each node fits as many as it ever can.
     fn when_ready_for(&self, tasks: u64) -> Option<SimTime> {
         let shape = &self.job.request.shape;
         let most = |profile: &Profile| u64::from(parts_on(shape, &profile.most()));

@@ -1,4 +1,4 @@
-//! Nodes that are kept for some for a while: who may use them, when, and what the others are told.
+//! Advance reservations: which jobs may use their nodes and when, and the pending reasons of the others.
 
 use std::sync::Arc;
 
@@ -172,7 +172,7 @@ fn a_head_keeps_its_place_while_a_reservation_is_ahead() {
     }
 }
 
-/// A reservation that is in use has a queue of its own: its first in line keeps nobody else waiting.
+/// An active reservation has its own queue, whose first job doesn't block jobs outside it.
 #[test]
 fn those_inside_and_those_outside_do_not_block_each_other() {
     let mut cluster = site_cluster(4, site(&["ada"]));

@@ -1,10 +1,10 @@
-//! When those who wait are told that they will start: small queues worked out by hand.
+//! Expected start times, on small queues worked out by hand.
 
 use crate::harness::{at, gpu_cluster, gpu_nodes, on, pass, plan, processors, spec, tasks};
 use switchyard_model::{ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, NodeId, SimTime};
 use switchyard_scheduler::{Cluster, Plan, Policy, Scheduler};
 
-/// Job and second of each who waits.
+/// Each pending job's ID and expected start in seconds.
 fn expected(plan: &Plan) -> Vec<(u64, Option<u64>)> {
     let secs = |time: SimTime| time.as_micros() / 1_000_000;
     plan.waiting.iter().map(|waiting| (waiting.job.0, waiting.expected.map(secs))).collect()
@@ -35,7 +35,7 @@ fn without_backfill() {
     assert_eq!(expected(&pass("fcfs", &mut fewer, 0)), all);
 }
 
-/// The head starts at its shadow time; whoever would delay it finds the first room that is left by those before it.
+/// The head starts at its shadow time. Jobs that would delay it get the first slot that earlier jobs leave.
 #[test]
 fn with_backfill() {
     for policy in ["easy", "easy-machine"] {
@@ -53,7 +53,7 @@ fn with_backfill() {
 
 /// A scheduler that gives no forecasts is asked for one after it has carried out its plan.
 #[test]
-fn asked_for_later() {
+fn a_forecast_can_be_requested_after_the_pass() {
     for policy in ["fcfs", "easy", "easy-machine", "conservative-machine"] {
         let mut told = processors(10);
         submit(&mut told, &QUEUE);
@@ -74,7 +74,7 @@ fn asked_for_later() {
     }
 }
 
-/// Whoever has a reservation starts then.
+/// A job with a reservation is expected to start at the reserved time.
 #[test]
 fn with_reservations() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
@@ -88,9 +88,9 @@ fn with_reservations() {
     }
 }
 
-/// In sum 6 GPUs are free now, on one node at 100.
+/// Six GPUs are free now in total, but not on a single node until 100.
 #[test]
-fn where_jobs_need_certain_pieces() {
+fn forecasts_account_for_per_node_requests() {
     let mut cluster = gpu_cluster(2);
     for (id, limit, gpus) in [(1, 100, 5), (2, 200, 5), (3, 50, 6), (4, 500, 4)] {
         cluster.submit(spec(id, 0, limit, gpu_nodes(1, gpus)), at(0)).unwrap();
@@ -102,7 +102,7 @@ fn where_jobs_need_certain_pieces() {
 }
 
 #[test]
-fn whoever_can_not_run_is_told_nothing() {
+fn a_job_that_cannot_run_has_no_forecast() {
     let mut cluster = gpu_cluster(2);
     cluster.set_available(NodeId(1), false);
     for (id, nodes, gpus) in [(1, 1, 8), (2, 1, 9), (3, 2, 8), (4, 1, 8)] {
@@ -113,10 +113,10 @@ fn whoever_can_not_run_is_told_nothing() {
     }
 }
 
-/// One node of 8 GPUs. Job 1 has half of it until 100, and task 2 a quarter until 150. Whoever waits for a moment, for job 1 or for task 2
-/// starts then, if there is room; nobody knows when job 7 may.
+/// On one node of 8 GPUs, job 1 has half until 100, and task 2 a quarter until 150. Jobs that wait for a
+/// time, for job 1 or for task 2 start then if they fit. Job 7's start can't be predicted.
 #[test]
-fn whoever_is_held_back_until_a_known_moment() {
+fn a_job_that_becomes_eligible_at_a_known_time_has_a_forecast() {
     let on_array = |index| Some(ArrayTask { array: JobId(2), index, throttle: 1 });
     let after = |job, kind| vec![Dependency { job: JobId(job), kind }];
     let terms = [
@@ -146,7 +146,7 @@ fn whoever_is_held_back_until_a_known_moment() {
 
 /// A long queue is not planned to its end.
 #[test]
-fn whoever_is_too_far_back_is_told_nothing() {
+fn jobs_far_back_in_the_queue_have_no_forecast() {
     let mut cluster = processors(8);
     let jobs: Vec<(u64, u64, u32)> = (0..1500).map(|id| (id, 10, 8)).collect();
     submit(&mut cluster, &jobs);

@@ -49,7 +49,7 @@ fn starts_of_the_victim(kept: Resources, urgent: Job) -> usize {
 }
 
 #[test]
-fn nobody_goes_for_room_on_more_nodes_than_the_job_may_have() {
+fn no_job_is_preempted_for_room_beyond_the_node_limit() {
     let single = JobConstraints { partition: Some("single".into()), ..JobConstraints::default() };
     let urgent = |cpus| of("high", single.clone(), job(4, 10, 60, 60, tasks(cpus)));
     assert_eq!(starts_of_the_victim(Resources::cpus(2), urgent(4)), 1);
@@ -58,7 +58,7 @@ fn nobody_goes_for_room_on_more_nodes_than_the_job_may_have() {
 
 /// The GPUs that become free are of two domains.
 #[test]
-fn the_thousandth_attempt_is_left_to_end() {
+fn the_thousandth_attempt_is_not_preempted() {
     let one_domain = JobConstraints { one_domain: true, ..JobConstraints::default() };
     let shape = Shape::Tasks { tasks: 4, per_task: Resources { cpus: 1, gpus: 1, memory_mib: 0 } };
     let urgent = of("high", one_domain, job(4, 10, 60, 60, shape));

@@ -182,7 +182,7 @@ fn gangs(fleet: &Fleet, rows: &[Row], pods: &[Pod]) -> (Run, Vec<Job>) {
     (run(fleet, spans), rows.iter().map(|row| job(row.id, row, row.pods)).collect())
 }
 
-/// The figures as they are printed: hours, then per cent or minutes.
+/// The figures as they are printed: hours, then percent or minutes.
 fn published(largest: bool) -> Vec<String> {
     let (rows, fleet) = (trace(), fleet());
     let (pods, stopped) = bind(&fleet, &rows, largest);
@@ -222,7 +222,7 @@ fn d_fifo_of_seed_0() {
     assert_eq!(said[12], "1.55");
 }
 
-/// Nothing is stranded by A, since somebody who wants one GPU is always pending.
+/// Definition A finds nothing stranded, since a one-GPU pod is always pending.
 #[test]
 fn d_largest_of_seed_0() {
     let said = published(true);

@@ -20,7 +20,7 @@ fn metrics(jobs: u32, gap: f64, seed: u64, limits: LimitModel) -> Metrics {
     Metrics::of(&run, &fleet, &workload.jobs, options)
 }
 
-/// GPU utilisation in percent, mean and p95 wait in minutes, fragmentation C of GPUs by node in percent.
+/// GPU utilization in percent, mean and p95 wait in minutes, fragmentation C of GPUs by node in percent.
 fn figures(metrics: &Metrics) -> [f64; 4] {
     let wait = metrics.waits.per_job;
     let fragmented = metrics.fragmentation.structural(Counted::Gpus).shares()[0];

@@ -1,5 +1,5 @@
-//! What a real slurmctld (22.05.8) did with small traces, beside what `slurm` does with its parameters and the durations that
-//! were observed.
+//! Compares the `slurm` policy with a real slurmctld (22.05.8) on small traces, using the same parameters and
+//! the observed runtimes.
 //!
 //! Files with `clock` are those of `tests/all/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
 //! the replay, which was `clock` seconds after a multiple of 30 s of Slurm's clock. The others know no clock.
@@ -95,7 +95,7 @@ fn jobs(rows: &[Row]) -> Vec<Job> {
     rows.iter().map(job).collect()
 }
 
-/// Who starts too early or too late (job, here, there).
+/// The jobs that start too early or too late, as (job, simulated start, real start).
 type Off = Vec<(u64, f64, f64)>;
 
 /// What the `slurm.conf` of all traces gives.
@@ -105,7 +105,7 @@ fn policy() -> Policy {
     Policy { discipline: Discipline::Slurm(params), ..Policy::named("slurm").unwrap() }
 }
 
-/// Who starts too early or too late, and who in another order.
+/// The jobs that start too early or too late, and the pairs that start in the wrong order.
 fn deviations(rows: &[Row], clock: Option<u64>) -> (Off, Vec<(u64, u64)>) {
     deviations_under(&policy(), TOLERANCE_SECS, rows, clock)
 }
@@ -126,12 +126,12 @@ fn deviations_under(
     let off = ours.iter().map(|(id, at)| (*id, *at, theirs[id]));
     let off = off.filter(|(_, ours, theirs)| (ours - theirs).abs() > tolerance).collect();
     ours.sort_by(|a, b| a.1.total_cmp(&b.1));
-    // Within one second of the log anything goes.
+    // The log can't order starts that are about a second apart or less.
     let swapped = ours.array_windows().filter(|[(a, _), (b, _)]| theirs[a] > theirs[b] + 1.5);
     (off, swapped.map(|[(a, _), (b, _)]| (*a, *b)).collect())
 }
 
-/// As the command line replays them: nobody knows what Slurm's clock said.
+/// Replays without Slurm's clock, as the command line does.
 #[test]
 fn shared_nodes() {
     let rows = recorded_rows("shared_nodes_backfill");
@@ -283,7 +283,7 @@ fn grace_periods_add_up_only_if_the_victims_are_not_on_the_reserved_nodes() {
 
 /// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.
 #[test]
-fn who_has_to_go() {
+fn preemption_victims_match_slurm() {
     let path = format!("{}/tests/all/parity/preemption.json", env!("CARGO_MANIFEST_DIR"));
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let site =

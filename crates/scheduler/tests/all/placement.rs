@@ -124,8 +124,7 @@ fn a_domain_out_of_service() {
     assert_eq!(plan.starts.len(), 1);
 }
 
-/// All nodes are in use until 100, 200 and 300. A job of two nodes reserves those that its rule is going to choose, at 200 the
-/// first two; at 300, when node 2 has more free than they, worst fit takes it.
+/// At 100 the head fits on any of the three nodes, and each placement rule reserves the one it would choose.
 #[test]
 fn the_head_reserves_what_its_rule_would_choose() {
     let node = Resources { cpus: 8, gpus: 0, memory_mib: 0 };
@@ -162,8 +161,8 @@ fn the_head_reserves_what_its_rule_would_choose() {
     assert_eq!(started(PlacementRule::BestFit), [(7, "0".to_owned())]);
 }
 
-/// The head needs a board of node 0, of which two GPUs are free now and two at 100; of the other board two are free for
-/// long. Four are free in all, but a long job may have none: who counts GPUs can't tell the boards apart.
+/// The head needs one board of node 0. One board has two GPUs free now and two more at 100, and the other has
+/// two free. A long job may use none of the four, because GPU counts can't tell the boards apart.
 #[test]
 fn the_gpus_of_a_reserved_board_are_kept() {
     let mut cluster = Cluster::new(boards(1));

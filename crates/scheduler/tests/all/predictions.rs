@@ -1,4 +1,4 @@
-//! What a moment of a replay tells about the time to come: it comes true if limits are exact and nobody else arrives.
+//! A snapshot's predictions come true if time limits are exact and no more jobs arrive.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -51,7 +51,8 @@ proptest! {
         }
     }
 
-    /// The head of EASY on certain nodes starts at its shadow time, and nobody under conservative backfill later than promised.
+    /// Under `easy-machine` the head starts at its shadow time, and under conservative backfill no job starts
+    /// after its reservation.
     #[test]
     fn a_reservation_comes_true(case in simple_cases(), now in 20u64..100) {
         let case = exact(case, 20);
@@ -68,7 +69,7 @@ proptest! {
         }
     }
 
-    /// What a reason says is so.
+    /// Each pending reason agrees with the cluster's state.
     #[test]
     fn a_reason_is_true(case in cases(), policy in named(), now in 0u64..150) {
         let snapshot = stopped(&case, &policy, now);

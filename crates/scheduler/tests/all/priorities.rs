@@ -19,7 +19,7 @@ const fn secs(secs: u64) -> SimDuration {
     SimDuration::from_secs(secs)
 }
 
-/// Fair shares count, then nothing but arrival.
+/// Orders by fair share, and then by arrival.
 fn by_share(fair_share: FairShare, calc_period: u64) -> Multifactor {
     let weights = Weights { fairshare: 10_000, ..Weights::default() };
     Multifactor { weights, fair_share, calc_period: secs(calc_period), ..Multifactor::slurm() }
@@ -47,14 +47,15 @@ fn starts(procs: u32, jobs: &[Job], rules: Multifactor) -> BTreeMap<u64, f64> {
     run.spans.iter().map(|span| (span.job.0, span.start.as_secs_f64())).collect()
 }
 
-/// Four processors: a's job runs from 0 for `first` seconds; one of a (number 2) and a later one of b (3) wait for all four.
+/// Which job runs second, after account a has used all four CPUs for `first` seconds: a's job 2 or b's later
+/// job 3.
 fn who_is_next(first: u64, rules: Multifactor) -> u64 {
     let jobs = [job(1, "a", 0, first, 4), job(2, "a", 10, 50, 4), job(3, "b", 20, 50, 4)];
     let starts = starts(4, &jobs, rules);
     *starts.iter().find(|(_, start)| **start == first as f64).unwrap().0
 }
 
-/// Every minute it is noticed that a has used the cluster, once an hour it isn't.
+/// A one-minute period picks up a's usage in time, and a one-hour period doesn't.
 #[test]
 fn the_calculation_period_flips_the_order() {
     assert_eq!(who_is_next(500, by_share(FairShare::FairTree, 60)), 3);
@@ -71,7 +72,7 @@ fn classic_fair_share_trails_by_one_period() {
     }
 }
 
-/// 2 and 7 of 100 processors with a weight of 10 give 0.2 and 0.7, beside 500 for the quality of service.
+/// With a weight of 10, 2 and 7 of 100 CPUs add 0.2 and 0.7 to the QOS factor of 500.
 #[test]
 fn whole_priorities_tie_and_the_earlier_goes_first() {
     let weights = Weights { job_size: 10, qos: 500, ..Weights::default() };
@@ -199,7 +200,7 @@ fn a_priority_is_a_snapshot_of_its_parts() {
     assert_eq!(plain.priority_of(&fixture.cluster, JobId(3), at(300)), None);
 }
 
-/// The switch for backfill, and whatever else makes the scheduler look at everything again.
+/// Toggling backfill makes the scheduler rescan all jobs.
 #[test]
 fn a_change_of_policy_charges_nobody_twice() {
     let mut fixture = Fixture::new(without_decay(Charge::Periodic, 100));
@@ -217,7 +218,7 @@ fn a_change_of_policy_charges_nobody_twice() {
     assert_eq!(fixture.used(), 330.0 + 250.0);
 }
 
-/// The run begins at 23:00. The tick at midnight forgets the first hour, then charges for it: so says Slurm's order.
+/// The run begins at 23:00. As in Slurm, the midnight tick resets usage and then charges for the first hour.
 #[test]
 fn usage_is_reset_at_midnight() {
     const HOUR: u64 = 3600;
@@ -233,7 +234,7 @@ fn usage_is_reset_at_midnight() {
 }
 
 #[test]
-fn what_was_used_before_is_forgotten_at_once_if_so_wished() {
+fn earlier_usage_can_be_reset_at_the_start() {
     let used = |usage_reset| {
         let mut fixture = Fixture::new(Multifactor { usage_reset, ..without_decay(Charge::Periodic, 100) });
         fixture.scheduler.charge(&job(9, "a", 0, 1, 1).spec, 70.0, at(0));
@@ -245,10 +246,10 @@ fn what_was_used_before_is_forgotten_at_once_if_so_wished() {
 }
 
 proptest! {
-    /// A job that can never run keeps the queue from being empty, so that every tick is taken at its time. When it is not
-    /// there, ticks are made up for; that must not show.
+    /// A job that can never run keeps the queue nonempty, so every tick runs on time. Without it, ticks are
+    /// caught up later, which must give the same result.
     #[test]
-    fn ticks_that_are_made_up_for_are_as_good_as_ticks_in_time(
+    fn catching_up_on_ticks_equals_running_them_on_time(
         rows in prop::collection::vec((0u64..3_000, 1u64..900, 1u32..5, 0usize..3), 1..25),
         classic in any::<bool>(), period in prop::sample::select(vec![1u64, 40, 300]),
     ) {

@@ -64,7 +64,7 @@ fn policies() -> impl Strategy<Value = Policy> {
         .prop_map(|(policy, placement)| Policy { placement, ..policy })
 }
 
-/// Slurm in a hurry, so that its cycles matter in these short runs.
+/// Slurm with short timers, so that its cycles matter in these short runs.
 fn brisk_slurm() -> Policy {
     let text = "bf_interval=3,bf_resolution=7,bf_window=1,bf_max_job_test=5,sched_interval=20";
     let (params, problems) = SlurmParams::parse(text);
@@ -101,7 +101,7 @@ fn run(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) -> Run {
     replay(Arc::clone(fleet), jobs, policy, ReplayOptions::default()).unwrap()
 }
 
-/// The promise to a head: once told a shadow time, it starts no later.
+/// Asserts that no head starts later than its shadow time.
 fn heads_start_by_their_shadow_time(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) {
     let decisions = decisions(fleet, jobs, policy);
     let mut starts = BTreeMap::new();
@@ -224,7 +224,7 @@ proptest! {
         }
     }
 
-    /// Jobs that are not eligible yet have no reservation, and stand in nobody's way.
+    /// Jobs that aren't eligible yet have no reservation, and block no other job.
     #[test]
     fn under_conservative_backfill_nobody_starts_before_the_begin_time(
         fleet in fleets(), jobs in jobs(shapes()), begins in prop::collection::vec(0u64..90, 30),
@@ -244,7 +244,7 @@ proptest! {
         prop_assert!(run.never_started.iter().all(|(_, reason)| reason.slurm_code() == "BadConstraints"));
     }
 
-    /// Until the first job whose runtime was changed ends, nobody can know.
+    /// Changing true runtimes can't affect any plan until the first changed job ends.
     #[test]
     fn true_runtimes_of_running_jobs_change_no_plan(
         fleet in fleets(), jobs in jobs(shapes()), policy in policies(),
@@ -272,7 +272,7 @@ proptest! {
     }
 
     #[test]
-    fn everyone_who_stays_has_one_reason(fleet in fleets(), jobs in jobs(shapes()), policy in policies()) {
+    fn every_pending_job_has_one_reason(fleet in fleets(), jobs in jobs(shapes()), policy in policies()) {
         for decision in decisions(&fleet, &jobs, &policy) {
             let plan = &decision.plan;
             let started = plan.starts.iter().map(|start| start.job);
@@ -290,7 +290,7 @@ proptest! {
         for job in &jobs {
             cluster.submit(Arc::clone(&job.spec), job.spec.submit).unwrap();
         }
-        // Its cycles plan for onlookers or for starts.
+        // Without reasons, Slurm's cycles only plan as far as starts require.
         let plans_only_what_starts = matches!(policy.discipline, Discipline::Slurm(_));
         let with = Scheduler::new(policy.clone()).plan(&cluster, at(60));
         let without = Scheduler::without_reasons(policy).plan(&cluster, at(60));
@@ -302,7 +302,7 @@ proptest! {
         prop_assert!(without.waiting.is_empty());
     }
 
-    /// Starts, ends, requeues, cancellations, nodes that come and go: what is kept in sums stays true.
+    /// The cached totals stay correct through starts, ends, requeues, cancellations and node changes.
     #[test]
     fn the_cluster_counts_right(
         fleet in fleets(), jobs in jobs(shapes()), policy in policies(),
@@ -329,7 +329,7 @@ proptest! {
     }
 }
 
-/// Counts everything anew from the running jobs.
+/// Checks the cached totals against a recount of the running jobs.
 fn check_sums(fleet: &Fleet, cluster: &Cluster) {
     let mut sum = Resources::default();
     for (node, state) in fleet.nodes().iter().zip(cluster.nodes()) {

@@ -1,4 +1,5 @@
-//! What holds for every workload on every site: partitions, limits, licences, dependencies, reservations, exclusive nodes.
+//! What holds for every workload on every site: partitions, limits, licenses, dependencies, reservations,
+//! exclusive nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -26,7 +27,7 @@ const POLICIES: [&str; 8] = [
     "slurm",
 ];
 
-/// Slurm's in each of its ways to plan.
+/// The policies under test, including each of Slurm's planning modes.
 fn policies() -> impl Strategy<Value = Policy> {
     let named = prop::sample::select(POLICIES.map(|name| Policy::named(name).unwrap()).to_vec());
     (named, any::<bool>(), 0usize..3).prop_map(|(policy, bf_licenses, plan_on)| match policy.discipline {
@@ -93,7 +94,7 @@ fn check_limits(case: &Case, run: &Run, begun: &Span, limits: &Limits, belongs: 
     }
 }
 
-/// The account itself or one below it.
+/// Whether `account` is `above` or one of its descendants.
 fn is_below(case: &Case, account: &str, above: &str) -> bool {
     let parent = |account: &str| {
         let own = |other: &&switchyard_model::Association| other.user.is_none() && &*other.account == account;
@@ -126,7 +127,7 @@ proptest! {
     }
 
     #[test]
-    fn nobody_starts_before_it_may_or_where_it_may_not(case in cases(), policy in policies()) {
+    fn no_job_starts_too_early_or_on_forbidden_nodes(case in cases(), policy in policies()) {
         let run = run(&case, &policy);
         let of = |job: JobId| run.spans.iter().find(|span| span.job == job);
         for span in &run.spans {
@@ -201,7 +202,7 @@ proptest! {
         }
     }
 
-    /// Whoever never starts is told so: at the end nothing is short any more.
+    /// A job that never starts gets a permanent reason, since the cluster is idle at the end.
     #[test]
     fn every_job_runs_once_or_never_can(case in cases(), policy in policies()) {
         let run = run(&case, &policy);
@@ -228,10 +229,9 @@ proptest! {
         prop_assert_eq!(seen.len(), case.jobs.len());
     }
 
-    /// The replay, which looks at as little as it can, decides what a scheduler decides that looks at everyone and gives each a
-    /// reason.
+    /// The incremental replay decides the same as a scheduler that examines every job and gives reasons.
     #[test]
-    fn two_drivers_agree_and_everyone_who_stays_has_one_reason(case in cases(), policy in policies()) {
+    fn two_drivers_agree_and_every_pending_job_has_one_reason(case in cases(), policy in policies()) {
         let of_replay: Vec<_> =
             run(&case, &policy).spans.into_iter().map(|span| (span.job, span.start, span.placement.unpack(), span.backfilled)).collect();
         let decisions = decisions(&case, &policy);
@@ -248,7 +248,8 @@ proptest! {
         prop_assert_eq!(of_replay, starts.collect::<Vec<_>>());
     }
 
-    /// Partitions, node features, licences and exclusive nodes: each head of EASY on certain nodes starts by its shadow time.
+    /// Partitions, node features, licenses and exclusive nodes: each head of EASY on certain nodes starts by
+    /// its shadow time.
     #[test]
     fn easy_by_machine_keeps_its_promises(case in simple_cases()) {
         let decisions = decisions(&case, &Policy::named("easy-machine").unwrap());
@@ -270,11 +271,11 @@ proptest! {
 struct Decision {
     now: SimTime,
     plan: Plan,
-    /// Everyone who was waiting.
+    /// The jobs that were pending.
     queue: BTreeSet<JobId>,
 }
 
-/// A driver of its own, simpler than the replay: it keeps every plan, with the reasons.
+/// A test driver that is simpler than the replay, and keeps every plan with its reasons.
 fn decisions(case: &Case, policy: &Policy) -> Vec<Decision> {
     let mut cluster = Cluster::with_site(Arc::clone(&case.fleet), Arc::clone(&case.site));
     let mut scheduler = Scheduler::new(policy.clone());
@@ -314,9 +315,9 @@ fn decisions(case: &Case, policy: &Policy) -> Vec<Decision> {
     decisions
 }
 
-/// A limit of no time would end a job where it starts; the cases have none.
+/// Checks that the generated cases run jobs and cover a range of pending reasons.
 #[test]
-fn the_cases_are_worth_looking_at() {
+fn the_generated_cases_cover_many_pending_reasons() {
     use proptest::strategy::ValueTree;
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let mut codes: BTreeMap<&str, u32> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! What others reported about their schedulers, as tests of the right behaviour. Each names its source.
+//! Regression tests for bugs reported in other schedulers. Each cites its source.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,7 +34,7 @@ fn starts(run: &Run) -> BTreeMap<u64, u64> {
 
 /// flux-framework/flux-sched#197: a job that could not be matched at once got no reservation, so that later ones delayed it.
 #[test]
-fn who_can_run_later_has_a_reservation_now() {
+fn a_job_that_can_run_later_has_a_reservation_now() {
     for policy in EASY {
         let mut cluster = gpu_cluster(4);
         cluster.submit(spec(1, 0, 100, gpu_nodes(3, 8)), at(0)).unwrap();
@@ -118,8 +118,8 @@ fn a_head_for_nodes_that_are_down_is_skipped_and_kept() {
     }
 }
 
-/// aws-samples/aws-eda-slurm-cluster#60: backfill did not look at licences, so that a stream of small jobs starved the one that
-/// needed them all. They take part in the reservation.
+/// aws-samples/aws-eda-slurm-cluster#60: backfill did not look at licenses, so that a stream of small jobs
+/// starved the one that needed them all. They take part in the reservation.
 #[test]
 fn backfill_keeps_the_licences_that_the_head_will_need() {
     let site = || Site { licences: [("vcs".into(), 4)].into(), ..Site::default() };
@@ -133,7 +133,7 @@ fn backfill_keeps_the_licences_that_the_head_will_need() {
         job(3, 0, 500, 500, gpu_nodes(1, 1)),
         vcs(1, job(4, 0, 90, 90, gpu_nodes(1, 1))),
     ];
-    // One after the other, each longer than what is left until the head's turn once job 4 has given its licence back.
+    // A stream of jobs that would each run past the head's start if they took the license that job 4 frees.
     jobs.extend((0..20).map(|n| vcs(1, job(5 + n, 10 * n, 100, 100, gpu_nodes(1, 1)))));
     for policy in EASY {
         let starts = starts(&run(policy, 4, site(), &jobs));
@@ -170,8 +170,8 @@ fn a_job_killed_at_its_limit_uses_its_nodes_no_longer() {
     assert!((joules - 1218.0).abs() < 1e-9, "{joules}");
 }
 
-/// kai-scheduler#1969 and #1970: a stream of small jobs keeps a wide gang waiting for ever, and ageing should be capped. Whoever has
-/// a reservation waits at most for the limits of what ran when it came, however many small jobs come after it.
+/// kai-scheduler#1969 and #1970: a stream of small jobs starves a wide gang, and aging should be capped. A
+/// job with a reservation only waits for the jobs that were running when it arrived.
 #[test]
 fn a_wide_gang_waits_no_longer_than_the_small_jobs_before_it() {
     let small = |id| job(id, 13 * id, 100, 100, gpu_nodes(1, 8));
@@ -187,7 +187,7 @@ fn a_wide_gang_waits_no_longer_than_the_small_jobs_before_it() {
     }
 }
 
-/// The second half of the wish: a job ages up to a bound, and no further.
+/// The other request in those reports: the age factor stops growing at a maximum.
 #[test]
 fn ageing_has_a_bound() {
     let weights = Weights { age: 1000, ..Weights::default() };
@@ -306,8 +306,8 @@ fn a_blocked_job_stops_only_those_that_want_the_same_nodes() {
     }
 }
 
-/// aliyun/SimAI#60: the modelled NVSwitch topology and bandwidth were not those of a real H100 node, and nobody could tell where
-/// they came from. Each fleet that has a name says what it is modelled on.
+/// aliyun/SimAI#60: the modeled NVSwitch topology and bandwidth were not those of a real H100 node, and
+/// nobody could tell where they came from. Each fleet that has a name says what it is modeled on.
 #[test]
 fn named_fleets_cite_the_source_of_their_numbers() {
     for name in FleetSpec::NAMES {

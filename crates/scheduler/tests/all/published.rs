@@ -47,7 +47,7 @@ mod seed_lab {
         Policy::named(name).unwrap()
     }
 
-    /// Utilisation in per cent; mean, median and p95 of the wait in minutes; bounded slowdown.
+    /// Utilization in percent; mean, median and p95 of the wait in minutes; bounded slowdown.
     fn printed(summary: &Summary) -> [String; 5] {
         [
             summary.utilisation * 100.0,
@@ -217,7 +217,7 @@ mod kth {
         assert_eq!(fixed(summary.max_wait_secs, 0), "92983");
     }
 
-    /// Moving up (rule 6) and planning anew (rule 7).
+    /// Compression (rule 6) and replanning (rule 7).
     #[test]
     #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_conservative() {

@@ -1,4 +1,4 @@
-//! Each reason that is a matter of room, with the smallest state that causes it, and the words in which it is told.
+//! Tests each capacity-related pending reason and its wording, with the smallest state that causes it.
 
 use crate::harness::{at, gpu_cluster, gpu_nodes, pass, plan, processors, reason, spec, tasks, told};
 use switchyard_model::{GpuSet, JobId, NodeId, Outcome, Resources, Shape};
@@ -30,7 +30,7 @@ fn resources_for_processors() {
     assert_eq!(told(&full, 2)[..2], ["Needs 15 CPUs; none are free.", "No CPU is free."]);
 }
 
-/// The three jobs take 5 GPUs of each of three nodes: 9 are free, but 8 of one node are not.
+/// Job 1 takes 5 GPUs on each of three nodes. That leaves 9 free, but not 8 on one node.
 #[test]
 fn fragmented_resources() {
     let mut cluster = gpu_cluster(3);
@@ -99,7 +99,7 @@ fn nodes_unavailable() {
     assert_eq!(plan("easy", &cluster, 0).starts[0].job, JobId(1));
 }
 
-/// More than the fleet has: kept with the reason, and everyone passes it, also under a strict order.
+/// A job larger than the cluster stays pending with this reason and blocks no other, even in strict order.
 #[test]
 fn never_fits() {
     let mut cluster = gpu_cluster(4);
@@ -134,8 +134,9 @@ fn a_reservation_names_its_nodes_and_whom_it_waits_for() {
     }
 }
 
-/// Job 1 has nodes 0 and 1 until 100, and job 2 waits for three. Job 3 takes one of the other two for long: by sums the first, which job
-/// 2 then does without; where job 2 has its nodes, the one that it leaves.
+/// Job 1 has nodes 0 and 1 until 100, job 2 needs three nodes, and job 3 takes one for a long time. With
+/// totals, job 3 gets node 2 and the reservation avoids it. With reserved nodes, job 3 gets the one left
+/// over.
 #[test]
 fn a_reservation_names_no_node_that_has_just_been_given_away() {
     for (policy, given, kept) in [("easy", 2, [0, 1, 3]), ("easy-machine", 3, [0, 1, 2])] {
@@ -152,7 +153,7 @@ fn a_reservation_names_no_node_that_has_just_been_given_away() {
     }
 }
 
-/// Under Slurm only a cycle may let job 3 pass job 2, and none has come since they came.
+/// Under Slurm only a backfill cycle lets job 3 pass job 2, and none has run since they arrived.
 #[test]
 fn behind_the_head_until_a_cycle_comes() {
     let on = Policy::named("slurm").unwrap();
@@ -215,7 +216,7 @@ fn broken_gpus() {
     insta::assert_snapshot!(said, @"Needs 2 nodes with 7 GPUs and 7 CPUs each; 1 node is out of service, and 1 GPU is broken.");
 }
 
-/// Whatever the policy: what was planned before GPUs broke, or came back, is no trouble after it, and nobody gets a broken one.
+/// Plans stay valid when GPUs break or recover, and no job gets a broken GPU.
 #[test]
 fn gpus_break_and_come_back_under_every_policy() {
     for name in Policy::NAMES {

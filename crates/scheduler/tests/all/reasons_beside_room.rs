@@ -1,5 +1,5 @@
-//! Each reason that is no matter of room alone, with the smallest state that causes it, the words in which it is told, and that
-//! it goes away with its cause.
+//! Tests each pending reason other than capacity: the smallest state that causes it, its wording, and that it
+//! clears with its cause.
 
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ fn one_partition(partition: Partition) -> Site {
     Site { partitions: vec![partition], ..Site::default() }
 }
 
-/// What is told of a job alone on 4 nodes of 8 GPUs under FCFS.
+/// The pending reason of a single job on 4 nodes of 8 GPUs under FCFS.
 fn alone(site: Site, terms: JobConstraints, limit: u64, shape: Shape) -> [String; 3] {
     let mut cluster = site_cluster(4, site);
     cluster.submit(on(terms, spec(1, 0, limit, shape)), at(0)).unwrap();
@@ -78,7 +78,7 @@ fn dependency() {
     assert_eq!(started(&plan("fcfs", &cluster, 5)), [1]);
 }
 
-/// Who may start after job 1 has waited, started, ended in each way, been requeued, been cancelled.
+/// Checks which dependents may start while job 1 is pending, running, ended, requeued or canceled.
 #[test]
 fn each_kind_of_dependency_is_met_when_it_should() {
     use DependencyKind::{After, AfterAny, AfterNotOk, AfterOk};
@@ -217,7 +217,7 @@ fn too_spread_for_the_nodes_that_a_job_may_have() {
 }
 
 #[test]
-fn licences_are_short_or_too_few_for_ever() {
+fn licenses_are_in_use_or_permanently_insufficient() {
     let site = || Site { licences: [("matlab".into(), 5)].into(), ..Site::default() };
     let mut cluster = site_cluster(4, site());
     cluster.submit(on(licences("matlab", 3), spec(1, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();

@@ -1,5 +1,5 @@
-//! Limits of qualities of service, accounts and users: each with the smallest state in which it holds a job back, the code that
-//! Slurm has for it, and that it goes away with its cause.
+//! Tests each QOS, account and user limit: the smallest state in which it blocks a job, its Slurm code, and
+//! that it clears with its cause.
 
 use std::sync::Arc;
 
@@ -50,7 +50,7 @@ fn cluster(site: Site) -> switchyard_scheduler::Cluster {
     switchyard_scheduler::Cluster::with_site(Arc::new(fleet), Arc::new(site))
 }
 
-/// The code of a job alone.
+/// The Slurm reason code of a job that exceeds a limit by itself.
 fn alone(site: Site) -> String {
     let mut cluster = cluster(site);
     cluster.submit(job(1, "ada"), at(0)).unwrap();

@@ -93,7 +93,7 @@ fn reservations_on_shared_nodes_can_be_honoured() {
 
 /// Processors: 6 of 10 until 100 and 2 until 10. Job 3 wants 8: at 100. Jobs 4 and 5 follow it. Then job 1 ends at 20.
 #[test]
-fn everyone_moves_up_in_queue_order() {
+fn jobs_move_up_in_queue_order() {
     let mut site = Site::named(processors(10), "conservative");
     site.submit(1, 0, 100, tasks(6));
     site.submit(2, 0, 10, tasks(2));
@@ -115,7 +115,7 @@ fn everyone_moves_up_in_queue_order() {
 
 /// When job 1 ends at 20, job 3 starts, and job 4 behind it can use what that was to hold.
 #[test]
-fn whoever_moves_up_makes_room_for_those_behind() {
+fn a_job_that_moves_up_makes_room_for_later_jobs() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
         let mut site = Site::named(processors(4), policy);
         site.submit(1, 0, 100, tasks(2));
@@ -130,9 +130,9 @@ fn whoever_moves_up_makes_room_for_those_behind() {
     }
 }
 
-/// Rule 6 keeps a promise that rule 7 breaks: micro cases show the rest.
+/// Compression (rule 6) keeps a reservation that replanning (rule 7) breaks.
 #[test]
-fn a_plan_made_anew_may_break_a_promise() {
+fn replanning_may_delay_a_reservation() {
     let of = |policy| {
         let mut site = Site::named(processors(10), policy);
         site.submit(1, 2, 37, tasks(4));
@@ -154,7 +154,7 @@ fn a_plan_made_anew_may_break_a_promise() {
 /// Job 2 is longer than job 3. By arrival it is first to move up, by length job 3 is. Neither order takes a reservation away from
 /// anybody when job 3 arrives.
 #[test]
-fn other_orders_move_others_up_first() {
+fn the_queue_order_decides_which_job_moves_up_first() {
     let of = |order| {
         let mut site = Site::new(processors(4), conservative(order));
         site.submit(1, 0, 100, tasks(4));
@@ -170,7 +170,7 @@ fn other_orders_move_others_up_first() {
         (starts(&plan), times(&plan))
     };
     assert_eq!(of(Order::Fifo), (on(&[(2, "0")]), vec![(3, 70)]));
-    // Job 3 comes first, but its earliest slot is after job 2's as long as that has not moved.
+    // Job 3 is shorter, so it moves up first and starts.
     assert_eq!(of(Order::Shortest), (on(&[(3, "0")]), vec![(2, 40)]));
 }
 
@@ -198,8 +198,8 @@ fn replay_on(fleet: &Arc<Fleet>, jobs: &[Job], policy: &str) -> Run {
     replay(Arc::clone(fleet), jobs, &Policy::named(policy).unwrap(), ReplayOptions::default()).unwrap()
 }
 
-/// kai-scheduler issue 1969: a stream of small jobs against one that needs all nodes. It starts when those end that ran before it
-/// came, however many come after it.
+/// kai-scheduler issue 1969: a job that needs all nodes starts when the earlier small jobs end, however many
+/// more arrive.
 #[test]
 fn a_wide_job_does_not_starve() {
     let mut jobs = vec![job(1000, 55, 30, 30, gpu_nodes(2, 8))];
@@ -212,10 +212,10 @@ fn a_wide_job_does_not_starve() {
     }
 }
 
-/// flux-sched issues 670 and 1210: a job for which too few nodes are in service is passed over, without a reservation. When they are
-/// back it gets one, and moves nobody.
+/// flux-sched issues 670 and 1210: a job is skipped while too few nodes are in service. Once they return, it
+/// gets a reservation.
 #[test]
-fn whoever_needs_nodes_that_are_down_stands_in_nobodys_way() {
+fn a_job_that_needs_down_nodes_blocks_no_other() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
         let mut site = Site::named(gpu_cluster(3), policy);
         site.cluster.set_available(NodeId(2), false);
@@ -240,9 +240,9 @@ fn whoever_needs_nodes_that_are_down_stands_in_nobodys_way() {
     }
 }
 
-/// The node that was reserved goes out of service: whoever can't be kept gets another, the others keep theirs.
+/// A reserved node goes out of service. The affected job gets a new slot, and the others keep theirs.
 #[test]
-fn what_can_not_be_kept_is_planned_again() {
+fn a_reservation_that_loses_its_node_is_replanned() {
     let mut site = Site::named(gpu_cluster(3), "conservative");
     site.submit(1, 0, 100, gpu_nodes(1, 8));
     site.submit(2, 0, 200, gpu_nodes(1, 8));
@@ -256,7 +256,7 @@ fn what_can_not_be_kept_is_planned_again() {
     assert_eq!(reserved(&site.pass(20)), [(4, 100, vec![0]), (5, 150, vec![0])]);
 }
 
-/// Nobody carries the plan out: the next one is the same, later.
+/// If a plan isn't carried out, the next pass makes the same plan at the later time.
 #[test]
 fn a_plan_that_is_not_carried_out_is_made_again() {
     let mut site = Site::named(gpu_cluster(1), "conservative");
@@ -273,7 +273,8 @@ fn a_plan_that_is_not_carried_out_is_made_again() {
     assert_eq!(starts(&site.pass(133)), on(&[(2, "0")]));
 }
 
-/// Units of processors are planned in sums until someone needs two on one node. Then all reservations get nodes, at the same times.
+/// Single CPUs are planned by totals until a job needs two on one node. Then all reservations get nodes and
+/// keep their times.
 #[test]
 fn sums_become_nodes_and_keep_their_times() {
     let fleet = FleetSpec::uniform("two", 2, Resources::cpus(4)).build().unwrap();
@@ -294,7 +295,7 @@ fn sums_become_nodes_and_keep_their_times() {
     assert_eq!(starts(&site.pass(20)), on(&[(5, "1")]));
 }
 
-/// On machines a job has to be on the same ones from beginning to end; in sums it hasn't.
+/// Per-node planning keeps a job on the same nodes throughout, while totals don't require that.
 #[test]
 fn machines_are_stricter_than_sums() {
     let of = |policy| {
@@ -312,7 +313,7 @@ fn machines_are_stricter_than_sums() {
 }
 
 #[test]
-fn whoever_fits_now_but_would_delay_others_hears_whom() {
+fn a_job_that_would_delay_another_names_it_in_its_reason() {
     let mut site = Site::named(processors(10), "conservative");
     site.submit(1, 0, 100, tasks(6));
     site.submit(2, 0, 50, tasks(8));

@@ -1,4 +1,4 @@
-//! Conservative backfill where jobs ask for more than room, worked out by hand.
+//! Conservative backfill with constraints beyond capacity, worked out by hand.
 
 use std::sync::Arc;
 
@@ -31,8 +31,8 @@ fn licensed(count: u32) -> JobConstraints {
     }
 }
 
-/// aws-eda-slurm-cluster issue 60: job 2 waits for both licences until 100. Job 3 would take one of them beyond that, and waits;
-/// job 4 gives it back in time, and job 5 wants none.
+/// aws-eda-slurm-cluster issue 60: job 2 waits for both licenses until 100. Job 3 would take one of them
+/// beyond that, and waits; job 4 gives it back in time, and job 5 wants none.
 #[test]
 fn licences_are_reserved() {
     for policy in ALL {
@@ -54,7 +54,7 @@ fn licences_are_reserved() {
 
 /// Both nodes are out for maintenance from 100 to 200. What ends by then may start; what doesn't is not planned into it.
 #[test]
-fn nobody_is_planned_into_maintenance() {
+fn no_job_is_planned_into_maintenance() {
     for policy in ALL {
         let maintenance = AdvanceReservation {
             name: "maintenance".into(),

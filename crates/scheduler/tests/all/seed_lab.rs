@@ -24,7 +24,7 @@ fn named(name: &str, seed: u64, exact: bool) -> Summary {
     summary(&Policy::named(name).unwrap(), seed, exact)
 }
 
-/// As the lab prints: utilisation/mean/median/p95/bounded slowdown/backfilled.
+/// As the lab prints: utilization/mean/median/p95/bounded slowdown/backfilled.
 fn printed(summary: &Summary) -> String {
     let minutes = |secs: f64| format!("{:.1}", secs / 60.0);
     format!(
@@ -49,7 +49,7 @@ fn seed_five() {
     assert!(printed(&named("seed-lab-easy", 5, true)).starts_with("92.1/473.4/"));
 }
 
-/// Per seed: utilisation and mean wait without backfill, all figures with EASY, makespans of both.
+/// Per seed: utilization and mean wait without backfill, all figures with EASY, makespans of both.
 const TEN_SEEDS: [(&str, &str, &str, &str); 10] = [
     ("60.5/1312.4", "76.5/280.0/101.3/1197.0/37.56/247", "45.40", "35.87"),
     ("73.5/1190.7", "90.0/264.2/55.1/1141.9/37.38/237", "38.16", "31.16"),
@@ -86,7 +86,7 @@ fn ten_more_seeds_without_backfill() {
     assert_eq!((10..20).map(mean).collect::<Vec<_>>(), expected);
 }
 
-/// The headline of the second post: limits that are exactly right raise utilisation, and the mean wait with it.
+/// The lab's headline result: exact limits raise both utilization and the mean wait.
 #[test]
 fn the_means_of_ten_seeds_with_padded_and_with_exact_limits() {
     let of = |exact| (0..10).map(|seed| named("seed-lab-easy", seed, exact)).collect::<Vec<Summary>>();

@@ -1,5 +1,5 @@
-//! Figures of the repository slurm-scheduler-lab that don't hang on its scheduler: 300 jobs, seed 5, on 16 nodes of 8 CPUs and
-//! 2 GPUs; jobs take whole nodes.
+//! The slurm-scheduler-lab figures that don't depend on its scheduler: 300 whole-node jobs, seed 5, on 16
+//! nodes of 8 CPUs and 2 GPUs.
 
 use std::sync::Arc;
 
@@ -54,8 +54,8 @@ fn workload_and_schedule_of_seed_5() {
     assert_eq!(of_metrics.map(f64::to_bits), of_summary.map(f64::to_bits));
 }
 
-/// Jobs that take whole nodes leave no node in part: C is 0 on nodes, for CPUs and for anything in use, and nodes are in use
-/// as much as CPUs are.
+/// Whole-node jobs leave no node partly used. So definition C is 0 at the node level, and node utilization
+/// equals CPU utilization.
 #[test]
 fn whole_node_jobs_on_equal_nodes_fragment_no_node() {
     let (fleet, jobs, run) = replayed();

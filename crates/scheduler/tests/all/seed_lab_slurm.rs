@@ -35,7 +35,7 @@ fn summary(policy: &Policy, seed: u64, limits: &LimitModel) -> Summary {
     Summary::of(&run, SummaryOptions { slowdown: SlowdownRule::SEED_LAB, ..SummaryOptions::default() })
 }
 
-/// As the lab prints: utilisation/mean/median/p95/bounded slowdown/backfilled.
+/// As the lab prints: utilization/mean/median/p95/bounded slowdown/backfilled.
 fn printed(summary: &Summary) -> String {
     let minutes = |secs: f64| format!("{:.1}", secs / 60.0);
     format!(
@@ -111,7 +111,7 @@ fn mean(figures: impl Iterator<Item = f64>) -> f64 {
     figures.iter().sum::<f64>() / figures.len() as f64
 }
 
-/// Means over ten seeds: utilisation, mean wait, p95, bounded slowdown.
+/// Means over ten seeds: utilization, mean wait, p95, bounded slowdown.
 fn means(policy: &Policy, limits: &LimitModel) -> [String; 4] {
     let summaries: Vec<Summary> = (0..10).map(|seed| summary(policy, seed, limits)).collect();
     let of = |figure: fn(&Summary) -> f64| mean(summaries.iter().map(figure));
@@ -164,7 +164,7 @@ fn planned_starts_are_no_promises() {
 }
 
 mod preemption {
-    //! One quality of service per level of the factor; higher ones may preempt lower ones, and the victims come back.
+    //! There is one QOS per priority level. Higher ones may preempt lower ones, and victims are requeued.
     use super::*;
 
     fn policy() -> Policy {

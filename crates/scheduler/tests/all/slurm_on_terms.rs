@@ -1,4 +1,4 @@
-//! Slurm's passes and cycles where jobs ask for more than room, worked out by hand: for each way to plan.
+//! Slurm's passes and cycles with constraints beyond capacity, worked out by hand for each planning mode.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,12 +10,12 @@ use switchyard_model::{
 };
 use switchyard_scheduler::{Discipline, PlanOn, Policy, ReplayOptions, SlurmParams, Span, replay};
 
-/// Nodes with so many CPUs each.
+/// `nodes` nodes with `cpus` CPUs each.
 const fn nodes(nodes: u32, cpus: u32) -> Shape {
     Shape::Nodes { nodes, per_node: Resources::cpus(cpus) }
 }
 
-/// Runs these on two nodes with 8 CPUs each. All stay as long as they say.
+/// Runs the jobs on two nodes of 8 CPUs, once per planning mode. Each job runs to its time limit.
 fn run(site: &Site, params: &str, jobs: &[Arc<JobSpec>]) -> Vec<BTreeMap<JobId, Span>> {
     let of = |(_, plan_on)| {
         let (params, problems) = SlurmParams::parse(params);
@@ -50,7 +50,7 @@ fn licensed(count: u32) -> JobConstraints {
 /// Job 3 wants both nodes for itself, and has them when job 1 is gone at 400; that job 2 leaves room beside it doesn't help. Job 4
 /// would stay in its way, job 5 doesn't.
 #[test]
-fn who_shares_with_nobody_waits_for_idle_nodes() {
+fn an_exclusive_job_waits_for_idle_nodes() {
     let alone = JobConstraints { exclusive: true, ..JobConstraints::default() };
     let jobs = [
         spec(1, 0, 400, nodes(1, 6)),
@@ -62,10 +62,9 @@ fn who_shares_with_nobody_waits_for_idle_nodes() {
     assert_eq!(starts(&Site::default(), "", &jobs), [0, 0, 400, 700, 30]);
 }
 
-/// Job 2 waits for the licence. It keeps nobody from the nodes: job 3 starts at once. Neither cycle nor pass gives out a
-/// licence that isn't there.
+/// Job 2 waits for the license without blocking any nodes, so job 3 starts at once.
 #[test]
-fn who_lacks_a_licence_is_passed_over() {
+fn a_job_that_lacks_a_license_is_skipped() {
     let site = Site { licences: [("matlab".into(), 1)].into(), ..Site::default() };
     let jobs = [
         on(licensed(1), spec(1, 0, 100, nodes(1, 1))),
@@ -76,8 +75,8 @@ fn who_lacks_a_licence_is_passed_over() {
     assert_eq!(starts(&site, "bf_licenses", &jobs), [0, 100, 2]);
 }
 
-/// Job 2 wants both licences and can have them at 100. Job 3 takes the free one for longer, unless cycles plan licences, too:
-/// then it waits, and only job 4, which is through by then, gets it.
+/// Job 2 wants both licenses and can have them at 100. Job 3 takes the free one for longer, unless cycles
+/// plan licenses, too: then it waits, and only job 4, which is through by then, gets it.
 #[test]
 fn cycles_plan_licences_where_they_are_told_to() {
     let site = Site { licences: [("matlab".into(), 2)].into(), ..Site::default() };
@@ -94,7 +93,7 @@ fn cycles_plan_licences_where_they_are_told_to() {
 /// The second node is out for maintenance from 500 to 1000. Job 2 needs both for 600 s and is not planned into that. Job 3 may
 /// use the first one meanwhile; job 4 would stay too long. Main passes would skip job 2, so that job 4 goes first.
 #[test]
-fn nobody_is_planned_into_maintenance() {
+fn no_job_is_planned_into_maintenance() {
     let maintenance = AdvanceReservation {
         name: "maintenance".into(),
         start: at(500),

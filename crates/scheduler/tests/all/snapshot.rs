@@ -30,7 +30,7 @@ fn running(snapshot: &Snapshot) -> Vec<(JobId, SimTime, String)> {
 }
 
 #[test]
-fn it_is_the_schedule_of_the_whole_replay() {
+fn a_snapshot_matches_the_full_replay() {
     let (fleet, jobs) = lab();
     for name in Policy::NAMES {
         let policy = Policy::named(name).unwrap();
@@ -42,7 +42,7 @@ fn it_is_the_schedule_of_the_whole_replay() {
             runs.map(|span| (span.job, span.start, span.placement.to_string())).collect();
         expected.sort();
         assert_eq!(running(&snapshot), expected, "{name}");
-        // Whoever has been submitted and doesn't run waits, and has been told why.
+        // Every submitted job that isn't running is pending and has a reason.
         let told: Vec<JobId> = snapshot.plan.waiting.iter().map(|waiting| waiting.job).collect();
         let mut waits: Vec<JobId> = snapshot.cluster.pending().map(|job| job.spec.id).collect();
         assert!(!waits.is_empty());
@@ -56,7 +56,7 @@ fn it_is_the_schedule_of_the_whole_replay() {
     }
 }
 
-/// Jobs that run at that moment may run on as long as they like.
+/// Changing the runtimes of the jobs that are still running doesn't change the snapshot.
 #[test]
 fn it_does_not_know_how_long_running_jobs_will_run() {
     let (fleet, jobs) = lab();

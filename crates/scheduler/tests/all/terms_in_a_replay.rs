@@ -34,7 +34,7 @@ fn after(list: &[(u64, DependencyKind)]) -> JobConstraints {
 }
 
 #[test]
-fn a_job_starts_when_the_last_of_those_it_waits_for_lets_it() {
+fn a_job_starts_when_its_last_dependency_is_met() {
     use DependencyKind::{After, AfterAny, AfterNotOk, AfterOk};
     let failing = job(1, 0, 100, 40, gpu_nodes(1, 8));
     let failing = Job { truth: Truth::failing(SimDuration::from_secs(40)), ..failing };
@@ -57,9 +57,9 @@ fn a_job_starts_when_the_last_of_those_it_waits_for_lets_it() {
     }
 }
 
-/// Job 2 is before job 1 in the queue, and waits for it to start: it starts at the same moment.
+/// Job 1 is ahead of job 2 in the queue but waits for it to start. Both start at the same moment.
 #[test]
-fn who_waits_for_a_start_is_looked_at_again_at_once() {
+fn a_job_that_waits_for_a_start_is_reconsidered_at_once() {
     for policy in POLICIES {
         let jobs = [
             with(after(&[(2, DependencyKind::After)]), job(1, 0, 10, 10, gpu_nodes(1, 8))),
@@ -95,7 +95,7 @@ fn jobs_of_a_higher_partition_tier_go_first() {
         job(2, 1, 10, 10, gpu_nodes(1, 8)),
         with(high(), job(3, 5, 10, 10, gpu_nodes(1, 8))),
     ];
-    // Conservative backfill by rule 6 keeps what it has promised to those who came before.
+    // Conservative backfill with compression keeps the reservations of earlier jobs.
     let keeps = ["conservative", "conservative-machine"];
     for policy in Policy::NAMES.into_iter().filter(|policy| !keeps.contains(policy)) {
         let order: Vec<u64> =
@@ -111,8 +111,8 @@ fn jobs_of_a_higher_partition_tier_go_first() {
     }
 }
 
-/// Whoever shares with nobody holds all of its node: the first node that would do is more than its user may have. Once someone else
-/// has taken that one, another is within the limit, although nothing has ended.
+/// An exclusive job holds its whole node, and the first node that fits exceeds its user's limit. Once another
+/// job takes that node, a smaller one is chosen, although nothing has ended.
 #[test]
 fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
     let cpus = |cpus| Resources { cpus, gpus: 0, memory_mib: 0 };
@@ -142,7 +142,7 @@ fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
     assert_eq!(starts, [(1, 0), (4, 2), (3, 3), (2, 100), (5, 200)]);
 }
 
-/// An exclusive job wants idle nodes, takes all of them, and lets nobody in.
+/// An exclusive job needs idle nodes, takes them whole, and shares them with no other job.
 #[test]
 fn exclusive_jobs_share_with_nobody() {
     let exclusive = || JobConstraints { exclusive: true, ..JobConstraints::default() };
@@ -180,7 +180,7 @@ fn exclusive_jobs_share_with_nobody() {
 /// The array of tasks 2 and 3 runs one at once. Job 1 has three of four nodes until 50, when task 2 takes two. Job 4 fits beside that
 /// from the beginning, and job 5 from 50 on: nothing is kept for task 3, which has to wait for task 2 anyway.
 #[test]
-fn whom_the_throttle_holds_back_keeps_nobody_waiting() {
+fn a_throttled_task_blocks_no_other_job() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
         JobConstraints { array, ..JobConstraints::default() }
@@ -200,10 +200,9 @@ fn whom_the_throttle_holds_back_keeps_nobody_waiting() {
     }
 }
 
-/// Job 2 of the same user would run after job 1, but as long as that runs the limit lets nobody else of it start: what was kept for job
-/// 2 is there for job 3.
+/// While job 1 runs, a per-user limit blocks job 2, so job 3 may use what would be reserved for job 2.
 #[test]
-fn whom_a_limit_holds_back_keeps_nobody_waiting() {
+fn a_job_held_by_a_limit_blocks_no_other() {
     let limits = Limits { jobs_per_user: Some(1), ..Limits::default() };
     let site = Site { qos: vec![Qos { name: "one".into(), limits, ..Qos::default() }], ..Site::default() };
     let one = || JobConstraints { qos: Some("one".into()), ..JobConstraints::default() };
@@ -218,8 +217,8 @@ fn whom_a_limit_holds_back_keeps_nobody_waiting() {
     }
 }
 
-/// Jobs 2 to 4 are each first in line for nodes of their own, and need licences. Job 2 has all three of them from 11 on, job 3 when that has
-/// ended; job 5 needs two, which are to be had when job 3 has ended.
+/// Jobs 2 to 4 are each first in line for their own nodes, and need licenses. Job 2 gets all three at 11, and
+/// job 3 after it. Job 5 needs two, which are free once job 3 ends.
 #[test]
 fn heads_do_not_promise_themselves_the_same_licences() {
     let left = |name, nodes: &[u32]| Partition::new(name, Some(nodes.iter().copied().map(NodeId).collect()));
@@ -250,10 +249,10 @@ fn heads_do_not_promise_themselves_the_same_licences() {
     }
 }
 
-/// Job 1 would get two whole nodes, more than its quality may have in sum, which shows only when nodes are chosen. Job 2 is planned
-/// beside it on a node that is too large for the same limit; once job 1 is refused, it gets a smaller one.
+/// Job 1 would get two whole nodes, which turn out to exceed its QOS limit. Job 2 is planned beside it on a
+/// node that is too large for the same limit. Once job 1 is refused, job 2 gets a smaller node.
 #[test]
-fn whom_a_limit_refuses_does_not_keep_another_on_nodes_that_are_too_large() {
+fn a_job_refused_by_a_limit_frees_smaller_nodes_for_another() {
     let node = |cpus| Resources { cpus, gpus: 1, memory_mib: 0 };
     let classes = vec![NodeClass::new("small", 2, node(4)), NodeClass::new("large", 2, node(5))];
     let fleet = Arc::new(FleetSpec::of("two sizes", classes).build().unwrap());
@@ -273,10 +272,10 @@ fn whom_a_limit_refuses_does_not_keep_another_on_nodes_that_are_too_large() {
     }
 }
 
-/// Job 1 has one of two nodes until 100, and job 2, a task, waits for both. Task 4 of its array passes it, which leaves it behind the
-/// throttle: then nothing is kept for it, and job 3 starts as well.
+/// Job 1 has one of two nodes until 100, and array task 2 needs both. Task 4 is backfilled and fills the
+/// array's throttle, so task 2 loses its reservation and job 3 starts too.
 #[test]
-fn a_head_that_is_held_back_by_whoever_passed_it_keeps_nobody_waiting() {
+fn a_head_throttled_by_a_backfilled_task_blocks_no_other_job() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
         JobConstraints { array, ..JobConstraints::default() }
@@ -317,10 +316,10 @@ fn a_task_that_ends_before_the_next_one_begins_starts() {
     }
 }
 
-/// The quality lets one job run at once, so that job 2 can't start beside job 1. Nothing is planned around job 2 then: job 3 starts, and
-/// job 4, which would delay it, does not.
+/// The QOS allows one running job, so job 2 can't start beside job 1 and gets no reservation. Job 3 starts,
+/// and job 4, which would delay it, doesn't.
 #[test]
-fn nobody_is_planned_around_whom_a_limit_refuses() {
+fn no_job_is_planned_around_one_that_a_limit_refuses() {
     let limits = Limits { jobs: Some(1), ..Limits::default() };
     let site = Site { qos: vec![Qos { name: "one".into(), limits, ..Qos::default() }], ..Site::default() };
     let one = || JobConstraints { qos: Some("one".into()), ..JobConstraints::default() };

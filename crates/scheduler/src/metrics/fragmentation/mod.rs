@@ -138,7 +138,7 @@ impl Fragmentation {
     }
 }
 
-/// Everything that happens: starts, ends, and who is pending.
+/// All starts, ends and changes to the pending queue.
 pub(super) fn changes<'a>(run: &'a Run, specs: &Specs<'_>) -> Vec<(SimTime, Change<'a>)> {
     let mut changes = starts_and_ends(&run.spans);
     let mut pending = |job, eligible: Option<SimTime>, until: Option<SimTime>| {
@@ -243,9 +243,9 @@ mod tests {
         }
     }
 
-    /// A node whose CPUs alone are busy is in use only by the count of anything.
+    /// A node with only busy CPUs counts as in use only when any resource is counted.
     #[test]
-    fn a_job_of_cpus_alone_carves_no_gpus_but_the_node() {
+    fn a_cpu_only_job_fragments_the_node_but_not_its_gpus() {
         let fleet = fleet(&[(2, 4, 4)], 0);
         let spans = vec![span(1, 0, 0, 10, &[(0, 1, 0)])];
         let jobs = [job(1, "a", 0, 10, 10, 1, 0)];
@@ -257,10 +257,11 @@ mod tests {
         assert_eq!([of(Counted::Cpus).node, of(Counted::Cpus).free].map(secs), [30, 70]);
     }
 
-    /// Two nodes of 4 GPUs with 3 and 4 free. A job for 4 is pending in [10, 30), one for 2 in [20, 25): A counts the 3
-    /// while the smaller isn't there. The largest request is 4, so that B counts the 3 all the time, to 40.
+    /// Two nodes of 4 GPUs have 3 and 4 free. A 4-GPU job is pending in [10, 30), and a 2-GPU job in
+    /// [20, 25). A counts the 3 GPUs while only the larger job is pending. B uses the largest request, so it
+    /// counts them until 40.
     #[test]
-    fn a_asks_the_smallest_pending_request_and_b_the_largest_of_all() {
+    fn definition_a_uses_the_smallest_pending_request_and_b_the_largest_overall() {
         let fleet = fleet(&[(2, 4, 4)], 0);
         let spans = vec![
             span(1, 0, 0, 40, &[(0, 1, 1)]),
@@ -277,7 +278,7 @@ mod tests {
         near(gpus.a_of_fleet(), a as f64 / 320.0);
     }
 
-    /// A node of 2 of 4 free beside a queue that wants nothing: unused, not fragmented.
+    /// With no pending jobs, 2 free GPUs out of 4 are idle but not fragmented.
     #[test]
     fn what_nobody_wants_is_idle_and_not_stranded() {
         let fleet = fleet(&[(1, 4, 4)], 0);

@@ -1,4 +1,4 @@
-//! How much is free on all nodes that have less than so much free, as it changes.
+//! Tracks the total free capacity of the nodes whose free amount is below a given bound.
 
 /// A Fenwick tree over the amounts a node can have free: `below` and `add` cost the logarithm of the largest.
 #[derive(Clone, Debug)]
@@ -13,7 +13,7 @@ impl PrefixSums {
         PrefixSums { sums: vec![0; most as usize] }
     }
 
-    /// A node has `amount` free now, or, if not `has`, no longer.
+    /// Adds a node with `amount` free, or removes one if `has` is false.
     pub(super) fn set(&mut self, amount: u32, has: bool) {
         let mut place = amount;
         while place > 0 {

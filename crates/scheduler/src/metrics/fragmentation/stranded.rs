@@ -16,7 +16,7 @@ pub(super) struct TooLittle {
     sums: PrefixSums,
     free: u64,
     capacity: u64,
-    /// How many pending jobs ask for so much on a node, without those that ask for none.
+    /// The number of pending jobs for each nonzero per-node request.
     pending: BTreeMap<u32, u64>,
     /// The largest request per node of the workload.
     reference: u32,
@@ -45,7 +45,7 @@ impl TooLittle {
         self.free = (self.free + u64::from(*free)).saturating_sub(before);
     }
 
-    /// A job that asks for `amount` on each node begins or ceases to wait.
+    /// Adds or removes a pending job that requests `amount` per node.
     pub(super) fn queue(&mut self, amount: u32, joins: bool) {
         if amount == 0 {
             return;
@@ -71,7 +71,7 @@ impl TooLittle {
     }
 }
 
-/// CPUs and GPUs of a node are u32 by their type.
+/// A node's CPU and GPU counts always fit in a `u32`.
 fn narrow(amount: u64) -> u32 {
     u32::try_from(amount).unwrap_or(u32::MAX)
 }

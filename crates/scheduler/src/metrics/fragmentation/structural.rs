@@ -1,4 +1,4 @@
-//! Definition C: what is free where something is in use, at the level of nodes, racks and switches.
+//! Definition C: the free capacity of partly used nodes, racks and switches.
 
 use switchyard_model::{Fleet, NodeShare, SimDuration};
 
@@ -30,7 +30,7 @@ impl Level {
         Level { of_node, free, used: vec![0; domains], carved: 0, integral: ResourceTime::default() }
     }
 
-    /// The node gives or gets back so much of what is measured, and of what makes a domain count as in use.
+    /// Records a start or end on a node. `measured` changes the free amount, and `in_use` the used amount.
     fn change(&mut self, node: usize, starts: bool, measured: u64, in_use: u64) {
         let Some(&domain) = self.of_node.get(node) else { return };
         let domain = domain as usize;
@@ -49,7 +49,7 @@ impl Level {
     }
 }
 
-/// Integrates definition C of one way of counting.
+/// Integrates definition C for one `Counted` variant.
 pub(super) struct Carved {
     counted: Counted,
     /// Node, rack, switch.

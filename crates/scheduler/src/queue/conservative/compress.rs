@@ -15,8 +15,8 @@ const LONG_QUEUE: usize = if cfg!(test) { 4 } else { 32 };
 impl Conservative {
     /// Walks the queue: each job is taken out and put back at its earliest slot, on the lowest-numbered nodes.
     ///
-    /// A job can only have got a better slot if that makes use of something that has become free since it was last asked: all
-    /// else has become less. So each is asked about that only.
+    /// A better slot must use capacity that was freed since the job was last checked, because all other
+    /// capacity has only shrunk. So only that capacity is examined.
     pub(super) fn move_up_all(&mut self, pass: &Pass<'_>) {
         if self.replans {
             return;
@@ -91,7 +91,7 @@ fn better_on_nodes(
             let earlier = pieces.iter().filter_map(|piece| look.earlier(piece)).min();
             (earlier, pieces.iter().any(|piece| look.elsewhere(piece)))
         }
-        // Too much to look at each.
+        // Checking each freed piece isn't practical here, so search everything.
         _ => (Some(now), true),
     };
     let claim = booking.who.claim(&booking.slot);
@@ -110,12 +110,13 @@ fn better_on_nodes(
     slot.filter(|slot| *slot != booking.slot)
 }
 
-/// Whether pieces of nodes tell what a job can hope for: not for licences, which are on no node, nor for single GPUs of a node.
+/// Whether freed node capacity is enough to tell if a job can move. It isn't for jobs that need licenses or
+/// one NVSwitch domain.
 fn can_be_seen(job: &Pending) -> bool {
     job.licences().is_empty() && !job.wants_one_domain()
 }
 
-/// Whether a piece that has become free is of use.
+/// Checks whether freed capacity helps one job.
 struct Look<'a> {
     booking: &'a Booking,
     job: &'a Pending,
@@ -128,7 +129,7 @@ impl Look<'_> {
         self.booking.slot.on.binary_search_by_key(&node, |(node, _)| *node).is_ok()
     }
 
-    /// The first moment at which a part of the job might run there, making use of it.
+    /// The earliest time that a part of the job might run using this piece.
     fn earlier(&self, piece: &Piece) -> Option<SimTime> {
         let old = self.booking.slot.at;
         let before = old.min(piece.until);
@@ -141,7 +142,8 @@ impl Look<'_> {
         self.nodes.node(piece.node)?.earliest(each, length, self.now, before, own)
     }
 
-    /// Whether the job, in its place, might use the node more than it does. Nodes above those that it has are of no use.
+    /// Whether the job might use more of this node at its current start time. Higher-numbered nodes never
+    /// help.
     fn elsewhere(&self, piece: &Piece) -> bool {
         let (old, until) = (self.booking.slot.at, self.booking.until());
         let below = self.booking.slot.on.last().is_some_and(|(last, _)| piece.node < *last);

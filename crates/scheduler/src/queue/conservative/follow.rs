@@ -1,4 +1,4 @@
-//! Step by step from one pass to the next, as long as nothing but the usual happens.
+//! Updates the timetable incrementally between passes, as long as everything goes as planned.
 
 use switchyard_model::JobId;
 
@@ -7,8 +7,8 @@ use crate::pass::Pass;
 use crate::timetable::planned_length;
 
 impl Conservative {
-    /// Brings the timetable up to date, if what happened is what can be followed step by step; `None` when all has to be looked at
-    /// anew. Says whether something has become free that was to be held; those who move up have done so.
+    /// Updates the timetable incrementally and moves jobs up. Returns whether capacity was freed early, or
+    /// `None` if the timetable must be rebuilt.
     pub(super) fn follow(&mut self, pass: &Pass<'_>, planned: &[JobId]) -> Option<bool> {
         let changes = pass.changes;
         let late = pass.cluster.running().next().is_some_and(|job| job.expected_end <= pass.now);
@@ -22,7 +22,7 @@ impl Conservative {
             return None;
         }
         self.table.forget_before(pass.now);
-        // Who began and ended between two passes has left the queue, as far as the watch can tell.
+        // The queue tracker reports a job that started and ended between two passes as withdrawn.
         let ended = changes.ended.iter().chain(&changes.withdrawn);
         let mut ended: Vec<JobId> = ended.copied().filter(|job| self.running.contains_key(job)).collect();
         ended.sort_unstable();
@@ -47,7 +47,7 @@ impl Conservative {
         Some(freed)
     }
 
-    /// Whether those who were to start did, at that time, and nobody else; and nobody missed a reservation.
+    /// Whether exactly the planned jobs started, on time, and no job missed its reservation.
     fn went_as_planned(&mut self, pass: &Pass<'_>, planned: &[JobId]) -> bool {
         let begun = std::mem::take(&mut self.begun);
         let changes = pass.changes;

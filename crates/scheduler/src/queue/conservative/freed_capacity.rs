@@ -1,18 +1,18 @@
-//! What has become free, so that each job in the queue is asked only whether that is of use to it.
+//! Records freed capacity, so that each pending job only has to be checked against that.
 
 use switchyard_model::{NodeId, Resources, SimTime};
 
-/// Something that has become free.
+/// An interval in which capacity was freed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Piece {
-    /// Where; of no meaning where only sums count.
+    /// The node. Unused when the timetable only tracks totals.
     pub(super) node: NodeId,
     pub(super) from: SimTime,
     pub(super) until: SimTime,
 }
 
-/// The pieces of the last walk through the queue and since. They are numbered through, so that each job knows by a number
-/// which of them it has been asked about.
+/// The pieces freed since the last walk through the queue began. They are numbered consecutively, so each job
+/// can record how far it has checked.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FreedCapacity {
     pieces: Vec<Piece>,
@@ -26,7 +26,7 @@ impl FreedCapacity {
         self.first + self.pieces.len() as u64
     }
 
-    /// Someone no longer holds this in [from, until).
+    /// Records that these nodes were freed during [from, until).
     pub(super) fn add_all(&mut self, from: SimTime, until: SimTime, on: &[(NodeId, Resources)]) {
         if on.is_empty() {
             self.pieces.push(Piece { node: NodeId(0), from, until });
@@ -40,7 +40,7 @@ impl FreedCapacity {
         self.pieces.get(skip..).unwrap_or_default()
     }
 
-    /// Everyone has been asked about all before `number`.
+    /// Drops the pieces before `number`, which every job has checked.
     pub(super) fn forget_before(&mut self, number: u64) {
         let known = usize::try_from(number.saturating_sub(self.first)).unwrap_or(usize::MAX);
         self.pieces.drain(..known.min(self.pieces.len()));
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_hears_what_is_new_to_it() {
+    fn each_job_sees_only_newly_freed_capacity() {
         let mut freed_capacity = FreedCapacity::default();
         (1..=4).for_each(|until| freed_capacity.add_all(SimTime::ZERO, SimTime::from_secs(until), &[]));
         freed_capacity.forget_before(2);

@@ -1,7 +1,7 @@
 //! The gaps that have opened in a timetable of sums, so that no job has to search all of it for an earlier slot.
 //!
-//! A job moves up into what is free just before its slot, or into a gap that holds all of it. There was no such gap when it was last
-//! asked, so that only those count that have opened or grown since.
+//! A job moves up into the free capacity just before its slot, or into a gap that fits all of it. No such gap
+//! existed when it was last checked, so only new or enlarged gaps matter.
 
 use std::ops::Range;
 
@@ -15,9 +15,9 @@ use crate::profile::Profile;
 struct Gap {
     from: SimTime,
     until: SimTime,
-    /// No longer job fits into it.
+    /// The length of the longest job that could fit.
     longest: SimDuration,
-    /// Some jobs have not been asked about it when this walk is over.
+    /// Whether to keep it for the next walk, because some jobs won't have checked it in this one.
     is_new: bool,
 }
 
@@ -26,7 +26,7 @@ struct Gap {
 struct Bounds {
     least: Resources,
     most: Resources,
-    /// By grade of length: the latest start of those that are no longer.
+    /// For each length grade, the latest start among jobs of at most that grade.
     last_start: [SimTime; GRADES],
 }
 
@@ -39,14 +39,14 @@ impl Bounds {
 
 const GRADES: usize = 64;
 
-/// Grows with the length: four grades for each doubling, from about a minute on.
+/// Buckets a length logarithmically, with four grades per doubling from about a minute up.
 fn grade(length: SimDuration) -> usize {
     let units = (length.as_micros() >> 24) + 4;
     let doublings = units.ilog2() - 2;
     (4 * doublings as usize + (units >> doublings) as usize - 4).min(GRADES - 1)
 }
 
-/// The jobs whose sizes have as many binary digits.
+/// The jobs whose sizes have the same number of bits.
 #[derive(Clone, Debug, Default)]
 struct Class {
     /// `None` without jobs.
@@ -66,7 +66,7 @@ fn class_of(total: &Resources) -> usize {
 }
 
 impl Gaps {
-    /// A walk over these jobs begins.
+    /// Prepares for a walk over these jobs.
     pub(super) fn begin<'a>(&mut self, bookings: impl Iterator<Item = &'a Booking>) {
         for class in &mut self.classes {
             class.bounds = None;
@@ -102,7 +102,7 @@ impl Gaps {
         }
     }
 
-    /// More is free than was, from `from` on in the steps at `places`: by `amount`, if that is known.
+    /// Records the gaps opened by freeing `amount` (if known) in the steps at `places`, starting at `from`.
     pub(super) fn opened(
         &mut self,
         sums: &Profile,
@@ -179,7 +179,7 @@ mod tests {
     use crate::{Order, Policy, ReplayOptions, replay};
 
     proptest! {
-        /// In tests, each walk holds every answer against a search of the whole timetable.
+        /// In tests, each walk checks every result against a search of the whole timetable.
         #[test]
         fn no_earlier_slot_is_missed(
             rows in prop::collection::vec((0u64..100, 0u64..60, 0u64..60, 1u32..=12, 0u8..4), 1..60),

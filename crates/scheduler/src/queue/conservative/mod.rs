@@ -1,23 +1,24 @@
-//! Conservative backfill: every job has a reservation from its arrival on, and nobody may take it away.
+//! Conservative backfill: every job gets a reservation when it arrives.
 //!
 //! A job may pass others if it delays none of them (Mu'alem and Feitelson 2001). There are two ways to use what becomes free
 //! when a job ends before its limit, and schedules differ by which is meant (rules 6 and 7 of the reference rules):
 //!
-//! - **Compress**: an arrival gets the earliest slot that is left, and moves nobody. When a job ends, each waiting job in
-//!   queue order is taken out and put back at its earliest slot, once. That is never later than where it was. If several jobs
-//!   end at one moment, the queue is walked once for each.
+//! - **Compress**: a new job gets the earliest remaining slot, and moves no other. When a job ends, each
+//!   pending job is moved to its earliest slot, once and in queue order. That slot is never later than its
+//!   old one. If several jobs end at the same time, the queue is walked once for each.
 //! - **Re-plan**: at every event all reservations are forgotten, and made again in queue order. A job may lose an early slot
 //!   to one ahead of it in the queue.
 //!
 //! With orders other than by arrival, "queue order" is the order of the ranks at that moment: a short job that arrives late gets
 //! the earliest slot that is left, and moves up before others when something becomes free.
 //!
-//! Whoever a limit or the throttle of its array holds back has no reservation, and keeps nobody waiting: of an array as many
-//! tasks run or have one as may run at once. Who comes into the race again gets the earliest slot that is left.
+//! A job blocked by a limit or an array throttle has no reservation and delays no other job. An array's
+//! running and reserved tasks together stay within its throttle. A job that becomes eligible again gets the
+//! earliest remaining slot.
 //!
-//! Reservations are in sums where any free piece will do for everyone in the queue, and name their nodes otherwise; see
-//! [`crate::timetable`]. What can't be kept, is not: when nodes go out of service, or a job runs past its limit, those for whom
-//! there is no longer room get the earliest slots that are left.
+//! Reservations only track totals if every pending job can use any free units, and otherwise name their nodes
+//! (see [`crate::timetable`]). When nodes go out of service or a job overruns its limit, the jobs that no
+//! longer fit get the earliest remaining slots.
 
 mod compress;
 mod follow;
@@ -64,22 +65,22 @@ impl Held {
 /// The reservations, and what they were made from.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Conservative {
-    /// Forget and make anew at every event, instead of moving up.
+    /// Whether to replan all reservations at every event, instead of compressing them.
     replans: bool,
-    /// Name nodes even where sums would do.
+    /// Whether to reserve specific nodes even when totals would be enough.
     by_node: bool,
     table: Timetable,
     reserved: ReservationList,
     freed_capacity: FreedCapacity,
     gaps: Gaps,
-    /// In the queue without a reservation: just arrived, or not eligible as things stood, or not yet planned.
+    /// The pending jobs without a reservation: new, ineligible, or not planned yet.
     aside: Vec<Waiter>,
     running: BTreeMap<JobId, Held>,
     /// What the last pass wanted to start.
     begun: Vec<Booking>,
-    /// Who was to start in this pass, and may not after all.
+    /// The jobs that were due to start in this pass but were refused.
     refused: Vec<JobId>,
-    /// Somebody has started elsewhere than planned, where the others were planned around that.
+    /// Whether a job started on different nodes than the rest of the plan assumed.
     moved: bool,
 }
 
@@ -111,7 +112,7 @@ impl Conservative {
         }
     }
 
-    /// Whoever is refused in the end, since others have reached a limit before it, leaves its slot to the others.
+    /// Plans and starts jobs until nothing changes. A job that a limit refuses gives its slot to the others.
     fn plan_and_start(&mut self, pass: &mut Pass<'_>, mut freed: bool) {
         self.refused.clear();
         loop {
@@ -132,7 +133,7 @@ impl Conservative {
         }
     }
 
-    /// Whoever has come up against a limit gives up its slot. Whether there was anyone.
+    /// Frees the slots of jobs that have hit a limit. Returns whether there were any.
     fn vacate(&mut self, pass: &mut Pass<'_>) -> bool {
         if !self.reserved.has_limited() {
             return false;
@@ -158,7 +159,7 @@ impl Conservative {
         self.aside.insert(place, who);
     }
 
-    /// Takes note of who has arrived.
+    /// Adds the newly arrived jobs to those without a reservation.
     fn welcome(&mut self, pass: &Pass<'_>) {
         let keys = pass.changes.reordered.then(|| Keys::of(pass.ranking));
         for key in &pass.changes.arrived {
@@ -169,13 +170,13 @@ impl Conservative {
         self.aside.sort_by_key(|waiter| waiter.key);
     }
 
-    /// Whoever can never run stays out of everything.
+    /// Adds a job to `aside`, unless it can never fit the cluster.
     fn wait(&mut self, key: Key, pass: &Pass<'_>) {
         let job = pass.job(key).filter(|job| job.request.fits_fleet());
         self.aside.extend(job.map(|job| Waiter::new(key, job, pass.cluster)));
     }
 
-    /// Gives slots to those who arrived or came into the race, in queue order. They move nobody.
+    /// Books the new and newly eligible jobs in queue order, without moving any reservation.
     fn book_all(&mut self, pass: &mut Pass<'_>) {
         for waiter in std::mem::take(&mut self.aside) {
             self.booking(waiter, pass);
@@ -205,8 +206,9 @@ impl Conservative {
         }
     }
 
-    /// Before which moment a job may have a reservation, if it may. When as many tasks of its array have one as may run beside those
-    /// that run, another may start at once or not at all: if it has ended before they begin.
+    /// The time before which the job's reservation must begin, or `None` if it can't have one. If
+    /// reservations already fill its array's throttle, it may only start now, and only if it ends before they
+    /// begin.
     fn may_be_planned_until(&self, job: &Pending, pass: &mut Pass<'_>) -> Option<SimTime> {
         if !is_eligible(job, pass) {
             return None;
@@ -235,9 +237,9 @@ impl Conservative {
             .map_or(0, |task| self.reserved.tasks(task.array).count())
     }
 
-    /// Whether those who can start now are put where the rule wants them as they are planned, so that those behind them plan
-    /// with what is really left. With first fit that is where the timetable puts them anyway. Who only moves up starts from
-    /// where it was planned, and is moved then.
+    /// Whether jobs that can start now are placed by the placement rule during planning, so that later jobs
+    /// see what is really left. The timetable already matches first fit. With compression, a job is only
+    /// placed when it starts.
     fn places_by_rule(&self, pass: &Pass<'_>) -> bool {
         self.replans && self.table.is_by_node() && pass.policy.placement != PlacementRule::FirstFit
     }
@@ -247,14 +249,14 @@ impl Conservative {
         self.reserved.insert(booking);
     }
 
-    /// Starts those whose time has come.
+    /// Starts the jobs whose reservations are due.
     fn start_due(&mut self, pass: &mut Pass<'_>) {
         let due = self.reserved.take_due(pass.now);
         let first_left = self.reserved.first().map(|booking| booking.who.key);
         let refused = self.refused.len();
         for booking in due {
             if self.replans && (self.moved || self.refused.len() > refused) {
-                // Those behind were planned around somebody who does not start there: they are planned again.
+                // This job was planned around one that didn't start as planned, so it will be replanned.
                 self.reserved.insert(booking);
                 continue;
             }
@@ -267,7 +269,7 @@ impl Conservative {
         let (from, until) = (booking.slot.at, booking.until());
         let Some(job) = pass.job(booking.who.key) else { return };
         self.table.give(from, until, &booking.who.claim(&booking.slot));
-        // Where the rule wants it, but not where someone else is to be before it ends.
+        // Use the placement rule, but avoid capacity that is reserved before this job ends.
         let cap = self.table.nodes().map(|nodes| match self.replans {
             true => nodes.just(&booking.slot.on),
             false => nodes.cap(job, pass.now),
@@ -276,7 +278,7 @@ impl Conservative {
         if let (Err(PassOutcome::Held(_)), Some(nodes)) =
             (&placement, self.table.nodes().filter(|_| self.replans))
         {
-            // A limit refuses these nodes. Others that nobody is to have may be within it.
+            // These nodes exceed a limit, but other unreserved nodes may not.
             placement = pass.attempt(job, Some(&nodes.cap(job, pass.now)));
             self.moved |= placement.is_ok();
         }
@@ -300,7 +302,7 @@ impl Conservative {
         pass.start(job, placement, backfilled);
     }
 
-    /// When the next reservation begins, or the next job comes into the race.
+    /// When the next reservation begins, or the next job becomes eligible.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let aside = self.aside.iter().filter_map(|who| cluster.pending_at(who.key.submitted, who.key.job));
         let eligible = aside.map(|job| job.not_before).filter(|time| *time > now).min();
@@ -314,8 +316,8 @@ fn is_eligible(job: &Pending, pass: &mut Pass<'_>) -> bool {
     job.not_before <= pass.now && pass.out_of_the_plan(job).is_none()
 }
 
-/// Now, where the rule wants it. A job that needs its GPUs in one domain may find them: where a node has several domains, the
-/// timetable doesn't know which GPUs will be free, and plans with whole nodes only.
+/// A slot that starts now, chosen by the placement rule. It can find GPUs in one domain that the timetable
+/// would miss, since that plans with whole nodes when a node has several domains.
 fn at_once(job: &Pending, table: &Timetable, pass: &Pass<'_>) -> Option<Slot> {
     let nodes = table.nodes()?;
     let placement = pass.attempt(job, Some(&nodes.cap(job, pass.now))).ok()?;

@@ -15,13 +15,13 @@ use crate::timetable::{ByNode, Slot, planned_length};
 use crate::{Pending, Reservation};
 
 impl Conservative {
-    /// For a replay: only what is kept for the first in the queue.
+    /// Reports only the first job's reservation, which is all that a replay needs.
     pub(super) fn tell_first(&self, pass: &mut Pass<'_>) {
         let promise = |booking: &Booking| Reservation::bare(booking.who.key.job, booking.slot.at);
         pass.reservations.extend(self.reserved.first().map(promise));
     }
 
-    /// A reason for everyone, and all reservations.
+    /// Reports all reservations, and a reason for every pending job.
     pub(super) fn tell(&self, pass: &mut Pass<'_>) {
         let begun: BTreeSet<JobId> = self.begun.iter().map(|booking| booking.who.key.job).collect();
         let mut reserved = self.reserved.iter().peekable();
@@ -54,8 +54,8 @@ impl Conservative {
         expect_released(pass, table);
     }
 
-    /// Whom a job without a reservation would delay that fits now on these nodes: a task of its array, of which as many as may run at
-    /// once have one, or anybody else.
+    /// Which job would be delayed if this unreserved job started now on `placement`. It may be a reserved
+    /// task of the same throttled array.
     fn before_it(&self, key: Key, job: &Pending, placement: &Placement, pass: &Pass<'_>) -> PassOutcome {
         let end = pass.now + planned_length(job.spec.limit);
         let array = job.rules.as_ref().and_then(|rules| rules.array);
@@ -72,7 +72,7 @@ impl Conservative {
         }
     }
 
-    /// Whom a job would delay that fits now on these nodes: whose reservation begins when there is no more room for both.
+    /// Which job would be delayed if this one started now: the one whose reservation first conflicts with it.
     fn in_the_way(&self, booking: &Booking, placement: &Placement, now: SimTime) -> PassOutcome {
         let until = booking.slot.at.min(now + booking.who.length());
         let full = match self.table.nodes() {
@@ -99,7 +99,7 @@ impl Conservative {
     fn promise(&self, booking: &Booking, on_node: &[Vec<JobId>], pass: &Pass<'_>) -> Reservation {
         let (job, at) = (booking.who.key.job, booking.slot.at);
         if !self.table.is_by_node() && pass.reservations.is_empty() {
-            // Where only sums count, the first in the queue gets nodes to look at.
+            // The timetable only tracks totals, so choose nodes to display for the first job.
             let releases = Releases::of(pass);
             if let Some(head) = pass.job(booking.who.key) {
                 return reservation(head, at, pass.room, &releases, None);
@@ -129,7 +129,7 @@ fn first_full(
     full.min()
 }
 
-/// Who runs on each node, those included who have just been chosen to.
+/// The jobs on each node, including those that this pass starts.
 fn running_by_node(pass: &Pass<'_>) -> Vec<Vec<JobId>> {
     let mut on_node = vec![Vec::new(); pass.cluster.nodes().len()];
     let running = pass.cluster.running().map(|job| (job.spec.id, &job.placement));

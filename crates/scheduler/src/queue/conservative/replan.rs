@@ -8,10 +8,10 @@ use crate::pass::Pass;
 use crate::timetable::Claim;
 
 impl Conservative {
-    /// Plans anew, or goes on with the last plan where it would come out the same.
+    /// Replans, or extends the last plan if it would come out the same.
     ///
-    /// If nothing has become free but what was to, everyone would get the slot that they have: there is as much room for them
-    /// as there was, and it is later. So those are planned who have no slot yet, unless they are ahead of someone who has.
+    /// If no capacity was freed early, every job would get the same slot again. So only jobs without a slot
+    /// are planned, unless one of them is ahead of a job that has one.
     pub(super) fn replan(&mut self, pass: &mut Pass<'_>, freed: bool) {
         let solid = self.aside.iter().any(|who| !who.fluid);
         let needs_nodes = solid && !self.table.is_by_node();
@@ -27,7 +27,7 @@ impl Conservative {
         self.plan_on(pass);
     }
 
-    /// Whether someone without a slot is eligible ahead of someone who has one.
+    /// Whether an eligible job without a slot is ahead of a job that has one.
     fn is_overtaken(&self, pass: &mut Pass<'_>) -> bool {
         let last = self.reserved.last_key();
         let mut ahead = self.aside.iter().take_while(|who| Some(who.key) < last);
@@ -41,16 +41,16 @@ impl Conservative {
         })
     }
 
-    /// Plans those who have no slot, in queue order. In a replay only as far back as someone could start now.
+    /// Plans the jobs without a slot, in queue order. A replay stops once no remaining job could start now.
     fn plan_on(&mut self, pass: &mut Pass<'_>) {
         let mut waiters = std::mem::take(&mut self.aside);
         waiters.reverse();
-        // From here on whoever is further back can't start now.
+        // No job behind this position can start now.
         let mut end = 0;
         let mut lasting = self.reserved.iter().any(|booking| booking.slot.at > pass.now);
-        // Other rules than first fit look at what nodes have left beside all reservations, also of those further back.
+        // Rules other than first fit depend on all reservations, including those of later jobs.
         let first_fit = pass.policy.placement == PlacementRule::FirstFit;
-        // Whoever has a slot keeps it while limits or advance reservations make others ineligible.
+        // A job keeps its slot while limits or advance reservations make others ineligible.
         let plain = pass.cluster.kept().is_empty() && waiters.iter().all(|who| who.rules.is_none());
         let may_stop = !pass.explains && plain && (first_fit || !self.table.is_by_node());
         while !waiters.is_empty() {
@@ -71,7 +71,7 @@ impl Conservative {
         self.aside.extend(waiters);
     }
 
-    /// Whether it fits into what is left by those who have been planned.
+    /// Whether the job fits now beside the existing reservations.
     fn could_start_now(&self, who: &Waiter, pass: &Pass<'_>) -> bool {
         let just_now = SimTime::from_micros(pass.now.as_micros().saturating_add(1));
         let claim = Claim { total: &who.request.total, on: &[], licences: who.licences() };

@@ -12,16 +12,16 @@ use crate::request::Request;
 use crate::timetable::{Claim, Slot, any_piece_will_do, planned_length};
 use crate::{Cluster, Pending};
 
-/// A waiting job, as much of it as a plan needs.
+/// The fields of a pending job that planning needs.
 #[derive(Clone, Debug)]
 pub(super) struct Waiter {
     pub(super) key: Key,
     pub(super) request: Request,
     pub(super) limit: SimDuration,
-    /// Any free pieces will do for it.
+    /// Whether it can use any free units, so that totals are enough to plan it.
     pub(super) fluid: bool,
     pub(super) rules: Option<Arc<Rules>>,
-    /// How many steps of the sums began before its slot when it was last asked to move up.
+    /// The number of profile steps before its slot when it last tried to move up.
     pub(super) steps_before: usize,
 }
 
@@ -66,7 +66,7 @@ impl Waiter {
 pub(super) struct Booking {
     pub(super) who: Waiter,
     pub(super) slot: Slot,
-    /// The number of the first piece of news that it hasn't been asked about; `None`: it has to be looked at anew.
+    /// The number of the first freed piece that it hasn't checked. `None` forces a full search.
     pub(super) seen: Option<u64>,
 }
 
@@ -80,18 +80,18 @@ impl Booking {
 /// The jobs with a reservation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReservationList {
-    /// By key.
+    /// Sorted by key.
     reserved: Vec<Booking>,
-    /// How many of them need certain pieces.
+    /// How many of them need specific nodes.
     solid: usize,
     /// How many of them may come up against a limit.
     limited: usize,
-    /// Those of each array that has a throttle.
+    /// The reserved tasks of each throttled array.
     tasks: BTreeMap<JobId, BTreeSet<Key>>,
 }
 
 impl ReservationList {
-    /// Whether someone needs certain pieces.
+    /// Whether any job needs specific nodes.
     pub(super) const fn has_solid(&self) -> bool {
         self.solid > 0
     }
@@ -165,12 +165,12 @@ impl ReservationList {
         }
     }
 
-    /// Takes out those whose reservation begins at `now`, in queue order.
+    /// Removes and returns the bookings that are due, in queue order.
     pub(super) fn take_due(&mut self, now: SimTime) -> Vec<Booking> {
         self.take_those(|booking| booking.slot.at <= now)
     }
 
-    /// Takes out those for whom this is so, in queue order.
+    /// Removes and returns the matching bookings, in queue order.
     pub(super) fn take_those(&mut self, mut is_so: impl FnMut(&Booking) -> bool) -> Vec<Booking> {
         let taken: Vec<Booking> = self.reserved.extract_if(.., |booking| is_so(booking)).collect();
         taken.iter().for_each(|booking| self.no_longer_counts(booking));
@@ -187,7 +187,7 @@ impl ReservationList {
         self.reserved.iter().map(|booking| booking.slot.at).min()
     }
 
-    /// The order of the queue has changed.
+    /// Updates the keys and sorts again after the queue order changed.
     pub(super) fn reorder(&mut self, keys: &Keys) {
         self.reserved.iter_mut().for_each(|booking| keys.renew(&mut booking.who.key));
         self.reserved.sort_unstable_by_key(|booking| booking.who.key);
@@ -197,7 +197,7 @@ impl ReservationList {
     }
 }
 
-/// Where everyone stands in the queue now.
+/// Each pending job's current queue key.
 pub(super) struct Keys(BTreeMap<JobId, Key>);
 
 impl Keys {

@@ -1,4 +1,4 @@
-//! Starting over from what runs, keeping as many promises as can be kept.
+//! Rebuilds the timetable from the running jobs, keeping as many reservations as possible.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use crate::pass::Pass;
 use crate::timetable::{Timetable, amounts, in_service, planned_end, planned_length};
 
 impl Conservative {
-    /// Makes the timetable anew from the running jobs: nodes went or came, or something started or runs on that was not to.
+    /// Rebuilds the timetable after nodes changed, or after a job started or kept running unexpectedly.
     ///
-    /// Reservations stay where they are as far as there is still room; the others get the earliest slots that are left, in queue
-    /// order, and everyone moves up. Whoever is in the queue and has none is put aside.
+    /// Reservations that still fit stay. The others get the earliest remaining slots in queue order, and then
+    /// all move up. Pending jobs without a reservation are put aside.
     pub(super) fn restore(&mut self, pass: &mut Pass<'_>) {
         let reserved = self.reserved.take_all().into_iter().chain(std::mem::take(&mut self.begun));
         let mut promised: BTreeMap<JobId, Booking> = BTreeMap::new();
@@ -38,7 +38,7 @@ impl Conservative {
         self.move_up_all(pass);
     }
 
-    /// The running jobs and those that this pass has started, and the timetable with nothing else in it.
+    /// Resets the timetable to just the running jobs and those that this pass started.
     pub(super) fn survey(&mut self, by_node: bool, pass: &Pass<'_>) {
         let cluster = pass.cluster;
         self.table = Timetable::of_running(cluster, by_node, pass.now);
@@ -59,8 +59,8 @@ impl Conservative {
         }
     }
 
-    /// Puts each where it was promised, the first to begin first; those who have no room there any more, at the earliest slots
-    /// that are left.
+    /// Rebooks each job at its reserved time, earliest first. Jobs that no longer fit get the earliest
+    /// remaining slots.
     fn lay(&mut self, mut reserved: Vec<Booking>, by_node: bool, pass: &mut Pass<'_>) {
         self.survey(by_node, pass);
         for booking in &mut reserved {
@@ -80,16 +80,16 @@ impl Conservative {
         displaced.into_iter().for_each(|who| self.booking(who, pass));
     }
 
-    /// From sums to nodes: everyone keeps the time, and gets nodes that are free then.
+    /// Switches from totals to per-node planning. Each job keeps its time and gets nodes that are free then.
     ///
-    /// Taken in the order in which they begin, units always find room: what is free at the beginning is free to the end, since
-    /// nobody who has been placed begins later.
+    /// Jobs of single units always fit when placed in start order. Whatever is free at a job's start stays
+    /// free until its end, because no job placed so far starts later.
     pub(super) fn name_nodes(&mut self, pass: &mut Pass<'_>) {
         let reserved = self.reserved.take_all();
         self.lay(reserved, true, pass);
     }
 
-    /// From nodes back to sums, when nobody is left who needs certain pieces.
+    /// Switches back to totals once no job needs specific nodes.
     pub(super) fn drop_nodes(&mut self, pass: &Pass<'_>) {
         if self.by_node || !self.table.is_by_node() || self.reserved.has_solid() {
             return;

@@ -1,4 +1,5 @@
-//! EASY as the seed lab's first version has it: sums, and what a longer job may use is counted now, not at the shadow time.
+//! EASY as in slurm-scheduler-lab's first version. It uses totals, and counts the spare capacity now instead
+//! of at the shadow time.
 
 use std::sync::Arc;
 
@@ -31,20 +32,21 @@ impl EasyAggregate {
         Some(EasyAggregate { shadow, reserved, among: None })
     }
 
-    /// For a head to which not all nodes are alike: with sums over those that it could use.
+    /// Creates the constraint for a head that can use only some nodes, counting just those.
     pub(crate) fn open_at(head: &Pending, earliest_start: &EarliestStart<'_>) -> Self {
         let among = head.machines.only.is_some().then(|| Arc::clone(&head.machines));
         EasyAggregate { shadow: earliest_start.at, reserved: without_memory(head.request.total), among }
     }
 
-    /// What a job that runs beyond the shadow time may use in sum, where that is a matter of all nodes.
+    /// The total that a job running past the shadow time may use. `None` if the head is limited to some
+    /// nodes.
     pub(super) fn spare(&self, free: &Resources) -> Option<Resources> {
         // Memory is not looked at.
         let spare = Resources { memory_mib: free.memory_mib, ..free.minus(&self.reserved) };
         self.among.is_none().then_some(spare)
     }
 
-    /// Whether such a job may have this.
+    /// Whether a job that runs past the shadow time may have this placement.
     pub(super) fn lets(&self, placement: &Placement, room: &FreeCapacity) -> bool {
         let Some(among) = &self.among else {
             return room.free().covers(&self.reserved.plus(&without_memory(placement.total())));

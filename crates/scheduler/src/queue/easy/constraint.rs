@@ -17,7 +17,7 @@ use crate::releases::Releases;
 #[derive(Clone, Debug)]
 pub(crate) struct BackfillConstraint {
     variant: Variant,
-    /// The licences that the head needs, and what of them is left at the shadow time when it has them.
+    /// The licenses that the head needs.
     needs: Vec<LicenceNeed>,
     extra: Consumables,
     /// When the head ends if it starts at its shadow time.
@@ -58,7 +58,8 @@ impl BackfillConstraint {
         by_sums
     }
 
-    /// For a head to which not all nodes are alike, or that needs licences, or for which certain nodes are kept.
+    /// Creates the constraint for a head that is limited to some nodes, needs licenses, or reserves specific
+    /// nodes.
     fn open_on_own_nodes(
         pass: &Pass<'_>,
         head: &Pending,
@@ -97,17 +98,17 @@ impl BackfillConstraint {
         BackfillConstraint { until: constraint.shadow() + head.spec.limit, ..constraint }
     }
 
-    /// The licences that are promised to the head.
+    /// The licenses reserved for the head.
     pub(crate) fn reserved_licences(&self) -> ReservedLicences {
         ReservedLicences { needs: self.needs.clone(), until: self.until }
     }
 
-    /// Whether certain nodes are kept for the head.
+    /// Whether specific nodes are reserved for the head.
     pub(crate) const fn is_on_nodes(&self) -> bool {
         matches!(self.variant, Variant::Machine(_))
     }
 
-    /// What is kept for the head of which nodes, if certain ones are.
+    /// The resources reserved on each node, if the reservation names nodes.
     pub(crate) fn reserved(&self) -> Option<Vec<(NodeId, Resources)>> {
         match &self.variant {
             Variant::Machine(constraint) => Some(constraint.reserved.clone()),
@@ -124,8 +125,8 @@ impl BackfillConstraint {
         }
     }
 
-    /// What a job that runs beyond the shadow time may use in sum, of what is `free` now. `None` where that is not a matter of
-    /// sums over all nodes.
+    /// How much of `free` a job that runs past the shadow time may use. `None` if cluster totals don't decide
+    /// that.
     pub(crate) fn spare(&self, free: &Resources) -> Option<Resources> {
         match &self.variant {
             Variant::Count(constraint) => constraint.spare(),
@@ -134,7 +135,7 @@ impl BackfillConstraint {
         }
     }
 
-    /// What such a job may use on each node, where that is a matter of nodes.
+    /// What a job that runs past the shadow time may use of each node, if the reservation names nodes.
     pub(crate) fn cap(&self, job: &Pending, room: &FreeCapacity) -> Option<Vec<Resources>> {
         match &self.variant {
             Variant::Count(_) | Variant::Aggregate(_) => None,
@@ -142,7 +143,7 @@ impl BackfillConstraint {
         }
     }
 
-    /// Whether such a job may start there.
+    /// Whether a job that runs past the shadow time may have this placement.
     pub(crate) fn lets(&self, job: &Pending, placement: &Placement, room: &FreeCapacity) -> bool {
         let room_left = match &self.variant {
             Variant::Count(constraint) => constraint.lets(placement),
@@ -152,7 +153,7 @@ impl BackfillConstraint {
         room_left && self.licences_of(job).all(|need| need.count <= self.extra.of(need.kind))
     }
 
-    /// Such a job starts there.
+    /// Records the start of a job that runs past the shadow time.
     pub(crate) fn take(&mut self, job: &Pending, placement: &Placement) {
         match &mut self.variant {
             Variant::Count(constraint) => constraint.take(placement),
@@ -163,7 +164,7 @@ impl BackfillConstraint {
         self.extra.take(&taken);
     }
 
-    /// The licences of a job that the head needs too.
+    /// The job's requests for licenses that the head also needs.
     fn licences_of(&self, job: &Pending) -> impl Iterator<Item = LicenceNeed> {
         let of_head = |need: &LicenceNeed| self.needs.iter().any(|other| other.kind == need.kind);
         job.licences().iter().copied().filter(of_head)

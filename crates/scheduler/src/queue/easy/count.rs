@@ -28,7 +28,7 @@ impl EasyCount {
         Some(EasyCount { shadow, extra: free.minus(&head.total), among: None })
     }
 
-    /// For a head to which not all nodes are alike: with sums over those that it could use.
+    /// Creates the constraint for a head that can use only some nodes, counting just those.
     pub(crate) fn open_at(head: &Request, earliest_start: &EarliestStart<'_>) -> Self {
         let free = earliest_start.sum();
         let among = earliest_start.all_usable().map(|free| free != Resources::default()).collect();
@@ -44,7 +44,7 @@ impl EasyCount {
         self.extra = self.extra.minus(&self.counted(placement));
     }
 
-    /// As much of it as the head could use.
+    /// The part of a placement that is on nodes the head could use.
     fn counted(&self, placement: &Placement) -> Resources {
         let Some(among) = &self.among else { return placement.total() };
         let usable = |share: &&NodeShare| among.get(share.node.index()).copied().unwrap_or(false);
@@ -55,7 +55,8 @@ impl EasyCount {
             .fold(Resources::default(), |sum, share| sum.plus(&share.resources()))
     }
 
-    /// The same as a limit on sums over all nodes, where that is what counts.
+    /// The total that a job running past the shadow time may use. `None` if the head is limited to some
+    /// nodes.
     pub(super) fn spare(&self) -> Option<Resources> {
         self.among.is_none().then_some(self.extra)
     }

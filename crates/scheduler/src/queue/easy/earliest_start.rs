@@ -1,5 +1,5 @@
-//! The shadow time of EASY: the earliest start of a waiting job if all others run to their time limits, given the nodes and
-//! licences that it may use then. `count.rs` has the short way for jobs without constraints.
+//! The shadow time of EASY: the earliest start of a waiting job if all others run to their time limits, given
+//! the nodes and licenses that it may use then. `count.rs` has the short way for jobs without constraints.
 
 use switchyard_model::{GpuSet, NodeId, NodeShare, Resources, SimTime};
 
@@ -19,7 +19,7 @@ struct FreeNode {
     gpus: GpuSet,
 }
 
-/// Nodes that are kept whole for someone else who waits.
+/// Whole nodes that are reserved for another pending job.
 #[derive(Clone, Debug)]
 pub(crate) struct ReservedNodes {
     pub(crate) nodes: Vec<NodeId>,
@@ -27,14 +27,14 @@ pub(crate) struct ReservedNodes {
     pub(crate) to: SimTime,
 }
 
-/// Licences that are promised to someone else who waits, until that one has ended.
+/// Licenses that are reserved for another pending job until it ends.
 #[derive(Clone, Debug)]
 pub(crate) struct ReservedLicences {
     pub(crate) needs: Vec<LicenceNeed>,
     pub(crate) until: SimTime,
 }
 
-/// What a job finds at some moment to come.
+/// The capacity available to a job at a future time.
 #[derive(Clone, Debug)]
 pub(crate) struct EarliestStart<'a> {
     job: &'a Pending,
@@ -42,21 +42,20 @@ pub(crate) struct EarliestStart<'a> {
     pub(crate) at: SimTime,
     /// What each node has free; nothing where the job may never go.
     free: Vec<FreeNode>,
-    /// The licences that are free.
     pub(crate) licences: Consumables,
     /// Which advance reservations keep nodes from the job if it starts then.
     shut: Vec<(usize, &'a ReservedWindow)>,
-    /// What is kept for others who wait, and whose turn that is at some time of the job.
+    /// The nodes reserved for other pending jobs.
     promises: &'a [ReservedNodes],
     promised: Vec<bool>,
-    /// How many of those keep each node.
+    /// For each node, how many of those reservations overlap the job.
     kept_by: Vec<u32>,
-    /// The licences that are promised to others.
+    /// The licenses reserved for other pending jobs.
     licence_reservations: &'a [ReservedLicences],
-    /// How many of its parts fit beside them, and what it may use in sum.
+    /// How many of the job's parts fit beside the reservations.
     parts: u64,
     sum: Resources,
-    /// What it needs in sum, where only that counts.
+    /// The job's total request, if only totals are compared.
     by_sum: Option<Resources>,
 }
 
@@ -113,7 +112,7 @@ impl<'a> EarliestStart<'a> {
         }
     }
 
-    /// What `job` finds at `at`, whether it fits then or not.
+    /// The capacity available to `job` at `at`, whether or not it fits.
     pub(crate) fn at(
         job: &'a Pending,
         room: &'a FreeCapacity,
@@ -163,7 +162,7 @@ impl<'a> EarliestStart<'a> {
         earliest_start
     }
 
-    /// A job ends and gives this back.
+    /// Adds the share that an ending job releases.
     fn give(&mut self, share: &NodeShare) {
         let usable = self.room.nodes().get(share.node.index()).is_some_and(|state| state.available)
             && self.job.machines.contains(share.node);
@@ -178,7 +177,7 @@ impl<'a> EarliestStart<'a> {
         });
     }
 
-    /// Keeps the sums right while something changes about a node.
+    /// Applies a change to one node and updates the totals.
     fn change(&mut self, node: NodeId, change: impl FnOnce(&mut Self)) {
         let before = self.usable(node);
         change(self);
@@ -188,7 +187,7 @@ impl<'a> EarliestStart<'a> {
         self.sum = self.sum.minus(&before).plus(&after);
     }
 
-    /// Nodes may come back from advance reservations, or get too near to one.
+    /// Updates which reservations overlap the job if it starts at `self.at`.
     fn look_at_reservations(&mut self) {
         let to = self.at + self.job.spec.limit;
         for (place, promise) in self.promises.iter().enumerate() {
@@ -289,11 +288,10 @@ impl<'a> EarliestStart<'a> {
         (0..).map(NodeId).take(self.free.len()).map(|node| self.usable(node))
     }
 
-    /// What the job gets where, as the placement rule chooses; all of a node, if it shares with nobody, and all GPUs of a node
-    /// that its NVSwitch domain divides.
+    /// The resources that the placement rule would give the job on each node. An exclusive job gets whole
+    /// nodes. A job that needs one NVSwitch domain gets all GPUs of a node that has several.
     ///
-    /// Whether it finds room doesn't depend on the rule, so that any nodes that hold it would keep the promise; but these are
-    /// the ones that it is going to be given.
+    /// Any nodes that fit would honor the reservation, but these are the ones that the job will actually get.
     pub(crate) fn choose(&self) -> Option<Vec<(NodeId, Resources)>> {
         let usable = |node: NodeId| {
             let free = self.usable(node);

@@ -6,7 +6,7 @@ use super::earliest_start::EarliestStart;
 use crate::Pending;
 use crate::pass::free_capacity::FreeCapacity;
 
-/// As much as anybody could want.
+/// An unlimited amount.
 const ANY_AMOUNT: Resources = Resources { cpus: u32::MAX, gpus: u32::MAX, memory_mib: u64::MAX };
 
 /// What each node has to spare from now on beyond the shadow time.

@@ -21,7 +21,7 @@ use crate::pass::ranking::{Key, StartFilter};
 use crate::releases::Releases;
 use crate::{Machines, Pending, PlacementRule, Reservation};
 
-/// So many refusals are remembered; looking through more would cost what it saves.
+/// The maximum number of cached refusals. Searching more would cost as much as it saves.
 const DELAYS_MAX: usize = 64;
 
 /// A job that has to wait.
@@ -38,7 +38,7 @@ impl Waiter {
         Waiter { key, machines: Arc::clone(&job.machines), reservation: job.reservation() }
     }
 
-    /// Whether a job could use what it waits for. Nodes of an advance reservation are for nobody else.
+    /// Whether `job` competes for this job's nodes. Jobs in different advance reservations never do.
     fn is_in_the_way_of(&self, job: &Pending) -> bool {
         self.reservation == job.reservation() && self.machines.meets(&job.machines)
     }
@@ -52,18 +52,19 @@ impl Waiter {
 #[derive(Clone, Debug)]
 struct Head {
     waiter: Waiter,
-    /// Who may pass it; `None` when nobody may.
+    /// What backfilled jobs must leave for it, or `None` if no job may pass it.
     constraint: Option<BackfillConstraint>,
 }
 
-/// FCFS and EASY state, reused while only new jobs arrive: until a job ends, whoever was refused would be refused again.
+/// FCFS and EASY state. It is reused while jobs only arrive, since a refused job won't fit until another
+/// ends.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EasyBackfill {
-    /// In queue order. One is all there is where all jobs may use the same nodes.
+    /// In queue order. There is at most one if all jobs may use the same nodes.
     heads: Vec<Head>,
-    /// Those behind the heads whose nodes are not the same as those of anybody before them.
+    /// Pending jobs behind the heads whose node sets differ from those of all earlier jobs.
     others: Vec<Waiter>,
-    /// A limit refused the nodes that were to be had. Others may be within it.
+    /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
     unsettled: bool,
     /// What was refused in this pass since it would delay a head.
     delays: Vec<((Shape, u32), PassOutcome)>,
@@ -78,7 +79,7 @@ impl EasyBackfill {
         } else {
             self.start_over(pass);
         }
-        // Whoever passed a head may have brought it up against a limit: then it is no longer in anybody's way.
+        // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
         while self.heads.iter().any(|head| is_out(head.waiter.key, pass)) {
             pass.forget_those_who_stay();
             self.start_over(pass);
@@ -96,7 +97,7 @@ impl EasyBackfill {
         self.consider_all(pass);
     }
 
-    /// Whether everyone who arrived is behind the heads, or there is no head since nobody had to wait.
+    /// Whether the last pass's heads are still valid, with all new jobs behind them.
     fn still_stands(&self, pass: &mut Pass<'_>) -> bool {
         match self.heads.last() {
             Some(last) => {
@@ -154,7 +155,7 @@ impl EasyBackfill {
         });
     }
 
-    /// Who behind the head could still start, where all jobs may use the same nodes.
+    /// A filter for the jobs behind the head that could still start, if all jobs may use the same nodes.
     fn start_filter(&self, pass: &Pass<'_>) -> Option<StartFilter> {
         let constraint = self.heads.first()?.constraint.as_ref()?;
         let fleet = pass.cluster.capacity();
@@ -206,7 +207,7 @@ impl EasyBackfill {
         }
     }
 
-    /// A job waits that is no head. Those behind it that want the same nodes are no heads either.
+    /// Records a pending job that isn't a head, so that later jobs for the same nodes don't become heads.
     fn wait_behind(&mut self, key: Key, job: &Pending) {
         let waiter = Waiter::new(key, job);
         let mut before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
@@ -218,8 +219,8 @@ impl EasyBackfill {
     /// Where a job may start now without delaying a head.
     fn way_past(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let end = pass.now + job.spec.limit;
-        // What the backfill constraints leave beside them only shrinks during a pass: who is late for all of them and asks for the same as somebody
-        // who was refused is refused, too.
+        // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
+        // the same request was refused earlier.
         let slot_request = (job.request.shape, job.machines.number);
         let is_plain =
             job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
@@ -238,7 +239,7 @@ impl EasyBackfill {
         variant
     }
 
-    /// The same, looked at.
+    /// The uncached part of `way_past`.
     fn way_beside(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let mut placement = pass.attempt(job, None)?;
         let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
@@ -275,14 +276,14 @@ impl EasyBackfill {
         let licence_reservations: Vec<ReservedLicences> =
             self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
         let constraint = BackfillConstraint::open(pass, job, &licence_reservations);
-        // Without an end in sight there is nothing to keep for it: nobody has to wait behind it.
+        // Without a predictable start, nothing can be reserved for it, so it needn't block other jobs.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
         }
     }
 
-    /// Writes the heads' reservations into the plan, once it is known who starts: for onlookers with the nodes that are kept for
-    /// them, or that will be free for them then.
+    /// Adds the heads' reservations to the plan once the starts are known. If reasons were requested, they
+    /// include the nodes.
     fn promise(&self, pass: &mut Pass<'_>) {
         if pass.explains {
             let promises: Vec<_> =
@@ -304,8 +305,8 @@ fn in_nodes_and_jobs(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     Some(promise)
 }
 
-/// Whether a head still waits for the same, as far as that is not a matter of room. It leaves the race when others reach a limit of
-/// it; its nodes change as advance reservations come near, or, where it may not have many, as others take the best.
+/// Whether a head's constraint can be reused. It can't if the job hit a limit, or if its nodes may change
+/// because of an advance reservation or a maximum node count.
 fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
     let Some(job) = pass.job(key) else { return false };
     match &job.rules {
@@ -316,7 +317,7 @@ fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
     }
 }
 
-/// Whether something else than room holds a head back by now.
+/// Whether a head is now blocked by something other than capacity.
 fn is_out(key: Key, pass: &mut Pass<'_>) -> bool {
     let limited = |job: &&Pending| job.rules.is_some();
     pass.job(key).filter(limited).is_some_and(|job| pass.out_of_the_plan(job).is_some())

@@ -29,7 +29,7 @@ struct Admitted {
     attempt: u32,
     sizes: Vec<Resources>,
     bound: Vec<BoundPod>,
-    /// The last of those have no GPUs until the pass ends; so many each is to get.
+    /// The GPU counts of the most recently bound pods, which get their GPUs when the pass ends.
     fresh: Vec<u32>,
     /// The last pass has decided that it starts.
     starts: bool,
@@ -144,7 +144,7 @@ impl Kubernetes {
         gangs
     }
 
-    /// A scheduler that has just been started: it knows the bound pods, and nothing of the order of the others.
+    /// Builds a freshly restarted scheduler, which knows the bound pods but not the order of the others.
     fn rebuild(&mut self, cluster: &Cluster, now: SimTime) -> Gangs {
         let nodes = cluster.fleet().nodes().iter().map(|node| pods::node(cluster, node)).collect();
         let mut gangs = Gangs::new(KubeScheduler::new(self.profile, nodes));
@@ -216,7 +216,8 @@ impl Kubernetes {
         }
     }
 
-    /// The jobs by priority, then by arrival. The scheduler's own order of their pods changes with every failed attempt.
+    /// Gives pending reasons by priority and then arrival, since the scheduler's own order changes with each
+    /// failed attempt.
     fn explain(&self, gangs: &Gangs, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let jobs: Vec<&Pending> = cluster.pending().collect();
@@ -250,7 +251,8 @@ impl Kubernetes {
 }
 
 impl Admitted {
-    /// Pods that were bound stay so, unless their node is out of service or their GPUs are gone.
+    /// Creates a job's pods. Bound pods stay bound, unless their node is out of service or their GPUs are
+    /// broken.
     fn create_pods(&mut self, job: &Pending, gangs: &mut Gangs, cluster: &Cluster, now: SimTime) {
         let mut before = std::mem::take(&mut self.bound);
         before.retain(|pod| pod.is_usable(cluster));

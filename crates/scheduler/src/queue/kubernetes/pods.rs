@@ -52,7 +52,7 @@ pub(super) fn node(cluster: &Cluster, node: &switchyard_model::Node) -> Node {
     Node { unschedulable, ..Node::new(&node.name, without(node.capacity, cluster.broken(node.id)).into()) }
 }
 
-/// Pods on one node make one share.
+/// Converts pods to a placement, merging those on the same node into one share.
 pub(crate) fn placement(pods: &[BoundPod]) -> Placement {
     let mut shares: Vec<NodeShare> = Vec::new();
     for BoundPod { share, .. } in pods {

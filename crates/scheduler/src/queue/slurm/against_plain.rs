@@ -1,4 +1,4 @@
-//! The fast plan against the plain one: on any workload both give the same schedule.
+//! Tests that the optimized planner and the reference planner give the same schedule on any workload.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -25,7 +25,7 @@ fn fleets() -> impl Strategy<Value = Arc<Fleet>> {
     })
 }
 
-/// Mostly of nodes, and mostly of few kinds, so that jobs get in each other's way.
+/// Mostly node requests of a few kinds, so that jobs compete with each other.
 fn shapes() -> impl Strategy<Value = Shape> {
     let piece = (0u32..=3, 0u32..=1, prop::sample::select(vec![0u64, 0, 16]));
     let piece = piece.prop_map(|(cpus, gpus, memory_mib)| Resources { cpus, gpus, memory_mib });
@@ -98,7 +98,7 @@ fn orders() -> impl Strategy<Value = Order> {
     ])
 }
 
-/// Higher qualities of service may preempt lower ones. Some nodes may be kept for others at some time.
+/// A site where a higher QOS may preempt a lower one, with these advance reservations.
 fn site(reservations: &[(u64, u64, u32)]) -> Arc<Site> {
     let qos = |(level, name): (usize, &str)| Qos {
         name: name.into(),

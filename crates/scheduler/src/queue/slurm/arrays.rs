@@ -23,12 +23,12 @@ impl Arrays {
         key(entry).is_some_and(|key| self.left.get(&key) == Some(&0))
     }
 
-    /// The job has neither started nor got a reservation.
+    /// Skips the rest of this job's array, because the job neither started nor got a reservation.
     pub(super) fn close(&mut self, entry: &Entry) {
         self.left.extend(key(entry).map(|key| (key, 0)));
     }
 
-    /// The job has got one of at `most` so many reservations.
+    /// Counts a reservation against the array's limit of `most`.
     pub(super) fn count(&mut self, entry: &Entry, most: u32) {
         if let Some(key) = key(entry) {
             let left = self.left.entry(key).or_insert(most);

@@ -8,7 +8,7 @@ use super::bits;
 use super::holdings::Holdings;
 use crate::cluster::{Machines, Pending};
 
-/// From `at` on a node takes so many parts more.
+/// From `at` on, a node fits `parts` more parts.
 #[derive(Clone, Copy, Debug)]
 struct Gain {
     at: SimTime,
@@ -16,30 +16,30 @@ struct Gain {
     parts: u32,
 }
 
-/// How many parts of a job each node takes from which time on, if nobody else comes.
+/// How many parts of a job each node fits over time, if no other job starts.
 ///
-/// It stands at a time that is looked at, and moves from there to the next.
+/// A cursor marks the time being examined, and moves incrementally.
 #[derive(Clone, Debug)]
 pub(super) struct NodeAvailability {
     need: Resources,
     machines: Arc<Machines>,
     are_tasks: bool,
-    /// Only an idle node takes anything.
+    /// Whether the jobs need idle nodes.
     exclusive: bool,
-    /// The place of the advance reservation whose nodes are open to them.
+    /// The index of the advance reservation that the jobs may use.
     reservation: Option<usize>,
-    /// Earliest first, then by number. A node takes at most one part of a job of nodes.
+    /// Sorted by time, then by node. A node takes at most one part of a job that requests nodes.
     gains: Vec<Gain>,
     /// How many parts all nodes take after each of the gains.
     sums: Vec<u64>,
-    /// So many gains lie behind.
+    /// The number of gains before the cursor.
     behind: usize,
-    /// The nodes that take something at the time where it stands, and how much each takes.
+    /// The bit set of nodes that fit at least one part at the cursor.
     open: Vec<u64>,
     parts: Vec<u32>,
     /// The most that one node ever takes.
     most: u32,
-    /// Jobs that were tested in this cycle, the latest starts first.
+    /// The jobs tested in this cycle, latest start first.
     tested: Vec<Tested>,
 }
 
@@ -107,7 +107,7 @@ impl NodeAvailability {
         }
     }
 
-    /// Whether these are the openings for such a job.
+    /// Whether this availability applies to `job`.
     pub(super) fn are_for(&self, job: &Pending) -> bool {
         let are_tasks = matches!(job.request.shape, Shape::Tasks { .. });
         self.need == *job.request.shape.parts().1
@@ -122,23 +122,23 @@ impl NodeAvailability {
         self.most <= 1
     }
 
-    /// How many nodes so many parts need at least.
+    /// The minimum number of nodes for this many parts.
     pub(super) fn nodes_for(&self, parts: u32) -> u32 {
         parts.div_ceil(self.most.max(1)).max(1)
     }
 
-    /// When all nodes together take so many parts, if ever.
+    /// When the nodes together first fit this many parts, if ever.
     pub(super) fn room_for(&self, parts: u32) -> Option<SimTime> {
         self.after(0, 0, u64::from(parts.max(1)))
     }
 
-    /// When there is room for `more` parts than where it stands.
+    /// When there is room for `more` parts than at the cursor.
     pub(super) fn next(&self, more: u64) -> Option<SimTime> {
         let here = self.behind.checked_sub(1).and_then(|last| self.sums.get(last)).copied().unwrap_or(0);
         self.after(self.behind, here, more.max(1))
     }
 
-    /// When there is room for `more` parts than the `here` after `behind` gains.
+    /// When there is room for `here + more` parts, where `here` is the total after `behind` gains.
     fn after(&self, behind: usize, here: u64, more: u64) -> Option<SimTime> {
         // Each gain is one part at least.
         let last = behind.saturating_add(usize::try_from(more).unwrap_or(usize::MAX) - 1);
@@ -151,7 +151,7 @@ impl NodeAvailability {
         Some(self.gains.get(place)?.at)
     }
 
-    /// Goes to another time.
+    /// Moves the cursor to `at`.
     pub(super) fn seek(&mut self, at: SimTime) {
         while let Some(gain) = self.gains.get(self.behind).filter(|gain| gain.at <= at) {
             bits::insert(&mut self.open, gain.node.index());
@@ -173,17 +173,17 @@ impl NodeAvailability {
         }
     }
 
-    /// The nodes that take something at the time where it stands.
+    /// The bit set of nodes that fit at least one part at the cursor.
     pub(super) fn open(&self) -> &[u64] {
         &self.open
     }
 
-    /// How many parts a node takes at the time where it stands.
+    /// How many parts a node fits at the cursor.
     pub(super) fn parts(&self, node: usize) -> u32 {
         self.parts.get(node).copied().unwrap_or(0)
     }
 
-    /// Leaves in `stays` only the nodes that open first: as few as take the job, and all that open at the same time as the last.
+    /// Keeps in `stays` only the earliest nodes to open: just enough for the job, plus ties with the last.
     pub(super) fn keep_first(&self, job: &Pending, stays: &mut [u64]) {
         let Shape::Nodes { nodes, .. } = job.request.shape else { return };
         let mut last = None;
@@ -202,14 +202,14 @@ impl NodeAvailability {
         }
     }
 
-    /// Before this the job can't start, since one that is no larger and no longer can't.
+    /// A lower bound on the job's start, from a tested job that is no larger and no longer.
     pub(super) fn not_before(&self, job: &Pending) -> Option<SimTime> {
         let parts = job.request.parts();
         let smaller = |tested: &&Tested| tested.parts <= parts && tested.limit <= job.spec.limit;
         self.tested.iter().find(smaller).map(|tested| tested.at)
     }
 
-    /// Remembers when a job starts at the earliest. Whoever says no more than that is forgotten.
+    /// Records a job's earliest start, and drops the bounds that this one implies.
     pub(super) fn remember(&mut self, job: &Pending, at: SimTime) {
         let (parts, limit) = (job.request.parts(), job.spec.limit);
         let place = self.tested.partition_point(|old| old.at > at);

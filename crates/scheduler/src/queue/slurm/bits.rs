@@ -1,30 +1,26 @@
-//! Sets of small numbers as bits in words.
+//! Bit sets stored in slices of words.
 
-/// Adds `place`.
 pub(super) fn insert(set: &mut [u64], place: usize) {
     if let Some(word) = set.get_mut(place / 64) {
         *word |= 1 << (place % 64);
     }
 }
 
-/// Takes `place` out.
 pub(super) fn remove(set: &mut [u64], place: usize) {
     if let Some(word) = set.get_mut(place / 64) {
         *word &= !(1 << (place % 64));
     }
 }
 
-/// Whether `place` is in it.
 pub(super) fn contains(set: &[u64], place: usize) -> bool {
     set.get(place / 64).is_some_and(|word| word >> (place % 64) & 1 == 1)
 }
 
-/// How many are in it.
 pub(super) fn len(set: &[u64]) -> u32 {
     set.iter().map(|word| word.count_ones()).sum()
 }
 
-/// Puts all that is in `others` into `set`; how many of them are new.
+/// Adds `others` to `set`, and returns how many were new.
 pub(super) fn add_all(set: &mut [u64], others: &[u64]) -> u32 {
     let mut new = 0;
     for (word, others) in set.iter_mut().zip(others) {
@@ -34,7 +30,7 @@ pub(super) fn add_all(set: &mut [u64], others: &[u64]) -> u32 {
     new
 }
 
-/// Takes all that is in `others` out of `set`; how many are left.
+/// Removes `others` from `set`, and returns how many remain.
 pub(super) fn remove_all(set: &mut [u64], others: &[u64]) -> u32 {
     let mut left = 0;
     for (word, others) in set.iter_mut().zip(others) {
@@ -54,7 +50,7 @@ pub(super) fn has_at_least(set: &[u64], least: u32) -> bool {
         })
 }
 
-/// Fills `set` with what is in both others; how many there are.
+/// Stores the intersection of `some` and `others` in `set`, and returns its size.
 pub(super) fn intersection(set: &mut [u64], some: &[u64], others: &[u64]) -> u32 {
     let mut any = 0;
     for ((word, some), others) in set.iter_mut().zip(some).zip(others) {
@@ -64,7 +60,7 @@ pub(super) fn intersection(set: &mut [u64], some: &[u64], others: &[u64]) -> u32
     if any == 0 { 0 } else { len(set) }
 }
 
-/// Fills `set` with what is in `all` and not in `others`; how many there are.
+/// Stores `all` minus `others` in `set`, and returns its size.
 pub(super) fn difference(set: &mut [u64], all: &[u64], others: &[u64]) -> u32 {
     let mut count = 0;
     for ((word, all), others) in set.iter_mut().zip(all).zip(others) {
@@ -79,7 +75,7 @@ pub(super) fn difference_len(all: &[u64], others: &[u64]) -> u32 {
     all.iter().zip(others).map(|(all, others)| (all & !others).count_ones()).sum()
 }
 
-/// What is in it, lowest first.
+/// The members in ascending order.
 pub(super) fn iter(set: &[u64]) -> impl Iterator<Item = usize> + '_ {
     let (mut place, mut rest) = (0, set.first().copied().unwrap_or(0));
     std::iter::from_fn(move || {

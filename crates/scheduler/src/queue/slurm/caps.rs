@@ -30,7 +30,7 @@ impl<'a> Caps<'a> {
         Caps { params, partitions, tried: BTreeMap::new() }
     }
 
-    /// Whether there are any.
+    /// Whether any of the caps is set.
     pub(super) const fn exist(params: &SlurmParams) -> bool {
         params.bf_max_job_user > 0
             || params.bf_max_job_part > 0

@@ -1,4 +1,4 @@
-//! Nodes whose jobs have ended, and that are not free yet: a pass of the same moment doesn't get them.
+//! Nodes of completing jobs, which have ended but haven't released their resources yet.
 
 use std::collections::BTreeMap;
 
@@ -9,9 +9,9 @@ use crate::pass::Pass;
 /// What a job that ended still holds.
 #[derive(Clone, Debug)]
 pub(super) struct Held {
-    /// Until the first pass that finds it free.
+    /// When the resources become free.
     pub(super) until: SimTime,
-    /// The end that its limit allowed it: that is when a plan still expects it to go.
+    /// The job's start plus its time limit, which is when a plan still expects it to end.
     pub(super) limit: SimTime,
     pub(super) placement: Placement,
 }
@@ -24,7 +24,7 @@ pub(super) struct Completing {
 }
 
 impl Completing {
-    /// Takes notice of who started and who ended. Whether something is free now that wasn't before.
+    /// Tracks the jobs that started and ended. Returns whether any resources became free.
     pub(super) fn note_changes(&mut self, pass: &Pass<'_>, lasts: SimDuration) -> bool {
         if lasts.is_zero() {
             return false;
@@ -44,10 +44,10 @@ impl Completing {
         free > 0
     }
 
-    /// Takes what is held out of the room of this pass.
+    /// Subtracts the held resources from this pass's free capacity.
     pub(super) fn hold(&self, pass: &mut Pass<'_>) {
         for held in &self.held {
-            // Broken GPUs are not in the room anyway.
+            // Broken GPUs are already excluded from the free capacity.
             let sound = |share: &NodeShare| NodeShare {
                 gpus: share.gpus.minus(pass.cluster.broken(share.node)),
                 ..*share

@@ -17,29 +17,29 @@ use crate::pass::queue_tracker::Changes;
 use crate::place::{Layout, Need, Offer, choose_consecutive};
 use crate::request::parts_for;
 
-/// Ends that are close together are taken as one. The first window reaches to the next multiple of this on Slurm's clock after the first
-/// end, and this much further; each time that the job doesn't fit the reach is doubled.
+/// Job ends that are close together are batched. The first window extends this far past the next multiple of
+/// this duration on Slurm's clock. The extension doubles each time that the job doesn't fit.
 pub(super) const WINDOW: SimDuration = SimDuration::from_secs(30);
 
-/// So many jobs are removed at most without a look at whether it fits; then the next ones are, without one.
+/// A batch with more job ends than this is cut off, and the next begins without a test for a fit.
 pub(super) const BUNCH: usize = if cfg!(test) { 3 } else { 200 };
 
-/// A job that should have ended already is expected to end that much later.
+/// An overdue job is expected to end after this much more time.
 pub(super) const OVERDUE: SimDuration = SimDuration::from_secs(1);
 
 /// When and on which nodes a job starts.
 pub(super) type Answer = Option<(SimTime, Vec<NodeId>)>;
 
-/// The nodes as they are now, and who leaves them when.
+/// The current state of the nodes, and when their jobs end.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ConsTresSelector {
     now: SimTime,
     unix_start: Option<u64>,
     /// What is free now; `None` for a node out of service.
     free: Vec<Option<Resources>>,
-    /// What each has when it is idle; empty if that has to be read anew.
+    /// Each node's idle capacity. Empty if it has to be reread.
     capacity: Vec<Resources>,
-    /// Those who have ended, which isn't known yet.
+    /// Completing jobs, which the plan still treats as running.
     completing: Vec<Held>,
     ends: Ends,
     gains: Gains,
@@ -57,7 +57,7 @@ impl ConsTresSelector {
         }
     }
 
-    /// For the next cycle these still run.
+    /// Treats these completing jobs as running in the next cycle.
     pub(super) fn expect(&mut self, held: &[Held]) {
         self.completing = held.to_vec();
     }
@@ -75,7 +75,7 @@ impl ConsTresSelector {
         self.ends.begin(pass, &self.completing);
     }
 
-    /// A job starts now.
+    /// Records a job that starts now and runs until `until`.
     pub(super) fn hold(&mut self, placement: &Placement, until: SimTime) {
         for share in &placement.0 {
             if let Some(Some(free)) = self.free.get_mut(share.node.index()) {
@@ -102,22 +102,24 @@ impl ConsTresSelector {
         self.free.len()
     }
 
-    /// The next questions are about this job.
+    /// Selects the job for the following queries.
     pub(super) fn turn_to(&mut self, job: &Pending) {
         self.gains.turn_to(job, &self.ends, &self.free, &self.capacity);
     }
 
-    /// When these nodes first have room for the job, if by `latest`. It starts no earlier on them, or on some of them.
+    /// When these nodes first have room for the job, if by `latest`. This is a lower bound for any subset
+    /// too.
     pub(super) fn first_room(&mut self, among: &[u64], latest: SimTime) -> Option<SimTime> {
-        // Most attempts fail, and each looks a little further than the last one.
+        // Most attempts fail and each looks only slightly further ahead, so try the incremental check first.
         let may = latest == SimTime::MAX || self.gains.have_room(among, latest);
         may.then(|| self.gains.first_room(among, latest)).flatten()
     }
 
-    /// When and on which nodes the job could start, if it had these to itself but for those who run; `None` if not by `latest`.
+    /// When and where the job could start on these nodes, considering only running jobs. `None` if not by
+    /// `latest`.
     ///
-    /// It is tried now, and then after each bunch of ends. Its start is the last end of the bunch, even if it would fit earlier.
-    /// A bunch is over when the next end on any node is out of reach.
+    /// It is tested now, and then after each batch of ends. It starts at the batch's last end, even if it
+    /// would fit earlier. A batch is over when the next end on any node is outside the window.
     pub(super) fn start(
         &mut self,
         job: &Pending,
@@ -150,7 +152,8 @@ impl ConsTresSelector {
         }
     }
 
-    /// The place of the last end, where all from place `from` on are in reach. Slurm has no look after it if it fills a [`BUNCH`].
+    /// The index of the last end, when all ends from `from` on are in the window. Slurm skips the test after
+    /// it if it fills a [`BUNCH`].
     fn last_bunch(&self, among: &[u64], from: usize) -> Option<usize> {
         let last = self.ends.last_among(among).filter(|last| *last >= from)?;
         let next = |from| self.ends.next_among(among, from);
@@ -188,8 +191,8 @@ impl ConsTresSelector {
     }
 }
 
-/// The first multiple of a window after `at` on a clock that stood at `unix_start` at zero. Half a window after it if nobody knows that
-/// clock: so much it is in the mean.
+/// The next multiple of the window after `at`, on a clock that began at `unix_start`. If that is unknown, it
+/// uses the average of half a window.
 pub(super) fn grain_end(at: SimTime, unix_start: Option<u64>) -> SimTime {
     let grain = WINDOW.as_micros();
     let behind = unix_start.map_or(grain / 2, |start| {

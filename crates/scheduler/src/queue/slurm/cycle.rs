@@ -25,7 +25,7 @@ use crate::queue::easy::earliest_start::{EarliestStart, ReservedNodes};
 use crate::releases::Releases;
 use crate::{PlacementRule, Work};
 
-/// With so many jobs that can't start another one is compared; more would cost what it saves.
+/// The maximum number of unstartable jobs to compare against. More would cost as much as it saves.
 const COMPARED_MAX: usize = 32;
 
 const MINUTE: SimDuration = SimDuration::from_secs(60);
@@ -35,22 +35,22 @@ const MINUTE: SimDuration = SimDuration::from_secs(60);
 pub(super) struct Outcome {
     /// The jobs that it started, with their places in the queue.
     pub(super) started: Vec<Entry>,
-    /// When and where those that it tested are going to start, if anybody wants to know.
+    /// The planned slots of the tested jobs, if reasons were requested.
     pub(super) planned: BTreeMap<JobId, Slot>,
-    /// What is kept for those who wait: nodes and licences.
+    /// The nodes reserved for pending jobs.
     promises: Vec<ReservedNodes>,
     licences: Licences,
 }
 
-/// Which jobs it looks at.
+/// The jobs that a cycle considers.
 pub(super) struct Queue<'a> {
-    /// Those that could be among the tested ones, in order.
+    /// The jobs that the cycle may test, in queue order.
     pub(super) entries: &'a [Entry],
-    /// Only what starts matters: it ends as soon as nobody who is left could start.
+    /// Whether only starts matter, so that the cycle can end once no remaining job could start.
     pub(super) hasty: bool,
 }
 
-/// Makes a cycle.
+/// Runs one backfill cycle.
 pub(super) fn cycle<'a>(
     pass: &mut Pass<'a>,
     queue: &Queue<'_>,
@@ -143,8 +143,8 @@ pub(super) fn cycle<'a>(
     outcome
 }
 
-/// Behind the last job within `places` that could still start now. Reservations only ever make that harder.
-/// `too_large` are some of those that could not.
+/// The index after the last job in `places` that could still start now. Further reservations can only lower
+/// it. `too_large` caches some of the jobs that can't.
 fn last_hope<'a>(
     pass: &Pass<'a>,
     entries: &[Entry],
@@ -173,7 +173,7 @@ fn last_hope<'a>(
     within.iter().rposition(could_start).map_or(places.start, |place| places.start + place + 1)
 }
 
-/// Whether `job` finds no room where `other` finds none.
+/// Whether `job` needs at least as much as `other`, so that it can't fit if `other` doesn't.
 fn needs_no_less(job: &Pending, other: &Pending) -> bool {
     let ((parts, each), (other_parts, other_each)) = (job.request.shape.parts(), other.request.shape.parts());
     Arc::ptr_eq(&job.machines, &other.machines)
@@ -218,9 +218,9 @@ fn test(
     }
     match place(pass, job, &slot, timeline) {
         Ok(placement) => Verdict::Fits(placement),
-        // Nobody knows when others leave it enough.
+        // There is no telling when the limit will allow it.
         Err(PassOutcome::Held(_)) => Verdict::PassedOver,
-        // Its nodes are kept, as by Slurm, whatever it is that they lack.
+        // As in Slurm, its nodes are reserved regardless of why they don't fit now.
         Err(_) => Verdict::Waits(slot),
     }
 }
@@ -275,7 +275,8 @@ fn reserve(
     }
 }
 
-/// When and where the job could start within the window, beside those before it. Lowers `stands` to when that may change.
+/// The job's earliest slot within the window, given earlier reservations. Lowers `stands` to when the result
+/// expires.
 fn earliest(
     pass: &Pass<'_>,
     job: &Pending,
@@ -330,7 +331,7 @@ fn asks_for_more(pass: &Pass<'_>, job: &Pending) -> bool {
     job.wants_one_domain() || few && matches!(job.request.shape, Shape::Tasks { .. })
 }
 
-/// Where the job goes, by the policy's rule, among the nodes that are free for as long as it asks; or what is against that.
+/// Places the job by the policy's rule on nodes that are free for its whole limit, or says why it can't.
 fn place(
     pass: &Pass<'_>,
     job: &Pending,

@@ -9,7 +9,7 @@ use super::completing::Held;
 use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
 
-/// The end of a job, with its place among those of the same moment.
+/// A job's end time, with fields that order simultaneous ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct End {
     pub(super) at: SimTime,
@@ -25,15 +25,15 @@ enum Kind {
     Starting,
 }
 
-/// The ends to come.
+/// The expected ends of the running jobs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ends {
-    /// In order.
+    /// Each end with its nodes, in time order.
     all: Vec<(End, Box<[NodeId]>)>,
-    /// What comes back to each node, in order.
+    /// The resources released on each node, in time order.
     by_node: Vec<Vec<(End, Resources)>>,
     running: BTreeMap<JobId, End>,
-    /// Those that count for one cycle only.
+    /// The ends that only count for one cycle.
     temporary: Vec<End>,
     /// The jobs to look up before the next cycle; `None` for all.
     changed: Option<Vec<JobId>>,
@@ -52,7 +52,7 @@ impl Ends {
         }
     }
 
-    /// A cycle begins, for which the `completing` jobs still run.
+    /// Prepares for a cycle, treating the `completing` jobs as still running.
     pub(super) fn begin(&mut self, pass: &Pass<'_>, completing: &[Held]) {
         let changed = self.changed.take().filter(|_| pass.preemptions.is_empty()).unwrap_or_else(|| {
             let (nodes, version) = (pass.room.nodes().len(), self.version + 1);
@@ -93,7 +93,7 @@ impl Ends {
         }
     }
 
-    /// A job starts in this pass.
+    /// Adds the end of a job that starts in this pass.
     pub(super) fn start(&mut self, placement: &Placement, until: SimTime) {
         self.insert_temporary(Kind::Starting, placement, until);
     }
@@ -155,14 +155,14 @@ impl Ends {
         self.all.partition_point(|(end, _)| end.at <= time)
     }
 
-    /// What comes back to a node, in order.
+    /// The resources released on a node, in time order.
     pub(super) fn on(&self, node: usize) -> &[(End, Resources)] {
         self.by_node.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// The place of the first end from place `from` on that concerns one of the nodes.
+    /// The index of the first end from `from` on that involves one of the nodes.
     pub(super) fn next_among(&self, nodes: &[u64], from: usize) -> Option<usize> {
-        // Among many nodes it is near; few are asked one by one.
+        // With many nodes, a short scan usually finds it. Otherwise look at each node's own list.
         let near = bits::len(nodes) as usize;
         let concerns =
             |(_, on): &(End, Box<[NodeId]>)| on.iter().any(|node| bits::contains(nodes, node.index()));
@@ -174,7 +174,7 @@ impl Ends {
         bits::iter(nodes).filter_map(next).min().map(|end| self.place(end))
     }
 
-    /// The place of the last end that concerns one of the nodes.
+    /// The index of the last end that involves one of the nodes.
     pub(super) fn last_among(&self, nodes: &[u64]) -> Option<usize> {
         bits::iter(nodes).filter_map(|node| Some(self.on(node).last()?.0)).max().map(|end| self.place(end))
     }

@@ -9,12 +9,12 @@ use super::bits;
 use super::ends::Ends;
 use crate::cluster::Pending;
 
-/// Nodes times sizes that are kept at most.
+/// The cache limit, in nodes times part sizes.
 const KEPT_MAX: usize = 1 << 19;
-/// For jobs of up to so many tasks no more than that are counted on a node.
+/// Jobs with up to this many tasks share a list, which counts at most this many per node.
 const FEW_TASKS: u32 = 8;
 
-/// From `at` on a node takes so many parts more.
+/// From `at` on, a node fits `parts` more parts.
 #[derive(Clone, Copy, Debug)]
 struct Gain {
     at: SimTime,
@@ -41,12 +41,12 @@ pub(super) struct Gains {
     list: List,
     /// How many parts the job has.
     wanted: u32,
-    /// So many gains lie behind the cursor.
+    /// The number of gains before the cursor.
     behind: usize,
-    /// The nodes that take something at the cursor, and how much each takes.
+    /// The bit set of nodes that fit at least one part at the cursor.
     open: Vec<u64>,
     parts: Vec<u32>,
-    /// The result of the last question that has nodes for an answer.
+    /// A reused buffer for queries that return a set of nodes.
     nodes: Vec<u64>,
 }
 
@@ -58,7 +58,7 @@ impl Clone for Gains {
 }
 
 impl Gains {
-    /// The next questions are about this job.
+    /// Selects the job for the following queries.
     pub(super) fn turn_to(
         &mut self,
         job: &Pending,
@@ -125,7 +125,7 @@ impl Gains {
         enough.map(|gain| gain.at)
     }
 
-    /// Those of the nodes that take something at `time`.
+    /// The nodes in `among` that fit at least one part at `time`.
     pub(super) fn open_at(&mut self, among: &[u64], time: SimTime) -> &[u64] {
         self.nodes.fill(0);
         for gain in self.list.gains.iter().take_while(|gain| gain.at <= time) {

@@ -23,7 +23,7 @@ impl Held {
         }
     }
 
-    /// Lets go whose time has come. Whether there was anyone.
+    /// Releases the jobs whose begin time has come. Returns whether there were any.
     pub(super) fn release(&mut self, now: SimTime) -> bool {
         let before = self.until.len();
         while let Some(&(until, job)) = self.by_time.first().filter(|(until, _)| *until <= now) {

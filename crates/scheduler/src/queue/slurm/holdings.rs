@@ -1,4 +1,4 @@
-//! What each node has free now, and what comes back to it when, as far as time limits tell.
+//! What each node has free now, and when running jobs will release more according to their time limits.
 
 use switchyard_model::{NodeId, NodeShare, Placement, Resources, SimDuration, SimTime};
 
@@ -6,10 +6,10 @@ use super::completing::Held;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 
-/// The shortest time there is: a job that should have ended already is expected to end that much later.
+/// The shortest duration. An overdue job is expected to end after this much more time.
 const MOMENT: SimDuration = SimDuration::from_micros(1);
 
-/// What every job that waits needs something of: a node without it is closed to all of them.
+/// The resource that every pending job needs. A node without it can be skipped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum NeededByAll {
     #[default]
@@ -20,7 +20,7 @@ pub(super) enum NeededByAll {
 }
 
 impl NeededByAll {
-    /// Whether a node with this much free is open to anybody.
+    /// Whether a node with this much free could fit any job.
     pub(super) const fn is_in(self, free: &Resources) -> bool {
         match self {
             NeededByAll::Cpus => free.cpus > 0,
@@ -30,7 +30,7 @@ impl NeededByAll {
     }
 }
 
-/// A node gets something back.
+/// Resources that an ending job releases on a node.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Return {
     pub(super) at: SimTime,
@@ -43,7 +43,7 @@ pub(super) struct Return {
 pub(super) struct Holdings {
     /// What is free now; `None` for a node out of service.
     free: Vec<Option<Resources>>,
-    /// What comes back, earliest first, then by node.
+    /// The expected releases, sorted by time and then by node.
     returns: Vec<Return>,
     now: SimTime,
     common: NeededByAll,
@@ -52,7 +52,7 @@ pub(super) struct Holdings {
 }
 
 impl Holdings {
-    /// What every job needs of which it will be asked in the next cycle, and who has ended but holds its nodes for a moment.
+    /// Sets the resource that all jobs in the next cycle need, and the completing jobs that still hold nodes.
     pub(super) fn expect(&mut self, common: NeededByAll, completing: &[Held]) {
         self.common = common;
         self.returns.clear();
@@ -80,7 +80,7 @@ impl Holdings {
         self.returns.sort_unstable_by_key(|back| (back.at, back.node));
     }
 
-    /// A job starts now.
+    /// Records a job that starts now and runs until `until`.
     pub(super) fn hold(&mut self, placement: &Placement, until: SimTime) {
         for share in &placement.0 {
             if let Some(Some(free)) = self.free.get_mut(share.node.index()) {
@@ -121,8 +121,8 @@ impl Holdings {
         self.free(node).is_some_and(|free| self.common.is_in(&free))
     }
 
-    /// The nodes among `some` that have nothing free now that every job needs, and until when, in the order of time. Those that never
-    /// have come last.
+    /// The nodes in `some` that lack the resource that all jobs need, sorted by when they get it back. Nodes
+    /// that never do come last.
     pub(super) fn busy(&self, some: impl Iterator<Item = NodeId>) -> Vec<(SimTime, NodeId)> {
         let mut left: Vec<bool> = vec![false; self.nodes()];
         let mut count = 0;
@@ -148,12 +148,12 @@ impl Holdings {
         self.free.len()
     }
 
-    /// What comes back, earliest first, then by node.
+    /// The expected releases, sorted by time and then by node.
     pub(super) fn returns(&self) -> &[Return] {
         &self.returns
     }
 
-    /// The moment at which it begins.
+    /// The start time of the cycle.
     pub(super) const fn now(&self) -> SimTime {
         self.now
     }

@@ -15,10 +15,10 @@ use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::request::parts_on;
 
-/// In a cycle that asks for so many starts it pays to know which nodes are busy until when.
+/// After this many queries in a cycle, it pays to index when the busy nodes become free.
 const OFTEN: usize = if cfg!(test) { 2 } else { 16 };
 
-/// The fast plan.
+/// The optimized `Timeline`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct IndexedTimeline {
     holdings: Holdings,
@@ -27,23 +27,23 @@ pub(super) struct IndexedTimeline {
     now: SimTime,
     views: Vec<View>,
     availability: Vec<NodeAvailability>,
-    /// Until when each node is free of what this cycle keeps for others, from now on.
+    /// When each node's first reservation in this cycle begins.
     clear: Vec<SimTime>,
     /// The nodes that have something free now.
     idle: Vec<NodeId>,
-    /// It became harder to start now.
+    /// Whether starting a job now has become harder.
     tightened: bool,
-    /// The open nodes that stay free, where it was looked last.
+    /// The nodes that stay free for the whole job in the latest attempt.
     stays: Vec<u64>,
-    /// Until then the last search comes to the same, if nothing happens.
+    /// The last search's result is valid until this time, unless something changes.
     stands: SimTime,
 }
 
-/// The nodes that are closed to jobs, and when: because nothing of them is free, by what is kept for others who wait, and by
-/// advance reservations, but for the one that they have a right to.
+/// When each node is unavailable: because it is full, reserved for a pending job, or in an advance
+/// reservation other than `right`.
 #[derive(Clone, Debug, Default)]
 struct View {
-    /// The place of that one.
+    /// The index of the advance reservation that these jobs may use.
     right: Option<usize>,
     segments: Segments,
 }
@@ -51,19 +51,19 @@ struct View {
 /// Why a job can't start at some time.
 #[derive(Clone, Copy, Debug)]
 enum Blocked {
-    /// It may be able to when there is room for so many parts more, or when this segment ends.
+    /// It may fit when this segment ends, or when there is room for this many more parts.
     In(usize, u64),
-    /// In this segment too few nodes are free, however many open: nothing that runs through it can work.
+    /// This segment has too few unreserved nodes, so no start that overlaps it can work.
     Through(usize),
 }
 
 impl IndexedTimeline {
-    /// What every job needs of which it will be asked in the next cycle, and who has ended but holds its nodes for a moment.
+    /// Sets the resource that all jobs in the next cycle need, and the completing jobs that still hold nodes.
     pub(super) fn expect(&mut self, common: NeededByAll, completing: &[Held]) {
         self.holdings.expect(common, completing);
     }
 
-    /// Closes those of `nodes` that have nothing free until they have, so that nobody tries there before.
+    /// Marks the full nodes among `nodes` as unavailable until they have free capacity again.
     fn close_busy(&mut self, nodes: impl Iterator<Item = NodeId>) {
         for opening in self.holdings.busy(nodes).chunk_by(|(a, _), (b, _)| a == b) {
             let Some(&(at, _)) = opening.first() else { continue };
@@ -73,7 +73,7 @@ impl IndexedTimeline {
         }
     }
 
-    /// The place of the openings for jobs like this one.
+    /// The index of the availability for jobs like this one, which is created if needed.
     fn availability_for(&mut self, job: &Pending) -> usize {
         if let Some(known) = self.availability.iter().position(|availability| availability.are_for(job)) {
             return known;
@@ -122,7 +122,7 @@ impl IndexedTimeline {
                 Err(Blocked::In(narrow, missing)) => {
                     let ends = segments.begin(narrow + 1);
                     let opens = availability.next(missing);
-                    // Without an end or an opening there is at least the other.
+                    // Go to whichever comes first: the end of the segment or the next opening.
                     match (ends, opens) {
                         (Some(ends), opens) if opens.is_none_or(|opens| ends <= opens) => {
                             (segment, at) = (narrow + 1, ends);
@@ -144,8 +144,8 @@ struct Lapse {
     until: SimTime,
 }
 
-/// Whether enough of the open nodes are free all the `lapse`: at least so many nodes, with room for so many parts. They are in
-/// `stays` then.
+/// Checks that at least `least` nodes with room for `parts` stay free during `lapse`, and stores them in
+/// `stays`.
 fn try_at(
     segments: &Segments,
     availability: &NodeAvailability,
@@ -178,7 +178,7 @@ fn try_at(
     }
 }
 
-/// The lowest of the nodes that stay free that together take so many parts.
+/// The lowest-numbered nodes in `stays` that together fit `parts`.
 fn choose(availability: &NodeAvailability, stays: &[u64], parts: u32) -> Vec<NodeId> {
     let mut missing = parts;
     let mut chosen = Vec::with_capacity(missing.min(64) as usize);

@@ -1,4 +1,4 @@
-//! The licences that a cycle keeps for those who wait (`bf_licenses`).
+//! The licenses that a cycle reserves for pending jobs (`bf_licenses`).
 
 use switchyard_model::{SimDuration, SimTime};
 
@@ -8,7 +8,7 @@ use crate::consumables::LicenceNeed;
 use crate::pass::Pass;
 use crate::releases::Releases;
 
-/// Who gets which licences, from when to when.
+/// The license reservations of one cycle.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Licences {
     kept: Vec<Keep>,
@@ -22,12 +22,12 @@ struct Keep {
 }
 
 impl Licences {
-    /// Keeps them from `from` to `to`.
+    /// Reserves licenses from `from` to `to`.
     pub(super) fn keep(&mut self, needs: &[LicenceNeed], from: SimTime, to: SimTime) {
         self.kept.extend(needs.iter().map(|&need| Keep { need, from, to }));
     }
 
-    /// When there is enough for the job, from then on as long as it asks, at `from` at the earliest.
+    /// The earliest time from `from` on when the job's licenses are free for its whole limit.
     pub(super) fn earliest(&self, pass: &Pass<'_>, job: &Pending, from: SimTime) -> Option<SimTime> {
         let releases = Releases::of(pass);
         let wanted = |kind| job.licences().iter().any(|need| need.kind == kind);
@@ -52,7 +52,7 @@ impl Licences {
         stay: SimDuration,
         returns: &[(SimTime, LicenceNeed)],
     ) -> bool {
-        // Only where someone else's turn begins there may be fewer than before.
+        // The free count only drops when another reservation begins.
         let begins = self.kept.iter().map(|keep| keep.from).filter(|from| (at..at + stay).contains(from));
         begins.chain([at]).all(|at| {
             let mut free = pass.licences();

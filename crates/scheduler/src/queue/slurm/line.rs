@@ -1,4 +1,4 @@
-//! The queue as Slurm sorts it: those who may preempt others before them, then by priority tier, then by priority.
+//! Slurm's queue order: preemptors before their possible victims, then by priority tier, then by priority.
 
 use std::collections::BTreeMap;
 use std::iter::Peekable;
@@ -9,16 +9,16 @@ use crate::pass::Pass;
 use crate::pass::ranking::Entry;
 use crate::{Preempt, PreemptBy};
 
-/// Jobs of one quality of service: its place at the site, if it is known there.
+/// The jobs of one QOS, identified by its index in the site if it is known.
 type Group = Option<usize>;
 
 /// The queue in its order, or `None` where that is the order of the ranking.
 ///
-/// "May preempt" is a relation of pairs and not an order: where c may preempt b, and b may preempt a, c and a are compared by
-/// tier and priority. So this takes, again and again, the first job by tier and priority that nobody left may preempt.
+/// "May preempt" isn't transitive: if c may preempt b and b may preempt a, c and a are still compared by tier
+/// and priority. So this repeatedly takes the best job that no remaining job may preempt.
 pub(super) fn line_up(pass: &Pass<'_>) -> Option<Vec<Entry>> {
     let qos = &pass.cluster.qos_table().levels;
-    // By partition, tiers say it already; and where priority decides, too.
+    // The ranking already has the right order for preemption by partition or by priority.
     let by_lists = |rules: &Preempt| rules.by == PreemptBy::Qos && !rules.priority;
     if !pass.policy.preempt.as_ref().is_some_and(by_lists) || qos.iter().all(|qos| qos.preempt.is_empty()) {
         return None;
@@ -40,7 +40,7 @@ fn merge(groups: BTreeMap<Group, Vec<Entry>>, qos: &[Qos]) -> Vec<Entry> {
     loop {
         left.retain_mut(|(_, jobs)| jobs.peek().is_some());
         let free: Vec<bool> = left.iter().map(|(group, _)| is_free(*group, &left, qos)).collect();
-        // Lists of rights have no loop, so that someone is free. If they had one, all would count as free.
+        // Preemption lists have no cycles, so some group is free. If none were, all would count as free.
         let none_free = free.iter().all(|free| !free);
         let heads = left.iter_mut().zip(free).enumerate().filter(|(_, (_, free))| *free || none_free);
         let heads = heads.filter_map(|(place, ((_, jobs), _))| Some((jobs.peek()?.key, place)));
@@ -49,7 +49,7 @@ fn merge(groups: BTreeMap<Group, Vec<Entry>>, qos: &[Qos]) -> Vec<Entry> {
     }
 }
 
-/// Whether nobody who is left may preempt the jobs of this group.
+/// Whether no remaining job may preempt the jobs of this group.
 fn is_free(group: Group, left: &[(Group, Peekable<std::vec::IntoIter<Entry>>)], qos: &[Qos]) -> bool {
     let of = |group: Group| group.and_then(|place| qos.get(place));
     let Some(victim) = of(group) else { return true };

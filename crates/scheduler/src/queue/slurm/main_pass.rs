@@ -12,7 +12,7 @@ use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::{Entry, Key};
 
-/// It was a job's turn.
+/// The result of trying one job.
 pub(super) enum Turn<'a, 'c> {
     Starts(Key),
     /// It can't start. It may use this much of each node, if that is limited.
@@ -31,13 +31,13 @@ struct Progress<'a> {
     blocked: Vec<bool>,
     /// What may still be used of each node; `None` as long as nothing is blocked.
     cap: Option<Vec<Resources>>,
-    /// The licences that jobs wait for.
+    /// The licenses that pending jobs are waiting for.
     short: Vec<LicenceNeed>,
     all_blocked: bool,
 }
 
-/// Makes a main pass over the queue, of any depth or of the depth of those that follow an event. Tells
-/// about each job whose turn it was.
+/// Runs a main pass, over the whole queue if `full` and otherwise to the default depth. Calls `told` for each
+/// job that it tries.
 pub(super) fn main_pass<'a>(
     pass: &mut Pass<'a>,
     queue: impl Iterator<Item = Entry>,
@@ -80,7 +80,7 @@ pub(super) fn main_pass<'a>(
                 progress.block(pass, partition);
                 continue;
             }
-            // Others may still start before a job for which licences or limits leave nothing.
+            // A job blocked by licenses or limits doesn't block later jobs.
             if !progress.licences(pass, params).covers(job.licences()) {
                 progress.short.extend(job.licences());
                 arrays.close(&entry);
@@ -128,14 +128,14 @@ impl<'a> Progress<'a> {
         self.blocked.get(partition) == Some(&true)
     }
 
-    /// Counts a job of the partition, unless it has had its number.
+    /// Counts a job of the partition. Returns false once `partition_job_depth` is exceeded.
     fn look(&mut self, partition: usize, params: &SlurmParams) -> bool {
         let Some(looked) = self.looked.get_mut(partition) else { return true };
         *looked += 1;
         params.partition_job_depth == 0 || *looked <= params.partition_job_depth
     }
 
-    /// The licences that are to be had. Where cycles plan them, those that others wait for are theirs.
+    /// The available licenses. With `bf_licenses`, those that earlier jobs are waiting for are excluded.
     fn licences(&self, pass: &Pass<'_>, params: &SlurmParams) -> Consumables {
         let mut licences = pass.licences();
         if params.bf_licenses {
@@ -144,7 +144,7 @@ impl<'a> Progress<'a> {
         licences
     }
 
-    /// Nobody else starts in this partition, nor on its nodes: its first job waits for them.
+    /// Blocks further starts in this partition and on its nodes, because its first job is waiting for them.
     fn block(&mut self, pass: &Pass<'_>, partition: usize) {
         if let Some(blocked) = self.blocked.get_mut(partition) {
             *blocked = true;

@@ -9,7 +9,7 @@ use super::timeline::Slot;
 #[derive(Clone, Debug)]
 pub(super) struct Found {
     pub(super) slot: Option<Slot>,
-    /// From then on a search may find something else.
+    /// When this result expires.
     pub(super) stands: SimTime,
     /// What the search cost.
     pub(super) work: u64,
@@ -23,19 +23,19 @@ pub(super) struct Memo {
     found: Vec<(Tried, Found)>,
     /// How far this cycle has got.
     next: usize,
-    /// From then on none of it holds.
+    /// When all results expire.
     until: SimTime,
     /// What the searches of this cycle have cost.
     work: u64,
 }
 
 impl Memo {
-    /// The cluster has changed.
+    /// Invalidates all results.
     pub(super) const fn forget(&mut self) {
         self.until = SimTime::ZERO;
     }
 
-    /// A cycle begins, whose results hold `until` then at most.
+    /// Starts a cycle whose results expire at `until` at the latest.
     pub(super) fn begin(&mut self, now: SimTime, until: SimTime) {
         if self.until <= now {
             self.found.clear();
@@ -43,7 +43,7 @@ impl Memo {
         (self.next, self.until, self.work) = (0, until, 0);
     }
 
-    /// The results of this cycle hold no longer than that.
+    /// Makes this cycle's results expire by `until`.
     pub(super) fn limit(&mut self, until: SimTime) {
         self.until = self.until.min(until);
     }
@@ -79,7 +79,7 @@ impl Memo {
         self.work
     }
 
-    /// The cycle is over. Until when another one comes to the same, if nothing happens.
+    /// Ends the cycle. Returns until when another would give the same result, unless something changes.
     pub(super) fn end(&mut self) -> SimTime {
         self.found.truncate(self.next);
         self.found.iter().fold(self.until, |until, (_, found)| until.min(found.stands))

@@ -100,7 +100,7 @@ pub(crate) struct Slurm {
     light: BTreeMap<JobId, bool>,
     /// As long as nothing happens, a main pass before this does nothing.
     main_settled: SimTime,
-    /// The same for a cycle.
+    /// As long as nothing happens, a backfill cycle before this does nothing.
     cycle_settled: SimTime,
     /// The timers don't fire before this, unless something happens.
     sleeps_until: SimTime,
@@ -143,7 +143,7 @@ impl Slurm {
         self.completing.hold(pass);
         let Some(mut timers) = self.timers.filter(|_| pass.ranking.len() > 0) else { return };
         let now = pass.now;
-        // Timers stand still while nobody waits.
+        // Timers are suspended while the queue is empty.
         let back_at =
             if pass.ranking.len() == pass.changes.arrived.len() { now } else { slept_until.min(now) };
         [&mut timers.full_pass, &mut timers.cycle]
@@ -213,7 +213,7 @@ impl Slurm {
         self.memo.forget();
     }
 
-    /// Brings its lists up to date. Whether something happened that a main pass follows.
+    /// Updates its state from the changes. Returns whether they trigger a main pass.
     fn note_changes(&mut self, pass: &Pass<'_>, planned: &[JobId], freed: bool) -> bool {
         let changes = pass.changes;
         if changes.anew {
@@ -389,7 +389,7 @@ impl Slurm {
         {
             entries.extend(queue.take(most + self.held.len()));
         } else {
-            // Only those count that are tried whoever starts before them.
+            // Only count jobs that will be tested regardless of which others start first.
             let is_unlimited = |job: &Pending| job.rules.as_ref().is_none_or(|rules| rules.caps.is_empty());
             let mut tried = 0;
             entries.extend(queue.take_while(|entry| {

@@ -1,4 +1,4 @@
-//! Why each job still waits, for onlookers, and what the last cycle planned for it.
+//! Reports each pending job's reason, and what the last cycle planned for it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Entry;
 use crate::request::parts_on;
 
-/// Notes a verdict for everyone who stays, and the planned start of those who have one.
+/// Records an outcome for every pending job, and its planned start if it has one.
 pub(super) fn explain(pass: &mut Pass<'_>, line: Option<&[Entry]>, planned: &BTreeMap<JobId, Slot>) {
     let partitions = Partitions::of_site(pass.cluster.site());
     let started: BTreeSet<JobId> = pass.starts.iter().map(|(_, start)| start.job).collect();
@@ -47,7 +47,7 @@ pub(super) fn explain(pass: &mut Pass<'_>, line: Option<&[Entry]>, planned: &BTr
         pass.note(job, outcome);
     }
     if pass.reservations.is_empty() {
-        // No cycle has planned anybody yet: this is what one would say, roughly.
+        // No cycle has planned any job yet, so estimate what one would do.
         forecast(pass);
     }
     let promised: Vec<(JobId, SimTime)> =
@@ -123,7 +123,7 @@ impl Heads<'_> {
     }
 }
 
-/// What is kept for a job, and which running jobs have to end first.
+/// A job's reservation, with the running jobs that have to end first.
 fn promise(pass: &Pass<'_>, job: &Pending, slot: &Slot) -> Reservation {
     let is_short = |node: &NodeId| parts_on(&job.request.shape, &pass.room.free_for(job, *node)) == 0;
     let short: BTreeSet<NodeId> = slot.nodes.iter().copied().filter(is_short).collect();

@@ -160,7 +160,7 @@ impl SlurmParams {
         period(self.bf_interval)
     }
 
-    /// The longer of the two.
+    /// The longer of the main pass period and the backfill period.
     pub(crate) fn longest_timer(&self) -> SimDuration {
         self.full_pass_period().max(self.cycle_period()).unwrap_or_default()
     }
@@ -170,7 +170,7 @@ impl SlurmParams {
         SimDuration::from_secs(u64::from(self.bf_window) * 60)
     }
 
-    /// The grain of reservations, at least a second.
+    /// The time resolution of reservations, at least a second.
     pub(crate) fn resolution(&self) -> SimDuration {
         SimDuration::from_secs(self.bf_resolution.max(1).into())
     }

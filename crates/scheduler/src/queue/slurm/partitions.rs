@@ -11,7 +11,7 @@ impl<'a> Partitions<'a> {
         Partitions(&site.partitions)
     }
 
-    /// How many, at least one.
+    /// The number of partitions, at least one.
     pub(crate) const fn len(self) -> usize {
         if self.0.is_empty() { 1 } else { self.0.len() }
     }

@@ -1,4 +1,4 @@
-//! The plan of a cycle as the rules say it, without any cleverness: the yardstick for the fast one.
+//! A straightforward implementation of a cycle's plan, used as the reference for the optimized one.
 
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ impl Plain {
         (0..).map(NodeId).take(self.holdings.nodes())
     }
 
-    /// What is free on a node at a time that isn't over, if nobody else comes.
+    /// What is free on a node at a future time, if no other job starts.
     fn free_at(&self, node: NodeId, at: SimTime) -> Option<Resources> {
         let free = self.holdings.free(node)?;
         let back = self.holdings.returns().iter().filter(|back| back.node == node && back.at <= at);

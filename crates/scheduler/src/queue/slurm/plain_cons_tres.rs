@@ -1,4 +1,5 @@
-//! The answer of `select/cons_tres` by the letter, one end after the other: what the tests hold the fast one against.
+//! A literal implementation of `select/cons_tres`, one job end at a time. Tests compare the optimized one
+//! with it.
 
 use switchyard_model::{NodeId, Placement, Resources, SimTime};
 
@@ -20,7 +21,7 @@ struct JobEnd {
     nodes: Vec<(NodeId, Resources)>,
 }
 
-/// The nodes as they are now, and who leaves them when.
+/// The current state of the nodes, and when their jobs end.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PlainSelector {
     now: SimTime,
@@ -29,7 +30,7 @@ pub(super) struct PlainSelector {
     free: Vec<Option<Resources>>,
     /// What each has when it is idle.
     capacity: Vec<Resources>,
-    /// Those who have ended, which isn't known yet.
+    /// Completing jobs, which the plan still treats as running.
     unknown: Vec<JobEnd>,
     /// In the order of time.
     jobs: Vec<JobEnd>,
@@ -38,7 +39,7 @@ pub(super) struct PlainSelector {
 }
 
 impl PlainSelector {
-    /// For the next cycle these still run.
+    /// Treats these completing jobs as running in the next cycle.
     pub(super) fn expect(&mut self, held: &[Held]) {
         self.unknown = held.iter().map(|held| job_end(&held.placement, held.limit)).collect();
     }
@@ -64,7 +65,7 @@ impl PlainSelector {
         self.jobs.sort_by_key(|job| job.at);
     }
 
-    /// A job starts now.
+    /// Records a job that starts now and runs until `until`.
     pub(super) fn hold(&mut self, placement: &Placement, until: SimTime) {
         for share in &placement.0 {
             if let Some(Some(free)) = self.free.get_mut(share.node.index()) {

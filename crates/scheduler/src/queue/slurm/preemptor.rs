@@ -11,7 +11,7 @@ use crate::pass::ranking::Key;
 use crate::plan::Preemption;
 use crate::preempt::{Candidate, Claim, Need, Rights, select};
 
-/// A job in this attempt is left to end. Jobs that push each other out in turn would else keep a replay going for ever.
+/// From this attempt on, a job is no longer preempted. Otherwise jobs could preempt each other forever.
 const LAST_ATTEMPT: u32 = 1000;
 
 /// What has to be remembered about preemption from pass to pass.
@@ -21,7 +21,7 @@ pub(super) struct Preemptor {
     values: BTreeMap<JobId, u64>,
     /// When a pending job last preempted others, and their nodes.
     asked: BTreeMap<JobId, (SimTime, Vec<NodeId>)>,
-    /// The running jobs that were asked to go, and until when they may take to do so.
+    /// The jobs being preempted, with the end of their grace time.
     leaving: BTreeMap<JobId, SimTime>,
 }
 
@@ -57,13 +57,13 @@ impl Preemptor {
             || pass.cluster.running().any(is_exempt)
     }
 
-    /// A job starts.
+    /// Records the rank of a job that starts.
     pub(super) fn note_start(&mut self, key: Key) {
         self.values.insert(key.job, key.value());
     }
 
-    /// Asks those to go who hold what `job` needs, if it has a right over them. `cap` is what it may use of each node, if that is
-    /// limited.
+    /// Preempts the jobs that hold what `job` needs, if it is allowed to. `cap` limits what it may use of
+    /// each node.
     pub(super) fn make_room(
         &mut self,
         pass: &mut Pass<'_>,
@@ -72,7 +72,7 @@ impl Preemptor {
         cap: Option<&[Resources]>,
     ) {
         let Some(rules) = &pass.policy.preempt else { return };
-        // What it asked for may still be under way.
+        // Its earlier preemptions may still be in progress.
         if self.asked.get(&job.spec.id).is_some_and(|(asked, _)| pass.now.since(*asked) < rules.repeat_after)
         {
             return;
@@ -165,7 +165,7 @@ impl Preemptor {
         });
         let by = Claim { spec: &job.spec, value: key.value() };
         let may_go = |live: &Live<'_>| {
-            // A job that started before this scheduler's time is not known to rank below its equals.
+            // A job that predates this scheduler has no recorded rank. Within a QOS, assume an equal one.
             let unknown = if live.spec.terms.qos == job.spec.terms.qos { by.value } else { u64::MAX };
             let value = self.values.get(&live.spec.id).copied().unwrap_or(unknown);
             live.attempt < LAST_ATTEMPT
@@ -176,7 +176,7 @@ impl Preemptor {
     }
 }
 
-/// What the job may use of each node now; `None` where it may use nothing whoever goes.
+/// What the job may use of each node now, or `None` for nodes that preemption can't make usable.
 pub(super) fn usable(pass: &Pass<'_>, job: &Pending, cap: Option<&[Resources]>) -> Vec<Option<Resources>> {
     let open =
         |node: usize| cap.is_none_or(|cap| cap.get(node).is_some_and(|cap| *cap != Resources::default()));

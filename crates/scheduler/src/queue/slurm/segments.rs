@@ -1,25 +1,25 @@
-//! Time in segments, each with the set of nodes that are kept for someone.
+//! Time divided into segments, each with a set of reserved nodes.
 
 use switchyard_model::{NodeId, SimTime};
 
 use super::bits;
 
-/// From the beginning of time to its end. Which nodes are kept changes only where a segment begins.
+/// Segments that cover all time. The reserved nodes only change at a segment boundary.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Segments {
     /// How many words a set of nodes takes.
     words: usize,
     begins: Vec<SimTime>,
-    /// The nodes that are kept, segment by segment.
+    /// The bit sets of reserved nodes, one per segment.
     kept: Vec<u64>,
-    /// How many are not kept.
+    /// The number of unreserved nodes in each segment.
     left: Vec<u32>,
-    /// The nodes that are to be kept.
+    /// A reused buffer for the nodes being reserved.
     chosen: Vec<u64>,
 }
 
 impl Segments {
-    /// Nobody keeps anything.
+    /// Removes all reservations.
     pub(super) fn clear(&mut self, nodes: usize) {
         self.words = nodes.div_ceil(64);
         self.begins.clear();
@@ -46,24 +46,24 @@ impl Segments {
         first + later.iter().take_while(|begin| **begin <= time).count()
     }
 
-    /// The nodes that are kept in a segment.
+    /// The nodes that are reserved in a segment.
     pub(super) fn kept(&self, segment: usize) -> &[u64] {
         let from = segment * self.words;
         self.kept.get(from..from + self.words).unwrap_or_default()
     }
 
-    /// The first segment from this one on in which at least so many nodes are not kept.
+    /// The first segment from `segment` on that has at least `nodes` unreserved nodes.
     pub(super) fn next_with(&self, segment: usize, nodes: u32) -> Option<usize> {
         let left = self.left.get(segment..)?;
         Some(segment + left.iter().position(|left| *left >= nodes)?)
     }
 
-    /// Whether fewer nodes than that are not kept.
+    /// Whether a segment has fewer than `nodes` unreserved nodes.
     pub(super) fn is_short(&self, segment: usize, nodes: u32) -> bool {
         self.left.get(segment).is_some_and(|left| *left < nodes)
     }
 
-    /// Keeps nodes from `from` to `to`.
+    /// Reserves nodes from `from` to `to`.
     pub(super) fn keep(&mut self, nodes: impl IntoIterator<Item = NodeId>, from: SimTime, to: SimTime) {
         self.chosen.clear();
         self.chosen.resize(self.words, 0);
@@ -90,7 +90,7 @@ impl Segments {
         let (from, to) = (segment * self.words, (segment + 1) * self.words);
         self.begins.insert(segment + 1, at);
         self.left.insert(segment + 1, self.left.get(segment).copied().unwrap_or_default());
-        // The last set moves to the end, and all behind it by one.
+        // Shift the later sets by one, and duplicate this segment's set into the gap.
         let end = self.kept.len();
         self.kept.resize(end + self.words, 0);
         self.kept.copy_within(to..end, to + self.words);
@@ -121,7 +121,7 @@ mod tests {
         assert_eq!(segments.next_with(1, 69), Some(3));
         assert_eq!(segments.next_with(0, 71), None);
         assert!(segments.is_short(2, 68) && !segments.is_short(2, 67));
-        // Twice is as good as once.
+        // Reserving a node twice counts it once.
         segments.keep([NodeId(0)], at(0), at(30));
         assert!(segments.is_short(2, 68) && !segments.is_short(2, 67));
         assert!(segments.is_short(0, 70) && !segments.is_short(0, 69));

@@ -146,7 +146,7 @@ const OF_PREEMPTION: [&str; 5] = [
     "min_exempt_priority",
 ];
 
-/// A number that can be set: its name, its range, and where it is.
+/// A numeric parameter: its name, its range, and the field that stores it.
 pub(crate) struct Number<T> {
     key: &'static str,
     least: i64,
@@ -275,7 +275,7 @@ impl SlurmParams {
     ) -> Result<(), ParamProblem> {
         let key = key.trim().to_ascii_lowercase();
         if key == "bf_licenses" {
-            // A flag: it is there, whatever it is said to be, but for a plain no.
+            // The flag is on with any value except an explicit no.
             self.bf_licenses = value.is_none_or(|value| !matches!(value.trim(), "0" | "no" | "false"));
             return Ok(());
         }
@@ -287,7 +287,7 @@ impl SlurmParams {
         if let Some((number, options)) = option.zip(options) {
             return number.set(options, value);
         }
-        // Those of preemption are someone else's to take.
+        // Preemption parameters are handled elsewhere.
         Err(match option.is_some() || NOT_MODELLED.contains(&name) || OF_PREEMPTION.contains(&name) {
             true => ParamProblem::NotModelled { key },
             false => ParamProblem::Unknown { key },
@@ -316,7 +316,7 @@ impl<T: Default> Number<T> {
     }
 }
 
-/// Remarks on what stands behind the number that was read.
+/// Reports trailing text after the number that was read.
 fn whole(key: &'static str, value: &str, read: i64) -> Result<(), ParamProblem> {
     match value.trim().parse::<i64>() {
         Ok(_) => Ok(()),
@@ -344,7 +344,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slurms_text_is_read_leniently_and_out_loud() {
+    fn parameters_are_parsed_leniently_and_problems_are_reported() {
         let (params, problems) = SlurmParams::parse(
             "bf_interval=60s, BF_WINDOW=2.5,bf_resolution=0,bf_max_job_test=+50,,defer,bf_wndow=7,sched_interval=-1,bf_window=9",
         );
@@ -410,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn what_goes_together_and_what_does_not() {
+    fn conflicting_parameters_are_detected() {
         let (params, problems) =
             SlurmParams::parse("bf_max_job_user=3,bf_max_job_assoc=2,bf_licenses,bf_window");
         assert!(params.bf_licenses);

@@ -1,4 +1,4 @@
-//! The small cases that the seed lab pins by tests, and the fast plan against the plain one.
+//! Small cases from slurm-scheduler-lab's tests.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_cmp)]
 
 use std::sync::Arc;
@@ -70,7 +70,7 @@ fn the_next_cycle_fills_the_hole() {
 
 /// With timers of a second a node is not free at once when its job ends. The wide job is next all the same.
 #[test]
-fn a_node_that_is_being_left_is_planned_with() {
+fn a_completing_node_is_included_in_the_plan() {
     let rows = [(0, 10, 10, 1), (1, 10, 10, 2), (2, 1000, 1000, 1)];
     let starts = of(2, &rows, Order::Fifo, "bf_interval=1,sched_interval=1");
     assert!(starts[1] < 12.0 && starts[1] < starts[2], "{starts:?}");
@@ -79,7 +79,7 @@ fn a_node_that_is_being_left_is_planned_with() {
 #[test]
 fn a_filler_that_is_too_long_waits() {
     let long = [HOLE[0], HOLE[1], (2, 500, 500, 1)];
-    // The wide job was told 1000 s and starts at 100; until then 500 s seem to fit, and it has to wait for them.
+    // The wide job is planned for 1000 s but could start at 100. The 500 s job seems to fit, and delays it.
     assert_eq!(of(4, &long, Order::Fifo, ""), [0.0, 530.0, 30.0]);
     let honest = [(0, 100, 100, 3), HOLE[1], (2, 500, 500, 1)];
     assert_eq!(of(4, &honest, Order::Fifo, ""), [0.0, 100.0, 200.0]);
@@ -122,7 +122,7 @@ fn scattered_processors_fool_sums_and_not_the_plan() {
 }
 
 #[test]
-fn a_cycle_tests_so_many_jobs_and_no_more() {
+fn a_cycle_respects_bf_max_job_test() {
     let rows = [
         (0, 1000, 1000, 3),
         (1, 100, 100, 4),
@@ -150,7 +150,7 @@ fn a_coarse_resolution_widens_reservations() {
 }
 
 #[test]
-fn a_cycle_starts_so_many_jobs_and_no_more() {
+fn a_cycle_respects_bf_max_job_start() {
     let rows = [(0, 1000, 1000, 2), (1, 100, 100, 4), (2, 20, 20, 1), (3, 20, 20, 1), (4, 20, 20, 1)];
     assert_eq!(of(4, &rows, Order::Largest, "")[2..], [30.0, 30.0, 60.0]);
     assert_eq!(of(4, &rows, Order::Largest, "bf_max_job_start=1")[2..], [30.0, 60.0, 90.0]);

@@ -1,4 +1,4 @@
-//! What a backfill cycle plans on: who holds which node until when, and which nodes are kept for whom.
+//! The timeline of a backfill cycle: the nodes held by running jobs and those reserved for pending ones.
 
 use switchyard_model::{NodeId, Placement, SimDuration, SimTime};
 
@@ -16,19 +16,19 @@ pub(super) struct Slot {
 
 /// The plan of one cycle.
 ///
-/// Running jobs hold what they hold until start plus limit exactly. A job that waits keeps whole nodes, even if it needs only a
-/// part of them, from and to multiples of the resolution.
+/// Running jobs hold their resources until exactly start plus limit. A pending job reserves whole nodes, even
+/// if it needs only part of them, with times rounded to the resolution.
 pub(super) trait Timeline {
     /// Starts over from the nodes as they are now: running jobs, and what this pass has started.
     fn begin(&mut self, pass: &Pass<'_>);
 
-    /// The earliest time between two at which there are enough nodes for the whole time that the job asks for.
+    /// The earliest slot between `from` and `until` with enough nodes for the job's whole time limit.
     fn earliest(&mut self, job: &Pending, from: SimTime, until: SimTime, on: PlanOn) -> Option<Slot>;
 
-    /// Whether a node is free for the job from now on for as long as it asks, but for advance reservations.
+    /// Whether a node is free from now until the job's limit, ignoring advance reservations.
     fn is_open(&self, job: &Pending, node: NodeId) -> bool;
 
-    /// Keeps whole nodes from `from` to `to`.
+    /// Reserves whole nodes from `from` to `to`.
     fn reserve(&mut self, nodes: &[NodeId], from: SimTime, to: SimTime);
 
     /// A job starts now: it holds what it got until `until`.
@@ -43,7 +43,7 @@ pub(super) trait Timeline {
     /// Whether enough nodes may be free for the job from now on for as long as it asks.
     fn could_start(&self, job: &Pending) -> bool;
 
-    /// Until when the last search for a start comes to the same, as long as no job ends and no reservation begins.
+    /// Until when the last search's result is valid, as long as no job ends and no reservation begins.
     fn stands_until(&self) -> SimTime {
         SimTime::ZERO
     }
@@ -55,7 +55,7 @@ pub(super) trait Timeline {
 }
 
 impl PlanOn {
-    /// From when to when the nodes of a job are kept that is planned for `at`: on multiples of `grain`.
+    /// The reserved interval for a job planned at `at`, rounded to multiples of `grain`.
     pub(super) fn stretch(self, job: &Pending, at: SimTime, grain: SimDuration) -> (SimTime, SimTime) {
         let (from, to) = (floor(at, grain), at + stay(job));
         match self {
@@ -65,12 +65,12 @@ impl PlanOn {
     }
 }
 
-/// How long a job stays, as far as its limit tells: a moment at least.
+/// The job's time limit, but at least one microsecond.
 pub(super) fn stay(job: &Pending) -> SimDuration {
     job.spec.limit.max(SimDuration::from_micros(1))
 }
 
-/// Whether nodes that take so many `parts` each hold the job.
+/// Whether nodes that fit these numbers of parts can together hold the job.
 pub(super) fn are_enough(job: &Pending, mut parts: impl Iterator<Item = u32>) -> bool {
     let mut missing = job.request.parts();
     missing == 0

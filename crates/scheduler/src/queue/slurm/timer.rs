@@ -11,13 +11,14 @@ pub(super) struct Loops {
     pub(super) main: Loop,
     /// The loop of the backfill thread.
     pub(super) backfill: Loop,
-    /// How long a job stays beyond its whole seconds, until its nodes are free.
+    /// The delay between a job's end and its nodes becoming free.
     pub(super) leaving: SimDuration,
 }
 
 impl Loops {
-    /// With two loops, what decides is how they move against each other. With one, every job starts on one of its rounds, which
-    /// are ten sleeps of 0.1 s and so a little longer than a second: a short job leaves just after a round, a long one just before.
+    /// With two loops, their relative drift is what matters. With one, every job starts on one of its rounds,
+    /// which are ten sleeps of 0.1 s and so slightly over a second. A short job then ends just after a round,
+    /// and a long one just before.
     pub(super) const fn of(params: &SlurmParams) -> Loops {
         let millis = SimDuration::from_millis;
         let (longer, leaving) = if params.has_backfill() { (0, 100) } else { (1, 30) };
@@ -29,8 +30,8 @@ impl Loops {
     }
 }
 
-/// A loop that sleeps for its period and then works: where it stands when the first job is submitted, and how much longer than its period
-/// a round takes. No trace tells either; docs/evidence/validation.md says what the values rest on.
+/// A loop that sleeps for its period and then works. `first` is its phase at the first submission, and
+/// `longer` is each round's overhead. Traces record neither; docs/evidence/validation.md explains the values.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loop {
     pub(super) first: SimDuration,
@@ -38,7 +39,7 @@ pub(super) struct Loop {
 }
 
 impl Loop {
-    /// Its rounds, if it has a period.
+    /// The loop's timer, if it has a period.
     pub(super) fn timer(self, first_submission: SimTime, period: Option<SimDuration>) -> Option<Timer> {
         Timer::new(first_submission + self.first, period.map(|period| period + self.longer))
     }
@@ -66,7 +67,7 @@ impl Timer {
         self.next <= now
     }
 
-    /// It stood still while there was nothing to do: it fires at its first time that isn't over yet.
+    /// Resumes a suspended timer at the first grid point at or after `now`.
     pub(super) fn rejoin(&mut self, now: SimTime) {
         if self.next < now {
             let behind = now.since(self.next).as_micros();
@@ -75,7 +76,7 @@ impl Timer {
         }
     }
 
-    /// It has fired: its next time is the first after `now`.
+    /// Advances a timer that has fired to the first grid point after `now`.
     pub(super) fn rewind(&mut self, now: SimTime) {
         if self.next <= now {
             let periods = now.since(self.next).as_micros() / self.period.as_micros() + 1;

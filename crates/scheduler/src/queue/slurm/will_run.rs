@@ -1,5 +1,5 @@
-//! The plan of a cycle as Slurm makes it: a table of times with the nodes that are left in each, and a question to the selection
-//! of nodes.
+//! Plans a cycle as Slurm does, with a table of the unreserved nodes over time and queries to the node
+//! selector.
 //!
 //! The rule is that of `_attempt_backfill` in `src/plugins/sched/backfill/backfill.c` (Slurm 22.05):
 //!
@@ -51,16 +51,16 @@ pub(super) struct WillRun {
     /// The nodes that have something free now.
     idle: Vec<NodeId>,
     tightened: bool,
-    /// Until then the last search comes to the same, if nothing happens.
+    /// The last search's result is valid until this time, unless something changes.
     stands: SimTime,
-    /// The nodes of an attempt.
+    /// The candidate nodes of the current attempt.
     left: Vec<u64>,
     /// What is reserved during an attempt, and the last row that it reaches.
     reserved: SlidingUnion,
     last_row: usize,
     /// What the attempts of this cycle have cost.
     work: u64,
-    /// Answers in place of the fast selection.
+    /// The reference selector, which replaces the optimized one if it is set.
     #[cfg(test)]
     pub(super) plain: Option<PlainSelector>,
 }
@@ -69,7 +69,7 @@ pub(super) struct WillRun {
 struct Window {
     /// Whether as many nodes are left as the job needs at least.
     enough: bool,
-    /// When it is worth while to try again: where a usable node first comes back, up to the end of the row behind the job.
+    /// When to try again: the first time a usable node is released, up to the end of the row after the job.
     later: Option<SimTime>,
     /// When the row behind the job begins.
     behind: Option<SimTime>,
@@ -80,7 +80,7 @@ impl WillRun {
         WillRun { resolution, ..WillRun::default() }
     }
 
-    /// The next cycle doesn't know yet that these have ended.
+    /// Treats these completing jobs as running in the next cycle.
     pub(super) fn expect(&mut self, held: &[Held]) {
         self.cons_tres.expect(held);
         #[cfg(test)]
@@ -95,7 +95,7 @@ impl WillRun {
         }
     }
 
-    /// Puts those of the `usable` nodes into `left` that the table leaves from a `row` on until `to`.
+    /// Stores in `left` the `usable` nodes that are unreserved from `row` until `to`.
     fn window(&mut self, usable: &[u64], least: u32, row: usize, to: SimTime) -> Window {
         let table = &self.table;
         let last = table.at_or_after(self.last_row.max(row), to);
@@ -131,7 +131,8 @@ impl WillRun {
             return plain.find(job, &self.left);
         }
         let room = window.enough.then(|| self.cons_tres.first_room(&self.left, latest)).flatten();
-        // As time passes, an attempt for now reaches into the next row. One that lacks room fails then, too.
+        // As time passes, an attempt to start now reaches into the next row. That can't help one that already
+        // lacks room.
         if let Some(behind) =
             window.behind.filter(|_| from == self.now && (room.is_some() || window.later.is_none()))
         {
@@ -140,7 +141,7 @@ impl WillRun {
         self.cons_tres.start(job, &self.left, room?, latest)
     }
 
-    /// Whether `at` lies beyond the cycle's window, which is so until that has moved there.
+    /// Whether `at` is beyond the cycle's window. If so, the result expires when the window reaches it.
     fn is_beyond(&mut self, at: SimTime, until: SimTime) -> bool {
         if at > until {
             self.stands = self.stands.min(self.now + at.since(until));
@@ -155,7 +156,8 @@ impl WillRun {
         others.map(|(_, kept)| kept).filter(move |kept| kept.shuts(from, to))
     }
 
-    /// Those of the `usable` nodes that advance reservations leave to a job that starts then, and when the first of these ends.
+    /// The `usable` nodes outside the advance reservations that overlap the job, and when the first of those
+    /// ends.
     fn beside_kept<'a>(
         &self,
         job: &Pending,

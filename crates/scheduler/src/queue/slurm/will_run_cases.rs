@@ -30,8 +30,9 @@ fn run(fleet: u32, rows: &[(u64, u64, u64, u32, u32)], text: &str) -> Vec<(f64, 
     spans.iter().map(|span| (span.start.as_secs_f64(), on(span))).collect()
 }
 
-/// Job 1 has one of two CPUs of n0 until 100. Job 2 wants both of both nodes, from 100 on. Job 3 ends at 10 + 90 = 100 on n1, which job 2's
-/// reservation begins: too late. Job 4 ends at 99. What job 5 asks for is n0's other CPU; it may have it until 99.
+/// Job 1 has one of n0's two CPUs until 100, and job 2 reserves both nodes from then. Job 3 would end at 10 +
+/// 90 = 100, just as that reservation begins, which is too late. Jobs 4 and 5 end at 99, so they may use n1
+/// and n0's other CPU.
 #[test]
 fn a_reservation_closes_whole_nodes_from_the_moment_it_begins() {
     let rows =
@@ -44,9 +45,9 @@ fn a_reservation_closes_whole_nodes_from_the_moment_it_begins() {
     assert_eq!(ran[4], (10.0, vec![0]));
 }
 
-/// Job 1 has n0 until 100, job 2 n1 until 115, and n2 is free. Job 3 wants two nodes. As n0 is free it could have n0 and n2, from 100 on. But
-/// 100 and 115 are taken as one, since 115 isn't behind 120 + 30, and it gets n0 and n1 from 115 on: so job 4 may have n2 for 500.
-/// With an end at 151 instead, which is behind 150, it is n0 and n2 from 100 on, and job 4 has to wait for it.
+/// Job 1 has n0 until 100, job 2 has n1 until 115, and n2 is free. Job 3 needs two nodes, and could have n0
+/// and n2 at 100. But both ends are in the window up to 120 + 30, so it reserves n0 and n1 at 115, and job 4
+/// may use n2. If job 2 ends at 151 instead, job 3 reserves n0 and n2 at 100, and job 4 has to wait.
 #[test]
 fn ends_that_are_close_count_as_one() {
     let rows =
@@ -59,8 +60,8 @@ fn ends_that_are_close_count_as_one() {
     assert!(far[3].0 >= 151.0);
 }
 
-/// Job 1 has n1 of four until 1000. Job 2 gets n0, the smaller hole, and job 3, of two nodes, n2 and n3. Job 4 goes beside nobody, since
-/// nothing is left; job 5 takes the CPU that is left beside job 2.
+/// The first job soon frees n0, while the second keeps n1. The third gets n0, the smaller gap, and the fourth
+/// gets n2 and n3. The fifth takes n0's remaining CPU.
 #[test]
 fn jobs_go_to_the_tightest_run_of_neighbours() {
     let rows = [

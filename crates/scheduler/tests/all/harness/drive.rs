@@ -1,4 +1,4 @@
-//! A driver of its own, simpler than the replay: it keeps every plan, with the reasons.
+//! A test driver that is simpler than the replay, and keeps every plan with its reasons.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use switchyard_scheduler::{Charge, Cluster, Plan, Policy, Scheduler};
 pub(crate) struct Decision {
     pub(crate) at: SimTime,
     pub(crate) plan: Plan,
-    /// Everyone who was waiting.
+    /// The jobs that were pending.
     pub(crate) queue: BTreeSet<JobId>,
 }
 
@@ -18,7 +18,7 @@ pub(crate) fn runtime(job: &Job) -> SimDuration {
     Oracle::new().runtime(&job.truth).min(job.spec.limit)
 }
 
-/// Runs all jobs; nobody is preempted.
+/// Runs all jobs, without preemption.
 pub(crate) fn decisions(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) -> Vec<Decision> {
     let mut cluster = Cluster::new(Arc::clone(fleet));
     let mut scheduler = Scheduler::new(policy.clone());
@@ -56,7 +56,7 @@ pub(crate) fn decisions(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) -> Ve
         }
         decisions.push(Decision { at: now, plan, queue });
         let last_hope = stirred + policy.longest_timer().saturating_mul(2);
-        // As the replay does: what was to wake it before does so no longer.
+        // As in a replay, the new wake-up time replaces the previous one.
         wake = scheduler.wake_at(&cluster, now).filter(|wake| !instants.is_empty() || *wake <= last_hope);
     }
     decisions

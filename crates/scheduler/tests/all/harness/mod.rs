@@ -18,7 +18,7 @@ pub(crate) const fn at(secs: u64) -> SimTime {
     SimTime::from_secs(secs)
 }
 
-/// `nodes` nodes with 8 CPUs and `gpus` GPUs each.
+/// `nodes` nodes, each with `gpus` GPUs and as many CPUs.
 pub(crate) const fn gpu_nodes(nodes: u32, gpus: u32) -> Shape {
     Shape::Nodes { nodes, per_node: Resources { cpus: gpus, gpus, memory_mib: 0 } }
 }
@@ -42,7 +42,7 @@ pub(crate) fn spec(id: u64, submit: u64, limit: u64, shape: Shape) -> Arc<JobSpe
     })
 }
 
-/// The same with its true runtime.
+/// Like `spec`, with a true runtime.
 pub(crate) fn job(id: u64, submit: u64, limit: u64, runtime: u64, shape: Shape) -> Job {
     Job { spec: spec(id, submit, limit, shape), truth: Truth::new(SimDuration::from_secs(runtime)) }
 }
@@ -72,7 +72,7 @@ pub(crate) fn pass(policy: &str, cluster: &mut Cluster, now: u64) -> Plan {
     plan
 }
 
-/// The same job on terms.
+/// Adds constraints to a job.
 pub(crate) fn on(terms: JobConstraints, spec: Arc<JobSpec>) -> Arc<JobSpec> {
     Arc::new(JobSpec { terms, ..Arc::unwrap_or_clone(spec) })
 }
@@ -90,7 +90,7 @@ pub(crate) fn reason(plan: &Plan, id: u64) -> &Reason {
     &waiting.unwrap_or_else(|| panic!("job {id} does not wait: {plan:?}")).reason
 }
 
-/// The reason of job `id`, as it is told: sentence, evidence, code.
+/// The pending reason of job `id`: its sentence, evidence and Slurm code.
 pub(crate) fn told(plan: &Plan, id: u64) -> [String; 3] {
     let reason = reason(plan, id);
     [reason.to_string(), reason.evidence(), reason.slurm_code().to_owned()]

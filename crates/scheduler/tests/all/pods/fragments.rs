@@ -30,7 +30,7 @@ fn each_class() {
     assert_eq!(verdict(&pod("p", 9, 0, 0), &node), Verdict::CpuOnlyLacks);
     assert_eq!(verdict(&of_model(pod("p", 1, 1, 100), &["T4", "P100"]), &node), Verdict::NoAccess);
     assert_eq!(verdict(&of_model(pod("p", 1, 1, 100), &["T4", "V100"]), &node), Verdict::Fits);
-    // Two parts of GPUs are of two GPUs, even if one would do.
+    // A request for shares of two GPUs needs two distinct GPUs, even if both shares would fit on one.
     assert_eq!(verdict(&pod("p", 1, 2, 300), &room(8, &[1000, 100])), Verdict::LacksGpu);
 }
 

@@ -1,8 +1,8 @@
 //! Every 20th node and 475 pods of openb, as the simulator of the FGD paper placed them.
 //!
-//! That program prefers nodes in a random order among equals, and the files don't say which. But each choice among equals says
-//! something about the order; here one order is found that explains all choices of all policies, and with it every pod must get the
-//! node and the GPUs that it got there.
+//! That simulator breaks ties in a random node order that its output doesn't record. Each tie reveals part of
+//! the order, so this test infers one that explains all policies' choices. With it, every pod must get the
+//! same node and GPUs as there.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -106,7 +106,7 @@ impl Golden {
 
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
-fn every_pod_gets_the_node_and_the_gpus_that_it_got_there() {
+fn every_pod_gets_the_published_node_and_gpus() {
     let golden = golden();
     let order = golden.order();
     for (policy, rows) in &golden.rows {
@@ -125,7 +125,7 @@ fn every_pod_gets_the_node_and_the_gpus_that_it_got_there() {
     }
 }
 
-/// Scheduled pods, GPU, CPU and fragmented share of the idle GPU in per cent.
+/// Scheduled pods, GPU, CPU and fragmented share of the idle GPU in percent.
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
 fn the_end_is_the_published_one_within_half_a_point() {
@@ -149,7 +149,7 @@ fn the_end_is_the_published_one_within_half_a_point() {
     }
 }
 
-/// Another order among equals is another run, but not another result.
+/// A different tie-breaking order changes the placements, but hardly the totals.
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
 fn the_order_among_equals_matters_little() {

@@ -1,7 +1,7 @@
 //! All of openb at 130 % demand: the published curves, mean of several seeds.
 //!
-//! The published figures are means of ten seeds (42 to 51) of another source of chance. Single runs of the worst policy differ by
-//! nearly two points, means of five by a few tenths.
+//! The published figures are means of ten seeds (42 to 51) of a different random generator. Single runs of
+//! the worst policy differ by nearly two points, and means of five by a few tenths.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::pods::traces;
 const SEEDS: [u64; 5] = [42, 43, 44, 45, 46];
 const TOLERANCE: f64 = 0.6;
 
-/// Allocated GPU in per cent when demand has reached this many per cent.
+/// The demand levels, in percent, at which allocated GPU is compared.
 const ALLOCATED_AT: [u64; 7] = [80, 90, 95, 100, 110, 120, 130];
 const ALLOCATED: [(&str, [f64; 7]); 6] = [
     ("random", [78.66, 85.02, 85.72, 86.30, 86.88, 87.28, 87.47]),
@@ -24,7 +24,7 @@ const ALLOCATED: [(&str, [f64; 7]); 6] = [
     ("fgd", [80.02, 89.98, 94.91, 95.23, 95.30, 95.35, 95.39]),
 ];
 
-/// Fragmented GPU in per cent of all.
+/// The demand levels at which the fragmented share of all GPU is compared.
 const FRAGMENTED_AT: [u64; 5] = [10, 50, 90, 100, 130];
 const FRAGMENTED: [(&str, [f64; 5]); 6] = [
     ("random", [14.43, 15.10, 14.48, 13.49, 12.43]),
@@ -35,8 +35,8 @@ const FRAGMENTED: [(&str, [f64; 5]); 6] = [
     ("fgd", [12.85, 8.93, 5.00, 4.73, 4.57]),
 ];
 
-/// The same in per cent of what is idle. Where little is idle this moves faster than the other curves: in single runs of FGD at 90 %
-/// by several points.
+/// The demand levels at which the fragmented share of idle GPU is compared. It is noisy when little is idle:
+/// single FGD runs differ by several points at 90%.
 const OF_IDLE_AT: [u64; 5] = [10, 50, 80, 90, 100];
 const OF_IDLE: [(&str, [f64; 5]); 6] = [
     ("random", [16.0, 30.2, 74.6, 96.7, 98.4]),
@@ -113,7 +113,7 @@ fn the_mix_with_gpu_models_ends_as_published() {
 /// The end of the published example run of FGD, in GPUs: what is idle and why, here for one seed.
 #[test]
 #[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
-fn what_is_left_under_fgd_lacks_what_it_lacked_there() {
+fn idle_gpus_under_fgd_match_the_published_breakdown() {
     let runs = runs("openb_pod_list_default.csv", &[42]);
     let end = &runs[5][0].end;
     let percent = |(used, all): (u64, u64)| 100.0 * used as f64 / all as f64;

@@ -97,9 +97,9 @@ proptest! {
         }
     }
 
-    /// What is remembered of scores is what a cluster in the same state finds out afresh.
+    /// Cached scores equal those that a new cluster in the same state computes.
     #[test]
-    fn memory_changes_nothing(nodes in nodes(), pods in pods(), policy in policy()) {
+    fn the_score_cache_changes_nothing(nodes in nodes(), pods in pods(), policy in policy()) {
         let typical = Arc::new(TypicalPods::of(&pods));
         let new = || PodCluster::new(&nodes, Arc::clone(&typical), policy, Ties::ByName, 1);
         let mut cluster = new();

@@ -46,7 +46,7 @@ impl fmt::Debug for Case {
     }
 }
 
-/// Everything there is.
+/// Cases that use every feature.
 pub(crate) fn cases() -> impl Strategy<Value = Case> {
     fleets().prop_flat_map(|fleet| {
         let nodes = fleet.nodes().len() as u32;
@@ -58,7 +58,8 @@ pub(crate) fn cases() -> impl Strategy<Value = Case> {
     })
 }
 
-/// Only what a head can be protected from: no moment lets somebody in before it, no limit keeps it out.
+/// Cases in which a head's reservation is guaranteed: no job becomes eligible ahead of it, and no limit
+/// blocks it.
 pub(crate) fn simple_cases() -> impl Strategy<Value = Case> {
     fleets().prop_flat_map(|fleet| {
         let nodes = fleet.nodes().len() as u32;
@@ -227,7 +228,7 @@ fn terms() -> impl Strategy<Value = JobConstraints> {
         .prop_map(
             |(partition, qos, begin, after, array, licence, exclusive, feature, model, reservation)| {
                 JobConstraints {
-                    // Most jobs go somewhere.
+                    // Most jobs get a valid partition.
                     partition: partition.filter(|name| *name != "none").map(Into::into),
                     qos: qos.map(Into::into),
                     begin: begin.map_or(at(0), at),
