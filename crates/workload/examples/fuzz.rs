@@ -1,5 +1,5 @@
-//! Damages files for each parser for so many seconds: `fuzz SECONDS [SEED [PARSER]]`. A panic is a finding. `fuzz seeds FOLDER`
-//! writes the undamaged files, a folder for each parser, as `cargo fuzz` wants them.
+//! `fuzz SECONDS [SEED [PARSER]]` feeds mutated files to each parser. Any panic is a bug. `fuzz seeds FOLDER`
+//! writes the unmodified files as `cargo fuzz` corpora, one folder per parser.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 use std::path::Path;

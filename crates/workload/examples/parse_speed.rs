@@ -1,7 +1,7 @@
 //! How fast a large dump is read, and in how much memory: `parse_speed make FILE MEGABYTES`, then `parse_speed read FILE`.
 //!
-//! The dump is synthetic: what `sacct --parsable2` prints with the columns of the error messages' advice, one job to a row, every
-//! tenth with a step. Memory is the peak of the process as Linux tells it, against the jobs' own size.
+//! The dump is synthetic `sacct --parsable2` output with the recommended columns. Every tenth job has a step.
+//! Memory is the process's peak according to Linux, compared with the size of the jobs themselves.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 use std::fs::File;

@@ -1,4 +1,4 @@
-//! Tells the format of a file by how it begins.
+//! Detects a file's format from its first lines.
 
 use crate::error::{ReadError, shown};
 use crate::foreign::{self, refusal};
@@ -38,7 +38,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if let Some(kind) = foreign::text(head).or_else(|| kind::misplaced(head)) {
         return Err(refusal(file, kind));
     }
-    // What is left lacks something. The reader that it is closest to says what.
+    // No format matches fully. Pick the closest, so that its reader can report what is missing.
     let dump = sacct::layout(head, &ReadOptions::default());
     if dump.is_some_and(|layout| layout.header.is_empty() || sacct::resembles(&layout.names)) {
         return Ok(Format::Sacct);
@@ -72,7 +72,7 @@ fn of_json(json: &str) -> Result<Format, foreign::Foreign> {
         .map_or(Ok(if is_own { Format::Json } else { Format::Batsim }), Err)
 }
 
-/// A table or a dump of sacct, if a header tells jobs.
+/// Detects a table or a sacct dump, if the text has a header that describes jobs.
 fn by_header(head: &str, separator: Option<u8>) -> Option<Format> {
     let layout =
         Layout::find(head, separator, &|names| table::recognises(names) || sacct::recognises(names))?;

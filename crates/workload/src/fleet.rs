@@ -4,7 +4,7 @@ use switchyard_model::{FleetSpec, Job, NodeClass, Oracle, Resources, Shape, SimD
 
 use crate::workload::{Row, Workload};
 
-/// A node in the arithmetic of shares: a job that needs a k-th of a node counts 1/k of it.
+/// One node in fixed-point units. A job that fits k times on a node counts as 1/k of it.
 const WHOLE_NODE: u64 = 1_000_000;
 
 /// GPU jobs without node counts get nodes of this many GPUs, as most GPU clusters have.
@@ -181,7 +181,7 @@ pub(crate) fn recorded_use(rows: &[Row]) -> RecordedUse {
     RecordedUse { peak_nodes: u32::try_from(nodes).unwrap_or(u32::MAX) }
 }
 
-/// The most that runs held at once, each given by its start, its length and its share.
+/// The peak concurrent usage of runs given as (start, duration, share).
 pub(crate) fn peak(runs: impl Iterator<Item = (SimTime, SimDuration, u64)>) -> u64 {
     let mut changes = Vec::new();
     for (start, runtime, share) in runs.filter(|(_, runtime, _)| !runtime.is_zero()) {

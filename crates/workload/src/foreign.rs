@@ -25,7 +25,7 @@ const FROM_CONDOR: &str = "export the jobs with condor_history -af:h ClusterId O
 const RECORDS: &str =
     "if it has one object per job, convert it to CSV with switchyard convert FILE -o jobs.csv";
 
-/// By the bytes that they begin with.
+/// Binary formats, recognized by their magic bytes.
 const BINARY: [(&[u8], Foreign); 14] = [
     (b"PK\x03\x04", ("a zip archive", UNPACK)),
     (b"7z\xbc\xaf", ("a 7z archive", UNPACK)),
@@ -61,7 +61,7 @@ const BINARY: [(&[u8], Foreign); 14] = [
     (b"version https://git-lfs", ("a Git LFS pointer", "download the actual file with git lfs pull")),
 ];
 
-/// By the name of a member.
+/// Zip-based formats, recognized by a member's name.
 const ZIPPED: [(&str, Foreign); 4] = [
     ("opendocument.spreadsheet", ("an OpenDocument spreadsheet (ods)", SAVE)),
     (
@@ -86,7 +86,7 @@ const GRID_ENGINE: Foreign = (
 const SITE: Foreign = ("a site file", "pass it with --site, together with a job trace");
 const SCENARIO: Foreign = ("a scenario", "run it with switchyard run");
 
-/// By texts that all stand in them.
+/// JSON formats, each recognized by strings that must all occur.
 const JSON: [(&[&str], Foreign); 15] = [
     (&["\"steps\"", "\"scenario\""], ("a lab", "run it with switchyard lab")),
     (&["\"version\"", "\"interventions\""], SCENARIO),
@@ -173,7 +173,7 @@ fn by_marks(head: &str, kinds: &[(&[&str], Foreign)]) -> Option<Foreign> {
     kinds.iter().find(|(marks, _)| marks.iter().all(|mark| head.contains(mark))).map(|(_, kind)| *kind)
 }
 
-/// For a text that begins with `{` or `[`.
+/// Identifies a text that begins with `{` or `[`.
 pub(crate) fn json(head: &str) -> Option<Foreign> {
     let is_object = |line: &&str| line.starts_with('{') && line.trim_end().ends_with('}');
     if head.lines().take(2).filter(is_object).count() == 2 {
@@ -185,7 +185,7 @@ pub(crate) fn json(head: &str) -> Option<Foreign> {
     by_marks(head, &JSON).or(head.starts_with('[').then_some(("a JSON array", RECORDS)))
 }
 
-/// JSON that is nothing else.
+/// The fallback for unrecognized JSON.
 pub(crate) const OTHER_JSON: Foreign = (
     "JSON, but not sacct --json output, a Switchyard job file, or a Batsim workload with jobs and profiles",
     TABLE,

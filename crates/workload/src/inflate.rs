@@ -65,7 +65,7 @@ pub fn inflate(
     Ok(all)
 }
 
-/// Takes away at least this much.
+/// Removes random pods until they add up to at least `too_much` milli-GPUs.
 fn drop_pods(pods: &mut Vec<PodRecord>, too_much: u64, mut chance: Stream) {
     let mut dropped = 0;
     while dropped < too_much && !pods.is_empty() {
@@ -73,7 +73,7 @@ fn drop_pods(pods: &mut Vec<PodRecord>, too_much: u64, mut chance: Stream) {
     }
 }
 
-/// Adds at most this much.
+/// Adds copies of random pods, up to `missing` milli-GPUs.
 fn add_pods(pods: &mut Vec<PodRecord>, missing: u64, mut chance: Stream) {
     let mut originals = pods.clone();
     originals.sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter

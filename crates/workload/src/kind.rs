@@ -52,7 +52,7 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     detect::format_of(name, head).map(FileKind::Jobs)
 }
 
-/// Kind and remedy, for a part of a snapshot that is given as a trace. Configuration is read as a `slurm.conf` too.
+/// What to report when part of a snapshot is passed as a trace. Its configuration is read as a `slurm.conf`.
 pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
     if let Some(kind) = switchyard_site::kubernetes::printed_by_kubectl(head) {
         return Some((
@@ -74,7 +74,7 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
     }
 }
 
-/// What to say of a file that is read, but not as jobs.
+/// What to report for a supported file that isn't a job trace.
 pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
     let slurm_conf = || is_slurm_conf(head).then_some(FileKind::SlurmConf);
     Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head)).or_else(slurm_conf)? {
@@ -94,7 +94,7 @@ pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
     })
 }
 
-/// The first lines of a configuration that say something, but for those that only go on with the one before.
+/// The lines of a configuration, without blank lines, comments and continuation lines.
 fn config_lines(head: &str) -> impl Iterator<Item = &str> {
     let mut goes_on = false;
     let begins = move |line: &&str| {
@@ -104,7 +104,7 @@ fn config_lines(head: &str) -> impl Iterator<Item = &str> {
     head.lines().map(str::trim).filter(begins)
 }
 
-/// Whether this is a file that Slurm reads beside its `slurm.conf`.
+/// Recognizes the files that accompany a `slurm.conf`.
 fn beside_slurm_conf(head: &str) -> Option<FileKind> {
     if is_topology_yaml(head) {
         return Some(FileKind::TopologyConf);
@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_are_told_by_how_they_begin() {
+    fn file_kinds_are_detected_from_their_first_lines() {
         let kind = |text: &str| kind_of("f", text.as_bytes()).unwrap();
         assert_eq!(kind("; x\n1 2 3 4 5 6\n"), FileKind::Jobs(Format::Swf));
         assert_eq!(kind("JobID|State\n"), FileKind::Jobs(Format::Sacct));
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_beside_a_slurm_conf_is_told_from_it() {
+    fn companion_files_are_distinguished_from_a_slurm_conf() {
         let kind = |text: &str| kind_of("f", text.as_bytes()).unwrap();
         assert_eq!(kind("# c\nSwitchName=s0 Nodes=n[0-3]\n"), FileKind::TopologyConf);
         assert_eq!(kind("BlockName=b0 Nodes=n[0-17]\n"), FileKind::TopologyConf);

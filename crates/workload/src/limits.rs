@@ -15,7 +15,7 @@ use crate::generate::mersenne::PythonRandom;
 use crate::workload::Workload;
 
 const MINUTE: SimDuration = SimDuration::from_secs(60);
-/// The shortest limit that stands in for none: a limit of nothing would be a mistake.
+/// The shortest substitute for a missing time limit, since a zero limit would be invalid.
 pub(crate) const LEAST_LIMIT: SimDuration = SimDuration::from_secs(1);
 
 /// Where time limits come from. Written and read as `as-given`, `exact`, `padded:F`, `synthetic:SEED` or
@@ -142,12 +142,12 @@ fn padded(runtime: SimDuration, factor: f64) -> SimDuration {
     SimDuration::from_secs_f64(padded).unwrap_or(SimDuration::MAX).max(MINUTE)
 }
 
-/// Up to a whole minute.
+/// Rounds up to a whole minute.
 pub(crate) fn whole_minutes(secs: f64) -> f64 {
     libm::ceil(secs / 60.0) * 60.0
 }
 
-/// The runtime up to a whole minute, and at least one.
+/// The runtime rounded up to whole minutes, and at least one minute.
 pub(crate) fn exact_limit(runtime: SimDuration) -> SimDuration {
     let minutes = runtime.as_micros().div_ceil(MINUTE.as_micros());
     MINUTE.saturating_mul(minutes.max(1))
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_model_gets_a_sentence() {
+    fn invalid_models_are_rejected_with_a_message() {
         let said = |text: &str| text.parse::<LimitModel>().unwrap_err().to_string();
         insta::assert_snapshot!(said("perfect"), @r#"unknown time limit model "perfect"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"#);
         for text in ["padded", "padded:0.9", "padded:nan", "padded:inf", "padded:1:2", "padded:"] {

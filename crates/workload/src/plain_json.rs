@@ -9,7 +9,7 @@ use crate::sheet::number::is_whole;
 /// spaces. Typographic quotes around strings become straight quotes, and `16.0` or `1.6e1` becomes `16`.
 pub fn plain_json(text: &str) -> Cow<'_, str> {
     let mut plain = String::with_capacity(text.len());
-    // Where a comma stands that nothing has followed yet.
+    // The position of a comma that may turn out to be trailing.
     let mut comma = None;
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_people_add_becomes_blanks_and_texts_stay() {
+    fn extra_syntax_becomes_spaces_and_strings_are_kept() {
         assert_eq!(
             plain_json("```json\n{“a”: [16.0, 2E+01, 0.5, /* b\n*/], // c\n}"),
             "       \n{\"a\": [16  , 20   , 0.5      \n  ]      \n}"

@@ -11,7 +11,7 @@ use crate::workload::{Recorded, Status, Workload};
 
 /// Short jobs count as this long in bounded slowdown.
 const SLOWDOWN_SECS: f64 = 10.0;
-/// Users who know better than a minute are not counted as having asked for too little.
+/// The margin for `over_limit_by_a_minute`.
 const MINUTE: SimDuration = SimDuration::from_secs(60);
 
 /// A summary of a distribution. Quantiles use the nearest rank: the smallest value with at least that fraction of all
@@ -230,7 +230,7 @@ fn part(some: f64, all: f64) -> Option<f64> {
     (all > 0.0).then(|| some / all)
 }
 
-/// Where all starts are on record.
+/// The recorded utilization, if the trace has every job's start time.
 fn recorded_utilisation(seen: &[Seen<'_>], procs: u32) -> Option<f64> {
     let starts: Option<Vec<SimTime>> =
         seen.iter().map(|job| Some(job.job.spec.submit + job.recorded.wait?)).collect();

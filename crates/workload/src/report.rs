@@ -8,7 +8,7 @@ use switchyard_model::JobId;
 use crate::Format;
 use crate::error::ReadError;
 
-/// A dump of all of sacct's columns would fill a page otherwise.
+/// The maximum number of unused columns to list. A dump with all of sacct's columns would fill a page.
 const UNMODELLED_SHOWN: usize = 12;
 
 /// The reason that a row of a trace was skipped.
@@ -22,7 +22,7 @@ pub enum SkipReason {
     UnknownState,
     /// It ran at another cluster of a federation.
     Revoked,
-    /// A step of a job that has a row of its own.
+    /// A step of a job. The job has its own row.
     Step,
     /// A requeued attempt. The job's final attempt has its own row.
     EarlierAttempt,
@@ -353,7 +353,8 @@ impl Report {
         self.skipped.add(reason, Place::Line(line));
     }
 
-    /// Counts a damaged row, if that is wished and the error is one; else returns the error.
+    /// Counts the error as a skipped row if `skip` is set and it concerns a damaged row. Otherwise returns
+    /// it.
     pub(crate) fn damaged(&mut self, error: ReadError, skip: bool) -> Result<(), ReadError> {
         match error.damaged_line() {
             Some(line) if skip => {
@@ -423,7 +424,7 @@ impl Report {
     }
 }
 
-/// Where the first was, as the end of a sentence in parentheses.
+/// Displays an entry's first occurrence, as the end of a parenthetical.
 pub(crate) struct First<'a>(pub(crate) &'a Entry);
 
 impl fmt::Display for First<'_> {

@@ -144,7 +144,7 @@ fn read_queue(
     Ok(Workload { unix_start: Some(0), ..assemble(file, rows, report) })
 }
 
-/// The same counts at the lines of the JSON.
+/// Maps a tally's row numbers to lines of the JSON file.
 fn moved<K: Ord + Copy>(tally: &Tally<K>, line_of: &dyn Fn(u64) -> u64) -> Tally<K> {
     let mut moved = Tally::default();
     for (kind, entry) in tally.iter() {
@@ -154,7 +154,7 @@ fn moved<K: Ord + Copy>(tally: &Tally<K>, line_of: &dyn Fn(u64) -> u64) -> Tally
     moved
 }
 
-/// A job in the order of [`COLUMNS`].
+/// Formats a job as a row with the fields of [`COLUMNS`].
 fn row(job: &Value) -> String {
     let of = |path| text(job, path);
     let set = |path| Some(of(path)).filter(|text| !matches!(text.as_str(), "" | "0" | "UNLIMITED"));
@@ -196,7 +196,7 @@ fn row(job: &Value) -> String {
     clean.join(SEPARATOR) + "\n"
 }
 
-/// `cpu=4,mem=8000,gres/gpu=1`.
+/// Formats a TRES list as `cpu=4,mem=8000,gres/gpu=1`.
 fn tres(all: &[Value]) -> String {
     let item = |one: &Value| {
         let (name, count) = (text(one, "name"), text(one, "count"));

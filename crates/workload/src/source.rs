@@ -9,11 +9,11 @@ use crate::error::ReadError;
 use crate::text::{decoded, with_line_feeds};
 use crate::{foreign, unpack, utf16};
 
-/// What a format is recognised by.
+/// How many bytes are used to detect the format.
 const HEAD_BYTES: u64 = 1 << 18;
-/// A longer line is no job.
+/// The maximum length of a line.
 const LINE_MAX_MIB: u64 = 16;
-/// Documents that have to be read as a whole.
+/// The maximum size of a document that has to be read whole.
 const WHOLE_MAX_MIB: u64 = 512;
 const MIB: u64 = 1 << 20;
 
@@ -35,7 +35,7 @@ pub(crate) struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    /// Looks at the beginning of a file, and unpacks it if it is packed.
+    /// Reads the start of a file, and decompresses it if needed.
     pub(crate) fn open(file: &str, input: Box<dyn BufRead + 'a>) -> Result<Source<'a>, ReadError> {
         let (head, complete, input) = behead(file, input)?;
         let (head, complete, input) = match unpack::packer(&head) {
@@ -89,12 +89,12 @@ impl<'a> Source<'a> {
         })
     }
 
-    /// What messages call it.
+    /// The file's name in messages.
     pub(crate) fn file(&self) -> &str {
         &self.file
     }
 
-    /// The first lines, whole ones.
+    /// The first complete lines.
     pub(crate) fn head(&self) -> &str {
         &self.head
     }
@@ -155,13 +155,13 @@ impl<'a> Source<'a> {
         })
     }
 
-    /// How many of the lines that were read had bytes that are no UTF-8, and the first of them.
+    /// The number of lines read so far with invalid UTF-8, and the first such line.
     pub(crate) fn not_utf8(&self) -> Option<(u64, u64)> {
         self.not_utf8
     }
 }
 
-/// The first bytes, whether they are all, and the rest.
+/// The first bytes, whether they are the whole input, and a reader for the rest.
 type Beheaded<'a> = (Vec<u8>, bool, Box<dyn BufRead + 'a>);
 
 fn behead<'a>(file: &str, mut input: Box<dyn BufRead + 'a>) -> Result<Beheaded<'a>, ReadError> {
@@ -222,7 +222,7 @@ mod tests {
         for bytes in [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), packed(&utf16(u16::to_le_bytes))] {
             assert_eq!(lines(&bytes).unwrap(), [(1, "a".to_owned()), (2, "é".to_owned())]);
         }
-        // Members one behind the other are one file.
+        // Concatenated gzip members form one file.
         let two = [packed(b"a\n"), packed(b"b\n")].concat();
         assert_eq!(lines(&two).unwrap(), [(1, "a".to_owned()), (2, "b".to_owned())]);
     }

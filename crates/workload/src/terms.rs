@@ -25,7 +25,7 @@ pub fn fit_terms(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &m
     }
 }
 
-/// What there is to ask for.
+/// The names that the cluster and site offer.
 struct Known<'a> {
     models: BTreeSet<&'a str>,
     resources: BTreeSet<&'a str>,
@@ -47,7 +47,7 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// The job's terms without what nobody has; `None` if they stay as they are.
+    /// The job's constraints without those that the cluster doesn't offer. `None` if nothing changes.
     fn fitted(&self, job: &Job, report: &mut Report) -> Option<JobConstraints> {
         let old = &job.spec.terms;
         let mut count =
@@ -96,7 +96,7 @@ impl<'a> Known<'a> {
         self.models.iter().find(|known| known.eq_ignore_ascii_case(name)).map(|&known| known.into())
     }
 
-    /// What is known of names that are joined by `|`.
+    /// Keeps only the known features in a list of alternatives joined by `|`.
     fn feature(&self, choice: &Arc<str>) -> Option<Arc<str>> {
         let known: Vec<&str> = choice.split('|').filter(|name| self.features.contains(name)).collect();
         match known.len() {

@@ -24,7 +24,7 @@ pub(crate) fn with_line_feeds(text: String) -> String {
     if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text }
 }
 
-/// UTF-8, and Windows-1252 for the bytes that are none: unlike a mark, that keeps different names apart.
+/// Decodes UTF-8, reading invalid bytes as Windows-1252. Unlike U+FFFD, that keeps different names distinct.
 pub(crate) fn decoded(bytes: &[u8]) -> String {
     if let Ok(text) = std::str::from_utf8(bytes) {
         return text.to_owned();

@@ -1,4 +1,4 @@
-//! Unpacks gzip, but not what is packed so tightly that it must be meant to fill the memory.
+//! Decompresses gzip, and rejects decompression bombs.
 
 use std::io::{self, BufRead, Read};
 
@@ -6,25 +6,25 @@ use flate2::bufread::MultiGzDecoder;
 
 use crate::error::ReadError;
 
-/// Traces pack ten to fifty times; nothing that is one packs more tightly than this.
+/// The maximum compression ratio. Real traces compress 10 to 50 times.
 const RATIO_MAX: u64 = 200;
-/// So much may be unpacked of any file before the ratio counts.
+/// The ratio isn't checked until this many bytes were decompressed.
 const FREE_BYTES: u64 = 64 << 20;
 
-/// The program that packed a file that begins like this.
+/// The compression tool that these magic bytes indicate.
 pub(crate) fn packer(head: &[u8]) -> Option<&'static str> {
     let packers: [(&[u8], &str); 4] =
         [(b"\x1f\x8b", "gzip"), (b"BZh", "bzip2"), (b"\xfd7zXZ", "xz"), (b"\x28\xb5\x2f\xfd", "zstd")];
     packers.into_iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, tool)| tool)
 }
 
-/// What `packed` unpacks to.
+/// A reader that decompresses `packed`.
 pub(crate) fn gzip<'a>(file: &str, packed: impl BufRead + 'a) -> impl Read + 'a {
     let packed = Counted { input: packed, taken: 0 };
     Guarded { file: file.to_owned(), decoder: MultiGzDecoder::new(packed), out: 0 }
 }
 
-/// The sentence in an error of reading.
+/// Converts an I/O error, unwrapping a `ReadError` if it contains one.
 pub(crate) fn read_error(file: &str, error: io::Error) -> ReadError {
     match error.downcast::<ReadError>() {
         Ok(refused) => refused,
@@ -32,7 +32,7 @@ pub(crate) fn read_error(file: &str, error: io::Error) -> ReadError {
     }
 }
 
-/// Counts what is taken from it.
+/// A reader that counts the bytes consumed.
 struct Counted<R> {
     input: R,
     taken: u64,

@@ -69,7 +69,7 @@ impl Workload {
         self.history.get(index).filter(|_| known).copied().unwrap_or_default()
     }
 
-    /// What the Standard Workload Format says about the job at this place beyond the job itself.
+    /// The extra SWF fields of the job at `index`.
     pub(crate) fn swf_fields(&self, index: usize) -> Option<&SwfFields> {
         let fields = &self.swf.as_ref()?.fields;
         fields.get(index).filter(|_| fields.len() == self.jobs.len())
@@ -83,13 +83,13 @@ pub struct SwfRest {
     pub(crate) comments: Vec<String>,
     /// The header's `MaxNodes`.
     pub(crate) nodes: Option<u32>,
-    /// For each job the fields that it has no place for; -1 is unknown. Counts only while there are as many as jobs.
+    /// Each job's extra fields, with -1 for unknown. Ignored unless there is exactly one item per job.
     pub(crate) fields: Vec<SwfFields>,
     /// It is here because the released [`Workload`] can't get another field.
     pub(crate) table: InputTable,
 }
 
-/// Fields of a row that a job has no place for.
+/// The fields of an SWF row that a job doesn't store.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct SwfFields {
     pub(crate) allocated: f64,
@@ -187,7 +187,7 @@ pub(crate) fn takes_nothing(shape: &Shape) -> bool {
     parts == 0 || (each.cpus == 0 && each.gpus == 0)
 }
 
-/// More jobs of one file are refused: they would not fit into the memory of a usual machine.
+/// The maximum number of jobs in one file. More wouldn't fit in a typical computer's memory.
 pub(crate) const JOBS_MAX: u64 = 10_000_000;
 
 /// Orders the rows, gives repeated numbers new ones, and counts time from the first submission.
@@ -263,8 +263,7 @@ fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
     for index in repeated {
         let Some(row) = rows.get_mut(index) else { continue };
         report.changed.add(ChangeKind::IdRepeated, row.place);
-        // Above all numbers of the file, so that a new one is never mistaken for one of them; from the bottom if there is
-        // nothing above.
+        // Use an ID above all others in the file, or the lowest unused one if that would overflow.
         let fresh = last.checked_add(1).inspect(|&fresh| last = fresh).or_else(|| unused.next());
         Arc::make_mut(&mut row.spec).id = JobId(fresh.unwrap_or(0));
     }
@@ -281,17 +280,17 @@ fn job_of(mut row: Row, origin: SimTime, profiles: &BTreeMap<u64, Profile>) -> J
     Job { spec: row.spec, truth: Truth::new(row.runtime).with_profile(profile) }
 }
 
-/// Names that occur often, each kept once.
+/// A string interner for names.
 #[derive(Debug)]
 pub(crate) struct Names {
     all: BTreeMap<String, Arc<str>>,
-    /// Names that were asked for lately, by a sum over their bytes: most rows repeat them.
+    /// A cache of recent names, indexed by hash. Most rows repeat them.
     recent: Vec<Option<Arc<str>>>,
     /// The same for [`numbered`](Self::numbered), by letter and number.
     recent_numbers: Vec<Option<(char, u64, Arc<str>)>>,
 }
 
-/// A power of two.
+/// The size of the cache of recent names. It must be a power of two.
 const RECENT: usize = 1 << 10;
 
 impl Default for Names {

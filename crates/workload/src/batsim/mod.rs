@@ -1,8 +1,8 @@
 //! Batsim's workloads: one JSON object with jobs, and with profiles that say what the jobs do.
 //!
-//! A job names its profile. A profile of the type `delay` (`DelayProfile` in later versions) is a runtime, and so is a sequence
-//! (`composed`, `SequentialCompositionProfile`) of such profiles. How long all others run is what Batsim simulates a
-//! platform for; their jobs are skipped and counted.
+//! Each job names a profile. A `delay` profile (`DelayProfile` in later versions) gives a runtime, and so
+//! does a sequence of them (`composed`, `SequentialCompositionProfile`). Other profiles need Batsim's
+//! platform simulation, so their jobs are skipped and counted.
 
 mod profiles;
 
@@ -20,7 +20,7 @@ use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
 use crate::{foreign, memory, plain_json};
 
-/// What is used of a job.
+/// The members of a job that the reader uses.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
 
 /// The memory for a job and a profile of its own, as JSON values.
@@ -81,7 +81,8 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// The job of this entry and its name if it has no number, or `None` after counting why there is no job.
+    /// Reads an entry as a job, along with its name if its ID isn't numeric. Returns `None` after counting a
+    /// skip.
     fn row(
         &mut self,
         index: u64,
@@ -149,7 +150,7 @@ fn seconds(value: &Value) -> Option<SimDuration> {
 fn count(value: &Value) -> Option<u32> {
     let number = value.as_f64()?;
     let whole = number as u32;
-    // The same number again, or it had a fraction or was out of range.
+    // The round trip fails for fractions and out-of-range values.
     (number.to_bits() == f64::from(whole).to_bits()).then_some(whole)
 }
 
@@ -172,7 +173,7 @@ fn text_of(value: Option<&Value>) -> String {
     }
 }
 
-/// A large file is sound JSON, and is not copied.
+/// Tries strict JSON first, to avoid copying a large file, and falls back to lenient parsing.
 pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str) -> Result<T, ReadError> {
     serde_json::from_str(text).or_else(|_| {
         let text = plain_json(text);

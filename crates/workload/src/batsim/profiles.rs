@@ -1,4 +1,4 @@
-//! Batsim's profiles: which of them tell a runtime without a platform to simulate, and what it is.
+//! Computes the runtimes of the Batsim profiles that don't need a platform simulation.
 
 use std::collections::BTreeMap;
 
@@ -14,8 +14,8 @@ const DEPTH_MAX: u32 = 100;
 pub(super) struct Profiles<'a> {
     file: &'a str,
     table: &'a Map<String, Value>,
-    /// What was found out already; `None` for those that tell no runtime. A sequence stands here while its parts are
-    /// asked, so that one which contains itself ends.
+    /// Cached runtimes, with `None` for profiles that have none. A sequence is entered before its parts are
+    /// resolved, so that cycles terminate.
     told: BTreeMap<&'a str, Option<SimDuration>>,
 }
 
@@ -28,12 +28,12 @@ impl<'a> Profiles<'a> {
         self.table.contains_key(name)
     }
 
-    /// What a profile calls its type.
+    /// A profile's `type`.
     pub(super) fn kind(&self, name: &str) -> Option<&'a str> {
         self.table.get(name)?.get("type")?.as_str()
     }
 
-    /// How long a job of this profile runs, if the profile tells.
+    /// The runtime of a job with this profile, if the profile determines it.
     pub(super) fn runtime(&mut self, name: &str) -> Result<Option<SimDuration>, ReadError> {
         self.runtime_at(name, 0)
     }
@@ -62,7 +62,7 @@ impl<'a> Profiles<'a> {
         delay.ok_or_else(|| self.refuse(name, "delay", SECONDS, profile))
     }
 
-    /// All parts one after the other, so many times over.
+    /// The runtime of a sequence: the sum of its parts, times `repeat`.
     fn sequence(
         &mut self,
         name: &str,

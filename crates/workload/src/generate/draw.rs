@@ -1,9 +1,9 @@
-//! Draws from the project's own streams that several generators need.
+//! Random distributions that several generators share.
 
 use rand::{Rng as _, RngExt as _};
 use switchyard_model::{SimDuration, Stream};
 
-/// In [0, 1), from the top 53 bits.
+/// A uniform number in [0, 1), from the top 53 bits.
 pub(crate) fn uniform(chance: &mut Stream) -> f64 {
     (chance.next_u64() >> 11) as f64 / (1u64 << 53) as f64
 }
@@ -19,7 +19,7 @@ pub(super) fn normal(chance: &mut Stream) -> f64 {
     radius * libm::cos(std::f64::consts::TAU * uniform(chance))
 }
 
-/// One of `choices`, which are constants of a generator and not empty, by their weights.
+/// Picks one of `choices` by weight. They must not be empty.
 pub(super) fn weighted<T: Copy>(chance: &mut Stream, choices: &[T], weight: impl Fn(&T) -> u32) -> T {
     let all: u32 = choices.iter().map(&weight).sum();
     let mut left = chance.random_range(0..all);
@@ -32,7 +32,7 @@ pub(super) fn weighted<T: Copy>(chance: &mut Stream, choices: &[T], weight: impl
     choices[choices.len() - 1]
 }
 
-/// To the nearest microsecond; what is too long for a duration is the longest one, and what is none is nothing.
+/// Converts seconds to the nearest microsecond. Overflow saturates, and negative values and NaN give zero.
 pub(super) fn seconds(secs: f64) -> SimDuration {
     let longest = if secs > 0.0 { SimDuration::MAX } else { SimDuration::ZERO };
     SimDuration::from_secs_f64(secs).unwrap_or(longest)
@@ -55,8 +55,8 @@ pub(super) fn gamma(chance: &mut Stream, shape: f64, scale: f64) -> f64 {
     }
 }
 
-/// The probability that such a gamma number is at most `x`: the regularised lower incomplete gamma function, by its series below
-/// the mean and by Lentz's continued fraction above.
+/// The probability that such a gamma number is at most `x`: the regularized lower incomplete gamma function,
+/// by its series below the mean and by Lentz's continued fraction above.
 pub(super) fn gamma_cdf(x: f64, shape: f64, scale: f64) -> f64 {
     let x = x / scale;
     if x <= 0.0 {

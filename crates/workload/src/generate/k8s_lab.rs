@@ -141,7 +141,7 @@ impl Draw {
     }
 }
 
-/// To the nearest millisecond. What is drawn is never negative, and too much is the longest time there is.
+/// Rounds nonnegative seconds to the nearest millisecond, saturating on overflow.
 fn milliseconds(secs: f64) -> SimDuration {
     SimDuration::from_secs_f64(libm::rint(secs * 1000.0) / 1000.0).unwrap_or(SimDuration::MAX)
 }

@@ -23,15 +23,15 @@ use switchyard_model::{Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTi
 use super::draw::{gamma, gamma_cdf, uniform};
 use crate::limits::LEAST_LIMIT;
 
-/// e to the power of more is no runtime.
+/// The maximum natural logarithm of a runtime in seconds.
 const RUNTIME_LOG_MAX: f64 = 12.0;
-/// e to the power of more is no gap: 5 days.
+/// The maximum natural logarithm of a gap between arrivals, about 5 days.
 const ARRIVAL_LOG_MAX: f64 = 13.0;
 const HALF_HOURS: usize = 48;
 const HALF_HOUR_SECS: f64 = 1_800.0;
 /// The half-hour at which the day's cycle of arrivals begins.
 const CYCLE_BEGINS: usize = 11;
-/// log2 of the machine that the constants are for.
+/// log2 of the processor count that the constants were fitted to.
 const POWERS: f64 = 7.0;
 
 /// The job types to generate.
@@ -53,7 +53,7 @@ struct Constants {
     name: &'static str,
     serial: f64,
     power_of_two: f64,
-    /// log2 of sizes: low, middle, high, and the probability of the lower stage.
+    /// The lower bound of log2 of a job's size, which has a two-stage uniform distribution.
     low: f64,
     middle: f64,
     high: f64,
@@ -61,7 +61,7 @@ struct Constants {
     /// Shape and scale of the two gammas of the logarithm of the runtime.
     first: (f64, f64),
     second: (f64, f64),
-    /// The probability of the first: slope over the size, and intercept.
+    /// The slope of the first gamma's probability, as a linear function of the job's size.
     slope: f64,
     intercept: f64,
     /// Shape and scale of the logarithm of the work between arrivals.
@@ -123,7 +123,7 @@ const TYPELESS: Constants = Constants {
     rush: 1.0225,
 };
 
-/// The machine that the constants are for.
+/// The processor count that the constants were fitted to.
 pub(super) const LUBLIN_PROCS: u32 = 128;
 
 /// The first `jobs` jobs of the model with this `seed` on a machine of `procs` processors, numbered from 1. Their account says
@@ -138,7 +138,7 @@ pub fn lublin(which: LublinJobs, jobs: u32, seed: u64, procs: u32) -> Vec<Job> {
     let mut sources: Vec<Source> = kinds.iter().map(|kind| Source::new(*kind, seed, procs)).collect();
     let mut made = Vec::new();
     for id in 1..=u64::from(jobs) {
-        // The earlier one; batch among equals.
+        // Take the source with the earliest arrival. Batch wins a tie.
         let next = sources.iter_mut().min_by(|a, b| a.arrives_at.total_cmp(&b.arrives_at));
         made.extend(next.map(|source| source.job(JobId(id))));
     }
@@ -154,10 +154,10 @@ struct Source {
     /// The weight of each half-hour of the day; 1 on average.
     weights: [f64; HALF_HOURS],
     half_hour: usize,
-    /// What is left of the arrival process's work, and the part of the half-hour that has passed.
+    /// The arrival process's work that is left over in the current half-hour.
     points: f64,
     passed: f64,
-    /// In seconds.
+    /// The time of the next arrival, in seconds.
     arrives_at: f64,
 }
 
@@ -178,7 +178,7 @@ impl Source {
         source
     }
 
-    /// The job that arrives now; the next one is drawn.
+    /// Returns the job that arrives now, and draws the next arrival.
     fn job(&mut self, id: JobId) -> Job {
         let submit = SimTime::from_secs(self.arrives_at as u64);
         let size = self.size();
@@ -217,7 +217,7 @@ impl Source {
         }
     }
 
-    /// To the next arrival.
+    /// Advances to the next arrival.
     fn advance(&mut self) {
         let (shape, scale) = self.constants.arrival;
         let power = loop {
@@ -244,7 +244,7 @@ impl Source {
 }
 
 impl Constants {
-    /// For a machine of so many processors.
+    /// Adjusts the size distribution to a machine with `procs` processors.
     fn on(self, procs: u32) -> Constants {
         let more = libm::log2(f64::from(procs.max(1))) - POWERS;
         let high = (self.high + more).max(0.0);
@@ -289,7 +289,8 @@ mod tests {
             let jobs = lublin(which, 40_000, 3, LUBLIN_PROCS);
             let sizes = sizes(&jobs);
             let serial = share(sizes.iter().filter(|&&size| size == 1).count(), sizes.len());
-            // A power below 0.5 gives 1 too: only without types can the low end of 0.8 do that, and it is rounded to 1 at least.
+            // A parallel job only gets size 1 from a power below 0.5, so this is about the serial
+            // probability.
             assert!((serial - constants.serial).abs() < 0.01, "{which:?} {serial}");
             let powers = share(sizes.iter().filter(|size| size.is_power_of_two()).count(), sizes.len());
             let least = constants.serial + constants.power_of_two;

@@ -74,9 +74,9 @@ impl PythonRandom {
         mu + z * sigma
     }
 
-    /// `choice(items)`: as many bits as the length has, drawn until they are a place in it.
+    /// `choice(items)`: draws as many bits as the length has, until they form a valid index.
     ///
-    /// An empty slice has nothing to choose; the items are constants of a generator.
+    /// Returns `None` for an empty slice.
     pub(crate) fn choice<T: Copy>(&mut self, items: &[T]) -> Option<T> {
         items.get(self.below(items.len())?).copied()
     }
@@ -179,7 +179,7 @@ mod tests {
         assert_eq!(drawn, [2_675_342_405, 1_097_127_993, 3_185_950_873, 1_539_898_300]);
     }
 
-    /// The first number of a seed of two words, and one behind the first 624.
+    /// Checks the first output of a two-word seed, and an output beyond the first 624.
     #[test]
     fn long_seeds_and_long_sequences_are_pythons_too() {
         assert_eq!(PythonRandom::new((1 << 32) + 5).u32(), LONG_SEED);

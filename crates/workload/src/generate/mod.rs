@@ -33,7 +33,7 @@ pub use yard::yard;
 pub enum Generator {
     /// The published backfill experiment, `seed-lab`: see [`seed_lab`].
     SeedLab,
-    /// Its first version, `seed-lab-v01`: see [`seed_lab_v01`].
+    /// The first version of that experiment, `seed-lab-v01`: see [`seed_lab_v01`].
     SeedLabV01,
     /// The published comparison of Kubernetes schedulers, `k8s-lab`: see [`k8s_lab`].
     K8sLab,
@@ -43,11 +43,11 @@ pub enum Generator {
     Poisson,
     /// The Lublin-Feitelson model, `lublin`: see [`lublin`].
     Lublin,
-    /// Its batch jobs alone, `lublin-batch`.
+    /// Only the batch jobs of the Lublin-Feitelson model, `lublin-batch`.
     LublinBatch,
-    /// Its interactive jobs alone, `lublin-interactive`.
+    /// Only the interactive jobs of the Lublin-Feitelson model, `lublin-interactive`.
     LublinInteractive,
-    /// Its jobs without types, `lublin-typeless`.
+    /// The Lublin-Feitelson model without job types, `lublin-typeless`.
     LublinTypeless,
     /// The web page's default workload, `yard`: see [`yard`].
     Yard,

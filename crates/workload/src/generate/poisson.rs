@@ -120,7 +120,7 @@ mod tests {
     use super::*;
     use switchyard_model::Oracle;
 
-    /// What the jobs ask for, as a part of the machine while they arrive.
+    /// The offered load: the jobs' demand as a fraction of the capacity during their arrivals.
     fn load(poisson: &Poisson, jobs: &[Job]) -> f64 {
         let oracle = Oracle::new();
         let asked: f64 = jobs
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn the_machine_is_asked_for_as_much_as_wished() {
+    fn the_offered_load_matches_the_target() {
         for (procs, wished) in [(4_096, 0.85), (256, 0.5), (100, 1.2)] {
             let poisson = Poisson { load: wished, ..Poisson::on(procs) };
             let found = load(&poisson, &poisson.jobs(60_000, 3));

@@ -86,7 +86,7 @@ pub enum RecipeError {
         /// The text that was given.
         found: String,
     },
-    /// A generator that has no single gap.
+    /// The generator has no mean gap between submissions that could be set.
     #[error("{generator} sets its own submission times; omit GAP")]
     NoGap { generator: Generator },
     /// The generator doesn't accept a load.
@@ -152,7 +152,7 @@ impl Recipe {
         }
     }
 
-    /// What stands behind the third colon.
+    /// Parses the `PACE` part of a recipe.
     fn pace(generator: Generator, text: &str) -> Result<Pace, RecipeError> {
         let wrong = || RecipeError::Pace { found: text.to_owned() };
         if let Some(percent) = text.strip_suffix('%') {
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_recipe_gets_a_sentence() {
+    fn invalid_recipes_are_rejected_with_a_message() {
         assert!(said("seed-lab").starts_with("expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or"));
         assert!(said("a:b:c:d:e").ends_with("found \"a:b:c:d:e\""));
         insta::assert_snapshot!(said("lubin:1:1"), @r#"unknown generator "lubin"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless, yard"#);
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_of_nothing_submits_all_jobs_at_once() {
+    fn a_zero_gap_submits_all_jobs_at_once() {
         for name in ["seed-lab", "seed-lab-v01", "k8s-lab", "k8s-lab-light", "poisson"] {
             let workload = format!("{name}:20:1:0").parse::<Recipe>().unwrap().generate(None).unwrap();
             assert!(workload.jobs.iter().all(|job| job.spec.submit.as_micros() == 0), "{name}");

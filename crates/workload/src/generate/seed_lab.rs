@@ -34,12 +34,12 @@ const RUNTIME_MAX_SECS: f64 = 28_800.0;
 const CPUS_PER_NODE: u32 = 8;
 const GPUS_PER_NODE: u32 = 2;
 
-/// What becomes of runtime x padding.
+/// How runtime x padding is rounded to a time limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Limit {
-    /// Version 0.1.
+    /// Not rounded, as in version 0.1.
     AsItComes,
-    /// Since then.
+    /// Rounded up to whole minutes, as in later versions.
     WholeMinutes,
 }
 
@@ -65,7 +65,7 @@ pub fn seed_lab(jobs: u32, seed: u64, gap_secs: f64) -> Vec<Job> {
     lab_jobs(jobs, seed, gap_secs, Limit::WholeMinutes)
 }
 
-/// The same with the limits of version 0.1, which are not rounded, and the published gap.
+/// Like `seed_lab`, but with the unrounded limits of version 0.1 and the published gap.
 pub fn seed_lab_v01(jobs: u32, seed: u64) -> Vec<Job> {
     lab_jobs(jobs, seed, SEED_LAB_GAP_SECS, Limit::AsItComes)
 }

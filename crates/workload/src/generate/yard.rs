@@ -27,7 +27,7 @@ const RUNTIME_MEDIAN_SECS: f64 = 1_800.0;
 const RUNTIME_SIGMA: f64 = 0.9;
 const RUNTIME_SECS: (f64, f64) = (60.0, 36_000.0);
 const LIMIT_STEP_SECS: f64 = 900.0;
-/// Name and share in hundredths.
+/// Each account's name and percentage of the jobs.
 const ACCOUNTS: [(&str, u32); 8] = [
     ("climate", 18),
     ("fluids", 9),
@@ -39,7 +39,7 @@ const ACCOUNTS: [(&str, u32); 8] = [
     ("vision", 11),
 ];
 const USERS: [&str; 6] = ["ada", "emil", "ines", "kaya", "noor", "yuki"];
-/// Nodes, GPUs on each, and share in hundredths.
+/// Each size's node count, GPUs per node, and percentage of the jobs.
 const SIZES: [(u32, u32, u32); 7] =
     [(1, 1, 20), (1, 2, 18), (1, 4, 20), (1, 8, 22), (2, 8, 10), (4, 8, 7), (8, 8, 3)];
 
@@ -62,7 +62,7 @@ fn job(id: JobId, submit: f64, chance: &mut Stream) -> Job {
     let limit = libm::ceil(runtime * padding / LIMIT_STEP_SECS) * LIMIT_STEP_SECS;
     let (nodes, gpus, _) = weighted(chance, &SIZES, |size| size.2);
     let (account, _) = weighted(chance, &ACCOUNTS, |account| account.1);
-    // Each account has three of the users, so that a name can turn up in two of them, as in life.
+    // Each account has three users, and some users belong to several accounts.
     let first = ACCOUNTS.iter().position(|(name, _)| *name == account).unwrap_or(0);
     let user = USERS[(first + chance.random_range(0..3usize)) % USERS.len()];
     let per_node = Resources { cpus: 8 * gpus, gpus, memory_mib: (128 << 10) * u64::from(gpus) };
@@ -85,7 +85,7 @@ mod tests {
     use switchyard_model::Oracle;
 
     #[test]
-    fn the_yard_is_asked_for_a_little_more_than_it_has() {
+    fn the_yard_workload_slightly_exceeds_the_capacity() {
         let jobs = yard(4_000, 5);
         let oracle = Oracle::new();
         let asked: f64 = jobs

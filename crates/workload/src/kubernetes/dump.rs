@@ -293,7 +293,7 @@ mod tests {
 
     use super::*;
 
-    /// Of one GPU on the node `n`, from one day of January 2026 to another, or still running.
+    /// A one-GPU pod on node `n` that runs between two days of January 2026, or is still running.
     fn pod(name: &str, owner: &str, from: u32, to: Option<u32>) -> Value {
         let day = |day: u32| format!("2026-01-{day:02}T00:00:00Z");
         json!({

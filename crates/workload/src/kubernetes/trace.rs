@@ -50,7 +50,7 @@ pub struct PodTrace {
     pub notes: Vec<String>,
 }
 
-/// Pods that belong together, before there is a job for Slurm.
+/// The pods of one job, before they are converted to a Slurm job.
 pub(super) struct Group {
     pub(super) account: Arc<str>,
     pub(super) submit: SimTime,
@@ -65,7 +65,7 @@ impl PodTrace {
     /// # Errors
     /// With more than [`PODS_MAX`] pods.
     pub fn of_jobs(workload: &Workload, fleet: Fleet) -> Result<PodTrace, KubernetesError> {
-        // A trace that counts from its own beginning keeps that, since the reference model ticks from there.
+        // Keep a small time offset, because the reference model's ticks count from the trace's zero.
         let offset =
             Some(workload.origin.since(SimTime::ZERO)).filter(|offset| *offset < DAY).unwrap_or_default();
         let kinds: Vec<(Resources, u32)> = fleet
@@ -351,7 +351,8 @@ fn with_model(mut node: Node, model: Option<&Arc<str>>) -> Node {
     node
 }
 
-/// Racks by a label that ends in `rack`, else four nodes in a row; a switch for each zone.
+/// Builds a cluster with one switch per zone. Racks come from a label that ends in `rack`, or hold four
+/// consecutive nodes.
 fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
     let rack_of = |Labels(labels): &Labels| {
         labels.iter().find(|(key, _)| key.ends_with("rack")).map(|(_, value)| Arc::clone(value))

@@ -72,7 +72,7 @@ fn memory(row: &Row<'_>) -> Result<u64, ReadError> {
     row.number("memory_mib", AMOUNT_MAX, "a whole number of MiB")
 }
 
-/// How much of each GPU; for a pod without GPUs nothing, whatever the field says.
+/// The pod's share of each GPU in thousandths, or 0 if it has no GPUs.
 fn share(row: &Row<'_>, gpus: u32) -> Result<u32, ReadError> {
     if gpus == 0 && row.text("gpu_milli").is_empty() {
         return Ok(0);

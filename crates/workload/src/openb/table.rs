@@ -16,11 +16,11 @@ pub(super) struct Table {
     header: StringRecord,
     /// Names that were seen.
     names: RefCell<BTreeSet<String>>,
-    /// Columns that nobody asked for, with the number of rows that fill them.
+    /// The unused columns, with the number of rows that fill them.
     pub(super) unused: Vec<Unmodelled>,
-    /// Where in the header they stand.
+    /// The indexes of the unused columns.
     unused_at: Vec<usize>,
-    /// How many lines had bytes that are no UTF-8, and the first of them.
+    /// The number of lines with invalid UTF-8, and the first such line.
     pub(super) not_utf8: Option<(u64, u64)>,
 }
 
@@ -67,7 +67,7 @@ impl Table {
     }
 }
 
-/// All records with the lines on which they begin, blanks around their fields taken away.
+/// All records with their starting line numbers. Fields are trimmed.
 fn records(file: &str, text: &str) -> Result<Vec<(u64, StringRecord)>, ReadError> {
     let mut reader = csv::ReaderBuilder::new()
         .has_headers(false)
@@ -76,7 +76,7 @@ fn records(file: &str, text: &str) -> Result<Vec<(u64, StringRecord)>, ReadError
         .from_reader(text.as_bytes());
     let mut records = Vec::new();
     for record in reader.records() {
-        // The text is UTF-8 and rows may have any length, so that nothing is left that could be wrong.
+        // This shouldn't fail, since the text is valid UTF-8 and rows may have any length.
         let record = record.map_err(|error| {
             let line = error.position().map_or(0, csv::Position::line);
             wrong_field(file, line, 1, "row", "comma-separated fields", &error.to_string())
@@ -95,7 +95,7 @@ pub(super) struct Row<'a> {
 }
 
 impl Row<'_> {
-    /// What stands in `column`; nothing where there is no such column.
+    /// The text in `column`, or an empty string if there is no such column.
     pub(super) fn text(&self, column: &str) -> &str {
         self.place(column).and_then(|at| self.record.get(at)).unwrap_or("")
     }
@@ -127,7 +127,7 @@ impl Row<'_> {
         number.ok_or_else(|| self.wrong(column, expected))
     }
 
-    /// The error of a field that isn't what it should be.
+    /// The error for an invalid field.
     pub(super) fn wrong(&self, column: &str, expected: &'static str) -> ReadError {
         let number = self.place(column).map_or(0, |at| at + 1);
         wrong_field(&self.table.file, self.line, number, column, expected, self.text(column))

@@ -1,4 +1,4 @@
-//! Which column of a dump means what: from its header, from the user, or from an order that is known.
+//! Identifies a dump's columns from its header, from the user's list, or from a known order.
 
 use memchr::memchr_iter;
 use switchyard_site::parse::constraints;
@@ -18,7 +18,7 @@ const XDMOD: [[&str; 2]; 5] = [
     ["Account", "ReqGRES"],
 ];
 
-/// A column that means something here.
+/// A column that the reader uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Column {
     JobId,
@@ -92,14 +92,14 @@ const USED: [(&str, Column); 33] = [
     ("segmentsize", Column::SegmentSize),
 ];
 
-/// What can stand in a column, as far as it helps to find the columns again behind a text with separators in it.
+/// The syntax of a column, used to realign a row whose text fields contain the separator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// Written by people; anything.
+    /// Arbitrary text.
     Free,
-    /// Features that were asked for; separators may stand between them.
+    /// Requested features, which may be joined by the separator.
     Constraints,
-    /// A stamp, `Unknown` or `None`.
+    /// A timestamp, `Unknown` or `None`.
     Stamp,
     /// A duration, possibly with fractions.
     Duration,
@@ -139,9 +139,8 @@ fn kind_of(name: &str) -> Kind {
 pub(super) struct Columns {
     names: Vec<String>,
     kinds: Vec<Kind>,
-    /// Where the columns of [`USED`] stand, by their order in [`Column`].
+    /// The index of each column of [`USED`], in the order of [`Column`].
     places: [Option<usize>; USED.len()],
-    /// What stands between two columns.
     separator: String,
     /// Whether each row ends with a separator, as `sacct --parsable` writes it.
     closed: bool,
@@ -173,7 +172,7 @@ impl Columns {
         Ok((Columns { closed, keep_running, separator: separator.to_owned(), ..columns }, has_header))
     }
 
-    /// The columns of a dump whose rows another takes apart.
+    /// The columns of a dump whose rows are split by the caller.
     pub(super) fn of_names(file: &str, names: &[String], keep_running: bool) -> Result<Columns, ReadError> {
         let columns = Columns::named(names.iter().map(String::as_str));
         columns.check(file)?;
@@ -199,17 +198,17 @@ impl Columns {
         self.names.iter().enumerate().map(role).collect()
     }
 
-    /// What stands in `column`; nothing if the dump doesn't have it.
+    /// The text in `column`, or an empty string if the dump doesn't have it.
     pub(super) fn field<'r>(&self, fields: &[&'r str], column: Column) -> &'r str {
         self.index(column).and_then(|index| fields.get(index)).map_or("", |field| field.trim_ascii())
     }
 
-    /// The fields of a row, as far as separators tell.
+    /// Splits a row at every separator.
     pub(super) fn split<'r>(&self, row: &'r str) -> Vec<&'r str> {
         let row = row.trim_end_matches('\r');
         let mut fields = Vec::with_capacity(self.len() + 1);
         if let &[separator] = self.separator.as_bytes() {
-            // Fields are short: one search for all beats one that has to be set up for each.
+            // Fields are short, so one search for all separators is faster than a new search per field.
             let mut from = 0;
             for at in memchr_iter(separator, row.as_bytes()) {
                 fields.push(row.get(from..at).unwrap_or_default());
@@ -230,13 +229,12 @@ impl Columns {
         }
     }
 
-    /// How long a separator is.
     pub(super) fn separator_len(&self) -> usize {
         self.separator.len()
     }
 
     fn named<'a>(names: impl Iterator<Item = &'a str>) -> Columns {
-        // In a format list a width may stand behind a name: `JobName%40`.
+        // In a format list, a name may be followed by a width: `JobName%40`.
         let bare = |name: &str| name.split('%').next().unwrap_or("").trim().to_owned();
         let mut names: Vec<String> = names.map(bare).collect();
         if names.len() > 1 && names.last().is_some_and(String::is_empty) {
@@ -244,7 +242,7 @@ impl Columns {
         }
         let lower: Vec<String> = names.iter().map(|name| key(name)).collect();
         let lacks = |keys| !lower.iter().any(|key| is_among(key, keys));
-        // These only stand in for others.
+        // These columns are only used when others are missing.
         let is_needed = |column| match column {
             Column::End => lacks("elapsed elapsedraw") || lacks("state"),
             Column::Suspended => lacks("elapsed elapsedraw"),
@@ -279,7 +277,7 @@ impl Columns {
         }
     }
 
-    /// Of two columns with one name that are used, only one could count.
+    /// Rejects a header in which a used column occurs twice.
     fn check_repeated(&self, file: &str) -> Result<(), ReadError> {
         let count = |name: &str| self.names.iter().filter(|other| other.eq_ignore_ascii_case(name)).count();
         match self.places.iter().flatten().map(|&index| self.name(index)).find(|name| count(name) > 1) {
@@ -308,34 +306,34 @@ impl Columns {
         self.names.get(index).map_or("", String::as_str)
     }
 
-    /// Where `column` stands in a row, if the dump has it.
+    /// The index of `column`, if the dump has it.
     pub(super) fn index(&self, column: Column) -> Option<usize> {
         self.places[column as usize]
     }
 
-    /// Where the job's id stands in a row.
+    /// The index of the job ID column.
     pub(super) fn id_index(&self) -> usize {
         self.index(Column::JobId).or_else(|| self.index(Column::JobIdRaw)).unwrap_or(0)
     }
 
-    /// Columns that mean nothing here, with their place.
+    /// The unused columns, with their indexes.
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
         let used = |index| self.places.contains(&Some(index));
         self.names.iter().map(String::as_str).enumerate().filter(move |&(index, _)| !used(index))
     }
 
-    /// Columns in which separators may stand.
+    /// The indexes of the columns that may contain the separator.
     pub(super) fn free_texts(&self) -> impl Iterator<Item = usize> {
         let may = |index: &usize| matches!(self.kinds.get(*index), Some(Kind::Free | Kind::Constraints));
         (0..self.kinds.len()).filter(may)
     }
 
-    /// Whether the last column is one of them.
+    /// Whether the last column is free text.
     pub(super) fn ends_in_free_text(&self) -> bool {
         self.kinds.last() == Some(&Kind::Free)
     }
 
-    /// Whether each field is of the kind of its column, and the two columns that say the same agree.
+    /// Whether each field has its column's syntax, and `AllocCPUS` equals `NCPUS`.
     pub(super) fn plausible(&self, fields: &[&str]) -> bool {
         let field = |column| Some(*fields.get(self.index(column)?)?);
         let (one, other) = (field(Column::AllocCpus), field(Column::NCpus));
@@ -344,7 +342,7 @@ impl Columns {
     }
 }
 
-/// Without its spelling, its unit, and the width that may stand behind it in a format list.
+/// Normalizes a column name, dropping its unit and any `%` width.
 fn key(name: &str) -> String {
     heading::parse(name.split('%').next().unwrap_or("")).0
 }

@@ -21,7 +21,7 @@ pub(super) struct Fields<'f, 'r> {
 }
 
 impl<'r> Fields<'_, 'r> {
-    /// What stands in `column`; `None` if the dump doesn't have it.
+    /// The text in `column`, or `None` if the dump doesn't have it.
     pub(super) fn text(&self, column: Column) -> Option<&'r str> {
         self.fields.get(self.columns.index(column)?).map(|field| field.trim_ascii())
     }
@@ -30,7 +30,7 @@ impl<'r> Fields<'_, 'r> {
         Fault { column, expected, found: found.to_owned() }
     }
 
-    /// What stands in `column`, read by `reader`; `None` if the column is missing or empty.
+    /// Parses `column` with `reader`. Returns `None` if the column is missing or empty.
     fn read<T>(
         &self,
         column: Column,
@@ -149,7 +149,7 @@ impl<'r> Fields<'_, 'r> {
             1
         });
         let gres = self.read(Column::AllocGres, "GPUs like gpu:2", |text| Some(values::gres_gpus(text)))?;
-        // `--gres` asks for so many on each node.
+        // `--gres` counts are per node.
         let asked =
             self.text(Column::ReqGres).and_then(values::gres_gpus).map(|each| each.saturating_mul(nodes));
         let gpus = first_positive([allocated.gpus, requested.gpus, gres.flatten(), asked]).unwrap_or(0);
@@ -160,7 +160,7 @@ impl<'r> Fields<'_, 'r> {
         if cpus % nodes > 0 || gpus % nodes > 0 {
             remarks.push(ChangeKind::UnevenNodes);
         }
-        // Both are of the whole job, which an amount without a suffix need not be.
+        // TRES amounts always cover the whole job, unlike a `ReqMem` without a suffix.
         let sure =
             allocated.memory_mib.or(requested.memory_mib.filter(|&mib| mib < values::PER_CPU_FLAG_MIB));
         let memory_mib = self.memory_per_node(sure, cpus.div_ceil(nodes), nodes, remarks)?;
@@ -170,8 +170,8 @@ impl<'r> Fields<'_, 'r> {
         Ok(Some(Shape::Nodes { nodes: number(nodes), per_node }))
     }
 
-    /// The text that says which models of GPU will do. What was asked for counts, if that is on record: an allocation names models
-    /// that nobody may have asked for.
+    /// The field that lists the acceptable GPU models. The request is preferred, because an allocation also
+    /// names models that the job didn't ask for.
     pub(super) fn models(&self, remarks: &mut Remarks) -> &'r str {
         let find = |columns: [Column; 2], says: fn(&str) -> bool| {
             columns.into_iter().filter_map(|column| self.text(column)).find(|text| says(text))

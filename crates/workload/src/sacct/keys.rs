@@ -1,19 +1,19 @@
-//! Which rows are of the same job: a short key in place of three texts, so that a large dump stays small.
+//! Compact keys that identify a row's job. They replace three strings, to save memory on large dumps.
 
 use std::collections::BTreeMap;
 
-/// The same for all rows of a job, and for no two jobs.
+/// Identifies a job. All of its rows have the same key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Key {
     cluster: u32,
     /// The raw id, if it is a plain number.
     raw: u64,
     id: u64,
-    /// What stands behind the number of the id and in a raw id that is no number.
+    /// Encodes the non-numeric suffixes of the ID and the raw ID.
     rest: u32,
 }
 
-/// An array of a cluster: the keys of all its tasks begin with it.
+/// Identifies a job array by its cluster and ID.
 pub(super) type ArrayKey = (u32, u64);
 
 impl Key {
@@ -22,13 +22,13 @@ impl Key {
         Key { raw: u64::MAX, ..self }
     }
 
-    /// The array that the job is a task of; it counts for tasks only.
+    /// The key of the job's array. Only meaningful for array tasks.
     pub(super) const fn array(self) -> ArrayKey {
         (self.cluster, self.id)
     }
 }
 
-/// Texts that were seen, by what they are known as.
+/// Interns strings as numbers.
 #[derive(Debug, Default)]
 pub(super) struct Keys {
     known: BTreeMap<String, u32>,
@@ -41,14 +41,14 @@ impl Keys {
         let (raw_number, raw_behind) = divided(raw);
         let rest = match (behind, raw_behind) {
             ("", "") => 0,
-            // Most array tasks: their index needs no memory.
+            // Most array tasks can store their index directly, without interning.
             (task, "") if small_task(task).is_some() => small_task(task).unwrap_or(0),
             _ => self.of(&format!("{behind} {raw_behind}")) | TEXT,
         };
         Key { cluster: self.of(cluster), raw: raw_number, id: number, rest }
     }
 
-    /// The array that has this id, or a task with it.
+    /// The key of the array with this array or task ID.
     pub(super) fn array(&mut self, cluster: &str, id: &str) -> ArrayKey {
         (self.of(cluster), divided(id).0)
     }
@@ -63,10 +63,10 @@ impl Keys {
     }
 }
 
-/// Marks what stands for a text.
+/// The bit that marks an interned string.
 const TEXT: u32 = 1 << 31;
 
-/// The number that an id begins with, and what stands behind it; all of it if the number has no place.
+/// Splits an ID into its leading number and the rest. If the number is too large, the whole ID is the rest.
 fn divided(id: &str) -> (u64, &str) {
     let end = id.bytes().position(|byte| !byte.is_ascii_digit()).unwrap_or(id.len());
     let (digits, rest) = id.split_at(end);
@@ -77,7 +77,7 @@ fn divided(id: &str) -> (u64, &str) {
     }
 }
 
-/// The index in `_12`, plus 1, so that it differs from nothing.
+/// The index in `_12`, plus 1 because 0 means no suffix.
 fn small_task(text: &str) -> Option<u32> {
     let digits = text.strip_prefix('_')?;
     let index: u32 = digits.parse().ok()?;

@@ -1,8 +1,8 @@
 //! What `sacct --parsable2` prints: a header, then one row per job or step, columns separated by `|` without quoting.
 //!
-//! A job takes what it was *allocated* (whole cores, whole nodes), for that is what the machine gave; where an allocation is
-//! not on record, what it asked for. Runtime is `Elapsed`, the limit `Timelimit`. Stamps have no zone; they are
-//! taken for UTC (write the dump with `TZ=UTC`).
+//! A job takes what it was *allocated* (whole cores, whole nodes), or what it requested if no allocation is
+//! recorded. The runtime is `Elapsed`, and the limit is `Timelimit`. Timestamps have no zone and are read as
+//! UTC, so write the dump with `TZ=UTC`.
 
 mod columns;
 mod fields;
@@ -132,11 +132,11 @@ struct Dump<'c> {
     keys: Keys,
     names: Names,
     steps: Steps,
-    /// In how many rows each column says something.
+    /// The number of rows that fill each column.
     filled: Vec<u64>,
     /// How many jobs the rows stand for.
     tasks: u64,
-    /// How many tasks of an array may run at once. The row of those that still wait says it for all.
+    /// Each array's throttle. The row of its pending tasks gives it for the whole array.
     throttles: BTreeMap<ArrayKey, u32>,
 }
 
@@ -234,8 +234,8 @@ impl<'c> Dump<'c> {
         Ok(())
     }
 
-    /// Gives the tasks of an array what one of its rows says. A throttle holds tasks back in a simulation as well, so that the
-    /// recorded end of that doesn't count.
+    /// Applies each array's throttle to all of its tasks. The simulation enforces it, so their recorded
+    /// eligible times are dropped.
     fn throttle(&mut self) {
         for one in &mut self.found {
             let Some(&throttle) = self.throttles.get(&one.key.array()) else { continue };
@@ -248,8 +248,8 @@ impl<'c> Dump<'c> {
         }
     }
 
-    /// Keeps the dependencies on earlier jobs of the dump. If these are all, they hold the job back in a simulation as well, so that
-    /// the recorded end of that doesn't count. For arrays the record stands in.
+    /// Keeps dependencies on earlier jobs of the dump. If that covers all of a job's dependencies, its
+    /// recorded eligible time is dropped. For dependencies on arrays, that time is used instead.
     fn depend(&mut self) {
         let waits = |one: &Found| !one.row.spec.terms.after.is_empty();
         if !self.found.iter().any(waits) {
@@ -303,7 +303,7 @@ fn row(job: &FoundJob<'_>, line: u64, names: &mut Names) -> Row {
     }
 }
 
-/// The shared copies of these names, in no more memory than they need: there may be millions of them.
+/// Interns these names into an exactly sized vector, since there may be millions of such vectors.
 fn all<'a>(some: impl Iterator<Item = &'a str> + Clone, names: &mut Names) -> Vec<Arc<str>> {
     let mut all = Vec::with_capacity(some.clone().count());
     all.extend(some.map(|name| names.get(name)));
@@ -316,7 +316,7 @@ fn task_of(id: &str, index: Option<u32>) -> Option<ArrayTask> {
     Some(ArrayTask { array: JobId(array.parse().ok()?), index: index?, throttle: 0 })
 }
 
-/// After so many, memory is given back that the rows of a large dump need.
+/// Memory is released after every this many rows, to lower the peak for large dumps.
 const GIVEN_BACK: usize = 1 << 16;
 
 /// One row for each job that counts: repeated rows and earlier attempts go, array ranges become tasks.
@@ -393,8 +393,8 @@ enum Fate {
     Earlier,
 }
 
-/// Rows of the same job that were submitted at the same time are the same row; of those that were requeued, only the one that
-/// was submitted last counts.
+/// Classifies the rows. Those with the same job and submit time are duplicates, and only a requeued job's
+/// last submission counts.
 fn fates(found: &[Found]) -> Vec<Fate> {
     let mut fates = vec![Fate::Counts; found.len()];
     let mut order: Vec<u32> = (0..u32::try_from(found.len()).unwrap_or(u32::MAX)).collect();

@@ -1,4 +1,4 @@
-//! Finds the rows and their fields again where a text has separators or line breaks in it; sacct quotes nothing.
+//! Recovers rows and fields when text contains separators or line breaks, since sacct doesn't quote them.
 
 use crate::error::ReadError;
 use crate::sheet::{Notes, is_no_data};
@@ -9,7 +9,7 @@ use super::row::{Meaning, interpret};
 use super::values::is_job_id;
 use super::vocabulary::Vocabulary;
 
-/// More ways to divide a row into columns than this are not tried.
+/// The maximum number of ways to split a row that are tried.
 const READINGS_MAX: usize = 20_000;
 
 /// A row, possibly over several lines.
@@ -24,13 +24,13 @@ pub(super) struct Record {
     fields: usize,
 }
 
-/// The rows of a dump. A line that doesn't begin with a job belongs to the row above it if that one lacks fields and the line
-/// isn't a whole row itself, or if that one ends in a text and the line is mere text. Everything else stands by itself, so
-/// that a damaged row is an error in its own line.
+/// Assembles lines into rows. A line without a job ID continues the previous row if that lacks fields and the
+/// line isn't a full row, or if that ends in free text and the line is plain text. Any other line is its own
+/// row, so that errors point at the damaged line.
 #[derive(Debug, Default)]
 pub(super) struct Records {
     current: Record,
-    /// The row that begins after it, if one does; its line is 0 if not.
+    /// The start of the following row. Its line is 0 if there is none.
     next: Record,
     pub(super) header: String,
     pub(super) notes: Notes,
@@ -123,8 +123,8 @@ pub(super) fn fields<'r>(
     })
 }
 
-/// Gives the surplus fields back to the free texts in every possible way. If all ways that make sense mean the same job,
-/// that is the row; those count first that have the names of other rows.
+/// Tries every way to merge the surplus fields into the free-text columns. It succeeds if all plausible
+/// readings give the same job, preferring those with names seen in other rows.
 fn repair<'r>(
     text: &'r str,
     fields: &[&'r str],
@@ -168,7 +168,7 @@ struct Reading<'r> {
     familiar: usize,
     fields: Vec<&'r str>,
     meaning: Meaning<'r>,
-    /// Whether no other way that is as familiar means another job.
+    /// Whether all equally familiar readings give the same job.
     is_sure: bool,
 }
 
@@ -190,8 +190,8 @@ fn divide(surplus: usize, texts: usize, so_far: &mut Vec<usize>, readings: &mut 
     }
 }
 
-/// The fields when each text takes so many more of them as the reading says. The fields are parts of `text` with one
-/// separator between them, so a longer field is a longer part.
+/// Merges into each free-text column as many extra fields as `reading` gives it. The fields are consecutive
+/// slices of `text`, so a merged field is just a longer slice.
 fn merge<'r>(
     text: &'r str,
     fields: &[&'r str],

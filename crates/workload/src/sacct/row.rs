@@ -13,7 +13,7 @@ use super::{submit_line, values};
 /// The state of a job that has ended, in a dump without states.
 const ENDED: &str = "(ended)";
 
-/// A field that isn't what its column holds.
+/// An invalid field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Fault {
     pub(super) column: usize,
@@ -25,7 +25,7 @@ pub(super) struct Fault {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "it lives for one row, and most rows are jobs")]
 pub(super) enum Meaning<'r> {
-    /// No job, and what stood there if that says more.
+    /// The row is skipped, with the offending text if that is informative.
     Skip(SkipReason, Option<String>),
     /// A job, or several tasks of an array that are alike.
     Job(FoundJob<'r>),
@@ -48,13 +48,13 @@ impl Meaning<'_> {
     }
 }
 
-/// A job as its row tells it.
+/// A job as read from its row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct FoundJob<'r> {
     pub(super) cluster: &'r str,
     /// The raw id, where the dump has it.
     pub(super) raw: &'r str,
-    /// As it stands in its row.
+    /// The job ID as written in the row.
     pub(super) id_text: &'r str,
     pub(super) id: u64,
     /// How many jobs the row stands for.
@@ -62,7 +62,7 @@ pub(super) struct FoundJob<'r> {
     pub(super) user: &'r str,
     pub(super) account: &'r str,
     pub(super) submit: SimTime,
-    /// When it could have started at the earliest, where that is later.
+    /// When it became eligible, if that was after its submission.
     pub(super) begin: SimTime,
     pub(super) start: Option<SimTime>,
     pub(super) runtime: SimDuration,
@@ -70,7 +70,7 @@ pub(super) struct FoundJob<'r> {
     pub(super) shape: Shape,
     pub(super) partition: &'r str,
     pub(super) qos: &'r str,
-    /// What it was given or asked for, where that names models of GPUs; else empty.
+    /// The requested or allocated resources if they name GPU models, and otherwise empty.
     pub(super) gpus: &'r str,
     pub(super) constraints: &'r str,
     pub(super) reservation: &'r str,
@@ -89,22 +89,22 @@ impl FoundJob<'_> {
 /// Whether Slurm put the job back into the queue after this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attempt {
-    /// It did.
+    /// The job was requeued.
     Earlier,
-    /// It does after such an end, unless the job may not be requeued.
+    /// Slurm requeues a job that ends this way, unless requeuing is disabled for it.
     EarlierIfThereIsALater,
-    /// It did not, but the record ends here and another goes on with the new size (`as_mysql_job.c`).
+    /// The job was resized, so this record ends and another continues with the new size (`as_mysql_job.c`).
     Resized,
-    /// It did not.
+    /// The job wasn't requeued.
     Last,
 }
 
-/// What there is to say about a job, each at most once.
+/// The set of changes to report for a job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Remarks(u16);
 
 impl Remarks {
-    /// In the order in which they are told.
+    /// The possible changes, in reporting order.
     const KINDS: [ChangeKind; 12] = [
         ChangeKind::NoLimit,
         ChangeKind::Unlimited,
@@ -221,8 +221,7 @@ pub(super) fn interpret<'r>(fields: &[&'r str], columns: &Columns) -> Result<Mea
     }))
 }
 
-/// The cluster and the id of a row about an array that says how many of its tasks may run at once: in the id, or in the command
-/// by which it was submitted.
+/// The cluster, ID and throttle of an array's row. The throttle comes from the ID or the submit line.
 pub(super) fn throttle<'r>(fields: &[&'r str], columns: &Columns) -> Option<(&'r str, &'r str, u32)> {
     let row = Fields { fields, columns };
     let id = row.text(Column::JobId).filter(|id| id.contains('_'))?;
@@ -230,7 +229,7 @@ pub(super) fn throttle<'r>(fields: &[&'r str], columns: &Columns) -> Option<(&'r
     Some((row.text(Column::Cluster).unwrap_or(""), id, throttle?))
 }
 
-/// The jobs that had to come before the one in this row.
+/// The job's dependencies, from its submit line.
 pub(super) fn after(fields: &[&str], columns: &Columns) -> Vec<Dependency> {
     let row = Fields { fields, columns };
     row.text(Column::SubmitLine).map(submit_line::after).unwrap_or_default()
@@ -263,7 +262,7 @@ pub(crate) fn status_of(state: &str) -> Status {
     }
 }
 
-/// What is odd about a row that isn't a step, whatever becomes of it.
+/// The quirks of a job's row, whether or not it is skipped.
 pub(super) fn quirks(fields: &[&str], columns: &Columns) -> impl Iterator<Item = Quirk> {
     let row = Fields { fields, columns };
     let text = |column| row.text(column);
@@ -305,7 +304,7 @@ fn skipped_for_state(state: &str) -> Option<(SkipReason, Option<String>)> {
     }
 }
 
-/// Whether `gpu` stands in the text.
+/// Whether the text contains `gpu`.
 pub(super) fn has_gpu(text: &str) -> bool {
     text.as_bytes().windows(3).any(|window| window == b"gpu")
 }

@@ -108,7 +108,7 @@ pub(super) fn read(
     Ok(())
 }
 
-/// sacct ends in `+` what doesn't fit its column.
+/// Checks for truncated values, which sacct ends with `+`.
 fn check_widths(
     sheet: &mut Sheet<'_, '_>,
     row: &Cells,

@@ -1,4 +1,5 @@
-//! Tells steps from jobs where another program has made numbers of their ids, and finds steps whose job has no row.
+//! Distinguishes steps from jobs when another program has turned their IDs into numbers, and finds steps
+//! whose job has no row.
 
 use super::Found;
 use super::columns::{Column, Columns};
@@ -12,7 +13,7 @@ pub(super) struct Steps {
     job: (String, bool),
     /// Whether jobs are written as `123.0`.
     has_decimals: bool,
-    /// Steps that stand apart from their job: its key, and their line.
+    /// The job key and line of each step that doesn't directly follow its job.
     apart: Vec<(Key, u64)>,
     /// Jobs that have a row, but don't count.
     skipped: Vec<Key>,
@@ -67,7 +68,7 @@ impl Steps {
         self.skipped.push(key_of(fields, columns, keys));
     }
 
-    /// Counts the steps that stood apart.
+    /// Counts the steps that didn't directly follow their job.
     pub(super) fn finish(self, found: &[Found], report: &mut Report) {
         if self.apart.is_empty() {
             return;

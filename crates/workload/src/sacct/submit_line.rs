@@ -9,8 +9,9 @@ pub(super) fn throttle(command: &str) -> Option<u32> {
     super::values::throttle(range).filter(|_| range.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The jobs of `sbatch --dependency=afterok:12:13,after:14 job.sh`. The job did run, so that whatever it asked of their outcome
-/// came true: it waits for their end. Empty for what can't be said so (`singleton`, `?` between them, `+` minutes).
+/// The dependencies in `sbatch --dependency=afterok:12:13,after:14 job.sh`. The job ran, so any required
+/// outcome occurred, and it only waits for their end. Unsupported forms (`singleton`, `?`, `+` minutes) give
+/// none.
 pub(super) fn after(command: &str) -> Vec<Dependency> {
     let list = option(command, "--dependency", "-d").unwrap_or("");
     let all: Option<Vec<Vec<Dependency>>> = list.split(',').map(one_kind).collect();
@@ -73,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_throttle_stands_behind_a_per_cent_sign() {
+    fn the_throttle_follows_a_percent_sign() {
         for (command, expected) in [
             ("sbatch --array=0-99%5 job.sh", Some(5)),
             ("sbatch -a 0-99%5 job.sh", Some(5)),
@@ -101,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn jobs_that_had_to_come_first() {
+    fn dependencies_are_parsed() {
         let jobs = |command| after(command).iter().map(|one| (one.job.0, one.kind)).collect::<Vec<_>>();
         let (started, ended) = (DependencyKind::After, DependencyKind::AfterAny);
         assert_eq!(

@@ -1,4 +1,4 @@
-//! The values in sacct's columns: stamps, durations, memory, trackable resources, job ids.
+//! Parses sacct's values: timestamps, durations, memory, trackable resources and job IDs.
 
 use switchyard_model::SimDuration;
 pub(crate) use switchyard_site::parse::stamp;
@@ -6,7 +6,7 @@ pub(crate) use switchyard_site::parse::stamp;
 /// Slurm marks memory per CPU by this bit of its number of megabytes; some versions print it.
 pub(super) const PER_CPU_FLAG_MIB: u64 = 1 << 31;
 
-/// Whether `text` says that there is no such moment.
+/// Whether `text` is a placeholder for a missing time.
 pub(super) fn is_no_time(text: &str) -> bool {
     matches!(text, "" | "Unknown" | "None" | "N/A" | "NaT")
 }
@@ -32,7 +32,7 @@ pub(super) fn count(text: &str) -> Option<u64> {
         .map(u64::from)
 }
 
-/// The state as Slurm spells it, if it was typed in other letters or cut off with a `+`.
+/// Normalizes a state that has different capitalization or was truncated with a `+`.
 pub(super) fn state(text: &str) -> &str {
     if text.ends_with(|c: char| c.is_ascii_uppercase()) {
         return text;
@@ -51,7 +51,7 @@ pub(crate) fn duration(text: &str, fractions: bool) -> Option<SimDuration> {
     usual_duration(text).or_else(|| other_duration(text, fractions))
 }
 
-/// `[D-]HH:MM:SS`: nearly all of a dump's are written so, and there are two in each row.
+/// A fast path for `[D-]HH:MM:SS`, the form of nearly all durations in a dump.
 fn usual_duration(text: &str) -> Option<SimDuration> {
     let (mut days, mut secs, mut colons) = (None, 0, 0);
     let (mut number, mut digits) = (0u64, 0);
@@ -131,7 +131,7 @@ pub(super) fn indices(id: &str) -> impl Iterator<Item = u32> {
     single.into_iter().chain(spans).filter_map(|index| u32::try_from(index).ok())
 }
 
-/// The parts of an array range, each from, to and by which step; `None` for what is none.
+/// The (from, to, step) parts of an array range, with `None` for an invalid part.
 fn spans(id: &str) -> impl Iterator<Item = Option<(u64, u64, u64)>> {
     let range = id.split_once("_[").map(|(_, range)| range.strip_suffix(']').unwrap_or("?"));
     let range = range.map(|range| range.split('%').next().unwrap_or(range)); // behind it, how many may run at once
@@ -224,7 +224,7 @@ pub(crate) struct Tres {
 pub(crate) fn tres(text: &str) -> Option<Tres> {
     let mut tres = Tres::default();
     let mut typed_gpus = None;
-    // Items are short: looking at each letter beats a search that has to be set up for each.
+    // Items are short, so scanning each character is faster than setting up a search.
     for item in text.split([',']).filter(|item| !item.is_empty()) {
         let (name, value) = item.split_once(['='])?;
         match name {
@@ -357,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn the_throttle_of_an_array_stands_behind_a_per_cent_sign() {
+    fn the_throttle_of_an_array_follows_a_percent_sign() {
         assert_eq!((throttle("123_[1-5,9%2]"), throttle("123_[1-5]")), (Some(2), None));
         assert_eq!(throttle("123_[1,3,5,...%12]"), Some(12)); // cut by SLURM_BITSTR_LEN
     }

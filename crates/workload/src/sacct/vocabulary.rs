@@ -1,10 +1,10 @@
-//! What the rows of a dump call their cluster, partition and quality of service: there are few such names, and they tell which
-//! reading of a row is right that has separators inside its texts.
+//! The cluster, partition and QOS names seen in a dump. There are few, so they help to choose the right
+//! reading of a row whose text contains separators.
 
 use super::columns::{Column, Columns};
 
 const FEW: [Column; 3] = [Column::Cluster, Column::Partition, Column::Qos];
-/// Where there are more names, the first ones do.
+/// The maximum number of names kept per column.
 const NAMES_MAX: usize = 32;
 
 /// Names by column, in the order of [`FEW`].
@@ -12,7 +12,7 @@ const NAMES_MAX: usize = 32;
 pub(super) struct Vocabulary([Vec<String>; FEW.len()]);
 
 impl Vocabulary {
-    /// Takes the names of a row that is as it should be.
+    /// Records the names in a well-formed row.
     pub(super) fn learn(&mut self, fields: &[&str], columns: &Columns) {
         for (column, known) in FEW.into_iter().zip(&mut self.0) {
             let Some(name) = columns.index(column).and_then(|index| fields.get(index)) else { continue };

@@ -1,4 +1,5 @@
-//! Takes a line apart. The `csv` crate knows neither blanks nor widths, and doesn't tell of a quote that is never closed.
+//! Splits a line into cells. The `csv` crate can't split at spaces or fixed widths, and doesn't report
+//! unclosed quotes.
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -41,7 +42,7 @@ pub(crate) struct Cells {
     pub(crate) line: u64,
     /// Its position among the table's rows, from 0.
     pub(crate) position: u64,
-    /// The line, and behind it the cells that don't stand in it as they are.
+    /// The line, followed by the text of any cells that had to be rewritten.
     text: String,
     spans: Vec<Range<usize>>,
     /// Where the cells that have been replaced were, by column.
@@ -57,7 +58,7 @@ impl Cells {
         self.spans.len()
     }
 
-    /// Empty beyond the last.
+    /// The cell in `column`, or an empty string past the end.
     pub(crate) fn get(&self, column: usize) -> &str {
         self.spans.get(column).and_then(|span| self.text.get(span.clone())).unwrap_or("")
     }
@@ -125,7 +126,7 @@ impl Cells {
         }
     }
 
-    /// What stands in the quotes that `text` begins with, and what follows them.
+    /// Splits off the quoted string at the start of `text`, returning its contents and the rest.
     fn quoted<'t>(&mut self, text: &'t str) -> (String, &'t str) {
         let (mut cell, mut rest) = (String::new(), text.get(1..).unwrap_or(""));
         while let Some((part, behind)) = rest.split_once('"') {
@@ -159,7 +160,7 @@ impl Cells {
         }
     }
 
-    /// sacct counts bytes. A line that is out of step with the columns is one cell.
+    /// Splits at byte offsets, as sacct aligns them. A misaligned line becomes a single cell.
     fn columns(&mut self, line: &str, starts: &[usize]) {
         let follows_blank = |&start: &usize| line.as_bytes().get(start - 1).is_none_or(|&byte| byte == b' ');
         if !starts.iter().skip(1).all(follows_blank) {
@@ -189,7 +190,7 @@ fn month_day_and_time(text: &str) -> Option<usize> {
     is_date.then(|| Some(text.find(time)? + time.len()))?
 }
 
-/// Whether `next` is the time of a date, the unit of a name, or part of a phrase of sacct.
+/// Whether `next` continues `cell`: as a date's time, a name's unit, or part of a sacct phrase.
 fn goes_on(cell: &str, next: &str) -> bool {
     let is_day = || {
         let is_short = || cell.len() <= 5 && cell.contains('/');

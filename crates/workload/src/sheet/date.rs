@@ -29,13 +29,13 @@ pub(crate) enum Order {
     MonthFirst,
 }
 
-/// A moment of the calendar.
+/// A parsed date and time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Date {
     /// Seconds since 1970 in each [`Order`]; at least one is there.
     pub(super) readings: [Option<f64>; 2],
     pub(super) has_seconds: bool,
-    /// `05.01.2026`: wherever dates are written so, the day comes first.
+    /// Whether it is written like `05.01.2026`, which always has the day first.
     pub(super) has_dots: bool,
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn has_two_parts(text: &str) -> bool {
         .is_some_and(|(first, second)| number::is_digits(first) && number::is_digits(second))
 }
 
-/// The seconds of anything but a bare number.
+/// Parses a duration into seconds, in any form other than a bare number.
 pub(crate) fn parse(text: &str) -> Option<f64> {
     with_colons(text)
         .or_else(|| with_plus(text))
@@ -56,7 +56,7 @@ fn with_plus(text: &str) -> Option<f64> {
     with_colons(&format!("{days}-{time}"))
 }
 
-/// A time of day on the day from which a spreadsheet counts.
+/// Parses a duration that a spreadsheet shows as a time on its epoch date.
 fn with_first_day(text: &str) -> Option<f64> {
     let (day, time) = text.split_once([' ', 'T'])?;
     let first =

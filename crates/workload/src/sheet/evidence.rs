@@ -1,10 +1,10 @@
-//! What the cells of a column show about how its other cells are meant.
+//! Evidence from a column's cells that resolves its ambiguous ones.
 
 use super::duration::DAY;
 
 /// The serial number of 1970-01-01 in a spreadsheet.
 pub(super) const SERIAL_1970: f64 = 25_569.0;
-/// From 1990 to 2050.
+/// The spreadsheet serial numbers of the dates from 1990 to 2050.
 pub(super) const SERIALS: std::ops::Range<f64> = 32_874.0..54_789.0;
 
 /// Which of two readings was the only possible one for some cell.
@@ -35,7 +35,7 @@ impl Seen {
     }
 }
 
-/// Who writes `60` would write `3.6`, so `3.600` beside it has a thousands separator.
+/// Evidence for thousands separators. A column with `60` would have `3.6`, so its `3.600` means 3600.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Thousands {
     /// A number like `60`.
@@ -53,11 +53,11 @@ impl Thousands {
 /// Numbers that may count days, as a spreadsheet keeps dates and durations.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Days {
-    /// The least and the most.
+    /// The minimum and maximum.
     pub(super) range: Option<(f64, f64)>,
-    /// The most decimals of one.
+    /// The most decimals in any of them.
     decimals: usize,
-    /// One of them is no whole number of seconds if they are days.
+    /// Whether some value, read as days, isn't a whole number of seconds.
     pub(super) misses_a_second: bool,
 }
 
@@ -72,7 +72,7 @@ impl Days {
         self.misses_a_second |= (days * DAY - libm::round(days * DAY)).abs() > last_digit;
     }
 
-    /// Whether all are whole seconds, as seen to so many decimals.
+    /// Whether all are whole seconds when read as days, with at least `decimals` decimals as evidence.
     pub(super) fn are_whole_seconds(self, decimals: usize) -> bool {
         self.decimals >= decimals && !self.misses_a_second
     }

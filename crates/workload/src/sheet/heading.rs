@@ -1,21 +1,21 @@
-//! The name of a column, apart from its spelling and its unit.
+//! Splits a column name into a normalized key and a unit.
 
 use super::date::Order;
 use super::duration::seconds_in;
 use super::number::mebibytes_in;
 
-/// What a name says of the values below it.
+/// The unit that a column's name declares.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Unit {
     None,
-    /// A time of so many seconds.
+    /// A time unit of this many seconds.
     Seconds(f64),
     /// `1:30` is an hour and a half.
     HoursMinutes,
-    /// Memory of so many MiB.
+    /// A memory unit of this many MiB.
     Mebibytes(f64),
     Dates(Order),
-    /// Something else stands in brackets.
+    /// The brackets hold something that isn't a known unit.
     Unknown,
 }
 
@@ -63,7 +63,7 @@ fn with_suffix(name: &str) -> (String, Unit) {
         matches!(pair, [b' ' | b'_' | b'-' | b'/' | b'.' | b'\n', _] | [b'a'..=b'z', b'A'..=b'Z'])
     };
     let starts = name.as_bytes().windows(2).enumerate().filter(|(_, pair)| begins_word(pair));
-    // Two, because `MiB` looks like two words.
+    // Try the last two words, because `MiB` looks like two.
     for (at, _) in starts.rev().take(2) {
         let (before, last) = name.split_at(at + 1);
         let unit = unit(last);

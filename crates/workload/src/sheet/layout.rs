@@ -5,12 +5,12 @@ use super::date;
 use super::heading::{self, Unit};
 use crate::report::lines;
 
-/// So many lines that say something may stand above a header.
+/// The maximum number of nonblank lines above a header.
 pub(crate) const TITLE_LINES_MAX: usize = 100;
-/// And so many letters: each line is tried with each separator, which takes long in a wide table.
+/// The maximum number of letters above a header. Trying each separator on each line is slow in a wide table.
 const TITLE_LETTERS_MAX: usize = 8_000;
 const SAMPLE_ROWS: usize = 200;
-/// As many as a spreadsheet has.
+/// Excel's maximum number of columns.
 const COLUMNS_MAX: usize = 16_384;
 
 /// Where the rows of a file are.
@@ -19,14 +19,14 @@ pub(crate) struct Layout {
     pub(crate) split: Split,
     /// The line of the header, or without one of the first row; from 1.
     pub(crate) line: u64,
-    /// How many lines stand above the first row.
+    /// The number of lines before the first row.
     pub(crate) above: u64,
-    /// The first line of the header as it stands there; empty without one.
+    /// The first line of the header, verbatim. Empty if there is no header.
     pub(crate) header: String,
     pub(crate) names: Vec<String>,
     /// The first rows.
     pub(crate) sample: Vec<Cells>,
-    /// What a spreadsheet that expected another separator has filled the lines up with.
+    /// The trailing separator added by a spreadsheet that expected a different one.
     pub(crate) padding: Option<char>,
     /// The keys of the lines above the header.
     titles: Vec<String>,
@@ -77,7 +77,7 @@ impl Layout {
         without_rows
     }
 
-    /// With a header of `height` lines, possibly none, below `at` others.
+    /// A layout whose header starts after `at` lines and is `height` lines long, possibly 0.
     pub(crate) fn new(head: &str, at: usize, height: usize, split: Split, names: Vec<String>) -> Layout {
         let header = head.lines().nth(at).filter(|_| height > 0).unwrap_or("");
         let rows = head.lines().skip(at + height).filter(|line| line.contains(char::is_alphanumeric));
@@ -133,7 +133,7 @@ impl Layout {
         Some([day, time]).filter(|pair| pair.contains(&column))
     }
 
-    /// Whether a line like `dates=day-first` stands above the header.
+    /// Whether there is a line like `dates=day-first` above the header.
     pub(crate) fn declares(&self, setting: &str) -> bool {
         self.titles.contains(&heading::key(setting))
     }

@@ -33,7 +33,7 @@ use crate::source::Source;
 use notation::Notation;
 use rows::Rows;
 
-/// So many rows are looked at before the first is read.
+/// The number of rows sampled before the first is returned.
 const SAMPLE_ROWS: usize = 1_000;
 
 /// The rows below a header.
@@ -70,7 +70,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
         Ok(sheet)
     }
 
-    /// Looks at one more row, if there is one. `row` lends its memory.
+    /// Buffers one more row, reusing the allocation of `row`. Returns false at the end.
     fn look_ahead(&mut self, mut row: Cells) -> Result<bool, ReadError> {
         if !self.rows.next(&mut row, &mut self.notes)? {
             self.notation.has_seen_all = true;
@@ -124,7 +124,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
         ReadError::Ambiguous { file: self.file.clone(), line: row.line, name, found, problem }
     }
 
-    /// Whether moments were days of the calendar.
+    /// Whether the times were calendar dates.
     pub(crate) fn has_dates(&self) -> bool {
         self.notation.has_dates()
     }
@@ -134,7 +134,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
         self.notation.lacks_year()
     }
 
-    /// Tells what was passed over and how values were read.
+    /// Reports what was skipped and how values were interpreted.
     pub(crate) fn finish(self, report: &mut Report) {
         report.notes.extend(self.layout.note());
         report.notes.extend(self.notation.units(self.layout));

@@ -1,14 +1,14 @@
-//! Sentences about how a file was read, each told once with its count and first place.
+//! Notes on how a file was read, each reported once with its count and first line.
 
 use crate::error::shown;
 use crate::report::{Entry, First, Place, Report, rows};
 
-/// Each sentence with the last line that it was said of.
+/// Each note with its count and the last line that it applied to.
 #[derive(Debug, Default)]
 pub(crate) struct Notes(Vec<(&'static str, Entry, u64)>);
 
 impl Notes {
-    /// `sentence` goes on from "3 rows:". A row counts once.
+    /// Adds a note, counting each row once. `sentence` follows a prefix such as "3 rows:".
     pub(crate) fn add(&mut self, sentence: &'static str, line: u64, found: &str) {
         if let Some((_, entry, last)) = self.0.iter_mut().find(|(known, ..)| *known == sentence) {
             entry.count += u64::from(std::mem::replace(last, line) != line);

@@ -2,12 +2,12 @@
 
 use super::heading::is_among;
 
-/// What a text is worth if a point is the decimal mark, and if a comma is.
+/// The text's value with a decimal point, and with a decimal comma.
 pub(crate) fn readings(text: &str) -> [Option<f64>; 2] {
     [reading(text, '.'), reading(text, ',')]
 }
 
-/// Its value in one of the two ways.
+/// The text's value with either decimal mark, preferring the point.
 pub(crate) fn any(text: &str) -> Option<f64> {
     reading(text, '.').or_else(|| reading(text, ','))
 }
@@ -27,7 +27,7 @@ pub(super) fn is_plain_fraction(text: &str) -> bool {
     })
 }
 
-/// How programs and people write that there is no value.
+/// Whether the text is a common placeholder for a missing value.
 pub(crate) fn is_missing(text: &str) -> bool {
     !text.starts_with(|c: char| c.is_ascii_digit())
         && is_among(text, "na n/a #n/a <na> nan nat null none unknown undefined \\n -/- - -- – —")

@@ -2,10 +2,11 @@
 
 use super::{Cells, Role};
 
-/// So many separators in one cell are tried.
+/// The maximum number of separators in one cell that are tried.
 const PARTS_MAX: usize = 64;
 
-/// The row with one cell for each role, if lists, brackets and a single free text explain all that it has more.
+/// Merges surplus cells into lists, brackets and at most one free-text column. `None` if that doesn't fit
+/// `roles`.
 pub(super) fn rejoined(row: &Cells, roles: &[Role], separator: char) -> Option<Cells> {
     let surplus = row.len().checked_sub(roles.len())?;
     let has_one_text = roles.iter().filter(|role| **role == Role::FreeText).count() == 1;
@@ -33,7 +34,7 @@ fn reading(row: &Cells, roles: &[Role], separator: char, in_text: usize) -> Opti
     parts.next().is_none().then_some(joined)
 }
 
-/// A list names each resource once, and `billing` comes first.
+/// Whether `item` continues a TRES list. A list names each resource once, and `billing` comes first.
 fn continues_list(list: &str, item: &str, list_follows: bool) -> bool {
     let Some((name, _)) = item.split_once('=') else { return false };
     let is_listed = list.split(',').any(|known| known.split('=').next() == Some(name));

@@ -1,4 +1,4 @@
-//! The lines below a header as rows: quotes over several lines, and lines that are no data.
+//! Turns the lines below a header into rows, joining multiline quotes and skipping lines without data.
 
 use std::collections::VecDeque;
 
@@ -8,9 +8,9 @@ use super::{Layout, Notes, Role, rejoin};
 use crate::error::ReadError;
 use crate::source::Source;
 
-/// A quote that is still open after so much text is never closed.
+/// A quote that is still open after this many bytes is treated as unclosed.
 const QUOTED_BYTES_MAX: usize = 1 << 16;
-/// Submission, eligibility, start and end.
+/// The number of timestamp columns: submit, eligible, start and end.
 const MOMENTS_MAX: usize = 4;
 const TOTALS: &str =
     "total totals grandtotal subtotal sum summe gesamt gesamtergebnis ergebnis somme totale totaal";
@@ -26,7 +26,7 @@ pub(super) struct Rows<'s, 'a> {
     unread: VecDeque<(u64, String)>,
     /// How many columns there are up to the last that has a name.
     named: usize,
-    /// Columns of moments whose day and time stand apart, and where.
+    /// The timestamps that are split into a date column and a time column, with those indexes.
     pairs: Vec<(usize, [usize; 2])>,
     /// The rows so far, counted as a data frame would: including rows that aren't jobs, but not blank lines or rules.
     count: u64,
@@ -87,7 +87,7 @@ impl<'s, 'a> Rows<'s, 'a> {
         Ok(Some(line))
     }
 
-    /// A later line, which stays to be read; all before it have been asked for.
+    /// Peeks at a later line without consuming it. All lines before it must have been peeked at.
     fn peek(&mut self, ahead: usize) -> Result<Option<&str>, ReadError> {
         if ahead == self.unread.len() {
             self.unread.extend(self.source.next_line()?.map(|(line, text)| (line, text.to_owned())));
@@ -144,7 +144,7 @@ impl<'s, 'a> Rows<'s, 'a> {
             .all(|row| is_remark(row) || !row.get(self.roles.len().saturating_sub(1)).is_empty())
     }
 
-    /// `#7` may be the name of a job, and `#REF!` is an error.
+    /// Whether the row is a comment. `#7` may be a job's name, and `#REF!` is a spreadsheet error.
     fn is_comment(&self, row: &Cells) -> bool {
         let Some(rest) = row.get(0).strip_prefix(['#', ';']) else {
             return is_remark(row) && matches!(self.layout.split, Split::At(_));
@@ -156,7 +156,8 @@ impl<'s, 'a> Rows<'s, 'a> {
             || is_number && rest.starts_with(|c: char| c.is_ascii_digit())
     }
 
-    /// A user may be called `sum` or `max`, but then the row is a job in all else.
+    /// Whether this is a row of totals. A user named `sum` or `max` doesn't count if the row looks like a
+    /// job.
     fn is_totals(&mut self, row: &Cells) -> Result<bool, ReadError> {
         let Some((label, role)) = row.iter().zip(self.roles).find(|(cell, _)| !cell.is_empty()) else {
             return Ok(false);
@@ -210,7 +211,7 @@ pub(crate) fn is_no_data(text: &str, header: &str, line: u64, notes: &mut Notes)
     if text.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
-    // A job has a stamp.
+    // A row with a timestamp is a job.
     let is_totals = text.split(['|', '\t', ' ']).next().is_some_and(is_label_of_totals)
         && !text.split('|').any(|cell| crate::sacct::values::stamp(cell).is_some());
     if is_totals {

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A header has a few dozen lines; a file of nothing but comments shall not fill the memory.
+/// Bounds the memory for a file that only has comments. A real header has a few dozen lines.
 const COMMENTS_MAX: usize = 10_000;
 /// Longer comments are cut.
 const COMMENT_CHARS_MAX: usize = 1_000;
-/// More names than this are no header.
+/// The maximum number of names in one list.
 const NAMES_MAX: usize = 1_000_000;
 
-/// What is used of the comments; the first of each label counts, but for lists.
+/// The parsed header. The first occurrence of each label counts, except for lists.
 #[derive(Debug, Default)]
 pub(super) struct Header {
     pub(super) procs: Option<u32>,
@@ -21,7 +21,7 @@ pub(super) struct Header {
     pub(super) groups: Numbered,
     pub(super) partitions: Numbered,
     pub(super) qos: Numbered,
-    /// All of them, but for the lists of names.
+    /// All comments except the lists of names.
     pub(super) comments: Vec<String>,
 }
 
@@ -34,7 +34,7 @@ impl Numbered {
         self.0.get(&number).cloned()
     }
 
-    /// Takes `3 ann`; whether it is that.
+    /// Adds an entry such as `3 ann`. Returns false if the text doesn't have that form.
     fn take(&mut self, value: &str) -> bool {
         let Some((number, name)) = value.trim().split_once(char::is_whitespace) else { return false };
         let (Ok(number), name) = (number.parse(), name.trim()) else { return false };
@@ -55,7 +55,7 @@ impl Header {
         }
     }
 
-    /// Whether the comment is one of a list of names.
+    /// Parses a `Label: value` comment. Returns whether it belongs to a list of names.
     fn label(&mut self, comment: &str) -> bool {
         let Some((label, value)) = comment.split_once(':') else { return false };
         let first_word = value.split_whitespace().next().unwrap_or("");

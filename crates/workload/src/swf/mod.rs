@@ -49,7 +49,7 @@ const FIELDS: [&str; 18] = [
     "think time",
 ];
 
-/// Places in a row, from 0.
+/// The zero-based index of each field.
 mod field {
     pub(super) const ID: usize = 0;
     pub(super) const SUBMIT: usize = 1;
@@ -63,7 +63,7 @@ mod field {
     pub(super) const GROUP: usize = 12;
     pub(super) const QUEUE: usize = 14;
     pub(super) const PARTITION: usize = 15;
-    /// Fields that say something about a job for which the model has no place.
+    /// The fields that the model doesn't use.
     pub(super) const UNMODELLED: [usize; 8] = [5, 6, 9, 13, 14, 15, 16, 17];
 }
 
@@ -209,7 +209,7 @@ fn peak_procs(rows: &[Row]) -> Option<u32> {
     largest.max(u32::try_from(crate::fleet::peak(runs)).ok())
 }
 
-/// As the jobs will stand.
+/// Sorts the extra fields by submit time, to match the order of the jobs.
 fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> {
     let submit = |row: &Row| row.spec.submit;
     if rows.is_sorted_by_key(submit) {
@@ -315,7 +315,7 @@ impl<'a> Values<'a> {
         Ok(Some(Row { place: Place::Line(line), start, runtime, status, limit_given, spec: Arc::new(spec) }))
     }
 
-    /// Why this row is no job.
+    /// Why this row is skipped, if it is.
     fn skipped(&self) -> Option<SkipReason> {
         let value = |index: usize| self.numbers[index];
         let status = value(field::STATUS);
@@ -336,7 +336,7 @@ impl<'a> Values<'a> {
         }
     }
 
-    /// What the job has no place for.
+    /// The fields that a job doesn't store.
     fn rest(&self) -> SwfFields {
         let value = |index: usize| self.numbers[index];
         SwfFields {
@@ -398,7 +398,7 @@ impl<'a> Values<'a> {
     }
 }
 
-/// The number, if it is a whole one from 0.
+/// Converts a nonnegative whole number.
 fn whole(value: f64) -> Option<u64> {
     // Up to 2^53 a float holds every whole number.
     let fits = (0.0..=9_007_199_254_740_992.0).contains(&value) && is(value, value as u64 as f64);
@@ -414,7 +414,7 @@ fn status_of(value: f64) -> Status {
     }
 }
 
-/// Exact equality: the numbers are compared with what stands in the file, nothing is computed.
+/// Exact float equality, which is safe because the values are parsed rather than computed.
 #[allow(clippy::float_cmp)]
 fn is(value: f64, other: f64) -> bool {
     value == other

@@ -28,7 +28,7 @@ pub(crate) fn layout(head: &str) -> Option<Layout> {
         if !is_comment || line.matches(';').count() >= FIELDS.len() && !line.ends_with(';') {
             titles.push(line);
         }
-        // A damaged first row is no title.
+        // Don't mistake a damaged first row for a title.
         let numbers = line.split([' ', '\t', ',', ';', '|']).filter_map(number::any);
         let is_data = !is_comment && !line.starts_with('#') && numbers.count() >= 3;
         if is_data || titles.len() > TITLE_LINES_MAX {

@@ -1,7 +1,7 @@
 //! Writes jobs in the Standard Workload Format 2.2.
 //!
-//! What the jobs came from is kept where it still holds: the comments of a trace of that format, and the fields that a job has
-//! no place for. Names become numbers, with a comment for each that says which.
+//! If the jobs came from an SWF trace, its comments and extra fields are kept where they still apply. Names
+//! become numbers, with a header comment for each.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -12,7 +12,7 @@ use switchyard_model::{Job, JobSpec, Oracle, SimDuration};
 use crate::workload::{Recorded, Status, SwfFields, Workload};
 use crate::write::{Lost, WriteReport, given_limit, seconds};
 
-/// Comments that are written anew.
+/// The header labels that are regenerated.
 const OWN_LABELS: [&str; 2] = ["maxjobs", "maxrecords"];
 const UNKNOWN: &str = "-1";
 
@@ -27,7 +27,7 @@ pub(crate) fn write(workload: &Workload, out: &mut dyn Write) -> io::Result<Writ
     Ok(report)
 }
 
-/// What the format has no place for.
+/// What the format can't store.
 const LOST: [Lost; 5] = [Lost::Gpus, Lost::Nodes, Lost::QosFactor, Lost::OtherTerms, Lost::Profile];
 
 fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Result<()> {
@@ -77,7 +77,7 @@ fn is_own(comment: &str) -> bool {
     label(comment).is_some_and(|label| OWN_LABELS.contains(&&*label))
 }
 
-/// What is taken off the trace's own time: all that is before the first submission, if that is decades.
+/// The offset to subtract from times: the first submission if they are Unix times, and otherwise zero.
 fn offset(workload: &Workload) -> SimDuration {
     if workload.unix_start == Some(0) {
         SimDuration::from_micros(workload.origin.as_micros())
@@ -125,7 +125,7 @@ fn or_unknown(value: Option<impl ToString>) -> String {
     value.map_or_else(|| UNKNOWN.to_owned(), |value| value.to_string())
 }
 
-/// Allocated and requested processors: as they stood where they still give the job's number, else that number.
+/// The allocated and requested processors. The original values are kept if they still match the job.
 fn procs(spec: &JobSpec, rest: Option<&SwfFields>) -> (String, String) {
     let total = spec.shape.total().cpus;
     let both = || (total.to_string(), total.to_string());
@@ -193,7 +193,7 @@ impl Numbers {
 /// Numbers of the names of one kind.
 #[derive(Debug)]
 struct List {
-    /// What names that are numbers begin with.
+    /// The prefix of generated names, such as the `u` of `u12`.
     letter: Option<char>,
     numbers: BTreeMap<Arc<str>, u64>,
 }
@@ -232,7 +232,7 @@ impl List {
         self.numbers.get(name).copied().or_else(|| own_number(self.letter, name))
     }
 
-    /// Names that the number doesn't tell, by their numbers.
+    /// The names that can't be derived from their number, sorted by number.
     fn named(&self) -> Vec<(&str, u64)> {
         let mut named: Vec<(&str, u64)> =
             self.numbers.iter().map(|(name, &number)| (&**name, number)).collect();

@@ -30,7 +30,7 @@ pub(super) struct Columns<'l> {
     named: Vec<Meaning>,
     /// Values that all jobs have, for meanings without a column.
     constants: Vec<(Meaning, String)>,
-    /// Columns with a usual name that don't count, as `MEANING=COLUMN`.
+    /// Columns with a recognized name that were ignored, as `MEANING=COLUMN`.
     passed_over: Vec<String>,
     /// Those among them that are a start and an end.
     unused_times: [Option<usize>; 2],
@@ -38,7 +38,7 @@ pub(super) struct Columns<'l> {
     pub(super) gpu_ids: Vec<u64>,
     /// Whether a column is called `profile` but holds something else.
     has_foreign_profiles: bool,
-    /// Of CPUs, GPUs and memory.
+    /// The scopes of the CPU, GPU and memory columns.
     pub(super) scopes: [Scope; 3],
     /// The job table of Slurm's database: limits are minutes, and states are numbers.
     pub(super) is_slurm_database: bool,
@@ -121,7 +121,7 @@ impl<'l> Columns<'l> {
         Ok(columns)
     }
 
-    /// `nodes=` says that no column means that.
+    /// Resolves a `MEANING=COLUMN` item. An empty column, as in `nodes=`, turns the meaning off.
     fn look_up(&self, item: &str) -> Result<(Meaning, Option<usize>), String> {
         let ((name, column), names) = (pair(item), &self.layout.names);
         let Some(meaning) = Meaning::all().find(|meaning| meaning.name().eq_ignore_ascii_case(name)) else {
@@ -136,7 +136,7 @@ impl<'l> Columns<'l> {
         }
     }
 
-    /// Finds by their names the columns that weren't named.
+    /// Matches columns by name to the meanings that the user didn't map.
     fn find(&mut self) {
         if names::is_simulators(&self.layout.names) {
             return self.take_known(SIMULATOR);
@@ -225,13 +225,13 @@ impl<'l> Columns<'l> {
         }
     }
 
-    /// A bare `cpu` or `gpu` may as well be a load or a model.
+    /// Whether the column clearly adds resources. A bare `cpu` or `gpu` could also be a load or a model.
     fn adds_resources(&self, meaning: Meaning, place: usize) -> bool {
         (meaning == Meaning::Procs || AMOUNTS.contains(&meaning))
             && !heading::is_among(&heading::key(self.layout.name(place)), "cpu gpu")
     }
 
-    /// Whether it is a bare `gpu` whose only numbers are like 3090.
+    /// Whether this is a `gpu` column whose numbers look like model names, such as 3090.
     fn has_gpu_models(&self, place: usize) -> bool {
         let numbers = self.layout.values(place).filter_map(number::any).filter(|number| *number > 0.0);
         heading::key(self.layout.name(place)) == "gpu"
@@ -261,7 +261,7 @@ impl<'l> Columns<'l> {
         }
     }
 
-    /// Whether the column and the meaning are still free, and nothing that the user named says the same.
+    /// Whether the column and the meaning are both unassigned, and no mapping from the user overrides them.
     fn is_open(&self, meaning: Meaning, place: usize) -> bool {
         let overrules = |&named: &Meaning| {
             named == meaning
@@ -308,7 +308,7 @@ impl<'l> Columns<'l> {
         self.layout.values(place).next().is_none() || self.layout.values(place).any(fits)
     }
 
-    /// The name of a column that means something and is there twice.
+    /// The name of a used column that occurs twice.
     fn repeated(&self) -> Option<&str> {
         Meaning::all().filter(|&meaning| self.place(meaning).is_some()).find_map(|meaning| {
             let (name, is_named) = (self.column_name(meaning), self.named.contains(&meaning));
@@ -330,7 +330,7 @@ impl<'l> Columns<'l> {
         self.constants.iter().find(|(known, _)| *known == meaning).map(|(_, value)| value.as_str())
     }
 
-    /// Where the column with this meaning stands.
+    /// The index of the column with this meaning.
     pub(super) fn place(&self, meaning: Meaning) -> Option<usize> {
         self.places[meaning as usize]
     }
@@ -368,7 +368,7 @@ impl<'l> Columns<'l> {
         }
     }
 
-    /// Columns that mean nothing, with their places.
+    /// The unused columns, with their indexes.
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
         let moments = Meaning::all().filter(|meaning| meaning.role().is_moment());
         let pairs = moments.filter_map(|meaning| self.layout.day_and_time(self.place(meaning)?));
@@ -385,7 +385,7 @@ impl<'l> Columns<'l> {
             .filter(move |(place, _)| !used.contains(place))
     }
 
-    /// What the columns were taken for, where their names don't say it.
+    /// Notes on how columns were interpreted, where their names don't make it obvious.
     pub(super) fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
         let is_found = |meaning: &Meaning| {

@@ -31,7 +31,7 @@ pub(super) struct TableRow<'a> {
 }
 
 impl TableRow<'_> {
-    /// What stands in the column with this meaning; nothing where there is none.
+    /// The cell or constant with this meaning, or an empty string.
     pub(super) fn text(&self, meaning: Meaning) -> &str {
         match self.columns.place(meaning) {
             Some(place) => self.fields.get(place),
@@ -54,7 +54,7 @@ impl TableRow<'_> {
         wrong_field(self.file, self.line, number, self.columns.column_name(meaning), expected, found)
     }
 
-    /// What stands there, read by `reader`; `None` if it is missing or empty.
+    /// Parses a cell with `reader`. Returns `None` if it is missing or empty.
     pub(super) fn read<T>(
         &self,
         meaning: Meaning,
@@ -100,7 +100,7 @@ impl TableRow<'_> {
         self.read(meaning, "seconds, or a time like 2017-10-09 07:01:55", values::moment)
     }
 
-    /// The number there, if it is below 0.
+    /// The cell's value, if it is negative.
     fn negative(&self, meaning: Meaning) -> Option<f64> {
         Some(self.text(meaning))
             .filter(|text| text.starts_with('-'))?
@@ -109,12 +109,12 @@ impl TableRow<'_> {
             .filter(|number| *number < 0.0)
     }
 
-    /// Whether -1 stands there.
+    /// Whether the cell is -1.
     fn is_none(&self, meaning: Meaning) -> bool {
         self.negative(meaning).is_some_and(|number| number.to_bits() == (-1f64).to_bits())
     }
 
-    /// What made the row no job, where that says more than the reason.
+    /// The value that caused a skip, if it adds information.
     pub(super) fn culprit(&self, reason: SkipReason) -> Option<&str> {
         match reason {
             SkipReason::NegativeSubmitTime => Some(self.text(Meaning::Submit)),
@@ -128,14 +128,14 @@ impl TableRow<'_> {
 #[derive(Debug, Default)]
 pub(super) struct JobReader {
     pub(super) notes: Notes,
-    /// The id of the last row that was no step.
+    /// The ID of the last row that wasn't a step.
     last_id: String,
     any_gang: bool,
     /// Whether running jobs count, with their runtime so far.
     pub(super) keeps_running: bool,
 }
 
-/// A job and whether it has a number, or why there is no job.
+/// A job and whether it has a numeric ID, or why the row is skipped.
 type Outcome = Result<(Row, bool), SkipReason>;
 
 impl JobReader {
@@ -196,7 +196,7 @@ impl JobReader {
                 row.text(Meaning::Start),
             );
         }
-        // The sheet has written out real exponents, so `12e3` is a name.
+        // Real exponents were already expanded, so `12e3` is a name.
         let name = row.text(Meaning::Id);
         let name = if row.columns.is_textbook { textbook::process_number(name) } else { name };
         let number = Some(name).filter(|id| !id.contains(['e', 'E'])).and_then(values::count);
@@ -368,7 +368,7 @@ fn name(row: &TableRow<'_>, meaning: Meaning, names: &mut Names) -> Arc<str> {
 }
 
 fn limit(row: &TableRow<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDuration>, ReadError> {
-    // The numbers are those of Slurm's database for the same.
+    // The numbers are how Slurm's database stores the same special limits.
     let says = |words, minutes| {
         let texts = [Meaning::Limit, Meaning::LimitMinutes].map(|meaning| row.text(meaning));
         texts[1] == minutes
@@ -396,7 +396,7 @@ fn limit(row: &TableRow<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<Sim
     })
 }
 
-/// How long it runs; -1 where there is a limit means until it is stopped.
+/// The job's runtime. A value of -1 means that it runs to its time limit, if it has one.
 fn runtime(
     row: &TableRow<'_>,
     limit: Option<SimDuration>,

@@ -83,7 +83,7 @@ pub(crate) fn profile_problem(error: &ProfileError, text: &str) -> (&'static str
     }
 }
 
-/// The best header there is; what it lacks is told later.
+/// Finds the best header. Missing columns are reported later.
 fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadError> {
     let separator = match options.delimiter.as_deref() {
         Some(text) if text.len() != 1 => {
@@ -124,7 +124,7 @@ struct Table {
     /// Rows whose job has a name instead of a number.
     unnumbered: Vec<usize>,
     filled: Vec<u64>,
-    /// By line.
+    /// The jobs' communication profiles, by line number.
     profiles: BTreeMap<u64, Profile>,
 }
 

@@ -87,7 +87,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 27] = [
     (Meaning::FewestNodes, Role::Text, "fewest_nodes", ""),
 ];
 
-/// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.
+/// The keys of all known names, to quickly reject cells that aren't column names.
 static KEYS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let names = MEANINGS
         .iter()
@@ -126,7 +126,7 @@ impl Meaning {
         matches!(self, Meaning::Procs | Meaning::Cpus | Meaning::Tasks)
     }
 
-    /// `cpu_hours` are no CPUs.
+    /// Whether a column with this meaning can have this unit. For example, `cpu_hours` isn't a CPU count.
     fn takes(self, unit: Unit) -> bool {
         let role = self.role();
         let is_time = role.is_moment() || role.is_duration();
@@ -198,7 +198,7 @@ fn with_affix(key: &str) -> Option<Meaning> {
     })
 }
 
-/// What every job needs and a table with these meanings doesn't say.
+/// The first required meaning that the table lacks.
 pub(super) fn missing(has: &dyn Fn(Meaning) -> bool) -> Option<Meaning> {
     let needs = [
         (Meaning::Submit, has(Meaning::Submit)),
@@ -212,7 +212,7 @@ fn meanings(names: &[String]) -> Vec<(Meaning, Fit)> {
     names.iter().filter_map(|name| meaning_of(name)).collect()
 }
 
-/// Whether the standard names alone tell jobs.
+/// Whether all required columns have standard names.
 pub(crate) fn is_standard(names: &[String]) -> bool {
     let found = meanings(names);
     missing(&|wanted| {
@@ -221,7 +221,7 @@ pub(crate) fn is_standard(names: &[String]) -> bool {
     .is_none()
 }
 
-/// Whether the names tell jobs.
+/// Whether the header has the columns needed to read jobs.
 pub(crate) fn recognises(names: &[String]) -> bool {
     is_complete(names) || Textbook::of(names).is_some()
 }
@@ -237,7 +237,7 @@ pub(crate) fn resembles(names: &[String]) -> bool {
     meanings(names).iter().filter(|(meaning, _)| meaning.role().is_numeric()).count() >= 2
 }
 
-/// The input of ubccr's Slurm simulator.
+/// Whether this is the input format of ubccr's Slurm simulator.
 pub(super) fn is_simulators(names: &[String]) -> bool {
     has_all(names, "dt wall_time wall_limit n_tasks")
 }

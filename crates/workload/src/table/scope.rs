@@ -16,7 +16,7 @@ const GPUS_PER_NODE_MAX: u64 = 16;
 /// What an amount is meant for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scope {
-    /// Each node; each task where there are no nodes; else the job.
+    /// Per node, or per task if there is no node count, or else for the whole job.
     Part,
     Task,
     Job,

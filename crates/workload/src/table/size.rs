@@ -12,7 +12,7 @@ use crate::sacct::values::gres_gpus;
 use crate::sheet::Notes;
 use crate::sheet::heading::is_among;
 
-/// `None` for a job of no nodes or tasks.
+/// The job's shape, or `None` if it has zero nodes or tasks.
 pub(super) fn shape(
     row: &TableRow<'_>,
     remarks: &mut Vec<ChangeKind>,

@@ -91,10 +91,10 @@ pub enum TransformError {
     },
 }
 
-/// More is a mistake.
+/// Larger loads are rejected as mistakes.
 const LOAD_MAX: u32 = 1_000;
 
-/// The workload with the jobs at these places, in this order, and whatever else it says about them.
+/// Keeps the jobs at these indexes, in this order, along with their recorded data.
 fn pick(workload: &mut Workload, places: &[usize]) {
     /// Empty unless there is an entry for each job.
     fn picked<T: Clone>(all: &[T], jobs: usize, places: &[usize]) -> Vec<T> {
@@ -111,8 +111,7 @@ fn pick(workload: &mut Workload, places: &[usize]) {
     }
 }
 
-/// Gives each job another submission, puts them in order, and counts from the first. What the trace says about waits holds no
-/// longer.
+/// Sets new submit times, sorts the jobs and counts from the first. Recorded waits no longer apply.
 fn resubmit(workload: &mut Workload, mut at: impl FnMut(&Job) -> SimTime) {
     let submits: Vec<SimTime> = workload.jobs.iter().map(&mut at).collect();
     let mut places: Vec<usize> = (0..submits.len()).collect();

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::TransformError;
 use crate::workload::Workload;
 
-/// Stands for all jobs whose partition has no move of its own.
+/// Matches all partitions that no other move names.
 const REST: &str = "*";
 
 /// Puts the jobs of one partition into another. Written and read as `OLD=NEW`; `*=NEW` takes all the rest.

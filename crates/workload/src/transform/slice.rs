@@ -76,7 +76,7 @@ fn drop_dependencies(workload: &mut Workload) {
     }
 }
 
-/// `90m` in microseconds.
+/// Parses a duration such as `90m`.
 fn time(text: &str) -> Option<SimDuration> {
     let unit = match text.chars().last()? {
         's' => 1,

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 /// A text as a CSV cell: with an apostrophe before it where a spreadsheet would take it for a formula.
 pub fn text_cell(text: &str) -> Cow<'_, str> {
-    // Apostrophes of its own count too, so that a reader can always take one off.
+    // Look past leading apostrophes, so that a reader can always remove exactly one.
     let bare = text.trim_start_matches('\'');
     let is_formula = bare.starts_with(['=', '+', '-', '@', '\t', '\r'])
         && text != "-"

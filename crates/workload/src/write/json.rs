@@ -31,7 +31,7 @@ pub(crate) struct JsonFile {
     /// Whether the run begins at second 0, and not with the first submission.
     #[serde(default)]
     pub(crate) from_zero: bool,
-    /// The site of a run that the page exported; whoever runs its scenario reads that.
+    /// The site of a run that the page exported. It is only read when the scenario is run.
     #[serde(default)]
     pub(crate) environment: Option<serde::de::IgnoredAny>,
     pub(crate) jobs: Vec<JsonJob<'static>>,
@@ -62,7 +62,7 @@ pub(crate) struct JsonJob<'a> {
     pub(crate) nodes: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) tasks: Option<u32>,
-    /// Of each node or task.
+    /// The resources of each node or task.
     pub(crate) each: Resources,
     /// On each of its nodes.
     #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
@@ -123,7 +123,7 @@ fn json_job<'a>(workload: &Workload, index: usize, job: &'a Job) -> JsonJob<'a> 
         Shape::Tasks { tasks, .. } => (None, Some(tasks)),
     };
     let status = if recorded.status == Status::Unknown { "" } else { recorded.status.name() };
-    // What a job asks for in time stands in the clock of the run.
+    // Begin times are relative to the run, so add the origin.
     let begin = if spec.terms.begin == SimTime::ZERO { SimTime::ZERO } else { spec.terms.begin + origin };
     let resources = spec.terms.resources();
     let terms = if begin == spec.terms.begin && resources.is_empty() {

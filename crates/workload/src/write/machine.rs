@@ -1,4 +1,4 @@
-//! The machine of the jobs, where a format has no place for it and who reads the file would derive another.
+//! Detects when a format can't store the cluster, so that reading the file would derive a different one.
 
 use switchyard_model::{FleetSpec, Resources};
 
@@ -6,7 +6,7 @@ use super::WriteFormat;
 use crate::fleet::{fleet_for, from_jobs};
 use crate::workload::Workload;
 
-/// The options that describe the machine to whoever reads the file; `None` where the file tells enough.
+/// The command-line options that restore the cluster, or `None` if the file is enough.
 pub(super) fn lost(workload: &Workload, format: WriteFormat) -> Option<String> {
     let own = fleet_for(workload);
     match format {

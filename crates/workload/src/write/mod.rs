@@ -93,7 +93,7 @@ pub(crate) fn given_limit(spec: &JobSpec, recorded: Recorded, runtime: SimDurati
     (!is_assumed).then(|| seconds(spec.limit.as_micros()))
 }
 
-/// Seconds of so many microseconds, with decimals only where there are some.
+/// Formats microseconds as seconds, without trailing zeros.
 pub(crate) fn seconds(micros: u64) -> String {
     let (whole, rest) = (micros / 1_000_000, micros % 1_000_000);
     if rest == 0 {

@@ -50,7 +50,7 @@ impl Lost {
 }
 
 fn has_other_terms(terms: &JobConstraints) -> bool {
-    // Names cost a reference each, and most jobs have nothing else.
+    // Cloning the names is cheap, and most jobs have no other constraints.
     let mut named = JobConstraints {
         partition: terms.partition.clone(),
         qos: terms.qos.clone(),

@@ -9,7 +9,7 @@ use crate::workload::{Status, Workload};
 
 const HEADER: &str = "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait";
 
-/// The error below that of the table: whoever called wants to know a closed pipe from a full disk.
+/// Unwraps the underlying I/O error, so that callers can tell a closed pipe from a full disk.
 fn plain(error: csv::Error) -> io::Error {
     match error.into_kind() {
         csv::ErrorKind::Io(error) => error,

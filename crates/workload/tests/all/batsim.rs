@@ -1,4 +1,4 @@
-//! Batsim's workloads: what becomes a job, what is skipped, and what is said of mistakes.
+//! Batsim workloads: what becomes a job, what is skipped, and the error messages.
 
 use std::collections::BTreeMap;
 
@@ -54,7 +54,7 @@ fn sequences_of_delays_are_sums() {
 }
 
 #[test]
-fn what_only_a_platform_tells_is_skipped_with_its_type() {
+fn profiles_that_need_a_platform_are_skipped_with_their_type() {
     for (profile, kind) in [("work", "ptask_homogeneous"), ("mixed", "composed"), ("endless", "composed")] {
         let job = format!("{{\"id\": 2, \"subtime\": 6, \"res\": 1, \"profile\": \"{profile}\"}}");
         let (workload, report) = accepts(&job);
@@ -99,7 +99,7 @@ fn names_become_numbers_above_all_others_and_repeated_numbers_new_ones() {
 }
 
 #[test]
-fn members_without_a_place_are_named() {
+fn unused_members_are_reported() {
     let job =
         r#"{"id": 2, "subtime": 6, "walltime": 20, "res": 1, "profile": "ten", "extra_data": {"a": 1}}"#;
     let (_, report) = accepts(job);
@@ -108,7 +108,7 @@ fn members_without_a_place_are_named() {
 }
 
 #[test]
-fn mistakes_get_place_expectation_and_finding() {
+fn errors_give_the_position_and_the_expected_and_found_values() {
     let said = |job: &str| error_of(&with(&[GOOD, job]));
     let job = |members: &str| format!("{{\"id\": 2, {members}}}");
     for (members, sentence) in [
@@ -153,7 +153,7 @@ fn mistakes_get_place_expectation_and_finding() {
 }
 
 #[test]
-fn json_that_is_no_workload_gets_a_sentence() {
+fn other_json_is_rejected_with_a_message() {
     assert_eq!(error_of("{\"jobs\": [}"), "test, line 1, column 11: invalid JSON: expected value");
     insta::assert_snapshot!(error_of(r#"{"nb_res": 1}"#), @r#"test, jobs: expected a Batsim job list, found "nothing""#);
     insta::assert_snapshot!(error_of(r#"{"jobs": [], "profiles": 3}"#), @r#"test, profiles: expected a Batsim profile table, found "3""#);
@@ -170,8 +170,7 @@ fn json_that_is_no_workload_gets_a_sentence() {
     assert!(error_of("[1, 2]").contains("line 1: unrecognized format"));
 }
 
-/// Sequences of sequences: a chain longer than any in use, and one of them doubled at each step, are told in no time or
-/// not at all.
+/// Very long or exponentially growing chains of sequences are resolved or rejected quickly.
 #[test]
 fn chains_of_profiles_end() {
     let chain = |length: u32, parts: &str| {
@@ -216,7 +215,8 @@ fn the_workload_of_the_golden_schedules() {
     assert_eq!(seen, 801);
 }
 
-/// Of each of Batsim's own workloads: rows, and the jobs among them whose runtime is told. No rows: refused for its times.
+/// Batsim's own workloads, with their rows and how many have a known runtime. Zero rows means that the file
+/// is rejected for its times.
 const COLLECTION: [(&str, u64, u64); 33] = [
     ("example_workload_hpc_seed1_jobs250", 250, 250),
     ("example_workload_hpc_seed2_jobs250", 250, 250),

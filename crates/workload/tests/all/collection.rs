@@ -86,7 +86,7 @@ fn files_in_the_standard_workload_format_come_back_without_loss() {
             assert_eq!(row, back, "{name}");
         }
         assert_eq!(rows.len(), again.len(), "{name}");
-        // How many rows there are is written anew.
+        // The row counts are regenerated.
         let counts = |comment: &str| comment.starts_with("MaxJobs") || comment.starts_with("MaxRecords");
         let lost: Vec<&String> =
             comments.iter().filter(|comment| !kept.contains(comment) && !counts(comment)).collect();

@@ -104,7 +104,7 @@ fn nodes_scale_in_number_and_size() {
     assert_eq!(shapes[0], Shape::Nodes { nodes: 8, per_node: node(32, 4, 64_000) });
     assert_eq!(shapes[1], Shape::Nodes { nodes: 2, per_node: node(16, 2, 32_000) });
     assert_eq!(report.changed.count(ChangeKind::Resized), 2);
-    // GPUs that the fleet doesn't have are cut, and said so.
+    // GPUs that the cluster doesn't have are removed and reported.
     let (scaled, report) =
         scale_to(&workload, &FleetSpec::uniform("cpus", 4, node(16, 0, 16_000)).build().unwrap());
     assert_eq!(scaled.jobs[0].spec.shape, Shape::Nodes { nodes: 4, per_node: node(16, 0, 16_000) });

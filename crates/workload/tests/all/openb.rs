@@ -88,7 +88,7 @@ fn columns_are_found_by_name() {
 }
 
 #[test]
-fn what_is_odd_is_told() {
+fn oddities_are_reported() {
     let text = "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,scheduled_time\n\
         a,1,1,2,500,,5\nb,1,1,0,500,T4,6\nc,1,1,0,,,\n";
     let (pods, report) = read_pods("t.csv", text.as_bytes()).unwrap();

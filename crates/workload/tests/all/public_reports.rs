@@ -1,4 +1,4 @@
-//! What users of other readers of Slurm's accounting reported, one test each: here it comes out right.
+//! Regression tests for bugs reported in other readers of Slurm's accounting data.
 
 use crate::common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{Partition, Resources, Shape, SimDuration, SimTime, Site};
@@ -43,8 +43,8 @@ fn partition_limit_is_no_limit_until_the_partition_is_known() {
     assert_eq!(limit_by_partition(&mut workload, &site), 0); // they are no longer without
 }
 
-/// aws-samples/hpc-cost-simulator#17 and PR#20: `0n`, suffixes, totals over several nodes; and jobs that were cancelled before
-/// they started are no errors.
+/// aws-samples/hpc-cost-simulator#17 and PR#20: `0n`, suffixes, totals over several nodes; and jobs that were
+/// canceled before they started are no errors.
 #[test]
 fn memory_scales_by_cpus_or_nodes_and_cancelled_jobs_are_counted() {
     let dump = |memory: &str, tres: &str| {
@@ -66,10 +66,10 @@ fn memory_scales_by_cpus_or_nodes_and_cancelled_jobs_are_counted() {
     assert_eq!(report.quirks.count(Quirk::CancelledBy), 2);
 }
 
-/// SchedMD/slurm#115: without its suffix, nobody can tell memory per node from memory per CPU. Both meanings stay apart, and where
-/// neither is given that is said.
+/// SchedMD/slurm#115: without a suffix, memory per node looks like memory per CPU. The reader keeps the two
+/// apart, and reports a missing suffix.
 #[test]
-fn memory_without_a_meaning_is_told() {
+fn ambiguous_memory_is_reported() {
     let dump = |memory: &str, tres: &str| {
         let text = format!(
             "{HEADER}1|2024-01-01T00:00:00|2024-01-01T00:00:00|00:10:00|01:00:00|COMPLETED|2|8|{memory}|{tres}|n[1-2]|p\n"
@@ -107,7 +107,7 @@ fn jobs_over_the_edges_of_a_window_are_kept_and_marked() {
 
 /// troycomi/reportseff#25: of a requeued job only the last attempt was shown. The attempts are counted, and what they took.
 #[test]
-fn requeued_attempts_are_told() {
+fn requeued_attempts_are_reported() {
     let rows = [
         row("5", "00:00:00", "00:10:00", "01:00:00", "02:00:00", "REQUEUED"),
         row("5", "01:10:00", "01:20:00", "00:30:00", "02:00:00", "REQUEUED"),

@@ -7,7 +7,7 @@ use switchyard_workload::{ChangeKind, Format, ReadOptions, SkipReason, Workload,
 const HEADER: &str = "JobID|JobIDRaw|Cluster|User|Account|State|Submit|Start|Elapsed|Timelimit|NNodes|NCPUS|ReqMem|AllocTRES|NodeList|JobName\n";
 const GOOD: &str = "100|100|c|ann|bio|COMPLETED|2020-01-01T00:00:00|2020-01-01T00:00:05|00:10:00|01:00:00|2|16|4000Mn|cpu=16,mem=8000M,node=2|n[1-2]|job\n";
 
-/// A row under test: the good one's fields, with those replaced that are named.
+/// A valid row with the named fields replaced.
 fn row(changes: &[(&str, &str)]) -> String {
     let names: Vec<_> = HEADER.trim().split('|').collect();
     let mut fields: Vec<_> = GOOD.trim().split('|').collect();
@@ -171,7 +171,7 @@ fn parsable_rows_end_with_a_separator() {
 fn texts_with_separators_and_line_breaks_are_repaired_where_that_is_clear() {
     remarks(&[("JobName", "a||b|")], &[ChangeKind::Repaired]);
     remarks(&[("JobName", "first\nsecond line")], &[ChangeKind::Repaired]);
-    // The last line is no text but a damaged row.
+    // The last line is a damaged row, not continued text.
     assert_eq!(error_of(&dump(&[("JobName", "a\n|b|c")])), "test, line 4: expected 16 fields, found 3");
     assert_eq!(error_of(&dump(&[("JobName", "a\n201|201")])), "test, line 4: expected 16 fields, found 2");
     // Between two texts there is more than one reading with another state: nothing is guessed.
@@ -194,7 +194,7 @@ fn without_a_header_the_columns_are_named() {
 }
 
 #[test]
-fn a_bad_line_gets_line_field_expectation_and_finding() {
+fn errors_give_the_line_field_and_expected_and_found_values() {
     insta::assert_snapshot!(error_of(&dump(&[("Elapsed", "12x")])), @r#"test, line 3, field 9 (Elapsed): expected a duration like 1-02:03:04, found "12x""#);
     insta::assert_snapshot!(error_of(&dump(&[("Submit", "Ystday 10:00")])), @r#"test, line 3, field 7 (Submit): expected a time like 2016-12-22T07:15:12, found "Ystday 10:00""#);
     for (column, text) in [

@@ -17,7 +17,7 @@ fn tasks(workload: &Workload) -> Vec<(u64, u32, u32)> {
     workload.jobs.iter().filter_map(|job| job.spec.terms.array.map(task)).collect()
 }
 
-/// Of an array that still runs, the tasks that wait have one row, and the throttle stands there only.
+/// The pending tasks of a running array share one row, and only that row has the throttle.
 #[test]
 fn the_row_of_waiting_tasks_has_the_throttle_of_all() {
     let waiting = row("100_[3-9%2]", 100, "PENDING", "01:00", "sbatch job.sh");
@@ -55,7 +55,7 @@ fn each_task_of_a_range_has_its_index() {
 }
 
 #[test]
-fn who_was_held_back_does_not_start_before() {
+fn a_job_does_not_start_before_its_eligible_time() {
     let text = [
         HEADER,
         &row("1", 1, "COMPLETED", "01:00", ""),
@@ -68,7 +68,7 @@ fn who_was_held_back_does_not_start_before() {
     assert_eq!(report.changed.count(ChangeKind::HeldBack), 1);
 }
 
-/// Whoever waited for jobs of the dump waits for them again; for others, until the recorded moment.
+/// Dependencies on jobs in the dump are kept. Others are replaced by the recorded eligible time.
 #[test]
 fn dependencies_are_on_jobs_of_the_dump() {
     let text = [

@@ -8,7 +8,7 @@ use switchyard_workload::{ChangeKind, Report, fit_terms, fleet_for};
 
 const HEADER: &str = "JobID|JobName|Constraints|Submit|Start|Elapsed|Timelimit|State|NNodes|NCPUS|ReqTRES|AllocTRES|Reservation\n";
 
-/// The terms of a job with these fields, and what is said about it.
+/// The constraints of a job with these fields, and the reported changes.
 fn terms(constraints: &str, requested: &str, allocated: &str) -> (JobConstraints, Vec<ChangeKind>) {
     let (workload, report) = read_text(&row(constraints, requested, allocated, "")).unwrap();
     (workload.jobs[0].spec.terms.clone(), report.changed.iter().map(|(kind, _)| kind).collect())
@@ -28,7 +28,7 @@ fn the_model_of_gpu_that_was_asked_for_counts() {
     let a100 = "cpu=8,gres/gpu:a100=2,gres/gpu=2";
     let (asked, said) = terms("", a100, a100);
     assert_eq!((names(&asked.gpu_models), said), (vec!["a100"], vec![]));
-    // Whoever asked for any GPU isn't bound to the one that it got.
+    // A job that requested any GPU isn't tied to the model that it got.
     assert_eq!(terms("", "cpu=8,gres/gpu=2", a100).0.gpu_models.len(), 0);
     let (given, said) = terms("", "", a100);
     assert_eq!((names(&given.gpu_models), said), (vec!["a100"], vec![ChangeKind::GpuModelGiven]));
@@ -51,7 +51,7 @@ fn constraints_are_found_though_they_hold_separators() {
     assert_eq!((terms.features.len(), said), (0, vec![ChangeKind::Constraint]));
 }
 
-/// `x|y` may be the end of one text or the beginning of all that follows; the rows above tell.
+/// A stray separator, as in `x|y`, can be read in several ways. The earlier rows decide.
 #[test]
 fn names_of_other_rows_tell_how_a_row_is_read() {
     let header = "JobID|JobName|Cluster|User|Partition|QOS|Constraints|Submit|Start|Elapsed|State|NCPUS\n";
@@ -69,7 +69,7 @@ fn names_of_other_rows_tell_how_a_row_is_read() {
 }
 
 #[test]
-fn a_job_does_without_what_the_machines_do_not_have() {
+fn constraints_that_the_cluster_lacks_are_dropped() {
     let asked = row("(ib|opa)&avx", "cpu=8,gres/gpu:A100=2", "", "course");
     let (workload, _) = read_text(&asked).unwrap();
     let fitted = |fleet: &Fleet, site: &Site| {
@@ -88,7 +88,7 @@ fn a_job_does_without_what_the_machines_do_not_have() {
         ]
     );
 
-    // What is there counts, in the spelling of the machines.
+    // Constraints that the cluster offers are kept, in the cluster's spelling.
     let node = Resources { cpus: 8, gpus: 2, memory_mib: 0 };
     let class = NodeClass {
         gpu_model: Some("a100".into()),

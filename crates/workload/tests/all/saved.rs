@@ -28,7 +28,7 @@ fn assert_has(said: &str, part: &str) {
     assert!(said.contains(part), "{said}");
 }
 
-/// With each `OLD>NEW` of a list that is separated by `&`.
+/// Applies a list of `OLD>NEW` replacements, separated by `&`.
 fn changed(text: &str, changes: &str) -> String {
     changes.split('&').map(|change| change.split_once('>').unwrap()).fold(
         text.to_owned(),
@@ -79,7 +79,7 @@ fn separators_numbers_and_dates_make_no_difference() {
 }
 
 #[test]
-fn what_stands_around_the_rows_makes_no_difference() {
+fn text_around_the_rows_makes_no_difference() {
     for plain in [TABLE, DUMP] {
         let each_line = |make: fn(&str) -> String| plain.lines().map(make).collect::<String>();
         for text in [
@@ -124,7 +124,7 @@ fn headers_have_words_units_and_two_rows() {
 }
 
 #[test]
-fn what_has_two_readings_is_refused_with_a_remedy_that_works() {
+fn ambiguous_values_are_rejected_with_a_remedy_that_works() {
     let skipping = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
     for (first, second, remedies) in [
         ("05/01/2026", "06/01/2026", [("dates=day-first", 86_400), ("dates=month-first", 31 * 86_400)]),

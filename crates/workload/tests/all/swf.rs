@@ -93,7 +93,7 @@ fn headers_line_ends_tabs_and_blanks_do_not_matter() {
 }
 
 #[test]
-fn fields_without_a_place_are_named() {
+fn unused_fields_are_reported() {
     let (_, report) = read_text(&with("2 10 0 9 4 3.5 -1 4 60 512 1 1 1 -1 -1 -1 1 30")).unwrap();
     let named: Vec<_> = report.unmodelled.iter().map(|field| (field.field.as_str(), field.rows)).collect();
     let expected =
@@ -102,7 +102,7 @@ fn fields_without_a_place_are_named() {
 }
 
 #[test]
-fn a_bad_line_gets_line_field_expectation_and_finding() {
+fn errors_give_the_line_field_and_expected_and_found_values() {
     insta::assert_snapshot!(error_of(&with("2 10 0 12x 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 4 (run time): expected a number of seconds, found "12x""#);
     insta::assert_snapshot!(error_of(&with("2 10 0 9 4.5 -1 -1 -1 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 5 (allocated processors): expected a number of processors, found "4.5""#);
     insta::assert_snapshot!(error_of(&with("2 10 0 9 4 -1 -1 5000000000 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 8 (requested processors): expected a number of processors, found "5000000000""#);
@@ -115,7 +115,7 @@ fn a_bad_line_gets_line_field_expectation_and_finding() {
 }
 
 #[test]
-fn files_that_are_no_trace_get_a_sentence() {
+fn other_files_are_rejected_with_a_message() {
     assert!(error_of("").starts_with("test is empty; expected jobs"));
     assert!(error_of(" \n\t\n").starts_with("test is empty"));
     assert!(
@@ -138,7 +138,7 @@ fn files_that_are_no_trace_get_a_sentence() {
 }
 
 #[test]
-fn bytes_that_are_no_text_of_unicode_are_replaced_and_reported() {
+fn invalid_utf8_is_replaced_and_reported() {
     let mut bytes = b"; Conversion: J\xf6rg\n".to_vec();
     bytes.extend_from_slice(GOOD.as_bytes());
     let (_, report) = read("test", &bytes, &ReadOptions::default()).unwrap();

@@ -45,7 +45,7 @@ fn rows_that_are_no_jobs_are_skipped() {
     assert_eq!(report.skipped.count(SkipReason::NoSubmitTime), 1);
     assert_eq!(report.skipped.count(SkipReason::NoRuntime), 2);
     assert_eq!(report.skipped.count(SkipReason::NoProcessors), 1);
-    // -1 where there is a limit: until it is stopped.
+    // A runtime of -1 means that the job runs to its limit.
     assert_eq!((report.changed.count(ChangeKind::RunsToLimit), runtime_secs(&workload.jobs[1])), (1, 30));
     assert_eq!(workload.recorded(0).wait, Some(SimDuration::from_secs(3)));
     assert_eq!([0, 1].map(|index| workload.recorded(index).status), [Status::Completed, Status::Cancelled]);

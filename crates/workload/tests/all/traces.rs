@@ -59,7 +59,7 @@ fn nasa_has_no_requests() {
 
 #[test]
 #[ignore = "needs CEA-Curie-sample.swf"]
-fn curie_asks_for_other_than_it_gets() {
+fn curie_requests_differ_from_allocations() {
     let (workload, report) = open("CEA-Curie-sample.swf");
     assert_eq!(workload.jobs.len(), 29_998);
     assert_eq!(report.changed.count(ChangeKind::AllocationDiffers), 3_751);
@@ -185,7 +185,7 @@ fn dumps_with_headers_and_steps() {
 
 #[test]
 #[ignore = "needs sacct_small/sst_jobs500.swf, sacct_small/slurm2sql_test-data3.txt"]
-fn what_is_something_else_is_refused_with_a_sentence() {
+fn other_formats_are_rejected_with_a_message() {
     let said = |name| try_open(name).map(|(_, report)| report).unwrap_err().to_string();
     let semicolons = said("sacct_small/sst_jobs500.swf");
     assert!(semicolons.contains("line 1: this looks like the Standard Workload Format"), "{semicolons}");

@@ -33,7 +33,7 @@ fn slices_by_place_and_by_time() {
     assert_eq!(sliced("1..3"), [(2, 200.0), (3, 3700.0)]);
     assert_eq!(sliced("3.."), [(4, 3700.0), (5, 90_000.0)]);
     assert_eq!(sliced("..1"), [(1, 100.0)]);
-    // An hour after the first one are jobs 3 and 4: half-open on both.
+    // Jobs 3 and 4 arrive exactly an hour after the first, and ranges are half-open.
     assert_eq!(sliced("0h..1h"), [(1, 100.0), (2, 200.0)]);
     assert_eq!(sliced("60m..1d"), [(3, 3700.0), (4, 3700.0)]);
     assert_eq!(sliced("100s.."), [(2, 200.0), (3, 3700.0), (4, 3700.0), (5, 90_000.0)]);

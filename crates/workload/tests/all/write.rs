@@ -27,7 +27,7 @@ fn back(text: &str) -> Workload {
     workload
 }
 
-/// All that a job holds and the format has a place for, in one value.
+/// Each job's fields that the format can store, as a comparable string.
 fn held(workload: &Workload, format: WriteFormat) -> Vec<String> {
     let oracle = Oracle::new();
     let row = |(index, job): (usize, &Job)| {
@@ -62,7 +62,7 @@ const SWF: &str = "; Version: 2.2\n; UnixStartTime: 843480013\n; MaxProcs: 100\n
     3 20 0 0 -1 -1 -1 -1 60 -1 5 8 -1 -1 -1 -1 -1 -1\n";
 
 #[test]
-fn a_trace_keeps_what_its_jobs_have_no_place_for() {
+fn unused_swf_fields_are_preserved() {
     let text = SWF.replace("3 20 0 0 -1 -1 -1 -1 60 -1 5", "3 20 0 0 -1 -1 -1 -1 60 -1 1");
     let out = written(&back(&text), WriteFormat::Swf);
     let expected = "; Version: 2.2\n; UnixStartTime: 843480013\n; MaxProcs: 100\n\
@@ -111,7 +111,7 @@ fn names_become_numbers_and_come_back() {
 }
 
 #[test]
-fn what_a_format_has_no_place_for_is_counted() {
+fn data_that_a_format_cannot_store_is_counted() {
     let lab = Recipe::new(Generator::SeedLab, 50, 5).generate(None).unwrap();
     let mut out = Vec::new();
     let report = write(&lab, WriteFormat::Swf, &mut out).unwrap();
@@ -126,7 +126,7 @@ fn what_a_format_has_no_place_for_is_counted() {
 
 /// What is read back runs on the same machine, or a note says how to get it.
 #[test]
-fn the_machine_comes_back_or_is_told() {
+fn the_cluster_round_trips_or_its_loss_is_reported() {
     let machine = |workload: &Workload, format| write(workload, format, &mut Vec::new()).unwrap().machine;
     let lab = Recipe::new(Generator::SeedLab, 50, 5).generate(None).unwrap();
     assert_eq!(machine(&lab, WriteFormat::Csv).as_deref(), Some("--fleet seed-lab"));
@@ -175,7 +175,7 @@ fn every_generators_jobs_come_back() {
 /// A published output of the model without types, for 256 processors: its distributions, and ours.
 #[test]
 #[ignore = "needs lublin_256.swf"]
-fn the_model_of_lublin_and_feitelson_is_theirs() {
+fn the_lublin_model_matches_the_published_output() {
     let bytes = trace_bytes("lublin_256.swf");
     let (theirs, _) = read("lublin_256.swf", &bytes, &ReadOptions::default()).unwrap();
     let ours = Recipe::new(Generator::LublinTypeless, 10_000, 1).generate(Some(256)).unwrap();
@@ -310,16 +310,16 @@ fn workload(jobs: Vec<(Job, Recorded)>, origin: u64) -> Workload {
 proptest! {
     /// Submission, runtime, processors, limit, user, group, queue, partition and status.
     #[test]
-    fn what_swf_has_a_place_for_comes_back(jobs in vec(job(), 1..40), origin in 0u64..2_000_000_000_000_000) {
+    fn swf_fields_round_trip(jobs in vec(job(), 1..40), origin in 0u64..2_000_000_000_000_000) {
         let mut workload = workload(jobs, origin);
         for recorded in &mut workload.history {
-            // The format has three of them.
+            // SWF only distinguishes completed, failed and canceled.
             recorded.status = match recorded.status {
                 Status::Unknown | Status::Completed | Status::Cancelled => recorded.status,
                 _ => Status::Failed,
             };
         }
-        // Without a runtime, status 5 is a job that was cancelled in the queue.
+        // Without a runtime, status 5 is a job that was canceled in the queue.
         for (job, recorded) in workload.jobs.iter_mut().zip(&workload.history) {
             if recorded.status == Status::Cancelled && Oracle::new().runtime(&job.truth).is_zero() {
                 job.truth = Truth::new(SimDuration::from_secs(1));
@@ -327,7 +327,7 @@ proptest! {
         }
         let again = back(&written(&workload, WriteFormat::Swf));
         prop_assert_eq!(held(&again, WriteFormat::Swf), held(&workload, WriteFormat::Swf));
-        // And once more, now that there is something to keep.
+        // Round-trip again, now that there are SWF comments and fields to preserve.
         let third = back(&written(&again, WriteFormat::Swf));
         prop_assert_eq!(held(&third, WriteFormat::Swf), held(&again, WriteFormat::Swf));
     }

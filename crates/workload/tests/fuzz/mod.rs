@@ -142,7 +142,7 @@ pub(crate) const TARGETS: [Target; 14] = [
 ];
 
 impl Target {
-    /// Runs `inputs` damaged files, or as many as `go_on` lets it; returns how many.
+    /// Parses mutated files until `go_on` returns false, and returns how many.
     pub(crate) fn run(&self, seed: u64, mut go_on: impl FnMut(u64) -> bool) -> u64 {
         let mut chance = stream(seed, self.name);
         let mut done = 0;

@@ -13,9 +13,9 @@ use switchyard_workload::{
     fault_trace, fleet_for, kind_of, plain_json, read, read_fleet_yaml, text_of, write,
 };
 
-/// Jobs in this format, and what is made of them.
+/// Reads the bytes as jobs in this format, and checks the result.
 pub(crate) fn jobs(bytes: &[u8], format: Format) {
-    // By its looks, and as what it was.
+    // Read with format detection first, and then with the given format.
     let _ = kind_of("f", bytes);
     let _ = read("f", bytes, &ReadOptions { skip_damaged: true, ..ReadOptions::default() });
     if let Ok(text) = text_of("f", bytes) {
@@ -62,7 +62,7 @@ fn demand_and_events(bytes: &[u8]) {
     drop(Downtime::read("f", bytes));
 }
 
-/// A cluster's configuration.
+/// Reads the bytes as a `slurm.conf`.
 pub(crate) fn slurm_conf(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     if let Ok(conf) = SlurmConf::read("f", &text, &mut |_| Ok("PriorityWeightAge=1\n".to_owned())) {
@@ -77,7 +77,7 @@ fn machines() -> SlurmConf {
     SlurmConf::read("f", MACHINES, &mut |_| Err("no".to_owned())).expect("it is right")
 }
 
-/// Racks and switches beside it.
+/// Reads the bytes as a `topology.conf`.
 pub(crate) fn topology_conf(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     if let Ok(topology) = TopologyConf::read("f", &text, &mut |_| Ok("SwitchName=x Nodes=c".to_owned())) {
@@ -88,7 +88,7 @@ pub(crate) fn topology_conf(bytes: &[u8]) {
     }
 }
 
-/// GPUs beside it.
+/// Reads the bytes as a `gres.conf`.
 pub(crate) fn gres_conf(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     if let Ok(gres) = GresConf::read("f", &text, &mut |_| Ok("Name=gpu".to_owned())) {
@@ -143,7 +143,7 @@ pub(crate) fn fleet_yaml(bytes: &[u8]) {
     }
 }
 
-/// What stands on a command line.
+/// Parses the bytes as each kind of command-line value.
 pub(crate) fn words(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let _ = text.parse::<LimitModel>();

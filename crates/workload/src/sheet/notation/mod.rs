@@ -51,18 +51,18 @@ impl Role {
     }
 }
 
-/// What the format says about times.
+/// What the file format implies about its times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dialect {
     /// Nothing. They are rewritten as seconds.
     Any,
-    /// As `Any`, but what may be seconds with a decimal point is that, unless a cell shows otherwise.
+    /// Like `Any`, but a value that could be decimal seconds is read that way unless a cell contradicts it.
     Standard,
     /// They were written as seconds.
     Seconds,
     /// They are whole seconds, unless the numbers show otherwise.
     WholeSeconds,
-    /// They were written as stamps and with colons, and are rewritten so that sacct's reader takes them.
+    /// They were timestamps and durations with colons, and are rewritten for the sacct reader.
     Slurm,
 }
 
@@ -87,7 +87,7 @@ pub(super) struct Notation {
     declared_mark: Seen,
     marks: Seen,
     orders: Seen,
-    /// Whether moments that are bare numbers are serial numbers, once that is known.
+    /// Whether numeric times are spreadsheet serial numbers, once that is known.
     is_serial: Option<bool>,
     moments: Days,
     /// Whether dates are digits alone, as `20260105`.
@@ -134,7 +134,7 @@ impl Notation {
             && !layout.declares("dates=seconds")
             && submits().next().is_some()
             && submits().all(|text| date::compact(text).is_some());
-        // Eight digits are also the seconds of less than a year.
+        // Eight digits could also be a number of seconds below one year.
         let stays_seconds = dialect == Dialect::Standard
             && !layout.declares("dates=yyyymmdd")
             && submit.is_some_and(|column| !heading::key(layout.name(column.place)).contains("yyyy"))
@@ -169,7 +169,7 @@ impl Notation {
                 continue;
             }
             if is_moment && self.is_serial.is_none() && !matches!(column.unit, Unit::Seconds(_)) {
-                // 0 and -1 stand for a start that never was.
+                // 0 and -1 mean that the job never started.
                 let counts = |days: &f64| *days > 0.0 || column.role == Role::Submit && *days >= 0.0;
                 if let Some(days) = number::any(text).filter(counts) {
                     self.moments.learn(text, days);
@@ -201,7 +201,7 @@ impl Notation {
         }
     }
 
-    /// Whether all moments so far could be serial numbers, so that only the whole file tells.
+    /// Whether all times so far could be spreadsheet serial numbers, so that only the whole file can decide.
     fn may_be_serial(&self) -> bool {
         self.is_serial.is_none() && self.moments.range.is_some()
     }
@@ -228,12 +228,12 @@ impl Notation {
     }
 }
 
-/// `2026-01-05T08:00:00`, by its shape.
+/// Whether the text is shaped like `2026-01-05T08:00:00`.
 fn is_iso(text: &str) -> bool {
     matches!(text.as_bytes(), [_, _, _, _, b'-', _, _, b'-', _, _, b'T' | b' ', _, _, b':', _, _, b':', _, _])
 }
 
-/// Of two readings of a count, only a whole one is possible.
+/// The possible values of a number. For a count, whole readings rule out fractional ones.
 fn readings(text: &str, role: Role) -> [Option<f64>; 2] {
     let readings = number::readings(text);
     let whole = readings.map(|reading| reading.filter(|number| number::is_whole(*number)));

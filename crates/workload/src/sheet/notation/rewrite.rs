@@ -24,13 +24,14 @@ const AMONG_DATES: &str =
 const WHICH_YEAR: &str = "has no year, and the dates cover all twelve months; add the years, or if they are all in one \
      calendar year, add a line such as year=2026 at the top of the file";
 
-/// What a cell is worth, if it is understood; or why that can't be told.
+/// A cell's value, `None` if it isn't recognized, or an error if it is ambiguous.
 type Value = Result<Option<f64>, &'static str>;
-/// Takes a sentence for the report.
+/// A callback that adds a note to the report.
 type Tell<'t> = &'t mut dyn FnMut(&'static str);
 
 impl Notation {
-    /// Leaves the row as it is, and names the column, if a cell has two readings. What isn't understood is left to the reader.
+    /// Normalizes a row's cells. If one is ambiguous, returns its column and leaves the row unchanged.
+    /// Unrecognized cells are left to the reader.
     pub(in crate::sheet) fn rewrite(
         &self,
         row: &mut Cells,
@@ -50,7 +51,7 @@ impl Notation {
         Ok(())
     }
 
-    /// Nearly all cells are, so this is quick.
+    /// Whether a cell needs no rewriting. This is the fast path for nearly all cells.
     fn is_plain(&self, text: &str, column: &Column) -> bool {
         let is_number = || {
             [Unit::None, Unit::Seconds(1.0), Unit::Mebibytes(1.0)].contains(&column.unit)
@@ -234,7 +235,8 @@ impl Notation {
             return Ok(Some(number));
         }
         if self.may_be_serial() {
-            // Up to three years between 2010 and 2035, or a few minutes around noon.
+            // As days, these span up to three years between 2010 and 2035. As seconds, a few minutes around
+            // noon.
             let days = self.moments;
             if self.dialect != Dialect::Standard
                 && days.are_within(&(40_179.0..49_310.0))
@@ -275,7 +277,7 @@ impl Notation {
     }
 }
 
-/// An id that was formatted as a number. In a dump of sacct, decimals are the number of a step.
+/// Restores an ID that was formatted as a number. In a sacct dump, the decimals are a step number.
 fn id(text: &str, is_slurm: bool, has_decimal_commas: bool) -> Option<String> {
     // `123_100` is a task of an array, and `12e3` a name: programs write exponents with their sign.
     if text.contains('_')

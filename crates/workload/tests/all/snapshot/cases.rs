@@ -1,4 +1,4 @@
-//! What a live cluster has in store, one case at a time.
+//! Situations that occur in snapshots of live clusters, one per test.
 
 use switchyard_model::SimDuration;
 use switchyard_workload::snapshot::SnapshotOptions;
@@ -6,7 +6,7 @@ use switchyard_workload::{FileKind, SlurmConf, kind_of};
 
 use super::*;
 
-/// A job of one hour, seen at noon; `pairs` count before the usual ones.
+/// A one-hour job as seen at noon. `pairs` override the default fields.
 fn job(id: u32, pairs: &str) -> String {
     let state = if pairs.contains(" NodeList") || pairs.starts_with("NodeList") {
         "RUNNING StartTime=2026-01-05T11:50:00 RunTime=00:10:00"

@@ -144,7 +144,7 @@ fn pods_are_jobs() {
 }
 
 #[test]
-fn traces_and_configuration_files_are_no_parts() {
+fn traces_and_configuration_files_are_not_snapshot_parts() {
     for text in [
         &file("sacct.json"),
         &file("sacct.txt"),

@@ -22,7 +22,7 @@ sacctmgr() { cat "$FILES/$3.txt"; }
 sacct() { cut -d'|' -f2-14 "$FILES/sacct.txt"; }
 "#;
 
-/// The exit code, and what has become of a file that said `old`.
+/// Runs the script. Returns its exit code and the contents of the output file, which starts as `old`.
 fn run(test: &str, commands: &str, options: &[&str]) -> (Option<i32>, String) {
     let folder =
         PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("snapshot {test} {}", std::process::id()));
@@ -138,7 +138,7 @@ fn a_new_file_is_private_and_an_old_one_keeps_its_permissions() {
 }
 
 #[test]
-fn settings_of_partitions_that_are_not_modelled_are_told() {
+fn unmodeled_partition_settings_are_reported() {
     let set = r#"cat() { sed 's/User=NO/User=YES/; s/sPerNode=UNLIMITED/sPerNode=4/; s/Limit=NONE/Limit=5/' "$1"; }"#;
     let snapshot = read(&[&run("settings", set, &[]).1]);
     let conf = &snapshot.configuration[0].1;
