@@ -30,10 +30,10 @@ impl Rejections {
     /// One bit for each of the pod's extended resources.
     const EXTENDED: Self = Self(u32::MAX << 13);
 
-    /// Those of `NodeResourcesFit`.
+    /// The rejections from `NodeResourcesFit`.
     pub(crate) const FIT: Self =
         Self::PODS.with(Self::CPU).with(Self::MEMORY).with(Self::GPU).with(Self::EXTENDED);
-    /// Those of `PodTopologySpread` and `InterPodAffinity`.
+    /// The rejections from `PodTopologySpread` and `InterPodAffinity`.
     pub(crate) const OTHER_PODS: Self = Self::SPREAD_LABEL
         .with(Self::SPREAD)
         .with(Self::AFFINITY)
@@ -132,7 +132,7 @@ impl<'a> Filter<'a> {
     }
 }
 
-/// Whether a change on one node can decide about another node.
+/// Whether pods on one node can affect this pod's feasibility on another.
 pub(crate) fn looks_at_other_pods(cluster: &Cluster, pod: &PodSpec) -> bool {
     cluster.with_anti_affinity > 0 || pod.depends_on_pods()
 }

@@ -25,7 +25,7 @@ const WORDS: [(Rejections, &str); 12] = [
     (Rejections::OTHERS_ANTI_AFFINITY, "node(s) didn't satisfy existing pods anti-affinity rules"),
 ];
 
-/// `None` if the pod fits somewhere.
+/// The scheduler's message for an unschedulable pod, or `None` if it fits somewhere.
 pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: bool) -> Option<String> {
     let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
     let rejected =

@@ -31,7 +31,7 @@ pub(crate) enum NoRoom {
     Still(Rejections),
 }
 
-/// A node with the pods that have to go, the most important first.
+/// A node and its victims, most important first.
 #[derive(Clone, Debug)]
 pub(crate) struct Candidate {
     pub(crate) node: u32,
@@ -40,7 +40,7 @@ pub(crate) struct Candidate {
 }
 
 impl Candidate {
-    /// The lowest is chosen.
+    /// The sort key for choosing a node. The lowest wins.
     fn rank(&self) -> (usize, Option<i32>, u64, usize, Reverse<Option<SimTime>>) {
         let first = self.victims.first();
         // Shifted, so that one more victim never makes a sum smaller.
@@ -133,7 +133,7 @@ impl Preemptor<'_> {
         if still.is_empty() { Ok(Candidate { node, victims, violations }) } else { Err(NoRoom::Still(still)) }
     }
 
-    /// For each pod, whether a budget would be broken if it went with all before it.
+    /// For each pod, whether evicting it along with all earlier ones would violate a disruption budget.
     fn protected(self, pods: &[Resident]) -> Vec<bool> {
         let mut left: Vec<i64> = self.budgets.iter().map(|budget| budget.allowed.into()).collect();
         let breaks = |pod: &Resident| {

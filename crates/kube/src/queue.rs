@@ -11,7 +11,7 @@ use switchyard_model::{SimDuration, SimTime};
 use crate::filter::Rejections;
 use crate::{PodId, Profile};
 
-/// How often the real scheduler looks for pods whose backoff is over, and for those that have been unschedulable for long.
+/// How often the real scheduler looks for pods whose backoff is over.
 const BACKOFF_FLUSH_SECS: u32 = 1;
 const UNSCHEDULABLE_FLUSH_SECS: u32 = 30;
 /// This long after the last event, unschedulable pods are no longer retried, because the result would be the same.
@@ -21,7 +21,7 @@ const QUIET_SECS: u32 = 3600;
 /// after each failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Queued {
-    /// The priority, turned round, above a count of entries.
+    /// The sort key: the inverted priority in the high bits, and a sequence number in the low bits.
     order: u128,
     pub(crate) pod: PodId,
     failures: u32,
@@ -38,7 +38,7 @@ struct Failed {
 pub(crate) struct Queue {
     profile: Profile,
     active: BinaryHeap<Reverse<Queued>>,
-    /// With the last moment that counts as backoff.
+    /// The pods in backoff, each with the last moment of its backoff.
     backoff: BinaryHeap<Reverse<(SimTime, Queued)>>,
     /// In the order of their failures.
     unschedulable: VecDeque<Failed>,
@@ -78,7 +78,7 @@ impl Queue {
         self.in_flight.take_if(|(failed, _)| failed.queued.pod == pod);
     }
 
-    /// An event: the unschedulable pods that it may help leave the pool.
+    /// Handles a cluster event by requeuing the unschedulable pods that it may help.
     pub(crate) fn wake(&mut self, now: SimTime, may_help: &dyn Fn(PodId, Rejections) -> bool) {
         self.note_event(now);
         if let Some((failed, woken)) = &mut self.in_flight {

@@ -355,7 +355,7 @@ impl KubeScheduler {
         Ok((feasible, looked_at))
     }
 
-    /// One of the best nodes, each as likely as the others.
+    /// Picks one of the highest-scoring nodes uniformly at random.
     fn select(&mut self, id: PodId, feasible: Vec<u32>, choose: Option<Choose<'_>>) -> u32 {
         let best = match self.pods.get(id.index()).filter(|_| feasible.len() > 1) {
             Some(pod) => Scores::of(&self.profile, &self.cluster, &pod.spec, feasible).best(),

@@ -115,7 +115,7 @@ fn fit(profile: &Profile, pod: &PodSpec, info: &NodeInfo) -> u64 {
     (2 * sum + if is_ratio { weights } else { 0 }).checked_div(2 * weights).unwrap_or(0)
 }
 
-/// The shape's score at a utilisation, scaled from 0 to 10 to 0 to 100.
+/// Interpolates the shape at a utilization, scaling its 0-10 score to 0-100.
 fn on_line(shape: &[(u8, u8)], utilisation: i64) -> u64 {
     let mut before = None;
     for (x, y) in shape.iter().map(|&(x, y)| (i64::from(x), i64::from(y) * 10)) {

@@ -92,7 +92,7 @@ pub(crate) fn scores(cluster: &Cluster, pod: &DecodedPod, nodes: &[&Node]) -> Op
     for rule in constraints(pod, false) {
         let (key, pods, mut places) = (&*rule.topology_key, counted(cluster, pod, rule), Tally::default());
         nodes.iter().filter(|node| takes_part(node)).for_each(|node| places.add(key, node, 1));
-        // Nodes without the label make one more place.
+        // Nodes without the label count as one more topology domain.
         let unlabelled =
             key != HOSTNAME && nodes.iter().any(|node| takes_part(node) && node.labels.get(key).is_none());
         let weight = libm::log((places.numbers().count() + usize::from(unlabelled) + 2) as f64);

@@ -27,7 +27,7 @@ fn a_deadlock_ends_when_one_job_starts_over() {
 }
 
 #[test]
-fn a_job_that_is_torn_three_times_waits_until_it_fits() {
+fn a_job_that_is_restarted_three_times_waits_until_it_fits() {
     let mut gangs = gangs(2, true);
     gangs.add(JobId(0), vec![(pod(8, 0), Some((0, SimTime::ZERO)))], SimDuration::MAX, SimTime::ZERO);
     gangs.add(JobId(1), vec![(pod(8, 0), None); 2], SimDuration::from_secs(60), SimTime::ZERO);
@@ -40,7 +40,7 @@ fn a_job_that_is_torn_three_times_waits_until_it_fits() {
 }
 
 proptest! {
-    /// Who sleeps until `next_at` misses nothing, and no node is given more than it has.
+    /// Sleeping until `next_at` misses no event, and no node is overcommitted.
     #[test]
     fn the_next_event_is_foreseen(
         pops in any::<bool>(),

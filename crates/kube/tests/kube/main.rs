@@ -1,4 +1,5 @@
-//! The model against what kube-scheduler 1.34.3 did in small cases, and against its own promises.
+//! Tests the model against kube-scheduler 1.34.3's recorded behavior in small cases, and against its own
+//! invariants.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
 mod extended;

@@ -11,7 +11,7 @@ use switchyard_model::{SimDuration, SimTime};
 
 use crate::{at, attempts_until, node, pod, spec};
 
-/// Cases begin then, so that pods can be older.
+/// Cases start at this time, so that their pods can have earlier start times.
 const BEGIN: f64 = 1000.0;
 /// From a victim's end to the binding, the real scheduler and its driver took up to 0.14 s.
 const LATENCY: f64 = 0.15;

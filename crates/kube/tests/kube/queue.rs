@@ -55,7 +55,8 @@ fn without_events_a_pod_is_tried_every_five_minutes_and_a_flush() {
     scheduler.add_pod(pod(4, 0), at(1.5));
     let times: Vec<f64> =
         attempts_until(&mut scheduler, 1e9).iter().map(|attempt| attempt.at.as_secs_f64()).collect();
-    // Really 328.5 and 300.0: the second lies within a millisecond of a flush, and goes either way.
+    // The real intervals were 328.5 and 300.0. The second is within a millisecond of a flush, so it can go
+    // either way.
     assert_intervals(&times, &[328.5], 0.03);
     assert!(
         times.windows(2).all(|pair| (300.0..=330.1).contains(&(pair[1] - pair[0]))) && times.len() < 20,
@@ -143,7 +144,8 @@ fn events_wake_the_pods_that_they_may_help() {
     }
 }
 
-/// The pods are created at these times with these priorities; the order of their places in the attempts after the GPUs come free.
+/// Creates pods with these times and priorities. Returns their indexes in the order they are tried once the
+/// GPUs are free.
 fn order(pops: bool, pods: &[(f64, i32)], release: f64) -> Vec<usize> {
     let (mut scheduler, holder) = one_node(pops, 8);
     let create = |&(secs, priority): &(f64, i32)| {
