@@ -109,7 +109,7 @@ fn associations(all: &[Association]) -> Result<(), SiteProblem> {
                 Some(Fault::UnknownParent { name: Arc::clone(parent) })
             }
             _ => {
-                // As many steps as there are entries: who has not come to the root by then never will.
+                // A chain of parents longer than the number of entries must be a cycle.
                 let end = (0..all.len()).try_fold(own, |at, _| account(at.parent.as_ref()?));
                 end.map(|_| Fault::Circle)
             }

@@ -17,7 +17,7 @@ use thiserror::Error;
 
 use crate::parse::yaml;
 
-/// Why a text is no fleet.
+/// An error in a YAML cluster description.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
     "{file}, line {line}, column {column}: {problem}; expected a cluster description with name, topology and nodeClasses (name, count, gpus, cpus, memoryGi, nvlink, nodesPerRack, resources)"
@@ -45,7 +45,7 @@ struct Fleet {
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Topology {
-    /// 0 is all of them.
+    /// 0 puts all racks under one switch.
     #[serde(default)]
     racks_per_switch: u32,
 }
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_told_with_their_place() {
+    fn errors_are_reported_with_their_position() {
         let said = |text: &str| read_fleet_yaml("f.yaml", text).unwrap_err().to_string();
         let unknown = said(&LAB.replace("nvlink", "nvLink"));
         assert!(unknown.starts_with("f.yaml, line 5, column ") && unknown.contains("nvLink"), "{unknown}");

@@ -118,7 +118,7 @@ impl Reader {
         if profile.max_backoff_secs < profile.initial_backoff_secs {
             return Err("podMaxBackoffSeconds is less than podInitialBackoffSeconds; increase it".to_owned());
         }
-        // What is said of a single extension point counts before `multiPoint`.
+        // Settings for a specific extension point override `multiPoint`.
         let points =
             chosen["plugins"].as_object().into_iter().flatten().filter(|(point, _)| *point != "multiPoint");
         self.extension_point("multiPoint", at(chosen, "plugins.multiPoint"))?;

@@ -43,7 +43,7 @@ pub fn node(node: &Value) -> Result<Node, KubernetesError> {
     })
 }
 
-/// Of a pod's `spec`, or of a profile.
+/// The `schedulerName` of a pod's `spec` or of a profile, or the default.
 pub(super) fn scheduler_name(holder: &Value) -> String {
     Some(text(holder, "schedulerName"))
         .filter(|name| !name.is_empty())
@@ -133,7 +133,7 @@ fn labels(map: &Value) -> Labels {
     )
 }
 
-/// These labels have just these values.
+/// A selector that requires each of these labels to have its value.
 pub(super) fn equal_to(map: &Value) -> Selector {
     Selector(labels(map).0.iter().map(|(key, value)| Requirement::equal(key, value)).collect())
 }

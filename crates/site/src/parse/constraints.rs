@@ -1,7 +1,7 @@
-//! What stands in sacct's column `Constraints`: the features that a job asked of its nodes (`sbatch --constraint`).
+//! Parses sacct's `Constraints` column: the node features that a job requested (`sbatch --constraint`).
 
-/// The features as a job's terms have them: all of these, each possibly one of several (`ib|opa`). `None` for what can't be said
-/// so: counts (`a*2`), brackets (all nodes alike), an `|` beside an `&`.
+/// The required features, each possibly a list of alternatives (`ib|opa`). `None` for unsupported forms:
+/// counts (`a*2`), brackets, or `|` mixed with `&` without parentheses.
 pub fn features(text: &str) -> Option<Vec<&str>> {
     // A single choice needs no parentheses.
     if !text.contains(['&', ',']) {
@@ -15,18 +15,18 @@ pub fn features(text: &str) -> Option<Vec<&str>> {
     parts.into_iter().map(|part| choice(bare(part))).collect()
 }
 
-/// Whether a text could stand in the column at all.
+/// Whether the text could be a value of this column.
 pub fn plausible(text: &str) -> bool {
     let ends = |end: Option<char>| end.is_none_or(|end| !matches!(end, '|' | '&' | ','));
     ends(text.chars().next()) && ends(text.chars().next_back()) && !text.contains(char::is_whitespace)
 }
 
-/// Without parentheses around all of it.
+/// Strips the enclosing parentheses, if any.
 fn bare(text: &str) -> &str {
     text.strip_prefix('(').and_then(|inner| inner.strip_suffix(')')).unwrap_or(text)
 }
 
-/// Names joined by `|`, if it is nothing else.
+/// Returns the text if it consists only of names joined by `|`.
 fn choice(text: &str) -> Option<&str> {
     let is_name = |name: &str| !name.is_empty() && !name.contains(['(', ')', '[', ']', '*']);
     text.split('|').all(is_name).then_some(text)
@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn features_are_all_of_some_choices() {
+    fn features_are_a_conjunction_of_alternatives() {
         for (text, expected) in [
             ("ib", vec!["ib"]),
             ("ib&avx512", vec!["ib", "avx512"]),
@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_with_loose_ends_is_no_constraint() {
+    fn a_dangling_operator_is_not_a_constraint() {
         for (text, expected) in
             [("", true), ("a|b", true), ("[a*2&b]", true), ("a|", false), ("&a", false), ("a b", false)]
         {

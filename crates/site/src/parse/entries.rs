@@ -36,8 +36,9 @@ pub enum EntriesError {
 /// Takes an object and the line on which it begins, and may say what is wrong with it.
 pub type Take<'a> = dyn FnMut(&Value, u64) -> Result<(), String> + 'a;
 
-/// Hands out each entry, and then its document with `0` in their places. Documents may follow each other, and may be bare
-/// lists, as `jq` writes them. Lines between them are a shell's prompts or Slurm's warnings.
+/// Calls `take` for each entry, and then for the document with `0` in place of its entries. The input may
+/// have several documents, including bare lists from `jq`. Shell prompts and Slurm warnings between them are
+/// skipped.
 pub fn each(file: &str, input: &mut dyn BufRead, take: &mut Take<'_>) -> Result<(), EntriesError> {
     let mut cutter = Cutter { file, at: (1, 0), ..Cutter::default() };
     loop {

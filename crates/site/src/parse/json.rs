@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-/// `INFINITE` and `NO_VAL` of `slurm.h`, which old releases let through.
+/// `INFINITE` from `slurm.h`. Old releases print it and `NO_VAL` as plain numbers.
 const INFINITE: i64 = 0xffff_ffff;
 const NO_VALUE: i64 = 0xffff_fffe;
 
@@ -45,13 +45,13 @@ pub fn plain(value: &Value) -> String {
     }
 }
 
-/// What the command says went wrong, in a document.
+/// The first error that a document reports.
 pub fn failure(document: &Value) -> Option<String> {
     let first = list(document, "errors").first()?;
     ["description", "error"].iter().map(|name| text(first, name)).find(|said| !said.is_empty())
 }
 
-/// Whether JSON begins in one of the first lines; a prompt or a warning may stand above it.
+/// Whether JSON begins in one of the first lines, possibly after a prompt or a warning.
 pub fn is_json(head: &str) -> bool {
     head.lines()
         .map(str::trim)

@@ -31,7 +31,7 @@ pub(crate) fn first_of(names: &[impl AsRef<str>], count: usize) -> String {
     }
 }
 
-/// Splits at a separator where it stands in no brackets.
+/// Splits at each separator that is outside brackets.
 pub(crate) fn split_outside(text: &str, separator: char) -> Vec<&str> {
     let mut depth = 0u32;
     let splits = |letter| {

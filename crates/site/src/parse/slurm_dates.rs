@@ -1,4 +1,4 @@
-//! Moments as sacct prints them, and as its output looks after other programs.
+//! Parses timestamps as sacct prints them, or as other programs rewrite them.
 
 use switchyard_model::{SimDuration, SimTime, calendar};
 
@@ -42,7 +42,7 @@ fn plain(text: &str) -> Option<SimTime> {
         .then(|| SimTime::from_secs(days * 86_400 + hour * 3_600 + minute * 60 + second))
 }
 
-/// The numbers of a stamp. There are several in each row, so this is a plain loop.
+/// The six numbers of a timestamp. This is a plain loop for speed, since each row has several.
 fn six_numbers(text: &str) -> Option<[u64; 6]> {
     const BEHIND: [u8; 5] = [b'-', b'-', b'T', b':', b':'];
     let mut numbers = [0u64; 6];
@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn other_programs_write_them_otherwise() {
+    fn other_timestamp_formats_are_accepted() {
         let micros = |text| stamp(text).map(SimTime::as_micros);
         let noon = Some(1_435_320_000_000_000);
         for text in [

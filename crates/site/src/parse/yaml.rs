@@ -1,4 +1,4 @@
-//! Reads YAML, and tells a mistake in it with its place and in a line.
+//! Reads YAML, and reports errors in one line with their position.
 
 use serde::de::DeserializeOwned;
 
@@ -36,7 +36,7 @@ fn read_with<T>(text: &str, parse: impl Fn(&str) -> Result<T, serde_saphyr::Erro
     })
 }
 
-/// Spaces for the tabs and no-break spaces that YAML doesn't take, and a comment for a code fence.
+/// Replaces tabs and no-break spaces, which YAML rejects, and comments out code fences.
 fn plain_line(line: &str) -> String {
     let rest = line.trim_start_matches([' ', '\t', '\u{a0}']);
     let indent = line[..line.len() - rest.len()].replace('\t', "  ").replace('\u{a0}', " ");

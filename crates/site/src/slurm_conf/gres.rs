@@ -12,15 +12,15 @@ pub(super) struct Gres {
     pub(super) gpus: u32,
     /// Whether GPUs are named without their number; they count as 1 then.
     pub(super) uncounted: bool,
-    /// `None` where none is named, or several are.
+    /// The GPU model, if exactly one is named.
     pub(super) model: Option<Arc<str>>,
     /// The `gpu:MODEL` counts of a node with several models or MIG profiles.
     pub(super) by_model: NamedResources,
-    /// What else there is.
+    /// The other generic resources.
     pub(super) others: Vec<String>,
 }
 
-/// `None` when a number is none.
+/// Parses a `Gres` value. Returns `None` if a count is invalid.
 pub(super) fn gres(text: &str) -> Option<Gres> {
     let mut gres = Gres::default();
     let mut models: Vec<(&str, u32)> = Vec::new();

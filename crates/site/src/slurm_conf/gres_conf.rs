@@ -57,8 +57,8 @@ impl GresConf {
         self.notes.clone().into_list()
     }
 
-    /// Fills in what the nodes' lines leave open, and says where both files contradict each other. A line whose nodes turn
-    /// out to differ becomes several.
+    /// Completes the node lines from `gres.conf`, and notes contradictions. A line is split if its nodes turn
+    /// out to differ.
     pub(super) fn complete(&self, lines: Vec<NodeLine>, notes: &mut Notes) -> Vec<NodeLine> {
         let mut of_node: BTreeMap<&str, Vec<&GpuLine>> = BTreeMap::new();
         for line in &self.gpus {
@@ -75,7 +75,7 @@ impl GresConf {
                 None if line.spec.gres.gpus > 0 => &of_all,
                 None => &[],
             };
-            // Neighbours with the same lines are alike.
+            // Group adjacent nodes that have the same `gres.conf` lines.
             for names in line.names.chunk_by(|one, other| {
                 found(one).iter().map(|gpus| &gpus.at).eq(found(other).iter().map(|gpus| &gpus.at))
             }) {
@@ -95,7 +95,7 @@ impl GresConf {
         completed
     }
 
-    /// Says which nodes only this file names.
+    /// Notes the nodes that appear in `gres.conf` but not in `slurm.conf`.
     fn say_missing(&self, lines: &[NodeLine], notes: &mut Notes) {
         let known: BTreeSet<&str> = lines.iter().flat_map(|line| &line.names).map(|name| &**name).collect();
         for line in &self.gpus {
@@ -108,7 +108,7 @@ impl GresConf {
     }
 }
 
-/// Nodes that all have the GPUs of these lines.
+/// Applies these GPU lines to all nodes of `line`.
 fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
     let Some(at) = found.first().map(|first| first.at.clone()) else { return };
     let count = found.iter().fold(0u32, |all, one| all.saturating_add(one.count));

@@ -9,7 +9,7 @@ use super::notes::LineReader;
 use super::pairs::{last, whole};
 
 impl LineReader<'_> {
-    /// The CPUs that are not kept for the system, and how many of them make a core.
+    /// The CPUs that aren't reserved for the system, and the CPUs per core.
     pub(super) fn cpus(&mut self, pairs: &[(String, String)]) -> Result<(u32, u32), SlurmConfError> {
         let number = |key| {
             let text = last(pairs, &[key, if key == "CPUs" { "Procs" } else { key }]);
@@ -48,7 +48,8 @@ impl LineReader<'_> {
         Ok((cpus - kept, per_core))
     }
 
-    /// `CpuSpecList` keeps the whole core of each CPU that it names, and counts before `CoreSpecCount`.
+    /// The number of cores reserved for the system. `CpuSpecList` reserves whole cores, and overrides
+    /// `CoreSpecCount`.
     fn kept_cores(
         &mut self,
         pairs: &[(String, String)],

@@ -1,12 +1,12 @@
 //! Lists of hosts: `n[01-03,7],login`, `rack[0-1]node[0-3]`.
 
-/// More names than this are no fleet.
+/// The maximum number of names that a host list may expand to.
 pub(super) const HOSTS_MAX: usize = 1 << 20;
 
-/// Why a text is no list of hosts.
+/// Why a host list is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NoHosts {
-    /// It is not written like one.
+    /// It has a syntax error.
     Malformed,
     /// It stands for more than [`HOSTS_MAX`].
     TooMany,
@@ -34,7 +34,7 @@ pub fn expand_hosts(list: &str) -> Option<Vec<String>> {
     hosts(list).ok()
 }
 
-/// One item: text and brackets in turn, each bracket multiplying.
+/// Expands one item into all combinations of its bracketed ranges.
 fn expand(item: &str) -> Result<Vec<String>, NoHosts> {
     let mut names = vec![String::new()];
     let mut rest = item.trim();

@@ -1,13 +1,13 @@
 //! The keys of `slurm.conf(5)`, and which of them concern a schedule.
 
-/// What becomes of a key.
+/// How the reader treats a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Concern {
     /// It is read.
     Used,
     /// It would change the schedule, or may do so.
     NotModelled,
-    /// It is about something else.
+    /// It doesn't affect scheduling.
     Elsewhere,
     /// Slurm doesn't have it.
     Unknown,
@@ -99,7 +99,7 @@ pub(super) fn is_known(key: &str) -> bool {
     of_scheduler(key).is_some() || concerns != [Concern::Unknown; 4]
 }
 
-/// Whether a key that is not modelled asks, with this value, for what happens here anyway.
+/// Whether this value of an unmodeled key matches what the simulation does anyway.
 pub(crate) fn is_neutral(key: &str, value: &str) -> bool {
     let value = value.to_ascii_lowercase();
     let neutral: &[&str] = match key.to_ascii_lowercase().as_str() {
@@ -119,7 +119,7 @@ pub(super) fn of_scheduler(key: &str) -> Option<&'static str> {
     SCHEDULER.into_iter().find(|known| known.eq_ignore_ascii_case(key))
 }
 
-/// A key that stands by itself.
+/// Classifies a top-level key.
 pub(super) fn concern(key: &str) -> Concern {
     classify(key, "", NOT_MODELLED, ELSEWHERE)
 }

@@ -1,4 +1,4 @@
-//! From text to lines that count: without comments, joined where they are continued.
+//! Splits a file into logical lines, removing comments and joining continuations.
 
 /// A line without its comment, and its number, from 1.
 pub(super) struct Line {
@@ -6,7 +6,7 @@ pub(super) struct Line {
     pub(super) text: String,
 }
 
-/// The lines of `text` that say something.
+/// The nonempty logical lines of `text`.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = Line> {
     let mut raw_lines = (1..).zip(text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r')));
     let joined = std::iter::from_fn(move || {
@@ -26,7 +26,8 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Line> {
     joined.filter(|line| !line.text.trim().is_empty() && !line.text.trim_start().starts_with("```"))
 }
 
-/// Up to the first `#` that has no backslash before it, and without what word processors make of plain text.
+/// Strips the comment at the first unescaped `#`, and undoes word processor substitutions such as curly
+/// quotes.
 fn without_comment(raw: &str) -> String {
     let mut said = String::with_capacity(raw.len());
     let mut letters = raw.chars().peekable();

@@ -117,13 +117,13 @@ pub struct SlurmConf {
     whole_nodes: bool,
     /// `SelectTypeParameters=…_Memory`: memory is given out like processors.
     counts_memory: bool,
-    /// `TopologyPlugin`, and where it stands.
+    /// The location and value of `TopologyPlugin`.
     topology_plugin: Option<(Spot, String)>,
     /// As the file has it. `topologies` applies what the nodes' own lines say.
     topology: Option<TopologyConf>,
     /// The nodes that Slurm knows but that aren't simulated, because they are down or don't exist yet.
     left_out: Vec<String>,
-    /// As it is if there are switches.
+    /// How nodes are chosen, assuming that the topology has switches.
     node_choice: NodeChoice,
     gives_default_memory: bool,
     notes: Notes,

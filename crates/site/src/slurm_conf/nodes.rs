@@ -15,7 +15,7 @@ use super::{Spot, keys};
 /// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
 pub(crate) const AMPLE_MIB: u64 = 1 << 40;
 
-/// Equal nodes.
+/// A group of identical nodes from one `NodeName` line.
 #[derive(Clone, Debug)]
 pub(super) struct NodeLine {
     pub(super) at: Spot,
@@ -120,7 +120,7 @@ pub(super) fn expand(at: &Spot, key: &str, list: &str) -> Result<Vec<String>, Sl
     })
 }
 
-/// Whether any of these nodes is there already.
+/// Adds the line's node names to `known`, rejecting duplicates.
 pub(super) fn remember(
     known: &mut BTreeSet<Arc<str>>,
     line: &NodeLine,
@@ -138,7 +138,7 @@ pub(super) fn remember(
     Ok(())
 }
 
-/// Neighbouring lines with equal nodes make one class.
+/// Builds the cluster, merging adjacent lines of identical nodes into one class.
 pub(super) fn fleet(name: &Arc<str>, lines: &[NodeLine], counts_memory: bool) -> Option<FleetSpec> {
     let mut classes: Vec<(NodeSpec, NodeClass)> = Vec::new();
     for line in lines {

@@ -7,7 +7,7 @@ use super::Spot;
 use super::keys::{Concern, is_neutral};
 use crate::parse::first_of;
 
-/// Lines of one key in a remark, before it says "and so on".
+/// The maximum number of lines that a note lists for one key.
 const SPOTS_SHOWN: usize = 3;
 
 /// A remark about a line, or about several of the same kind.
@@ -25,7 +25,7 @@ impl fmt::Display for Note {
     }
 }
 
-/// Names in a remark, before it says "and so on".
+/// The maximum number of names that a note lists.
 const NAMES_SHOWN: usize = 5;
 
 /// `n1, n2, n3, n4, n5 and 3 more`.
@@ -53,7 +53,7 @@ pub(super) struct Notes {
     page: &'static str,
     /// Each sentence once, with the number of lines that it is true of.
     single: Vec<(Note, u32)>,
-    /// Where each sentence stands in `single`.
+    /// Each sentence's index in `single`.
     known: BTreeMap<String, usize>,
     /// Keys that are about other things than the schedule.
     elsewhere: Vec<(Spot, String)>,
@@ -79,7 +79,7 @@ impl Notes {
         }
     }
 
-    /// Adds what is said of another file.
+    /// Adds the notes from another file.
     pub(super) fn extend(&mut self, other: Notes) {
         for (note, lines) in other.single {
             let place = self.single.len();
@@ -100,17 +100,17 @@ impl Notes {
         }
     }
 
-    /// A key of Slurm's that would change the schedule.
+    /// Notes a Slurm key that isn't modeled but could change the schedule.
     pub(super) fn not_modelled(&mut self, at: &Spot, key: &str) {
         self.add(at, format!("{key} is not modeled, so the real schedule may differ."));
     }
 
-    /// A key that nobody knows.
+    /// Notes an unrecognized key.
     pub(super) fn unknown(&mut self, at: &Spot, key: &str) {
         self.add(at, format!("{key} is not a recognized {} parameter and is ignored.", self.page));
     }
 
-    /// A key that is about something else.
+    /// Notes a key that doesn't affect scheduling.
     pub(super) fn elsewhere(&mut self, at: &Spot, key: &str) {
         self.elsewhere.push((at.clone(), key.to_owned()));
     }

@@ -2,8 +2,8 @@
 
 use super::keys;
 
-/// A key as it is written, and its value. Only the first `=` splits; there may be blanks around it; a value with blanks stands
-/// in quotes.
+/// Splits a line into keys and values. Only a pair's first `=` splits, spaces around it are allowed, and
+/// values with spaces are quoted.
 ///
 /// # Errors
 /// With the rest of the line, where that is no pair.
@@ -34,7 +34,7 @@ pub(super) fn pairs(line: &str) -> Result<Vec<(&str, &str)>, &str> {
     Ok(pairs)
 }
 
-/// A value without quotes, and the rest. A list goes on behind a comma and blanks, unless a key follows.
+/// Splits off an unquoted value. A list continues after a comma and spaces, unless a key follows.
 fn unquoted(text: &str) -> (&str, &str) {
     let mut next = text;
     loop {

@@ -12,7 +12,7 @@ use super::notes::{LineReader, Notes, some};
 use super::pairs::{last, whole};
 use super::{Setting, SlurmConf, Spot};
 
-/// A partition whose nodes are only names yet.
+/// A partition whose node names aren't resolved yet.
 #[derive(Clone, Debug)]
 pub(super) struct PartitionLine {
     pub(super) at: Spot,
@@ -61,7 +61,8 @@ impl LineReader<'_> {
                 }
             }
         }
-        // Wherever it stands, also among the defaults (`read_config.c`).
+        // `Priority` overrides the other two keys wherever it appears, even in the defaults
+        // (`read_config.c`).
         if let Some(value) = last(pairs, &["Priority"]) {
             let both = self.small("Priority", value)?;
             (line.partition.tier, line.partition.job_factor) = (both, both);

@@ -1,10 +1,11 @@
-//! Takes what `scontrol show config` prints (`config_info.c`) for a `slurm.conf` without nodes and partitions.
+//! Reads the output of `scontrol show config` (`config_info.c`) as a `slurm.conf` without nodes or
+//! partitions.
 
-/// How it says that something is not set.
+/// The values that `scontrol` prints for an unset parameter.
 const UNSET: [&str; 4] = ["", "(null)", "(null type)", "N/A"];
 const UNITS: [&str; 5] = [" sec", " min", " usec", " nodes/min", " percent"];
 
-/// Whether this is such output: whole, or some lines of it.
+/// Whether the text is all or part of the output of `scontrol show config`.
 pub(super) fn is_printed(text: &str) -> bool {
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let has_own_form = |line: &str| line.ends_with("(null)") || UNITS.iter().any(|unit| line.ends_with(unit));
@@ -19,8 +20,8 @@ fn setting(line: &str) -> Option<(&str, &str)> {
     (!key.contains([' ', '='])).then(|| (key, value.trim()))
 }
 
-/// The same settings in a file's form, each on the line where it stood. Lines that have that form already stay, so that
-/// nodes and partitions can be put below.
+/// Converts the output to `slurm.conf` syntax, keeping line numbers. Lines already in that syntax are kept,
+/// so nodes and partitions can be appended.
 pub(super) fn as_file(text: &str) -> String {
     let (mut file, mut of_plugins) = (String::new(), false);
     for line in text.lines().map(str::trim) {

@@ -71,7 +71,7 @@ struct Reader {
     partition_names: BTreeSet<String>,
     /// The last `PartitionName=DEFAULT` as it is spelled, while no partition has followed it.
     unused_defaults: Option<(Spot, String)>,
-    /// The keys that stood by themselves, in lower case.
+    /// The top-level keys seen so far, in lowercase.
     keys: BTreeSet<String>,
     /// `CR_Core`.
     whole_cores: bool,
@@ -87,7 +87,7 @@ impl Reader {
             "partitionname" => self.partition(at, value, rest),
             "nodeset" => self.node_set(at, value, &rest),
             "downnodes" => self.down.add(at, ("DownNodes", value), &rest, "DOWN").map(drop),
-            // Lines of which only the first key counts here, and the rest belongs to it.
+            // These lines are ignored as a whole, so only note their first key.
             "frontendname" | "poweraction" => {
                 self.conf.notes.elsewhere(at, first);
                 Ok(())
@@ -121,7 +121,7 @@ impl Reader {
             self.unused_defaults = Some((at.clone(), name.to_owned()));
             return Ok(());
         }
-        // Whoever doesn't write it in capitals may have meant a partition.
+        // If it isn't in capitals, the author may have meant to define a partition.
         if let Some((at, name)) = self.unused_defaults.take().filter(|(_, name)| name != "DEFAULT") {
             self.conf.notes.add(
                 &at,
@@ -257,7 +257,8 @@ impl Reader {
         }
     }
 
-    /// Says where a real cluster's file, which names its controller, relies on a default that Slurm has changed.
+    /// Notes defaults that have changed between Slurm releases. Only applies to real clusters' files, which
+    /// name a controller.
     fn say_defaults(&mut self) {
         let has = |key| self.keys.contains(key);
         if !has("slurmctldhost") && !has("controlmachine") {
@@ -278,7 +279,7 @@ impl Reader {
         }
     }
 
-    /// Says what only the whole file shows.
+    /// Adds the notes that depend on the whole file.
     fn say_differences(&mut self) {
         let conf = &mut self.conf;
         if let Some((at, name)) = &self.unused_defaults {

@@ -1,4 +1,4 @@
-//! A whole `slurm.conf` by hand, and what is said to mistakes.
+//! Tests a complete handwritten `slurm.conf`, and the error messages.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use switchyard_model::{Fleet, FleetSpec, NodeId, PreemptMode, Resources, SimDuration};
@@ -163,7 +163,7 @@ fn files_can_be_included_but_not_without_end() {
 }
 
 #[test]
-fn mistakes_are_answered_with_place_and_remedy() {
+fn errors_have_a_position_and_a_remedy() {
     let refused = |text: &str| read(text).unwrap_err();
     assert_eq!(refused("A=1\njust words"), "slurm.conf, line 2: expected Key=value, found \"just words\"");
     for (text, expected) in [
@@ -211,9 +211,9 @@ fn a_real_file() {
 }
 
 proptest::proptest! {
-    /// Whatever stands there is read or answered.
+    /// Any input is either read or rejected with an error.
     #[test]
-    fn nothing_makes_it_stumble(
+    fn no_input_causes_a_panic(
         words in proptest::collection::vec("(NodeName|PartitionName|NodeSet|Nodes|CPUs|Gres|Licenses|State)?[=,:(\\[\\]0-9a-c#\"\\\\ -]{0,8}\n?", 0..30),
     ) {
         if let Ok(conf) = SlurmConf::read("any", &words.concat(), &mut no_include) {

@@ -29,7 +29,7 @@ fn gres(text: &str) -> Result<GresConf, String> {
     GresConf::read("gres.conf", text, &mut no_include).map_err(|error| error.to_string())
 }
 
-/// The fleet of [`NODES`] with these racks, and what is said.
+/// The cluster of [`NODES`] with this topology, and the resulting notes.
 fn with_topology(text: &str) -> (Fleet, Vec<String>) {
     let mut conf = conf(NODES);
     conf.set_topology(topology(text).unwrap());
@@ -120,7 +120,7 @@ fn weights_count_only_under_a_topology_plugin() {
 }
 
 #[test]
-fn what_does_not_fit_the_machines_is_said() {
+fn mismatches_with_the_nodes_are_reported() {
     let (fleet, said) = with_topology("SwitchName=s0 Nodes=c[1-6]\nSwitchName=s1 Nodes=c4,g[1-3]\n");
     let expected = [(vec!["c1", "c2", "c3", "c4"], 0), (vec!["g1", "g2", "g3"], 1), (vec!["g4", "login"], 2)];
     assert_eq!(racks(&fleet), expected);
@@ -217,7 +217,7 @@ fn yaml_may_have_aliases_merges_numbers_as_names_and_keys_without_values() {
 }
 
 #[test]
-fn mistakes_in_yaml_are_told_with_their_place() {
+fn yaml_errors_are_reported_with_their_position() {
     for (old, new, expected) in [
         ("s[1-2]", "s[1-3]", "line 5: switch s3 is not defined; add it or correct the name"),
         (
@@ -297,13 +297,13 @@ fn a_line_without_nodes_is_about_all_that_have_gpus() {
 }
 
 #[test]
-fn nodes_that_only_the_gres_conf_names_are_said() {
+fn nodes_that_only_gres_conf_names_are_reported() {
     let (_, said) = with_gres("NodeName=a CPUs=1 Gres=gpu:1", "NodeName=a,b,x[1-2] Name=gpu Count=1");
     assert_eq!(said, ["gres.conf, line 1: these nodes are not in slurm.conf: b, x1, x2."]);
 }
 
 #[test]
-fn contradictions_are_said_with_both_lines() {
+fn contradictions_are_reported_with_both_lines() {
     let (fleet, said) = with_gres(
         "NodeName=a CPUs=1 Gres=gpu:v100:4\nNodeName=b CPUs=1\nNodeName=c CPUs=1 Gres=gpu:2",
         "NodeName=a Name=gpu Type=a100 Count=2\nNodeName=b Name=gpu Count=1\n\
@@ -340,7 +340,7 @@ fn lines_of_a_gres_conf_that_make_no_sense_are_refused() {
 }
 
 proptest::proptest! {
-    /// Whatever stands there, the racks hold each node once.
+    /// For any input, each node is in exactly one rack.
     #[test]
     fn any_topology_makes_a_fleet(
         words in proptest::collection::vec("(SwitchName=s[0-4] (Nodes=[cg]\\[1-[1-6]\\]|Switches=s[0-4],s[0-4]))?\n", 0..9),

@@ -45,7 +45,7 @@ fn partitions_follow_slurms_parser() {
 }
 
 #[test]
-fn what_may_change_a_schedule_is_told_and_what_the_model_does_anyway_is_not() {
+fn unmodeled_settings_are_reported_unless_they_are_neutral() {
     for (text, part) in [
         ("PartitionName=default Nodes=ALL", "no partition is defined"),
         ("PartitionName=p\nPartitionName=Default Nodes=ALL", "only sets defaults"),

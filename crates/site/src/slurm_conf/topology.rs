@@ -40,7 +40,7 @@ pub struct TopologyConf {
     pub(crate) unmodeled: Option<&'static str>,
     /// The file's other topologies.
     pub(crate) others: Vec<TopologyConf>,
-    /// The switch above each, by its place in `switches`, with its levels and the topmost one.
+    /// Each switch's parent, root and depth, indexed like `switches`.
     pub(super) tops: Vec<Top>,
     pub(super) notes: Notes,
 }
@@ -207,7 +207,7 @@ fn switch(
 }
 
 impl Switch {
-    /// The switch, unless it is a leaf and none.
+    /// Rejects a switch that has both nodes and child switches.
     pub(super) fn checked(self) -> Result<Switch, SlurmConfError> {
         if self.nodes.is_empty() || self.switches.is_empty() {
             return Ok(self);

@@ -51,7 +51,7 @@ pub(super) fn tops(switches: &[Switch], notes: &mut Notes) -> Result<Vec<Top>, S
     climb(switches, &parents)
 }
 
-/// Goes up from each switch until something is known.
+/// Finds each switch's root and depth, and rejects cycles.
 fn climb(switches: &[Switch], parents: &[Option<usize>]) -> Result<Vec<Top>, SlurmConfError> {
     let mut tops: Vec<Option<Top>> = vec![None; switches.len()];
     let mut on_the_way = vec![false; switches.len()];

@@ -1,4 +1,4 @@
-//! Walks through the lines of a file and those that it includes, as all of Slurm's files are written.
+//! Walks through the lines of a Slurm configuration file and the files that it includes.
 
 use std::sync::Arc;
 
@@ -8,18 +8,18 @@ use super::lines::lines;
 use super::pairs::pairs;
 use crate::parse::shown;
 
-/// Files that include files that include files.
+/// The maximum nesting depth of includes.
 const DEPTH_MAX: usize = 16;
-/// Includes in all. A few files that each include the next several times would otherwise take years.
+/// The maximum total number of includes, which could otherwise grow exponentially.
 const INCLUDES_MAX: usize = 10_000;
 
-/// Opens an included file; a sentence, if it can't.
+/// A callback that returns an included file's text, or an error message.
 pub(super) type Include<'a> = dyn FnMut(&str) -> Result<String, String> + 'a;
 
-/// What is done with the pairs of a line; there is at least one.
+/// A callback for the pairs of a line. There is always at least one.
 pub(super) type Line<'a> = dyn FnMut(&Spot, &[(&str, &str)]) -> Result<(), SlurmConfError> + 'a;
 
-/// Hands on each line that says something.
+/// Calls `line` for each nonempty line.
 pub(super) fn walk(
     name: &str,
     text: &str,

@@ -30,7 +30,7 @@ use super::{
     sharing, site,
 };
 
-/// A node may have been listed so many seconds before the queue.
+/// The nodes may have been listed up to this many seconds before the queue.
 const JUST_ENDED: u64 = 120;
 
 pub(super) fn snapshot(
@@ -179,7 +179,7 @@ pub(super) fn snapshot(
     Ok(snapshot)
 }
 
-/// A queue names only the nodes that are in use, and a waiting job may need more.
+/// Adds assumed nodes, since a queue only names those in use and a pending job may need more.
 fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumptions) -> Result<()> {
     let mut sizes = BTreeMap::from([(Arc::from(""), nodes.all.len() as u64)]);
     for name in nodes.all.iter().flat_map(|node| &node.partitions) {
@@ -208,7 +208,7 @@ fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumpti
     Ok(())
 }
 
-/// Those of `started` in their order, then those of jobs that aren't shown. Afterwards all nodes have a size.
+/// The allocations of `started`, followed by those of hidden jobs. Afterward, every node has a size.
 fn allocations<'a>(
     queue: &'a Queue<'a>,
     started: &[&'a Row<'a>],
@@ -302,7 +302,8 @@ fn plan(
     Ok(jobs)
 }
 
-/// What Slurm has granted stays granted: a reservation by a group that no file shows, or more licences than are configured.
+/// Accepts what Slurm already granted, such as reservation access through an unlisted group, or more licenses
+/// than are configured.
 fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, assumptions: &mut Assumptions) {
     let mut free = site.licences.clone();
     for Planned { spec, start, .. } in jobs {

@@ -4,7 +4,7 @@ use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;
 
 const EXAMPLES: usize = 3;
-/// How the sentences begin that put a whole forecast in doubt.
+/// The prefixes of the assumptions that make a whole forecast unreliable.
 const CAUTIONS: [&str; 9] = [
     "There is no list of",
     "Submit times aren't listed",
@@ -37,17 +37,17 @@ struct Assumption {
 }
 
 impl Assumptions {
-    /// Something about the snapshot as a whole. Sentences come without their full stop.
+    /// Records an assumption about the whole snapshot. Omit the sentence's final period.
     pub(super) fn say(&mut self, sentence: &'static str) {
         self.about(sentence, "");
     }
 
-    /// Something about one node or name.
+    /// Records an assumption about one node or name.
     pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
         self.add(sentence, example, false);
     }
 
-    /// Something about one job, whose bare number would read as a count.
+    /// Records an assumption about one job, marked so that its ID doesn't read as a count.
     pub(super) fn about_job(&mut self, sentence: &'static str, label: &str) {
         self.add(sentence, label, true);
     }

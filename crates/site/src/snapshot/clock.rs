@@ -12,26 +12,26 @@ use super::record::Record;
 use super::values::{DAY, YEAR};
 use super::{Result, SnapshotOptions};
 
-/// 2000-01-01T00:00:00.
+/// The time assumed for a snapshot without timestamps, 2000-01-01T00:00:00.
 const UNDATED: u64 = 946_684_800;
-/// Commands that are run one after the other differ by less.
+/// Files written within this many seconds count as one snapshot.
 const SAME_MOMENT: u64 = 300;
 const OFFSET_MAX: u64 = 15 * 3600;
 const APART: &str =
     "The files were written more than five minutes apart and may disagree about which jobs are running";
 
-/// All moments are Unix seconds.
+/// The snapshot's time and zone. All times are Unix seconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Clock {
     pub(super) offset: Option<i32>,
-    /// The moment that the files tell.
+    /// When the snapshot was taken, according to the files.
     taken: u64,
     /// The moment from which time is played forward.
     pub(super) now: u64,
     pub(super) zero: u64,
 }
 
-/// The seconds of a stamp, and whether they are local. Slurm writes 0 for none.
+/// A timestamp's seconds, and whether it is in local time. Slurm writes 0 for none.
 pub(super) fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
     let text = record.get(key);
     if let Ok(secs) = text.parse::<u32>() {
@@ -45,7 +45,7 @@ pub(super) fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
     Ok(Some((secs, !text.get(11..).unwrap_or_default().contains(['Z', '+', '-']))))
 }
 
-/// The zone in a bundle, or the difference between two forms of one job.
+/// The UTC offset from a bundle, or from one job's times in both text and JSON.
 fn offset_in(input: &Input) -> Result<Option<i32>> {
     if let Some(record) = input.all(Kind::Moment).iter().find(|record| record.has("Zone")) {
         let zone = record.get("Zone").parse::<i32>().ok().filter(|zone| (-1500..=1500).contains(zone));
@@ -63,7 +63,7 @@ fn offset_in(input: &Input) -> Result<Option<i32>> {
     Ok(None)
 }
 
-/// Names the oldest and the newest file, if they are not of one moment.
+/// Reports the oldest and newest file if they were written too far apart.
 fn name_files_apart(
     input: &Input,
     queue: &Queue<'_>,
@@ -75,7 +75,7 @@ fn name_files_apart(
         (row.record, moment(row.record, "StartTime").zip(elapsed).map(|(start, elapsed)| start + elapsed))
     });
     let headers = input.all(Kind::Moment).iter().map(|record| (record, moment(record, "Time")));
-    // Each with its latest moment, and whether it was written then or at some time after.
+    // Each file's latest time, and whether that is its exact time or a lower bound.
     let mut files: Vec<(&Arc<str>, u64, bool)> = Vec::new();
     for (record, exact) in of_jobs.chain(headers) {
         let Some(at) = exact.or_else(|| moment(record, "SubmitTime")) else { continue };
@@ -105,7 +105,7 @@ impl Clock {
         let dated = queue.rows.iter().map(|row| (row.record, row.record.first(&["SubmitTime", "StartTime"])));
         let mut dated = dated.chain(input.all(Kind::Moment).iter().map(|record| (record, "Time")));
         let local = dated.find_map(|(record, key)| Some(stamp(record, key).ok()??.1));
-        // Without the zone, stamps of the other form than the queue's may be hours off.
+        // Without the zone, local and Unix timestamps may differ by hours, so only use the queue's form.
         let comparable = |record: &Record, key: &str| {
             let (_, form) = stamp(record, key).ok()??;
             clock
@@ -206,7 +206,7 @@ impl Clock {
         Ok(self.moment(row.record, "StartTime")?.map(|start| start.max(earliest)))
     }
 
-    /// Neither is later than now; a waiting job's start is now.
+    /// A job's submit and start times, both capped at now. A pending job's start is now.
     pub(super) fn submit_and_start(&self, row: &super::queue::Row<'_>) -> Result<(u64, u64)> {
         let record = row.record;
         let resumed = self.moment(record, "SuspendTime")?.zip(record.count("SecsPreSuspend")?);

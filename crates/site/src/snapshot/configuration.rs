@@ -8,15 +8,15 @@ use super::site::SeenPartition;
 use super::topology::Printed;
 use crate::slurm_conf::is_neutral;
 
-/// How the settings begin that concern a schedule.
+/// The prefixes of the settings that affect scheduling.
 const SETTINGS: &str = "ClusterName SchedulerType SchedulerParameters SelectType Priority Preempt FairShare KillWait \
     MessageTimeout OverTimeLimit Licenses TopologyParam";
 const OF_PARTITIONS: &str = "Default DefaultTime MaxTime MaxNodes PriorityTier PriorityJobFactor GraceTime PreemptMode \
     TRESBillingWeights";
-/// What is not modelled of a partition, and bears on jobs that it has already accepted.
+/// The unmodeled partition settings that affect jobs already accepted.
 const NOT_MODELLED: &str = "LLN MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU \
     MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters";
-/// `scontrol` prints these though nobody has set them, and they would be reported as not modelled.
+/// Defaults that `scontrol` always prints, which would otherwise be reported as not modeled.
 const DEFAULTS: [(&str, &str); 3] =
     [("PriorityWeightAssoc", "0"), ("OverTimeLimit", "0"), ("FairShareDampeningFactor", "1")];
 
@@ -33,7 +33,8 @@ fn not_modelled(partition: &Record) -> impl Iterator<Item = &'static str> {
     NOT_MODELLED.split(' ').filter(|key| partition.has(key) && !is_neutral(key, partition.get(key)))
 }
 
-/// Where there are settings, the reader of [`files`] tells this instead.
+/// Reports unmodeled partition settings. If the snapshot has a configuration, the reader of [`files`] does
+/// that.
 pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], assumptions: &mut Assumptions) {
     if input.settings.len() > 0 {
         return;

@@ -10,10 +10,10 @@ use super::gaps::Affects;
 use super::queue::{Queue, State};
 use super::values;
 
-/// Beyond so many in all, a job waits only for the last task of an array.
+/// Beyond this many dependencies in total, a job only waits for an array's last task.
 const DEPENDENCIES_MAX: usize = 2_000_000;
 
-/// A job of the run, in the place of its entry.
+/// A job to simulate, at the same index as its queue entry.
 #[derive(Clone, Debug)]
 pub(super) struct Planned {
     pub(super) spec: JobSpec,
@@ -155,7 +155,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
     Ok(())
 }
 
-/// A rank by when the condition is met. No job fails by itself here.
+/// A sort key for how soon the condition will be met, assuming that no job fails.
 fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, bool, SimTime) {
     let moment = |&other: &usize| match (jobs[other].start, condition.kind) {
         (None, _) => SimTime::MAX,
@@ -166,7 +166,7 @@ fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, bool, SimTim
     (condition.failed, condition.hidden, unlikely, condition.jobs.last().map_or(SimTime::ZERO, moment))
 }
 
-/// Returns whether the condition is kept as it is.
+/// Adds the condition to the job at `place`. Returns whether it could be modeled exactly.
 fn apply(condition: &Condition<'_>, place: usize, jobs: &mut [Planned]) -> bool {
     let mut exact = true;
     jobs[place].held |= condition.failed || condition.hidden;

@@ -116,7 +116,7 @@ pub struct SnapshotOptions {
     pub at: Option<u64>,
     /// When the files were written or opened, in Unix seconds. It is used if no job or header has a date.
     pub written: Option<u64>,
-    /// Seconds east of UTC, where the files don't tell.
+    /// Seconds east of UTC, used if the files don't give the zone.
     pub utc_offset: Option<i32>,
     /// The site of the `slurm.conf`, on the configured fleet.
     pub site: Option<Site>,
@@ -166,7 +166,7 @@ pub struct ClusterSnapshot {
     pub fleet: FleetSpec,
     /// The running and pending jobs, in order of submit time and ID. Each is assumed to run to its time limit.
     pub jobs: Vec<Job>,
-    /// What the cluster says about each of them.
+    /// What the cluster reports about each job.
     pub reported: BTreeMap<JobId, ReportedJob>,
     /// The snapshot's time, its running and held jobs, and its out-of-service nodes. No node is allocated beyond its
     /// capacity.

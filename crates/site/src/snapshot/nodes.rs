@@ -81,7 +81,7 @@ impl Node {
         [cpus / self.jobs_per_cpu.unwrap_or(1), gpus, memory]
     }
 
-    /// Its name without the number; nodes that share it are likely to be alike.
+    /// The node's name up to its first digit. Nodes with the same prefix are probably identical.
     pub(super) fn family(&self) -> &str {
         self.name.split(|letter: char| letter.is_ascii_digit()).next().unwrap_or_default()
     }
@@ -130,7 +130,7 @@ impl Node {
         })
     }
 
-    /// Takes `MIXED+DRAIN`, `idle~`, `drng`, `IDLE,POWERED_DOWN` and their like.
+    /// Parses a node state such as `MIXED+DRAIN`, `idle~`, `drng` or `IDLE,POWERED_DOWN`.
     fn set_state(&mut self, state: &str, reservations_known: bool, assumptions: &mut Assumptions) {
         let state = state.to_ascii_lowercase();
         let is =
@@ -172,7 +172,7 @@ impl Node {
         }
     }
 
-    /// Takes what another description of it adds.
+    /// Fills in missing fields from another record of the same node.
     fn complete(&mut self, other: &Node) {
         self.size = std::array::from_fn(|kind| self.size[kind].or(other.size[kind]));
         self.used = std::array::from_fn(|kind| self.used[kind].or(other.used[kind]));
@@ -306,7 +306,7 @@ impl Nodes {
         Ok(())
     }
 
-    /// A configured node as it was seen.
+    /// Combines a configured node with what the snapshot shows of it.
     fn over(
         &self,
         node: &switchyard_model::Node,
@@ -345,7 +345,7 @@ impl Nodes {
         seen
     }
 
-    /// Whether memory is given out, and CPUs as whole cores: by the setting, or else by what is in use.
+    /// Determines whether memory and whole cores are allocated, from the setting or else from current usage.
     fn follow_selection(&mut self, settings: &Record) {
         let setting = settings.get("SelectTypeParameters").to_ascii_uppercase();
         let mut busy = self.all.iter().filter(|node| node.used[CPUS] > Some(0)).peekable();
@@ -407,7 +407,7 @@ impl Nodes {
                 _ => most[CPUS],
             };
             if node.size[CPUS].is_none() && in_use[CPUS] > 0 {
-                // A guess is no ground to assume jobs that aren't listed.
+                // Don't infer hidden jobs from a guessed size.
                 (node.load, node.mean_use) = (Load::Mixed, Some(in_use[CPUS]));
             }
             node.size[CPUS] = node.size[CPUS].or(Some(cpus.min(1 << 16)));

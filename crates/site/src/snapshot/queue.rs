@@ -80,7 +80,7 @@ pub(super) struct Entry {
 #[derive(Debug)]
 pub(super) struct Queue<'a> {
     pub(super) rows: Vec<Row<'a>>,
-    /// Those of one row follow each other.
+    /// The jobs. Those from one row are adjacent.
     pub(super) entries: Vec<Entry>,
     /// The highest number in use.
     pub(super) last: u64,
@@ -219,7 +219,7 @@ fn too_many(record: &Record) -> SnapshotError {
 }
 
 impl<'a> Queue<'a> {
-    /// Of a job that stands in several files, the record with most fields counts.
+    /// Builds the queue. If a job appears in several files, the record with the most fields wins.
     pub(super) fn of(
         rows: Vec<Row<'a>>,
         keep_ended: bool,
@@ -233,7 +233,7 @@ impl<'a> Queue<'a> {
                 return Err(too_many(row.record));
             }
             last = last.max(row.number.max(row.array).unwrap_or(0));
-            // In squeue's text only the waiting tasks tell the throttle.
+            // In squeue's text output, only pending tasks show the throttle.
             if row.throttle > 0 {
                 throttles.entry(row.record.get("ArrayJobId")).or_insert(narrow(row.throttle));
             }

@@ -9,7 +9,7 @@ use crate::parse::shown;
 pub(super) struct Record {
     pub(super) file: Arc<str>,
     pub(super) line: u64,
-    /// All keys and values, one behind the other.
+    /// All keys and values, concatenated.
     text: String,
     /// Where each key begins, where its value does, and where that ends.
     fields: Vec<[u32; 3]>,
@@ -85,7 +85,7 @@ impl Record {
         })
     }
 
-    /// Whether a word stands in the value, in any case.
+    /// Whether the value contains this word, ignoring case.
     pub(super) fn says(&self, key: &str, word: &str) -> bool {
         self.get(key).split([',', '+']).any(|one| one.eq_ignore_ascii_case(word))
     }

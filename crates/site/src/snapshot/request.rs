@@ -1,4 +1,4 @@
-//! How much a job asks for, from all the ways to say it, and how that is cut into nodes or tasks.
+//! Works out a job's request from Slurm's many ways of stating it, and splits it into nodes or tasks.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ pub(super) const MEMORY: usize = 2;
 
 /// CPUs, GPUs and MiB.
 pub(super) type Amounts = [u64; 3];
-/// The same as far as they are known.
+/// CPUs, GPUs and MiB, each of which may be unknown.
 pub(super) type Known = [Option<u64>; 3];
 
 pub(super) fn resources([cpus, gpus, memory_mib]: Amounts) -> Resources {
@@ -27,9 +27,9 @@ pub(super) fn amounts(resources: &Resources) -> Amounts {
 
 #[derive(Clone, Debug)]
 pub(super) struct Request {
-    /// The least number.
+    /// The minimum number of nodes.
     pub(super) nodes: u64,
-    /// On that many nodes.
+    /// The total request on the minimum number of nodes.
     pub(super) total: Known,
     /// What each node gives, however many there are.
     pub(super) per_node: Known,
@@ -165,7 +165,7 @@ impl Request {
         let memory = if started { all.memory.or(by_parts) } else { by_parts.or(all.memory) };
         let most = most.or(positive("MaxNodes")?);
         let exclusive = matches!(Exclusion::of(record), Exclusion::Everybody | Exclusion::Topology);
-        // `--gpus=10` takes 4, 4 and 2 of three nodes, which only pieces of one GPU can say.
+        // `--gpus=10` takes 4, 4 and 2 GPUs of three nodes, which can only be modeled as one-GPU tasks.
         let pieces = tasks.filter(|&tasks| tasks > 1 && gpus.unwrap_or(0) % tasks == 0);
         let pieces = pieces.or(gpus.filter(|gpus| gpus % nodes > 0));
         // Newer releases print the range that the tasks allow, as in `NumNodes=2-5` for five tasks.
@@ -218,7 +218,7 @@ impl Request {
             && pieces > Some(self.nodes)
     }
 
-    /// Its shape on nodes of these sizes, which give out CPUs in cores of so many threads.
+    /// The job's shape on nodes of these sizes, which allocate whole cores of `threads` CPUs.
     pub(super) fn shape(&self, sizes: &[Amounts], threads: u64) -> Shape {
         let part = |parts: u64| -> Amounts {
             let mut part = self.total.map(|total| total.unwrap_or(0).div_ceil(parts));

@@ -165,7 +165,7 @@ impl Balance {
         taken
     }
 
-    /// So much of an amount that each other job can still have `least`.
+    /// The part of `amount` that can be allocated while leaving `least` for each remaining job.
     fn spare(&self, amount: u64, least: u64) -> u64 {
         amount.min(self.free).saturating_sub(least * self.jobs_left.saturating_sub(1))
     }

@@ -1,4 +1,4 @@
-//! Partitions, reservations and licences as they were seen, and how they change a configured site.
+//! Partitions, reservations and licenses as they were seen, and how they change a configured site.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ const PARTITIONS_MAX: usize = 1000;
 pub(super) struct SeenPartition {
     name: Box<str>,
     pub(super) record: Record,
-    /// Those that are known to be in it; `None` if only jobs name it.
+    /// The nodes known to be in the partition, or `None` if only jobs mention it.
     pub(super) nodes: Option<Vec<NodeId>>,
 }
 

@@ -11,10 +11,10 @@ pub(super) use crate::slurm_conf::AMPLE_MIB;
 
 pub(super) const UNLIMITED: u64 = u64::MAX;
 pub(super) const DAY: u64 = 86_400;
-/// Slurm's backfill plans a job without a limit for so long.
+/// The duration that Slurm's backfill assumes for a job without a time limit.
 pub(super) const YEAR: u64 = 365 * DAY;
 pub(super) const NODES_MAX: usize = 100_000;
-/// The names in all lists of hosts together.
+/// The maximum number of names in all host lists together.
 const NAMES_MAX: u64 = 2_000_000;
 /// No node or job has more kinds of resources.
 const ITEMS_MAX: usize = 256;
@@ -33,7 +33,7 @@ fn scaled(text: &str, plain: usize) -> Option<f64> {
     Some(number * (1u64 << (10 * unit.map_or(plain, |unit| unit + 1))) as f64)
 }
 
-/// `12` or `1.50K`, below 2^32. Of `2-4` and `16+` the least.
+/// Parses a count below 2^32, such as `12` or `1.50K`. For `2-4` and `16+`, it gives the minimum.
 pub(super) fn count(text: &str) -> Option<u64> {
     if matches!(text, "UNLIMITED" | "INFINITE" | "infinite" | "-1") {
         return Some(UNLIMITED);

@@ -15,7 +15,7 @@ use super::request::{Amounts, CPUS, GPUS, amounts, resources};
 use super::site;
 use super::values;
 
-/// So many different sets of nodes become features of their nodes.
+/// The maximum number of distinct node sets that are modeled as features.
 pub(super) const NODE_SETS_MAX: usize = 200;
 
 /// The nodes of a partition, and its work.
@@ -253,7 +253,7 @@ impl Offers {
                 || models.iter().any(|model| any(nodes_with(&self.models, &model.to_ascii_lowercase()))))
     }
 
-    /// Holds a waiting job to the nodes that it names, doesn't exclude, or selects.
+    /// Restricts a pending job's nodes by its required list, excluded list and selector.
     pub(super) fn restrict(
         &mut self,
         spec: &mut JobSpec,

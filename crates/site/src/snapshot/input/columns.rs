@@ -30,7 +30,7 @@ const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpS
 const OF_QOS: &str = "GraceTime Preempt PreemptMode UsageFactor GrpTRES GrpTRESMins GrpTRESRunMins GrpJobs GrpSubmit GrpWall \
     MaxWall MinTRES MaxTRES MaxTRESMins MaxTRESPerNode MaxTRESPU MaxTRESPA MaxTRESPerUser MaxTRESPerAccount MaxJobsPU MaxJobsPA \
     MaxJobsPerUser MaxJobsPerAccount MaxSubmitPU MaxSubmitPA MaxTRESRunMinsPU MaxTRESRunMinsPA";
-/// So many separators may stand inside the texts of a row.
+/// The maximum number of separators inside a row's text fields.
 const SURPLUS_MAX: usize = 40;
 const HEADER_BYTES_MAX: usize = 8192;
 
@@ -41,7 +41,7 @@ struct Column {
 }
 
 impl Column {
-    /// Whether the separator may stand in its values.
+    /// Whether its values may contain the separator.
     fn may_hold(&self, separator: char) -> bool {
         match self.key.as_str() {
             "JobName" | "Reason" | "NodesOrReason" | "Text" => true,
@@ -302,7 +302,7 @@ impl Header {
         self.columns.iter().zip(&fields).all(is_one_value).then(|| self.checked(fields))?
     }
 
-    /// The values where each stands flush with its heading, or is text.
+    /// Splits a row by aligning its words with the headings.
     fn aligned(&self, words: &[(usize, &str)]) -> Option<Vec<String>> {
         if self.columns.windows(2).all(|pair| pair[0].span.1 + 1 == pair[1].span.0) {
             return None;
@@ -330,7 +330,7 @@ impl Header {
         self.checked(fields).filter(|_| sure)
     }
 
-    /// The values, if the parts beyond their number belong to one or two texts.
+    /// Merges the surplus parts into one or two text columns, if that gives a valid row.
     fn joined(&self, parts: &[&str]) -> Option<Vec<String>> {
         let surplus =
             parts.len().checked_sub(self.columns.len()).filter(|&surplus| surplus <= SURPLUS_MAX)?;

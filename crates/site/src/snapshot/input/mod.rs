@@ -21,7 +21,7 @@ use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
 use crate::slurm_conf::SlurmConf;
 
-/// So much of a file tells what it is.
+/// How many bytes are used to detect a file's kind.
 const HEAD_BYTES: usize = 1 << 18;
 const FILE_MAX_MIB: usize = 1024;
 
@@ -65,10 +65,10 @@ pub(super) struct Input {
     pub(super) history: Option<(String, String)>,
     /// `scontrol show topoconf`, in a bundle.
     pub(super) topology_yaml: String,
-    /// Whether there is a queue, be it empty.
+    /// Whether the files include a queue, even an empty one.
     pub(super) has_queue: bool,
     pub(super) kubernetes: bool,
-    /// The nodes that a job may use whose `NodeSet` is a place in here.
+    /// The sets of nodes that jobs may use, indexed by a job's `NodeSet`.
     pub(super) node_sets: Vec<Vec<String>>,
     pub(super) exact: Exact,
     pub(super) pods: Option<ClusterState>,

@@ -4,7 +4,7 @@ use super::Kind;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, values};
 
-/// How a record begins, and a key that it has and a line of a configuration file doesn't.
+/// Each record's prefix, and a key that distinguishes it from a line of a configuration file.
 const BEGINNINGS: [(&str, &str, Kind); 8] = [
     ("JobId=", "JobState=", Kind::Job),
     ("NodeName=", "CPUTot=", Kind::Node),
@@ -18,7 +18,7 @@ const BEGINNINGS: [(&str, &str, Kind); 8] = [
 /// Keys that Slurm prints after text that users wrote, besides those about TRES.
 const AFTER_FREE_TEXT: [&str; 5] =
     ["SegmentSize", "SpreadSegments", "ConsolidateSegments", "Switches", "Topology"];
-/// No record has so many keys, apart from what each node gives to a job.
+/// The maximum number of keys in a record, not counting a job's per-node details.
 const KEYS_MAX: usize = 1000;
 
 pub(super) fn begins(line: &str) -> Option<Kind> {
@@ -33,7 +33,7 @@ pub(super) fn begins(line: &str) -> Option<Kind> {
     (!belongs_to_another).then_some(kind)
 }
 
-/// What the line begins, if `scontrol` has printed the text that it stands in.
+/// The kind of record that this line starts, if `text` is `scontrol` output.
 pub(super) fn printed(line: &str, text: &str) -> Option<Kind> {
     let has = |key| {
         text.lines().any(|line| {
@@ -113,7 +113,7 @@ pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
     Ok(())
 }
 
-/// A name goes to the end of its line, or with `--oneliner` to the user.
+/// The end of a job's name: the end of the line, or the `UserId` key with `--oneliner`.
 fn end_of_name(text: &str) -> usize {
     let before_group = text.split(") GroupId=").next().unwrap_or(text);
     let one_line = text.contains(" JobState=");

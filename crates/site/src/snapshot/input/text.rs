@@ -1,4 +1,4 @@
-//! Goes through the lines of a text: one command's output, several behind each other, or a bundle.
+//! Reads text input line by line: one command's output, several concatenated, or a bundle.
 
 use std::sync::Arc;
 
