@@ -29,7 +29,7 @@ pub struct Traffic {
     pub uplinks: Vec<UplinkTraffic>,
     /// The fault or neighbor that slows it down the most, or else its placement if that is not the best.
     pub bottleneck: Option<Bottleneck>,
-    /// Its step now.
+    /// The job's training step under the current conditions.
     pub now: Step,
     /// Its step on the same GPUs, with all faults repaired and all other jobs gone.
     pub repaired: Step,
