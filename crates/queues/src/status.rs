@@ -39,11 +39,11 @@ pub struct JobStatus {
     pub priority: i32,
     /// The GPUs that it holds, or that it requests if it is pending.
     pub gpus: f64,
-    /// How far it has come.
+    /// The job's state.
     pub state: JobState,
 }
 
-/// How far a job has come.
+/// The state of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum JobState {
