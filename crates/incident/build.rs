@@ -1,4 +1,4 @@
-//! Lists the files of `incidents/`, so that one that is added there is built in.
+//! Lists the files in `incidents/`, so that new ones are built in automatically.
 
 use std::path::Path;
 use std::{env, fs, io};

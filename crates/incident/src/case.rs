@@ -1,4 +1,4 @@
-//! An incident with a seed: a cluster at work, and where and when its faults strike.
+//! An incident with a seed, which determines the workload and the target and time of its faults.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub struct Target {
 }
 
 impl Target {
-    /// For reading a file before there is a case.
+    /// A dummy target, for parsing a file before there is a case.
     pub(crate) fn example() -> Self {
         Target {
             job: JobId(1),
@@ -41,7 +41,7 @@ impl Target {
 
 #[derive(Clone, Debug)]
 pub struct Case {
-    /// With its placeholders filled.
+    /// The incident, with its placeholders filled in.
     pub incident: Incident,
     pub ticket: Ticket,
     pub target: Target,
@@ -105,7 +105,7 @@ impl Case {
         self.jobs.reported_at()
     }
 
-    /// When a hop's evidence must be there: within the second.
+    /// The time by which a hop's evidence must be visible, one second after the hop.
     pub fn seen_at(&self, hop: &Hop) -> SimTime {
         self.fault_at() + hop.at + SECOND
     }
@@ -115,13 +115,13 @@ impl Case {
         scenario(self.jobs.seed)
     }
 
-    /// What is done to it, in order.
+    /// The commands to inject, in order.
     pub fn faults(&self) -> Vec<Intervention> {
         let at = |after: SimTime| self.fault_at() + after.since(SimTime::ZERO);
         let injection = self.incident.injection.iter();
         let own = injection
             .map(|one| Intervention { at: one.at.map_or(SimTime::ZERO, at), command: one.command.clone() });
-        // In every case, so that it is no hint.
+        // The validator runs in every case, so that its presence gives nothing away.
         let validator = Command::SetDaemon { daemon: Daemon::Validator, mode: Mode::Enforce };
         [Intervention { at: SimTime::ZERO, command: validator }].into_iter().chain(own).collect()
     }
@@ -136,7 +136,7 @@ impl Case {
         Ok(world)
     }
 
-    /// The same without any fault.
+    /// The world at its start, without any faults.
     ///
     /// # Errors
     /// As [`Case::world`].
@@ -144,7 +144,7 @@ impl Case {
         world_of(&self.scenario(), &self.jobs)
     }
 
-    /// The same with the faults as ordinary interventions.
+    /// The world at its start, with the faults as ordinary, visible interventions.
     ///
     /// # Errors
     /// As [`Case::world`].

@@ -11,11 +11,12 @@ use crate::{Case, Incident};
 /// Name and text of each file of `incidents/`.
 pub const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/built_in.rs"));
 
-/// A case as links name it: `4711`, which draws an incident, or `4711-9f3a1c`, which stays the same one when others are added.
+/// Identifies a case in a link. `4711` picks an incident by seed, while `4711-9f3a1c` keeps the same incident
+/// when others are added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ticket {
     pub seed: u64,
-    /// Differs from seed to seed, so that it tells nobody which incident it is.
+    /// A hash of the incident that varies with the seed, so that it doesn't reveal the incident.
     check: Option<u32>,
 }
 
@@ -81,7 +82,8 @@ impl Catalogue {
         self.0.iter().filter(|incident| incident.blocked.is_none())
     }
 
-    /// The incident of a ticket. A number alone draws the one with the highest hash: all are equally likely, and a new one moves few numbers.
+    /// The incident for a ticket. A bare seed picks the one with the highest hash, so all are equally likely
+    /// and adding one affects few seeds.
     pub fn find(&self, ticket: Ticket) -> Option<&Incident> {
         match ticket.check {
             Some(_) => self.runnable().find(|incident| Ticket::of(incident, ticket.seed) == ticket),

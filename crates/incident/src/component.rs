@@ -1,4 +1,4 @@
-//! What an answer can name, and what it can propose.
+//! The components that an answer can blame, and the actions that it can propose.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,12 +20,12 @@ pub enum Component {
     GpuDriver,
     Fabric,
     Network,
-    /// The evidence does not say.
+    /// The evidence doesn't identify a component.
     Unknown,
 }
 use Component::*;
 
-/// In the order of the variants: the word in files, and the name for people.
+/// Each component's key in files and its display name, in variant order.
 const ROWS: [(Component, &str, &str); 13] = [
     (SharedStorage, "storage.shared_fs", "the shared storage"),
     (StateDirectory, "storage.state_save", "the state directory"),
@@ -51,7 +51,7 @@ impl Component {
         ROWS[self as usize].1
     }
 
-    /// As it stands in a sentence.
+    /// Its display name, for use in a sentence.
     pub const fn name(self) -> &'static str {
         ROWS[self as usize].2
     }
@@ -89,7 +89,7 @@ const VERBS: [&str; 6] = ["restart", "drain", "resume", "repair", "reset", "inve
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct Action {
-    /// Its place in `VERBS`.
+    /// An index into `VERBS`.
     verb: usize,
     component: Component,
 }

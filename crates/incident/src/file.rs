@@ -22,14 +22,14 @@ pub struct Incident {
     pub title: String,
     pub family: Family,
     pub difficulty: Difficulty,
-    /// Why it can't be run; without this it can.
+    /// Why the incident can't be run, if it can't.
     pub blocked: Option<String>,
     /// A UUID, from which the public names are made.
     pub canary: String,
-    /// What the colleague blames.
+    /// The component that the initial report blames.
     pub reported: Component,
     pub symptom: String,
-    /// What shows, when it is reported, that the symptom is true.
+    /// Checks that confirm the symptom at the time of the report.
     pub confirmed_by: Vec<Check>,
     pub(crate) injection: Vec<Injection>,
     /// Short jobs that are submitted between the fault and the report.
@@ -38,11 +38,11 @@ pub struct Incident {
     /// Short jobs in the ten minutes before the fault.
     #[serde(default)]
     pub(crate) earlier_burst: u32,
-    /// From the fault to the report.
+    /// The time from the fault to the report.
     #[serde(default = "two_minutes", with = "scenario_syntax::duration")]
     pub observe: SimDuration,
     pub verification: Verification,
-    /// From the cause to the symptom.
+    /// The causal chain from the root cause to the symptom.
     pub chain: Vec<Hop>,
     pub scoring: Vec<Credit>,
     #[serde(default)]
@@ -113,7 +113,7 @@ pub(crate) struct Injection {
     pub(crate) command: Command,
 }
 
-/// How far the chain was seen on a real cluster.
+/// How much of the causal chain was observed on a real cluster.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Verification {
@@ -137,7 +137,7 @@ pub struct Observation {
 pub struct Hop {
     pub component: Component,
     pub state: String,
-    /// Counted from the fault.
+    /// When it happens, relative to the fault.
     #[serde(with = "scenario_syntax::duration")]
     pub at: SimDuration,
     pub evidence: Vec<Check>,
@@ -146,7 +146,7 @@ pub struct Hop {
     pub clues: Vec<Check>,
 }
 
-/// A line for the terminal, and what it must come to.
+/// A terminal command and its expected output.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Check {
@@ -158,7 +158,7 @@ pub struct Check {
 }
 
 impl Check {
-    /// `printed` is `None` if the line hangs.
+    /// Whether the output meets the expectation. `printed` is `None` if the command hangs.
     pub fn holds(&self, printed: Option<&str>) -> bool {
         printed.map_or(self.hangs, |text| {
             !self.hangs
@@ -180,9 +180,9 @@ pub struct Credit {
 #[serde(deny_unknown_fields)]
 pub struct Distractor {
     pub component: Component,
-    /// Why it looks guilty, and what speaks against it.
+    /// Why it looks like the cause, and what rules it out.
     pub why: String,
-    /// Holds when the incident is reported.
+    /// A check that holds at the time of the report.
     pub check: Check,
 }
 
@@ -221,7 +221,7 @@ pub fn says_yes(reply: &str) -> bool {
 }
 
 impl Incident {
-    /// Whether a file is meant as an incident, sound or not.
+    /// Whether a file looks like an incident, valid or not.
     pub fn is_incident(bytes: &[u8]) -> bool {
         let is_small_text = bytes.len() <= MOST_BYTES && !bytes.starts_with(b"\x1f\x8b");
         is_small_text
@@ -229,7 +229,7 @@ impl Incident {
                 .is_ok_and(|text| text.contains("\"incident\"") && text.contains("\"canary\""))
     }
 
-    /// Its texts keep their placeholders.
+    /// Reads and validates an incident file, leaving the placeholders in its texts.
     ///
     /// # Errors
     /// With the place of the first mistake, or the rule that it breaks.
@@ -271,7 +271,7 @@ impl Incident {
         Ok(Incident { text: text.into(), ..incident })
     }
 
-    /// The same with all placeholders filled.
+    /// The incident with its placeholders filled in for `target`.
     pub(crate) fn aimed_at(&self, target: &Target) -> Result<Incident, String> {
         let names = [
             ("{node}", target.node_name.to_string()),
@@ -292,7 +292,7 @@ impl Incident {
         first.map_or(Component::Unknown, |hop| hop.component)
     }
 
-    /// What the file says of an answer; one that it does not list earns nothing.
+    /// The scoring entry for an answer. Unlisted answers earn no credit.
     pub fn entry_for(&self, component: Component) -> Option<&Credit> {
         self.scoring.iter().find(|entry| entry.component == component)
     }
@@ -301,7 +301,7 @@ impl Incident {
         self.entry_for(component).map_or(0.0, |entry| entry.credit)
     }
 
-    /// What a program knows it by, since id and title would give the answer away.
+    /// An opaque task name for agents, since the ID and title would reveal the answer.
     pub fn task(&self) -> String {
         Sha256::digest(&self.canary)
             .iter()

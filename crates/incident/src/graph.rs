@@ -1,4 +1,4 @@
-//! Which component a fault reaches from which, after cluster-sre-agent's dependency graph.
+//! How faults propagate between components, based on cluster-sre-agent's dependency graph.
 
 use serde::Serialize;
 
@@ -11,7 +11,7 @@ pub enum Effect {
     Halts,
 }
 
-/// How an edge is known, the weakest first.
+/// The strength of the evidence for an edge, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Known {
@@ -25,7 +25,7 @@ pub struct Edge {
     pub from: Component,
     pub to: Component,
     pub effect: Effect,
-    /// The earliest and the latest, where they are known.
+    /// The minimum and maximum propagation delay in seconds, if known.
     pub delay_s: Option<(u32, u32)>,
     pub evidence: Known,
 }
@@ -40,7 +40,7 @@ const fn edge(
     Edge { from, to, effect, delay_s, evidence }
 }
 
-/// It has no cycle.
+/// The edges of the dependency graph, which is acyclic.
 pub const EDGES: [Edge; 12] = {
     use Effect::*;
     use Known::*;
@@ -60,7 +60,7 @@ pub const EDGES: [Edge; 12] = {
     ]
 };
 
-/// A way from a cause to a symptom; it is known as well as its weakest edge.
+/// A path from a cause to a symptom. Its evidence is that of its weakest edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Path {
     pub evidence: Known,
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_is_known_as_well_as_its_weakest_edge() {
+    fn a_path_has_the_evidence_of_its_weakest_edge() {
         assert_eq!(path(SharedStorage, Scheduler), Some(Path { evidence: Known::Inferred, hops: 3 }));
         assert_eq!(path(Database, Scheduler), Some(Path { evidence: Known::Measured, hops: 2 }));
         assert_eq!(path(Scheduler, Database), None);

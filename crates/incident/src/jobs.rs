@@ -1,4 +1,5 @@
-//! The jobs of a case: those of the yard at four times their pace and with room to spare, one long job across nodes, and bursts.
+//! A case's workload: the `yard` jobs at four times their pace and with capacity to spare, one long
+//! multi-node job, and bursts.
 
 use std::sync::Arc;
 
@@ -7,15 +8,16 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{Job, JobId, JobSpec, Oracle, Resources, Shape, SimDuration, SimTime, Truth, stream};
 use switchyard_workload::{Generator, Recipe, Workload};
 
-/// Seven hours of them.
+/// About seven hours' worth of jobs.
 const YARD_JOBS: u32 = 1_200;
 const PACE: u64 = 4;
-/// Of the 256 GPUs, the yard's jobs ask for no more at once before the long job has come, and after. So a healthy cluster has no queue.
+/// How many of the 256 GPUs the background jobs may request at once, before and after the long job arrives.
+/// This keeps a healthy cluster's queue empty.
 const MOST_GPUS: (u32, u32) = (96, 168);
 const LONG: SimDuration = SimDuration::from_secs(24 * 3_600);
 const EARLIER: SimDuration = SimDuration::from_secs(600);
 
-/// All that the jobs depend on.
+/// The parameters that determine a case's workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Jobs {
     pub(crate) seed: u64,
@@ -43,7 +45,7 @@ impl Jobs {
         self.fault_at + self.observe
     }
 
-    /// Numbered in the order of their submission.
+    /// Generates the jobs, numbered in submission order.
     pub fn workload(&self) -> Workload {
         let yard = Recipe::new(Generator::Yard, YARD_JOBS, self.seed)
             .generate(None)
@@ -75,7 +77,8 @@ impl Jobs {
         Workload::new("incident", jobs)
     }
 
-    /// Jobs of one GPU and five seconds by the owner of the long job, evenly over three quarters of their time.
+    /// Adds five-second, one-GPU jobs from the long job's owner, spread over three quarters of each burst's
+    /// period.
     fn add_bursts(&self, like: &JobSpec, jobs: &mut Vec<Job>) {
         let before = SimTime::ZERO + self.fault_at.since(SimTime::ZERO + EARLIER);
         for (count, from, span) in

@@ -1,10 +1,10 @@
-//! What an incident must keep, so that its score means something: slurm-rca-bench's rules, and this program's limits.
+//! Validates an incident against slurm-rca-bench's rules and our own limits, so that its score is meaningful.
 
 use switchyard_model::{SimDuration, SimTime};
 
 use crate::{Check, Component, Difficulty, Incident, Repair};
 
-/// Naming a symptom, or nothing, is worth no more.
+/// The maximum credit for naming a symptom or abstaining.
 const SYMPTOM_CREDIT: f64 = 0.2;
 const MOST_OBSERVED: SimDuration = SimDuration::from_secs(3_600);
 const MOST_IN_A_BURST: u32 = 1_000;

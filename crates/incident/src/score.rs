@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Action, Component, Incident};
 
-/// Where one constant answer earns more, the depth of a set says little about looking.
+/// If always giving the same answer earns more than this, a set's depth says little about diagnostic skill.
 pub const DEGENERATE_ABOVE: f64 = 0.25;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -31,7 +31,7 @@ impl Answer {
     }
 }
 
-/// Sums over tasks.
+/// The totals over a set of tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub struct Score {
     pub tasks: u32,
@@ -44,16 +44,16 @@ pub struct Score {
     pub abstentions: u32,
     pub undiagnosable: u32,
     pub correct_abstentions: u32,
-    /// A component was named where there is no answer.
+    /// Answers that blamed a component for an undiagnosable incident.
     pub overconfident_guesses: u32,
-    /// Proposals, for incidents that say which help.
+    /// The number of actions proposed for incidents that list the helpful ones.
     pub actions: u32,
     pub wrong_actions: u32,
     pub cause_ruled_out: u32,
 }
 
 impl Score {
-    /// A missing answer earns nothing, has the worst Brier score, and is no abstention.
+    /// Scores one task. A missing answer earns nothing, has the worst Brier score, and isn't an abstention.
     pub fn add(&mut self, incident: &Incident, answer: Option<&Answer>) {
         let has_no_answer = incident.cause() == Component::Unknown;
         self.tasks += 1;
@@ -87,19 +87,19 @@ impl Score {
     }
 }
 
-/// What an answerer earns that never looks.
+/// The score of a strategy that answers without investigating.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Baseline {
-    /// `None` draws among all components alike; its figures are expectations.
+    /// The constant answer. `None` picks uniformly at random, and its figures are expected values.
     pub always: Option<Component>,
     pub depth: f64,
     /// The share `p` of incidents for which it is right: its best confidence.
     pub confidence: f64,
-    /// With that confidence: `p (1 - p)`.
+    /// The Brier score with that confidence: `p (1 - p)`.
     pub brier: f64,
 }
 
-/// Each constant and the uniform draw, the best first.
+/// The baselines for each constant answer and for a random one, best first.
 pub fn baselines(incidents: &[&Incident]) -> Vec<Baseline> {
     let mean = |value: &dyn Fn(&Incident) -> f64| {
         incidents.iter().map(|one| value(one)).sum::<f64>() / incidents.len().max(1) as f64

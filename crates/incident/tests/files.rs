@@ -125,7 +125,7 @@ fn a_file_is_the_same_however_it_was_saved() {
 }
 
 #[test]
-fn numbers_draw_all_incidents_alike_and_a_ticket_outlasts_new_ones() {
+fn seeds_pick_incidents_evenly_and_tickets_survive_new_incidents() {
     let (all, mut fewer) = (catalogue(), Catalogue::default());
     BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, text.as_bytes()).unwrap());
     for incident in all.all() {
