@@ -159,8 +159,8 @@ impl<R: Rng> RawNode<R> {
         self.clock - self.quorum_round(leader_state).unwrap_or(leader_state.regrouped)
     }
 
-    /// Records that `from` replied to `round`. Returns `None` if this replica isn't the leader, or if the
-    /// reply rejects a message from one of its earlier terms.
+    /// Records that `from` replied to `round`. Returns `None` if this replica isn't the leader, if it doesn't
+    /// track `from`, or if the reply rejects a message from one of its earlier terms.
     fn note_answer(
         &mut self,
         from: PeerId,

@@ -67,7 +67,7 @@ pub enum Body {
     PreVote {
         /// The last index of the sender's log.
         last_index: Index,
-        /// The term of that entry.
+        /// The term of the entry at `last_index`.
         last_term: Term,
     },
     /// The reply to [`Body::PreVote`]. A rejection may carry a higher term, which the pre-candidate then adopts.
@@ -81,7 +81,7 @@ pub enum Body {
     Vote {
         /// The last index of the candidate's log.
         last_index: Index,
-        /// The term of that entry.
+        /// The term of the entry at `last_index`.
         last_term: Term,
         /// Whether the leader asked the sender to take over, in which case leader stickiness doesn't apply.
         transfer: bool,

@@ -18,7 +18,8 @@ pub enum ProgressState {
 /// One follower as its leader sees it.
 #[derive(Debug, Clone)]
 pub(crate) struct Progress {
-    /// The highest index known to be durable on the follower. It never decreases within a term.
+    /// The follower's durable log is known to match the leader's up to this index. It never decreases within
+    /// a term.
     pub(crate) matched: Index,
     /// The next entry to send; `matched < next`. In `Replicate` it runs ahead of the answers.
     pub(crate) next: Index,

@@ -294,7 +294,8 @@ fn a_vote_needs_an_up_to_date_log() {
     }
 }
 
-/// Section 5.4.2: entries of earlier terms are only committed along with an entry of the current term.
+/// Section 5.4.2: entries of earlier terms are never committed by counting replicas, only along with an entry
+/// of the current term.
 #[test]
 fn only_the_own_term_commits_by_counting() {
     let mut solo = solo(3, 2, &[1, 2]);
