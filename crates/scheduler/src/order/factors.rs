@@ -102,7 +102,7 @@ impl Scale {
         if self.options.has(unless) { amount as f64 } else { part(amount, whole) }
     }
 
-    /// The partition factor, which is 1 if the site has no partitions.
+    /// The partition factor. It is 1 if the site has no partitions, because all nodes then form the only one.
     fn partition(&self, job: &JobSpec) -> f64 {
         if self.site.partitions.is_empty() {
             return 1.0;

@@ -61,7 +61,8 @@ pub(super) struct Shares {
     users: BTreeMap<Place, BTreeMap<Arc<str>, Place>>,
     /// The leaf of each user in the usage ledger, in the ledger's order.
     on_the_books: Vec<Place>,
-    /// Whether users whom the site doesn't list are leaves of their own.
+    /// Whether unlisted users always get their own leaf, instead of sharing the usage of an account with no
+    /// children.
     by_user: bool,
 }
 

@@ -91,7 +91,8 @@ pub(super) fn best_fit(largest: Largest, room: &NodeRoom, shape: &PodShape) -> i
     ((1.0 - left) * BEST as f64) as i64
 }
 
-/// The score of the fragmentation gradient and the GPUs with which it is reached. `before` is F of the node as it is.
+/// The node's fragmentation gradient score, and the GPUs that achieve it. `before` is the node's current
+/// fragmentation.
 pub(super) fn gradient(
     typical: &TypicalPods,
     room: &NodeRoom,

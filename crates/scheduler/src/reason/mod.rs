@@ -84,7 +84,7 @@ pub enum Reason {
     WouldDelayReservation {
         /// The first job in the queue.
         head: JobId,
-        /// The start of that job's reservation.
+        /// The start of the reservation for `head`.
         until: SimTime,
         /// The time left until the reservation.
         left: SimDuration,

@@ -63,7 +63,8 @@ fn the_calculation_period_flips_the_order() {
     assert_eq!(who_is_next(500, by_share(FairShare::FairTree, 0)), 3);
 }
 
-/// Ticks at 100 and 200. What a used until 100 counts in the Fair Tree from 100, in the classic formula from 200.
+/// Priorities are updated at 100 s and 200 s. Usage before 100 s affects Fair Tree at the first update, but
+/// the classic formula only at the second.
 #[test]
 fn classic_fair_share_trails_by_one_period() {
     for (first, tree, classic) in [(50, 2, 2), (150, 3, 2), (250, 3, 3)] {

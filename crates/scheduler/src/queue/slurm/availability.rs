@@ -132,7 +132,7 @@ impl NodeAvailability {
         self.after(0, 0, u64::from(parts.max(1)))
     }
 
-    /// When there is room for `more` parts than at the cursor.
+    /// The earliest time when the nodes fit `more` parts beyond those that fit at the cursor.
     pub(super) fn next(&self, more: u64) -> Option<SimTime> {
         let here = self.behind.checked_sub(1).and_then(|last| self.sums.get(last)).copied().unwrap_or(0);
         self.after(self.behind, here, more.max(1))

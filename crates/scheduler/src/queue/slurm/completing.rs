@@ -1,4 +1,5 @@
-//! Nodes of completing jobs, which have ended but haven't released their resources yet.
+//! Nodes of completing jobs, which have ended but haven't released their resources yet. A pass at the instant
+//! that a job ends can't use them.
 
 use std::collections::BTreeMap;
 

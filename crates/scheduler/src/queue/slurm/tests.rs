@@ -1,4 +1,4 @@
-//! Small cases from slurm-scheduler-lab's tests.
+//! Small scheduling cases with known start times, including those from slurm-scheduler-lab's tests.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_cmp)]
 
 use std::sync::Arc;
@@ -217,7 +217,7 @@ fn options_stay_with_a_policy() {
     assert!(matches!(policy.discipline, Discipline::Slurm(_)));
 }
 
-/// A job of 10 s leaves just after a round of the loop, and one of 50 s just before.
+/// A 10 s job frees its node just after a round of the main scheduling loop, and a 50 s job just before one.
 #[test]
 fn without_backfill_jobs_start_on_the_rounds_of_one_loop() {
     let rows = [(0, 10, 60, 1), (0, 50, 60, 1), (0, 5, 60, 1)];
