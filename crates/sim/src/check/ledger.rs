@@ -46,7 +46,7 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    /// Whether a job comes from a dump, and has the GPUs for the pods that it needs.
+    /// Whether the job is from a Kubernetes dump, and `placement` has at least its minimum number of GPUs.
     fn covers_dumped_pods(&self, job: JobId, placement: &Placement) -> bool {
         let needed = self.dump.as_ref().and_then(|dump| dump.min_gpus(job));
         needed.is_some_and(|gpus| u64::from(placement.total().gpus) >= gpus)

@@ -304,7 +304,7 @@ impl Replica {
         self.carry_out(context);
     }
 
-    /// Starts an election now.
+    /// Fires the election timer now. This has no effect on a leader.
     pub(crate) fn campaign(&mut self, context: &mut SimContext) {
         if let Some(process) = &mut self.process {
             process.node.campaign();

@@ -87,7 +87,8 @@ impl LateStart {
             Phase::Replay => {
                 let replay = self.replay.as_mut().ok_or(NO_REPLAY)?;
                 if !replay.advance(handover).map_err(|_| NO_REPLAY)? {
-                    // What a resumed replay has not seen yet is submitted in the run.
+                    // Jobs that a resumed replay hasn't reached yet are submitted by the full simulation
+                    // instead.
                     let seen =
                         if world.environment().is_past(replay.now()) { replay.now() } else { handover };
                     let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];

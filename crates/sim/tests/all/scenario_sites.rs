@@ -77,7 +77,7 @@ fn replacing_the_jobs_keeps_the_site_and_the_hardware() {
     assert_eq!(after.environment(), before.environment());
     assert!(after.hardware().is_some());
 
-    // Another scenario's `workload` comes with wrappers of its own.
+    // `jobs` must also unwrap the environment and hardware in a `workload` copied from another scenario.
     *after.jobs_mut() = before.workload.clone();
     assert_eq!(after.jobs(), before.jobs());
 }

@@ -90,7 +90,7 @@ impl LeaderController {
         }
     }
 
-    /// Proposes to requeue or cancel each job whose parts have all stopped.
+    /// Proposes to requeue or finish each stopping job whose parts have all stopped.
     pub(super) fn conclude_stopped(
         &mut self,
         core: &mut Core,
