@@ -31,7 +31,7 @@ pub(super) struct Pool {
     shares: Vec<Amounts>,
     /// The fewest CPUs and GPUs that are free on a node, or that a running job will free there.
     least_room: [Option<u64>; 2],
-    /// How long its jobs would keep all of it busy, in seconds.
+    /// How long the pool's jobs would keep all of its nodes busy, in seconds.
     backlog: f64,
 }
 
