@@ -286,7 +286,7 @@ pub(crate) struct Names {
     all: BTreeMap<String, Arc<str>>,
     /// A cache of recent names, indexed by hash. Most rows repeat them.
     recent: Vec<Option<Arc<str>>>,
-    /// The same for [`numbered`](Self::numbered), by letter and number.
+    /// A cache of recent [`numbered`](Self::numbered) names, by letter and number.
     recent_numbers: Vec<Option<(char, u64, Arc<str>)>>,
 }
 

@@ -120,7 +120,7 @@ impl<'r> Fields<'_, 'r> {
         Ok(limit.unwrap_or(runtime).max(LEAST_LIMIT))
     }
 
-    /// The job's nodes and what each gives; `None` without processors.
+    /// The job's node count and resources, or `None` if it has no CPUs.
     pub(super) fn shape(&self, remarks: &mut Remarks) -> Result<Option<Shape>, Fault> {
         let tres = |column| self.read(column, "resources like cpu=8,mem=4000M,node=1", values::tres);
         let allocated: Tres = tres(Column::AllocTres)?.unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Slices, loads and shakes, by hand and for any jobs.
+//! Example and property tests for slicing a workload, scaling its load and jittering its submit times.
 
 use crate::common::read_text;
 use proptest::collection::vec;
