@@ -23,7 +23,7 @@ fn gpus(amount: Amount) -> String {
 }
 
 impl Session<'_> {
-    /// How a job that has just started stands with its queue.
+    /// Explains whether a job that just started puts its queue over quota.
     pub(super) fn quota_step(&self, ticket: &Ticket) -> Step {
         let (job, queue) = (self.name(ticket.job()), self.queue_name(ticket.queue));
         let (used, quota) = (self.used(ticket.queue), self.rules.queues[ticket.queue].quota);

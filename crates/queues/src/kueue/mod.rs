@@ -34,7 +34,7 @@ use crate::{QueueError, QueueScheduler};
 
 pub(crate) const API_GROUP: &str = "kueue.x-k8s.io";
 
-/// How the reason ends for a job that its queue can't admit even when it is empty.
+/// The suffix of the pending reason for a job that even an empty queue couldn't admit.
 pub const NEVER_ADMITTED: &str = "can never be admitted.";
 
 /// Whether an entry of [`QueueScheduler::unmodeled`] only decides which jobs may enter a queue, or when an admitted job

@@ -251,7 +251,7 @@ impl<'a> Session<'a> {
         self.engine.deadline(job).is_some_and(|deadline| deadline <= self.now)
     }
 
-    /// Whether a job that can't start keeps its places for the rest of the cycle.
+    /// Whether a job that can't start yet keeps its tentative placements for the rest of the cycle.
     pub(super) fn may_hold(&self, job: &Job, tally: Tally) -> bool {
         let permits = |plugin| match plugin {
             Plugin::Gang if tally.missing() > 0 => Err(()),
