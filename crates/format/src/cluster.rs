@@ -5,7 +5,7 @@ use switchyard_scheduler::metrics::CutOff;
 
 use crate::counted;
 
-/// `16 nodes, 128 CPUs, 32 GPUs`.
+/// Summarizes a cluster, as in `16 nodes, 128 CPUs, 32 GPUs`.
 pub fn described(fleet: &Fleet) -> String {
     let all = fleet.capacity();
     [counted(fleet.nodes().len(), "node"), counted(all.cpus, "CPU"), counted(all.gpus, "GPU")].join(", ")
