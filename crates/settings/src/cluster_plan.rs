@@ -23,7 +23,7 @@ pub const MOST_TEAMS: usize = 50;
 /// The size and the policy of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
 pub const DEFAULT_POLICY: &str = "easy-machine";
-/// The seed of the first screen: its queue answers within seconds when backfill is switched off.
+/// The first screen's seed, chosen so that the queue reacts within seconds when backfill is turned off.
 pub const FIRST_SEED: u64 = 56;
 
 const MAX_DURATION: SimDuration = SimDuration::from_secs(365 * 86_400);

@@ -12,7 +12,8 @@ use switchyard_workload::{
 use crate::pool::Pool;
 use crate::reservations::join_reservations;
 
-/// No option limits memory, so that it is more than any job asks for; a fleet's sum still fits in 64 bits.
+/// The memory of nodes defined by options, none of which sets memory. It exceeds any job's request, and a
+/// cluster's total still fits in 64 bits.
 pub const AMPLE_MEMORY_MIB: u64 = 1 << 40;
 
 /// The changes to make to the jobs, once the cluster is known. The default makes none.
@@ -20,7 +21,7 @@ pub const AMPLE_MEMORY_MIB: u64 = 1 << 40;
 pub struct JobChanges {
     pub load: Option<LoadScale>,
     pub shake: Option<Shake>,
-    /// Whether requests are fitted to the fleet.
+    /// Whether job requests are scaled to fit the cluster.
     pub scale: bool,
     pub limits: LimitModel,
     /// How many times faster GPU jobs run.

@@ -180,5 +180,5 @@ impl RunSpec {
 /// The largest cluster that a question may ask for.
 pub const MOST_NODES: u32 = 16_384;
 
-/// What the policy of a `slurm.conf` is called.
+/// The name of the policy read from a `slurm.conf`.
 pub const OF_CONF: &str = "slurm-conf";

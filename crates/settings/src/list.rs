@@ -1,9 +1,9 @@
 //! Lists and ranges as people write them: `1440,2880`, `60..600:60`, `0..9`.
 
-/// A longer list is a mistake.
+/// A list longer than this is rejected as a likely mistake.
 const VALUES_MAX: i128 = 100_000;
 
-/// Seeds, each once, in the order in which they were given.
+/// Distinct seeds, in the order given.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seeds(pub Vec<u64>);
 
@@ -17,7 +17,7 @@ pub fn seeds(text: &str) -> Result<Seeds, String> {
     Ok(Seeds(values(text)?.into_iter().map(seed).collect::<Result<_, _>>()?))
 }
 
-/// The values of a list whose items are single values or ranges with both ends, each value once.
+/// Expands a comma-separated list of values and inclusive ranges. Duplicates are an error.
 pub fn values(text: &str) -> Result<Vec<String>, String> {
     let mut all: Vec<String> = Vec::new();
     for item in text.split(',').map(str::trim) {
@@ -25,7 +25,7 @@ pub fn values(text: &str) -> Result<Vec<String>, String> {
             return Err(format!("empty value in \"{text}\"; expected a list such as 1440,2880"));
         }
         match item.split_once("..") {
-            // A path, as in ../lab.yaml.
+            // This is a path such as ../lab.yaml, not a range.
             Some(_) if item.contains('/') => all.push(item.to_owned()),
             Some((from, to)) => all.extend(range(item, from, to)?),
             None => all.push(item.to_owned()),
@@ -67,11 +67,11 @@ fn too_many(text: &str) -> String {
     format!("\"{text}\" has more than {VALUES_MAX} values; use a larger step")
 }
 
-/// A number as it is written, so that 0.1 steps stay exact.
+/// A fixed-point number, so that steps of 0.1 stay exact.
 #[derive(Clone, Copy)]
 struct Decimal {
     units: i128,
-    /// Digits behind the point.
+    /// The number of decimal places.
     places: u32,
 }
 
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn lists_and_ranges_mix_and_ranges_have_both_ends() {
+    fn lists_can_mix_values_and_inclusive_ranges() {
         assert_eq!(list("1440,2880"), "1440 2880");
         assert_eq!(list("60..600:60"), "60 120 180 240 300 360 420 480 540 600");
         assert_eq!(list("0..3,10, 20"), "0 1 2 3 10 20");
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(seeds("18446744073709551614..18446744073709551615").unwrap().0, [u64::MAX - 1, u64::MAX]);
     }
 
-    /// 0.1 + 0.2 is not 0.3 in binary; here it is.
+    /// In floating point, 0.1 + 0.2 would not be 0.3.
     #[test]
     fn steps_of_tenths_stay_exact() {
         assert_eq!(list("0.8..1.2:0.1"), "0.8 0.9 1 1.1 1.2");
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_get_a_sentence() {
+    fn invalid_lists_get_an_error_message() {
         let said = |text: &str| values(text).unwrap_err();
         assert!(said("a..b").starts_with("expected a numeric range"));
         assert!(said("1..2:x").starts_with("expected a numeric range"));
