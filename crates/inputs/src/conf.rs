@@ -9,7 +9,7 @@ use crate::options::SlurmArgs;
 use crate::site_files::{Beside, Folder};
 use crate::{Error, Session, open, site_files};
 
-/// Reads the files of the options, if there are any, and says what of them is not used.
+/// Reads the Slurm configuration named in `args`, if any, and reports its unused settings.
 pub fn read(args: &SlurmArgs, session: &mut Session) -> Result<Option<SlurmConf>, Error> {
     let Some(path) = &args.slurm_conf else { return Ok(None) };
     let conf = of_text(path, &session.text_of(path)?, args, session)?;
@@ -19,30 +19,30 @@ pub fn read(args: &SlurmArgs, session: &mut Session) -> Result<Option<SlurmConf>
     Ok(Some(conf))
 }
 
-/// What a `slurm.conf` says that has this text, with the files beside it; `args` may name others.
+/// Parses `text` as a `slurm.conf`, along with the files next to it or those that `args` names instead.
 pub fn of_text(path: &Path, text: &str, args: &SlurmArgs, session: &Session) -> Result<SlurmConf, Error> {
     Neighbors::around(path, session).conf(text, args)
 }
 
-/// What a `topology.conf` or `topology.yaml` says that has this text.
+/// Parses `text` as a `topology.conf` or `topology.yaml`.
 pub fn topology_of_text(path: &Path, text: &str, session: &Session) -> Result<TopologyConf, Error> {
     let mut neighbors = Neighbors::around(path, session);
     let read = site_files::read_topology(&open::name_of(path), text, &mut neighbors)?;
     neighbors.check_opened().map(|()| read)
 }
 
-/// What a `gres.conf` says that has this text.
+/// Parses `text` as a `gres.conf`.
 pub fn gres_of_text(path: &Path, text: &str, session: &Session) -> Result<GresConf, Error> {
     let mut neighbors = Neighbors::around(path, session);
     let read = site_files::read_gres(&open::name_of(path), text, &mut neighbors)?;
     neighbors.check_opened().map(|()| read)
 }
 
-/// The files around one file.
+/// Finds files relative to a configuration file.
 struct Neighbors<'a> {
     file: &'a Path,
     session: &'a Session,
-    /// A sentence for each that was found elsewhere than its `Include` says.
+    /// A note for each file that was found somewhere other than its `Include` path.
     moved: Vec<String>,
     opened: Vec<PathBuf>,
 }
@@ -75,7 +75,8 @@ impl<'a> Neighbors<'a> {
     }
 }
 
-/// A path, then ever shorter ends of it: a copy of a cluster's files rarely lies where they lay there.
+/// A path and its successively shorter suffixes, since copies of a cluster's files are rarely at their
+/// original paths.
 fn ends(path: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(path), |path| Some(path.split_once('/')?.1))
 }
@@ -97,7 +98,8 @@ impl Folder for Neighbors<'_> {
     }
 
     fn list(&mut self, folder: &str, pattern: &str) -> Vec<String> {
-        // Beside the slurm.conf, another folder's `*.conf` would take all of Slurm's files.
+        // Don't fall back to the slurm.conf folder for a pattern like `*.conf`, which would match all of
+        // Slurm's files.
         let mut folders =
             ends(folder).filter(|end| !end.is_empty() || *end == folder || !pattern.starts_with('*'));
         let entries = folders.find_map(|end| self.session.entries_of(&self.path(end)));

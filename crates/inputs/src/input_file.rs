@@ -1,4 +1,4 @@
-//! A file that the visitor has dropped or picked.
+//! A file that the user dropped or picked.
 
 use std::sync::Arc;
 
@@ -8,19 +8,20 @@ use switchyard_workload::{ReadOptions, text_of};
 
 use crate::Error;
 
-/// A larger file is refused.
+/// Larger files are rejected.
 pub const MOST_BYTES: usize = 256 << 20;
-/// A larger one is stored by the browser, and only workers see its bytes.
+/// Larger files stay in the browser's storage, and only workers read their bytes.
 pub const MOST_IN_PAGE: usize = 8_000_000;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct InputFile {
-    /// With its path, if it came in a folder.
+    /// The file name, including its path if it was added as part of a folder.
     pub name: Arc<str>,
-    /// Too large for JSON: a worker gets them beside it. Empty in the page if the file is stored.
+    /// The contents, which are sent to a worker separately because they are too large for JSON. Empty in the
+    /// page if the file is stored.
     #[serde(skip)]
     pub bytes: Arc<[u8]>,
-    /// The number under which the browser stores it for as long as a clone lives.
+    /// The file's ID in the browser's storage, where it stays until the last clone is dropped.
     #[serde(skip)]
     pub stored: Option<Arc<u32>>,
     #[serde(skip)]
@@ -32,7 +33,7 @@ pub struct InputFile {
     pub is_inline: bool,
 }
 
-/// Of a file's bytes as they are, and with either kind of line ending.
+/// Checksums of a file as it is, with LF line endings, and with CRLF line endings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Checksums {
     pub exact: u32,
@@ -51,7 +52,7 @@ impl InputFile {
         InputFile { checksums: checksums(bytes), ..Self::unexamined(name, bytes.into()) }
     }
 
-    /// Without checksums; they come when it is examined.
+    /// Creates a file without checksums. They are computed when it is examined.
     pub fn unexamined(name: &str, bytes: Arc<[u8]>) -> Self {
         InputFile {
             name: name.into(),
@@ -73,7 +74,7 @@ impl InputFile {
         InputFile { size, stored: Some(id), ..Self::unexamined(name, Arc::default()) }
     }
 
-    /// How the page reads traces. A damaged row is no reason to refuse the others; the report counts them.
+    /// The page's options for reading traces. Damaged rows are skipped and counted in the report.
     pub fn options() -> ReadOptions {
         ReadOptions { skip_damaged: true, ..ReadOptions::default() }
     }
@@ -96,7 +97,7 @@ impl InputFile {
     }
 }
 
-/// Of examined files.
+/// Compares names and checksums, so both files must have been examined.
 impl PartialEq for InputFile {
     fn eq(&self, other: &Self) -> bool {
         self.checksums == other.checksums && self.name == other.name
@@ -126,7 +127,7 @@ pub fn joint_checksum(files: &[InputFile]) -> u32 {
     files.iter().fold(0, |sum, file| sum.wrapping_add(file.checksums.lf))
 }
 
-/// Enough to tell a wrong file from the right one.
+/// A short checksum, which is enough to detect that the wrong file was opened.
 pub fn checksum(bytes: &[u8]) -> u32 {
     let mut digest = RunDigest::default();
     digest.absorb(bytes);

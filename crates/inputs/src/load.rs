@@ -1,4 +1,4 @@
-//! Reads files of jobs, and says what of them is not as it stands there.
+//! Reads job files, and reports what was skipped or changed.
 
 use std::fmt::Display;
 use std::io::BufRead;
@@ -9,7 +9,7 @@ use switchyard_workload::{Keep, ReadError, ReadOptions, Report, SkipReason, Work
 use crate::options::FormatArgs;
 use crate::{Error, Session, WarningKind, open};
 
-/// The jobs of a file.
+/// Reads the jobs in a file.
 pub fn file(path: &Path, format: &FormatArgs, session: &mut Session) -> Result<Workload, Error> {
     let name = open::name_of(path);
     let read = read(&name, session.reader_of(path)?, format)?;

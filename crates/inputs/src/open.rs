@@ -13,11 +13,11 @@ pub const HAS_READERS: bool = cfg!(feature = "readers");
 
 /// A file is recognized by so much of its beginning.
 pub const HEAD_BYTES: u64 = 1 << 18;
-/// A larger configuration is none, but a device or a mistake.
+/// The size limit for configuration files. Anything larger is probably a device or the wrong file.
 const CONFIG_MAX_MIB: u64 = 64;
-/// The same for tables and traces that are read as a whole.
+/// The size limit for tables and traces that are read into memory at once.
 const DATA_MAX_MIB: u64 = 512;
-/// So much of a file is shown in a message.
+/// The number of characters of a file to quote in an error.
 const FOUND_CHARS: usize = 40;
 
 /// A file that has been opened to find out what it is.
@@ -66,13 +66,13 @@ impl Session {
         rest_of(path, self.decompressed(path)?)
     }
 
-    /// What is in a configuration, as text.
+    /// Reads a configuration file as text.
     #[inline(always)]
     pub fn text_of(&self, path: &Path) -> Result<String, Error> {
         Ok(switchyard_workload::text_of(&name_of(path), &self.config_of(path)?)?)
     }
 
-    /// What the file describes in JSON.
+    /// Reads and deserializes a JSON file.
     #[inline(always)]
     pub fn json_of<T: serde::de::DeserializeOwned>(&self, path: &Path) -> Result<T, Error> {
         json_in(&name_of(path), &self.config_of(path)?)
@@ -105,8 +105,7 @@ pub fn unreadable(path: &Path, source: std::io::Error) -> Error {
     source.downcast().map_or_else(|source| Error::Open { path: path.to_owned(), source }, Error::Trace)
 }
 
-/// All that comes from `input`, which is this file, without the mark that some editors put before a text; but no more than
-/// a computer can hold.
+/// Reads all of `input`, and strips any byte order mark. Fails if it is larger than `mebibytes`.
 fn whole(path: &Path, input: impl Read, mebibytes: u64) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let read = input.take((mebibytes << 20) + 1).read_to_end(&mut bytes);
@@ -120,12 +119,12 @@ fn whole(path: &Path, input: impl Read, mebibytes: u64) -> Result<Vec<u8>, Error
     Ok(bytes)
 }
 
-/// The rest of a file that is open already.
+/// Reads the rest of an open file.
 pub fn rest_of(path: &Path, input: impl Read) -> Result<Vec<u8>, Error> {
     whole(path, input, DATA_MAX_MIB)
 }
 
-/// What the bytes of this file describe in JSON.
+/// Deserializes a JSON object. `file` is the name to use in errors.
 pub fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) -> Result<T, Error> {
     let text = switchyard_workload::text_of(file, bytes)?;
     let json = switchyard_workload::plain_json(&text);
@@ -139,7 +138,7 @@ pub fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) -> Resu
     })
 }
 
-/// What messages call the file.
+/// The file's name in messages.
 pub fn name_of(path: &Path) -> String {
     let name = path.file_name().unwrap_or(OsStr::new("-")).to_string_lossy();
     if name == "-" { "standard input".to_owned() } else { name.into_owned() }

@@ -122,7 +122,7 @@ pub fn read(
     if let Some(recipe) = request.generate {
         work.push(Work::Jobs(Box::new(recipe.generate(None)?)));
     }
-    // Beside other jobs a dump gives only its nodes.
+    // If another input has the jobs, only the dump's nodes are used.
     let is_only_machines = !dump.has_pods() && (first.is_none() || !machines.is_empty());
     let work = match one(work, "jobs")? {
         Some(work) => work,

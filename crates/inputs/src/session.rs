@@ -152,7 +152,7 @@ impl Session {
         Some(written.duration_since(SystemTime::UNIX_EPOCH).ok()?.as_secs())
     }
 
-    /// What is in the file, as it comes.
+    /// Opens a file for reading, without decoding it.
     pub fn raw(&self, path: &Path) -> io::Result<Box<dyn BufRead>> {
         if let Some(contents) = self.in_memory.get(path) {
             return Ok(Box::new(Cursor::new(Arc::clone(contents))));

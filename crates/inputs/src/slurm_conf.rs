@@ -1,4 +1,5 @@
-//! The dropped files that describe a cluster: a `slurm.conf` with those around it, a site, a fleet.
+//! The imported files that describe a cluster: a `slurm.conf` and its related files, a site file, or a
+//! cluster description.
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::{count, unit, units_of};
@@ -111,7 +112,7 @@ impl SiteImport {
         matches!(self.role(file), Role::Downtime(_))
     }
 
-    /// The flags that give the command line these files.
+    /// The command-line flags for passing these files.
     pub fn flags(&self) -> Vec<(&'static str, &InputFile)> {
         let flag = |file| match self.role(file) {
             Role::Main => Some(("--slurm-conf", file)),
@@ -139,7 +140,7 @@ pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
     Ok(fleet)
 }
 
-/// Machines in a few words.
+/// A short summary of the cluster's size.
 pub fn about(fleet: &Fleet) -> String {
     let all = u64::from(units_of(fleet, &fleet.capacity()));
     format!(

@@ -5,7 +5,7 @@ use switchyard_workload::memory::has_room;
 use super::Problem;
 use super::unpack::{FREE_BYTES, RATIO_MAX};
 
-/// As many as a spreadsheet has.
+/// Excel's maximum number of columns.
 const COLUMNS_MAX: usize = 16_384;
 /// As many jobs as any trace may have.
 const ROWS_MAX: u64 = 10_000_000;

@@ -43,7 +43,7 @@ impl FormatArgs {
         ReadOptions {
             format: self.from,
             columns: self.columns.clone(),
-            // A tab is hard to type.
+            // Accept `\t`, since a literal tab is hard to type.
             delimiter: self.delimiter.as_ref().map(|text| text.replace("\\t", "\t")),
             keep_running: self.keep_running,
             skip_damaged: self.skip_damaged,
@@ -66,13 +66,13 @@ pub struct SelectionArgs {
 }
 
 impl SelectionArgs {
-    /// Moves jobs to their partitions and takes the part, before a fleet is derived from it.
+    /// Applies the partition moves and the slice. Call it before deriving a cluster from the workload.
     pub fn cut(&self, workload: &mut Workload) -> Result<(), Error> {
         PartitionMove::apply(&self.partitions, workload)?;
         Ok(self.slice.iter().try_for_each(|slice| slice.apply(workload))?)
     }
 
-    /// Which jobs, and in which partitions, in the words of the options.
+    /// Describes the slice and partition moves, in the syntax of their options.
     pub fn describe(&self) -> String {
         let slice = self.slice.iter().map(ToString::to_string);
         slice.chain(self.partitions.iter().map(ToString::to_string)).collect::<Vec<_>>().join(" ")

@@ -158,7 +158,7 @@ pub struct SlurmArgs {
 }
 
 impl SlurmArgs {
-    /// The files that are named.
+    /// The paths given in these options.
     pub fn files(&self) -> impl Iterator<Item = &PathBuf> {
         [&self.slurm_conf, &self.topology_conf, &self.gres_conf].into_iter().flatten()
     }

@@ -22,7 +22,7 @@ pub struct SlowdownArgs {
 }
 
 impl SlowdownArgs {
-    /// The rule for the workload of this generator, or of a trace.
+    /// The bounded slowdown definition to use. `recipe` is `None` for a trace.
     pub fn rule(&self, recipe: Option<&Recipe>) -> SlowdownRule {
         let rule = self.slowdown.map_or(usual_slowdown(recipe), SlowdownArg::rule);
         self.bsld_threshold.map_or(rule, |threshold| rule.with_threshold(threshold))
@@ -47,7 +47,7 @@ impl SlowdownArg {
     }
 }
 
-/// The definition of bounded slowdown that is usual for the workload of this generator, or for a trace.
+/// The default bounded slowdown definition for a generated workload, or for a trace if `recipe` is `None`.
 pub fn usual_slowdown(recipe: Option<&Recipe>) -> SlowdownRule {
     match recipe.map(|recipe| recipe.generator) {
         Some(Generator::SeedLab | Generator::SeedLabV01) => SlowdownRule::SEED_LAB,

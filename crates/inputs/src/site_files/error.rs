@@ -6,12 +6,12 @@ use switchyard_workload::ReadError;
 use switchyard_workload::slurm_conf::SlurmConfError;
 use thiserror::Error;
 
-/// The first fault, with its file and line.
+/// The first error in a cluster's files, with its file name and line.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{message}")]
 pub struct SiteError {
     pub(super) message: String,
-    /// All included files that are not among those given. Adding them removes this error.
+    /// The included files that weren't provided. Adding them fixes this error.
     pub missing: Vec<String>,
 }
 

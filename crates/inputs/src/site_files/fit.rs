@@ -13,11 +13,11 @@ use switchyard_workload::{SlurmConf, TransformError, Workload};
 pub struct Fitted {
     pub workload: Workload,
     pub policy: Policy,
-    /// What was changed or is unknown; a sentence each.
+    /// Notes about what was changed or is unknown, one sentence each.
     pub notes: Vec<String>,
 }
 
-/// The jobs as this cluster takes them, in the given form, and the policy on their calendar.
+/// Applies `job_changes` to the jobs for this cluster, and aligns the policy with their dates.
 pub fn fit(
     workload: Workload,
     job_changes: &JobChanges,
@@ -45,7 +45,7 @@ pub fn fit(
     Ok(Fitted { policy: dated(policy, &workload), workload, notes })
 }
 
-/// The policy on the calendar of these jobs, if they have dates.
+/// Aligns the policy's calendar with the jobs' dates, if they have any.
 pub fn dated(policy: Policy, workload: &Workload) -> Policy {
     match workload.unix_start {
         Some(start) => policy.beginning_at(start.saturating_add(workload.origin.as_micros() / 1_000_000)),
@@ -53,7 +53,8 @@ pub fn dated(policy: Policy, workload: &Workload) -> Policy {
     }
 }
 
-/// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
+/// Creates QOS levels from the jobs if the policy preempts by QOS and the site has none. Each may preempt
+/// those with lower priority. Returns a note for the user.
 pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
     if !by_qos || site.qos_count() > 0 {
@@ -80,7 +81,7 @@ pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<Str
     })
 }
 
-/// What to say where priorities look at qualities of service, and nobody knows how high these are.
+/// A warning for when job priority depends on QOS, but some QOS priorities are unknown.
 pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     if !weighs_qos(policy) || jobs.iter().any(|job| job.spec.qos.0 > 0) {
         return None;
@@ -97,7 +98,7 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     })
 }
 
-/// Whether its priorities look at qualities of service.
+/// Whether the policy's priorities have a QOS weight.
 pub fn weighs_qos(policy: &Policy) -> bool {
     policy.order.multifactor().is_some_and(|rules| rules.weights.qos > 0)
 }

@@ -1,28 +1,28 @@
-//! Reads a `slurm.conf` with the files that it includes and those that Slurm reads beside it, wherever files come from.
+//! Reads a `slurm.conf`, its includes and the related files that Slurm reads, from any source of files.
 
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
 
 use super::SiteError;
 
-/// The files around a configuration. Paths are absolute, or count from the configuration's folder.
+/// Access to the files near a configuration. Paths are absolute, or relative to the configuration's folder.
 pub trait Folder {
-    /// The text of a file, or why there is none.
+    /// Reads a file as text, or returns an error message.
     fn open(&mut self, path: &str) -> Result<String, String>;
     /// The names of the files in `folder` that [match](matches) `pattern`. `folder` is empty or ends in a slash.
     fn list(&mut self, folder: &str, pattern: &str) -> Vec<String>;
-    /// The path of the file that stands for `gres.conf`, `topology.conf` or `topology.yaml`.
+    /// The path of the file to use as `gres.conf`, `topology.conf` or `topology.yaml`.
     fn beside(&mut self, name: &str) -> Option<String>;
 }
 
-/// Files that are named in place of those beside the `slurm.conf`.
+/// Files that override those next to the `slurm.conf`.
 #[derive(Debug, Default)]
 pub struct Beside {
     pub gres: Option<GresConf>,
     pub topology: Option<TopologyConf>,
 }
 
-/// What a `slurm.conf` says, together with the files around it.
+/// Parses a `slurm.conf` and its related files.
 pub fn read_conf(
     name: &str,
     text: &str,
@@ -43,12 +43,12 @@ pub fn read_conf(
     Ok(conf)
 }
 
-/// What a `gres.conf` says.
+/// Parses a `gres.conf`.
 pub fn read_gres(name: &str, text: &str, folder: &mut dyn Folder) -> Result<GresConf, SlurmConfError> {
     GresConf::read(name, text, &mut |path| include(folder, path))
 }
 
-/// What a `topology.conf` or `topology.yaml` says.
+/// Parses a `topology.conf` or `topology.yaml`.
 pub fn read_topology(
     name: &str,
     text: &str,
@@ -61,7 +61,7 @@ fn open(folder: &mut dyn Folder, path: &str) -> Result<String, SiteError> {
     folder.open(path).map_err(|problem| SiteError::new(&path, &problem))
 }
 
-/// The file in which Slurm looks for the switches; says so where it passes one over.
+/// The topology file that Slurm would read. Adds a note if a `topology.conf` is ignored.
 fn topology_beside(folder: &mut dyn Folder, conf: &mut SlurmConf) -> Option<String> {
     let (yaml, other) = (folder.beside("topology.yaml"), folder.beside("topology.conf"));
     let why = match &yaml {
@@ -75,7 +75,8 @@ fn topology_beside(folder: &mut dyn Folder, conf: &mut SlurmConf) -> Option<Stri
     yaml
 }
 
-/// A pattern reads as a file that includes each match, so that their lines keep their own names and numbers.
+/// Reads an included file. A pattern expands to one `Include` per match, so that messages have the right file
+/// names and line numbers.
 fn include(folder: &mut dyn Folder, path: &str) -> Result<String, String> {
     let (parent, pattern) = split(path);
     let mut names = if pattern.contains(['*', '?']) { folder.list(parent, pattern) } else { Vec::new() };
@@ -87,12 +88,13 @@ fn include(folder: &mut dyn Folder, path: &str) -> Result<String, String> {
     Ok(names.iter().flat_map(|name| ["Include ", name, "\n"]).collect())
 }
 
-/// The folder of a path with its last slash, and the file's own name.
+/// Splits a path into its folder, with the trailing slash, and its file name.
 pub(super) fn split(path: &str) -> (&str, &str) {
     path.split_at(path.rfind(['/', '\\']).map_or(0, |slash| slash + 1))
 }
 
-/// Whether a file's name fits a pattern with `*` and `?`. As in a shell, these don't stand for a leading dot.
+/// Whether a file name matches a pattern with `*` and `?`. As in a shell, wildcards don't match a leading
+/// dot.
 pub fn matches(pattern: &str, name: &str) -> bool {
     name.starts_with('.') == pattern.starts_with('.') && wildmatch::WildMatch::new(pattern).matches(name)
 }

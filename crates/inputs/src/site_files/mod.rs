@@ -1,5 +1,6 @@
-//! The files that describe a cluster (`slurm.conf`, its includes, `gres.conf`, topology, a site in JSON), and what they make
-//! of a replay. The command finds them on a disk and the page among picked files; all else is the same for both.
+//! Reads the files that describe a cluster (`slurm.conf`, its includes, `gres.conf`, topology and a JSON site
+//! file) and applies them to a replay. The command finds them on disk and the page among picked files, but
+//! both share the rest.
 
 mod downtime;
 mod error;
@@ -25,27 +26,28 @@ use switchyard_workload::downtime::Downtime;
 use switchyard_workload::slurm_conf::{NodeChoice, Setting};
 use switchyard_workload::{SlurmConf, check_site};
 
-/// What a set of files says about a cluster.
+/// A cluster's configuration, as read from a set of files.
 #[derive(Clone, Debug, Default)]
 pub struct SiteFiles {
     /// The `slurm.conf` with its includes, GPUs and switches.
     pub conf: Option<SlurmConf>,
-    /// Its nodes, if it names any. It builds.
+    /// The nodes in the `slurm.conf`, if any. The spec has been validated.
     pub fleet: Option<FleetSpec>,
     /// Its scheduler.
     pub policy: Option<Policy>,
-    /// The site in JSON, and the name of its file.
+    /// The name and contents of the JSON site file.
     pub own: Option<(String, Site)>,
     /// Its recorded node events and reservations; see [`add_downtime`].
     pub downtime: Vec<Downtime>,
     /// The name and role of each file, in the order given.
     pub roles: Vec<(String, Role)>,
-    /// What is not used, or not as it stands: whole files first, then the scheduler's settings, then the rest.
+    /// Notes on what was ignored or changed: whole files first, then scheduler settings, then the rest.
     pub notes: Vec<String>,
 }
 
 impl SiteFiles {
-    /// Reads files, each a name or relative path with its text. Of several for one role the last counts.
+    /// Reads pairs of a file name or relative path and its text. If several files have the same role, the
+    /// last wins.
     pub fn read(files: &[(&str, &str)]) -> Result<SiteFiles, SiteError> {
         let mut read = picked::read(files)?;
         if let Some(conf) = &read.conf {
@@ -61,13 +63,13 @@ impl SiteFiles {
         Ok(read)
     }
 
-    /// The site on this fleet, and what doesn't fit together; see [`site_of`].
+    /// Builds the site for this cluster, with notes on any mismatches. See [`site_of`].
     pub fn site(&self, fleet: &Fleet, derived: bool) -> Result<(Site, Vec<String>), SiteError> {
         site_of(self.conf.as_ref(), self.own.clone(), fleet, derived)
     }
 }
 
-/// The policy that a `slurm.conf` describes, and what of it is not modelled.
+/// The policy that a `slurm.conf` describes, with notes on the settings that aren't modeled.
 pub fn policy_of(conf: &SlurmConf) -> Result<(Policy, Vec<String>), SiteError> {
     let mut settings = SlurmSettings::default();
     let mut notes = Vec::new();
@@ -88,8 +90,8 @@ pub fn policy_of(conf: &SlurmConf) -> Result<(Policy, Vec<String>), SiteError> {
     Ok((Policy { name: OF_CONF.into(), placement, ..policy }, notes))
 }
 
-/// The site of a `slurm.conf`, with that of a JSON file laid over it. The nodes of a fleet that is `derived` from jobs have
-/// made-up names, so there each partition has all of them.
+/// The site from a `slurm.conf`, overlaid with a JSON site file. A cluster that is `derived` from jobs has
+/// made-up node names, so every partition gets all of its nodes.
 pub fn site_of(
     conf: Option<&SlurmConf>,
     own: Option<(String, Site)>,

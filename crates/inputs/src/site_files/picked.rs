@@ -1,4 +1,4 @@
-//! Tells which file is which in a set that somebody picked. A browser may give their names without folders.
+//! Works out the role of each file that the user picked. A browser may give their names without folders.
 
 use serde::{Deserialize, Serialize};
 use switchyard_workload::downtime::{Downtime, Table};
@@ -21,7 +21,7 @@ pub enum Role {
     Topology,
     Site,
     Downtime(#[serde(with = "SerializedTable")] Table),
-    /// A note says why.
+    /// The file is ignored, and a note explains why.
     Unused,
 }
 
@@ -33,7 +33,7 @@ enum SerializedTable {
 }
 
 impl Role {
-    /// The words for it beside the file's name.
+    /// The label to show next to the file's name.
     pub const fn words(self) -> &'static str {
         match self {
             Role::Main => "main configuration",
@@ -48,15 +48,15 @@ impl Role {
     }
 }
 
-/// Whether a file that begins like this belongs to [`SiteFiles::read`].
+/// Whether a file that starts with `head` should be passed to [`SiteFiles::read`].
 pub fn is_site_file(name: &str, head: &str) -> bool {
     possible_role(name, head).is_some()
 }
 
-/// What a file can be, seen alone.
+/// The role that a file could have, judging only by its name and text.
 fn possible_role(path: &str, text: &str) -> Option<Role> {
     if let Some(members) = plain_json(text).trim_start().strip_prefix('{') {
-        // Slurm's own JSON has members of the same names, and `meta`.
+        // Slurm's JSON output has some of the same keys, but it also has `meta`.
         let first = members.split('"').nth(1)?;
         return (SITE_MEMBERS.contains(&first) && !text.contains("\"meta\":")).then_some(Role::Site);
     }
@@ -77,7 +77,7 @@ struct File<'a> {
     text: &'a str,
     can_be: Role,
     role: Role,
-    /// The path by which it was opened. It can't stand for another of the same name as well.
+    /// The path that it was opened as, so that it isn't reused for another path with the same file name.
     opened_as: Option<String>,
 }
 
@@ -92,7 +92,7 @@ impl File<'_> {
         self.after(word).next().is_some()
     }
 
-    /// How many of the last parts of its path are those of `path`.
+    /// The number of trailing path components that it shares with `path`.
     fn likeness(&self, path: &str) -> usize {
         self.path.rsplit(['/', '\\']).zip(path.rsplit('/')).take_while(|(own, other)| own == other).count()
     }
@@ -100,13 +100,13 @@ impl File<'_> {
 
 struct Picked<'a> {
     files: Vec<File<'a>>,
-    /// The names and patterns that stand after `Include` in any of them, without folders.
+    /// The names and patterns in all the files' `Include` lines, without folders.
     included: Vec<String>,
     /// The folder of the main file.
     home: &'a str,
     /// The role of the file whose includes are being read.
     reading: Role,
-    /// If set, a file that is not there is listed here and reads as empty.
+    /// If set, missing files are recorded here and treated as empty.
     missing: Option<Vec<String>>,
 }
 
@@ -168,7 +168,7 @@ impl<'a> Picked<'a> {
             (Role::Main | Role::Included, _, Some(main)) => format!("{main} does not include it"),
             (_, Some(other), _) => format!("{other} is used instead"),
             (_, None, None) => "add the slurm.conf that it belongs to".to_owned(),
-            // The notes of the slurm.conf say why it reads no topology.
+            // The slurm.conf's notes already explain why the topology is ignored.
             (_, None, Some(_)) => return None,
         };
         Some(format!("{} is not used: {why}.", file.path))
@@ -198,7 +198,7 @@ impl Folder for Picked<'_> {
     }
 
     fn list(&mut self, folder: &str, pattern: &str) -> Vec<String> {
-        // Without folders, `*.conf` would also take the gres.conf, and files that have an `Include` line of their own.
+        // Without folders, `*.conf` would also match gres.conf, and files that are already included by name.
         let fits = |file: &&File<'_>| {
             file.role == Role::Unused
                 && [self.reading, Role::Included].contains(&file.can_be)
@@ -225,7 +225,7 @@ impl Folder for Picked<'_> {
 /// The configuration, the site, the roles, and a note for each file that is not used.
 pub(super) fn read(files: &[(&str, &str)]) -> Result<SiteFiles, SiteError> {
     Picked::new(files).read().map_err(|mut error| {
-        // A second reading names all that are missing, so that nobody has to add them one by one.
+        // Read again to find all the missing files, so that the user can add them at once.
         let mut again = Picked { missing: Some(Vec::new()), ..Picked::new(files) };
         drop(again.read());
         error.missing = again.missing.unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Sets of files as people pick them.
+//! Tests for reading the sets of files that users typically pick.
 #![allow(clippy::unwrap_used)]
 
 use super::*;
@@ -12,14 +12,14 @@ fn roles(read: &SiteFiles) -> Vec<Role> {
     read.roles.iter().map(|(_, role)| *role).collect()
 }
 
-/// Racks, CPUs and GPUs.
+/// The numbers of racks, CPUs and GPUs.
 fn size(read: &SiteFiles) -> (usize, u32, u32) {
     let fleet = read.fleet.as_ref().unwrap().build().unwrap();
     (fleet.racks().len(), fleet.capacity().cpus, fleet.capacity().gpus)
 }
 
 #[test]
-fn each_file_is_what_it_is_in_any_order_however_it_is_included() {
+fn file_roles_do_not_depend_on_order_or_include_style() {
     for includes in [
         "Include conf.d/cpu.conf\ninclude conf.d/gpu.conf",
         "Include /etc/slurm/cpu.conf\nInclude \"/etc/slurm/%c.conf\" # GPUs",
@@ -57,7 +57,7 @@ fn all_missing_includes_are_named() {
 }
 
 #[test]
-fn folders_tell_files_of_one_name_apart() {
+fn folders_distinguish_files_with_the_same_name() {
     let main = ("etc/slurm.conf", "Include new/all.conf\n");
     let all = ("etc/new/all.conf", "Include n.conf\n");
     let read = SiteFiles::read(&[main, all, ("etc/new/n.conf", CPU.1), ("etc/n.conf", GPU.1)]).unwrap();
@@ -66,7 +66,7 @@ fn folders_tell_files_of_one_name_apart() {
 }
 
 #[test]
-fn a_file_that_needs_a_slurm_conf_says_so_and_jobs_are_no_site_files() {
+fn a_missing_slurm_conf_is_reported_and_traces_are_not_site_files() {
     let read = SiteFiles::read(&[GRES]).unwrap();
     assert_eq!(read.notes, ["gres.conf is not used: add the slurm.conf that it belongs to."]);
     assert!(is_site_file("empty.conf", "# nothing yet\n") && is_site_file("nodes", CPU.1));

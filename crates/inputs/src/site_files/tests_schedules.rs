@@ -65,7 +65,7 @@ fn users_of_one_account_are_ranked_by_what_they_are_billed() {
 }
 
 #[test]
-fn billing_has_units_models_licences_and_maxima() {
+fn billing_supports_units_models_licenses_and_maxima() {
     let weights = "PartitionName=DEFAULT Nodes=ALL TRESBillingWeights=\"CPU=1.0,Mem=.25G,Node=1,GRES/gpu:a100=8,GRES/gpu:t4=99,License/ansys=0.5\"";
     for (rest, billed) in [
         ("", 14.5),
@@ -100,7 +100,7 @@ fn resources_count_relative_to_the_partition_with_any_weight() {
 }
 
 #[test]
-fn flags_change_age_and_normalising() {
+fn flags_change_age_and_normalization() {
     let conf = "PartitionName=p Nodes=ALL PriorityJobFactor=7\nPriorityWeightPartition=1\nPriorityWeightAge=100\nPriorityMaxAge=10\n";
     assert_eq!(one_job(conf).0.priority, 41.0);
     assert_eq!(one_job(&format!("{conf}PriorityFlags=ACCRUE_ALWAYS,NO_NORMAL_ALL")).0.priority, 57.0);
@@ -109,7 +109,7 @@ fn flags_change_age_and_normalising() {
 #[test]
 fn usage_is_reset_by_the_dates_of_the_jobs() {
     let jobs = "1,0,900,900,1,8,0,ann,a,p\n2,1,7200,7200,1,8,0,cy,c,p\n3,9,60,60,1,8,0,ann,a,p\n4,10,60,60,1,8,0,bob,b,p\n";
-    // An hour before Friday, 1 March 2024.
+    // The trace starts an hour before Friday, March 1, 2024.
     for (period, third) in
         [("MONTHLY", "3"), ("DAILY", "3"), ("WEEKLY", "4"), ("QUARTERLY", "4"), ("NONE", "4")]
     {
