@@ -1,4 +1,4 @@
-//! What a forecast tells, as plain data for the command and the page.
+//! A forecast's results, as plain data for the command and the page.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,30 +18,30 @@ use super::{
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The waiting job that it is about; none for the whole queue.
+    /// The pending job that the answer is about, or `None` for the whole queue.
     pub job: Option<JobId>,
     pub headline: String,
     /// What the forecast doesn't know about that job, or else about any pending job. The headline includes the first few.
     pub unknowns: Vec<Unknown>,
-    /// Why that job waits.
+    /// That job's pending reason.
     pub why: String,
-    /// Where the spread comes from, and what the times leave out.
+    /// Explains the uncertainty in the times, and what they don't account for.
     pub spread: String,
     /// Where the calibrated ranges come from, or why there are none.
     pub calibration: String,
     /// How many past forecasts were checked against real starts. `None` without a history.
     pub scored_forecasts: Option<usize>,
-    /// Why these times deserve less trust than usual.
+    /// Warnings about why these times are less reliable than usual.
     pub cautions: Vec<String>,
     /// In queue order.
     pub rows: Vec<Row>,
-    /// How many jobs were found, listed or not.
+    /// The number of matching jobs, including those that aren't listed.
     pub found: usize,
     pub what_ifs: Vec<Line>,
     pub starved: Vec<Line>,
     pub remedies: Vec<Line>,
     pub draws: usize,
-    /// Up to where all runs got, if one used up its work.
+    /// The time that all runs reached, if any exhausted its work budget.
     pub reached: Option<SimTime>,
     /// From when a run skipped backfill cycles to save work, if that affects the job, or else any job.
     pub approximate_after: Option<SimTime>,
@@ -72,10 +72,10 @@ impl Answer {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Row {
     pub job: JobId,
-    /// In the queue, from 1.
+    /// The position in the queue, starting at 1.
     pub place: usize,
     pub user: String,
-    /// Size and time limit.
+    /// The job's size and time limit.
     pub asks: String,
     pub why: String,
     pub start: Range,
@@ -83,11 +83,11 @@ pub struct Row {
     pub calibrated: Option<CalibratedRange>,
     /// What the forecast doesn't know about it, most important first.
     pub unknowns: Vec<Unknown>,
-    /// One for each what-if.
+    /// The job's start in each what-if.
     pub beside: Vec<Beside>,
 }
 
-/// A job's start in a what-if, and by how many seconds it is later: the mean over the draws.
+/// A job's start in a what-if, and its delay in seconds, averaged over the sampled runs.
 pub type Beside = (Range, Option<i64>);
 
 /// A finding.
@@ -95,19 +95,19 @@ pub type Beside = (Range, Option<i64>);
 pub struct Line {
     pub words: String,
     pub detail: String,
-    /// Its figure: a shift of starts, or a wait.
+    /// The line's value in seconds, which is a shift in start times or a wait.
     pub secs: Option<i64>,
     pub job: Option<JobId>,
     pub change: Option<Change>,
 }
 
-/// The cluster as it stands, played forward, and the jobs that were asked for.
+/// The simulated runs of the unchanged cluster, and the jobs that match the question.
 pub(super) struct Findings<'a> {
     pub(super) live: &'a LiveCluster,
     pub(super) queue: &'a [Queued],
     pub(super) runs: &'a [Played],
     pub(super) question: &'a Question,
-    /// With their places in the queue.
+    /// The matching jobs with their queue positions.
     pub(super) found: Vec<(usize, &'a Queued)>,
     pub(super) focus: Option<&'a Queued>,
     /// Only jobs that have any are listed.

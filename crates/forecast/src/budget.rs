@@ -9,7 +9,7 @@ use switchyard_scheduler::{Discipline, StepwiseReplay, Throttle};
 
 use super::LiveCluster;
 
-/// No run looks further ahead.
+/// The furthest that a forecast looks ahead.
 pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
 
 /// The allowances below are for this many pending jobs times nodes, or more. Smaller snapshots get up to [`MAX_SCALE`] times
@@ -155,7 +155,7 @@ impl Budget {
     }
 }
 
-/// An estimate of what a pass costs: it goes through the queue, and plans some of it on the nodes.
+/// Estimates the cost of a scheduling pass, which scans the queue and plans part of it on the nodes.
 fn estimate(replay: &StepwiseReplay<'_>, discipline: &Discipline) -> u64 {
     let (waiting, nodes) = (replay.cluster().waiting() as u64, replay.cluster().nodes().len() as u64);
     let planned = match discipline {

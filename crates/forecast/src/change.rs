@@ -16,7 +16,7 @@ use switchyard_workload::slurm_conf::expand_hosts;
 use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, NowError};
 
-/// A longer list is cut short in sentences.
+/// Longer lists are truncated in sentences.
 const SHOWN_CHARS: usize = 60;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +27,7 @@ pub enum ChangeKind {
     Drain,
     /// Takes a host list, or `all`.
     Resume,
-    /// Takes job ids, as do the next three.
+    /// Takes job IDs, as do the next three.
     Cancel,
     Hold,
     Release,
@@ -36,14 +36,14 @@ pub enum ChangeKind {
     Limit,
     /// Takes `JOB=PARTITION`.
     Move,
-    /// Takes `NAME[+KEY=VALUE]...`; without a name it is the site's own.
+    /// Takes `NAME[+KEY=VALUE]...`. The name defaults to the site's policy.
     Policy,
     /// Takes `on` or `off`, for all queues of Kueue, Volcano or KAI.
     Reclaim,
 }
 
 impl ChangeKind {
-    /// The option of `switchyard now`.
+    /// The corresponding option of `switchyard now`.
     pub const fn flag(self) -> &'static str {
         match self {
             ChangeKind::Drain => "--drain",
@@ -60,19 +60,19 @@ impl ChangeKind {
     }
 }
 
-/// A kind of change, and what it applies to as it was typed.
+/// A kind of change, and its argument as the user typed it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change(pub ChangeKind, pub String);
 
 impl Change {
-    /// Whether it can be made.
+    /// Checks that the change can be applied to this cluster.
     pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
         Case::of(live, std::slice::from_ref(self)).map(drop)
     }
 }
 
 impl fmt::Display for Change {
-    /// Goes on from "With".
+    /// Writes a phrase that follows "With".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text: String = self.1.chars().take(SHOWN_CHARS).collect();
         text.push_str(if text.len() < self.1.len() { "..." } else { "" });
@@ -132,7 +132,7 @@ impl Case {
         for spec in
             specs.iter_mut().filter(|spec| spec.terms.after.iter().any(|on| cancelled.contains(&on.job)))
         {
-            // A cancelled job has ended, but not well.
+            // A canceled job satisfies every kind of dependency except `afterok`.
             let after = &mut Arc::make_mut(spec).terms.after;
             after.retain(|on| on.kind == DependencyKind::AfterOk || !cancelled.contains(&on.job));
         }
@@ -144,8 +144,9 @@ impl Case {
         self.specs.iter().filter(|spec| spec.terms.nice == -i32::MAX).map(|spec| spec.id).collect()
     }
 
-    /// The jobs of one run. Each needs the same time in every case, so that cases can be compared run by run; one that
-    /// runs into its limit does so with another limit, too. One that a shorter limit cuts off does not end well.
+    /// The jobs of one run. Each has the same runtime in every case, so that cases can be compared run by
+    /// run. A job that reaches its original limit also reaches a new one, and a job that a shorter limit cuts
+    /// off fails.
     pub(super) fn jobs(&self, live: &LiveCluster, seed: u64, run: usize) -> Vec<Job> {
         let drawn = |(spec, was): (&Arc<JobSpec>, &Job)| {
             let runtime = live.runtime(&was.spec, seed, run);
@@ -229,7 +230,8 @@ impl Case {
             self.policy = match part.split_once('=') {
                 None if part == OF_CONF || part == live.policy_name() => live.policy.clone(),
                 None => {
-                    // It orders the queue by its own rules.
+                    // A different policy orders the queue by its own rules, so restore the users' nice
+                    // values.
                     for spec in self.specs.iter_mut().filter(|spec| spec.terms.nice != -i32::MAX) {
                         Arc::make_mut(spec).terms.nice = live.reported(spec.id).map_or(0, |one| one.nice);
                     }

@@ -1,4 +1,4 @@
-//! A real cluster at one moment, ready to be played forward.
+//! A snapshot of a real cluster, ready to simulate.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use super::kubernetes::{DumpedQueues, Pods, QueuedCluster};
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
-/// Why files can't be used or a question has no answer, with the remedy.
+/// Why the files can't be used or a question can't be answered, and how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{0}")]
 pub struct NowError(pub String);
@@ -29,40 +29,40 @@ impl NowError {
     }
 }
 
-/// What the snapshot says about a job beyond what is scheduled.
+/// The details that a snapshot reports about a job, beyond what scheduling needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reported {
     pub job: JobId,
-    /// As Slurm writes it: `4711_3`.
+    /// The job ID in Slurm's format, such as `4711_3`.
     pub id: Arc<str>,
     pub name: Arc<str>,
     pub priority: Option<u32>,
     /// Empty for none.
     pub reason: Arc<str>,
-    /// The user's own. That in the job's terms carries the reported priority.
+    /// The nice value that the user set. The one in the job's terms encodes the reported priority instead.
     pub nice: i32,
     /// What `squeue --start` showed.
     pub expected_start: Option<SimTime>,
-    /// When it started, if it runs.
+    /// The start time, if the job is running.
     pub started: Option<SimTime>,
 }
 
 #[derive(Clone, Debug)]
 pub struct LiveCluster {
-    /// Of the snapshot's file.
+    /// The snapshot's file name.
     pub name: Arc<str>,
     /// The names of all files that were read.
     pub files: Vec<String>,
     pub fleet_spec: FleetSpec,
     pub fleet: Arc<Fleet>,
     pub site: Arc<Site>,
-    /// The site's own, set to keep the reported order.
+    /// The site's policy, adjusted to preserve the reported queue order.
     pub policy: Policy,
-    /// Running and waiting, with the runtimes of a forecast's first draw.
+    /// The running and pending jobs, with the runtimes of a forecast's first sampled run.
     pub jobs: Vec<Job>,
     pub initial: Arc<InitialState>,
     pub clock: LocalClock,
-    /// What the files don't tell, a sentence each.
+    /// The assumptions made where the files lack information, one sentence each.
     pub assumptions: Vec<String>,
     /// Sorted by job.
     pub(super) reported: Vec<Reported>,
@@ -148,7 +148,7 @@ impl LiveCluster {
         }
     }
 
-    /// `Mon 5 Jan 2026, 13:20: 64 nodes, 40 jobs running, 85 waiting`.
+    /// A one-line summary with the snapshot's time and its numbers of nodes, running jobs and pending jobs.
     pub fn summary(&self) -> String {
         let out = match self.initial.unavailable.len() {
             _ if self.evidence.has_no_nodes => String::new(),
@@ -170,12 +170,12 @@ impl LiveCluster {
         )
     }
 
-    /// A moment as one says it at the snapshot.
+    /// Formats a time briefly, relative to the snapshot's date.
     pub fn time(&self, at: SimTime) -> String {
         self.clock.short(at, self.initial.at)
     }
 
-    /// All but the jobs, for the way between a web worker and the page.
+    /// Serializes everything except the jobs, for transfer between a web worker and the page.
     pub fn to_json(&self) -> String {
         let clock = (self.clock.unix_start, self.clock.utc_offset);
         let parts = (
@@ -257,7 +257,7 @@ impl LiveCluster {
         self.jobs.iter().map(|job| &job.spec).filter(|spec| self.started(spec.id).is_none())
     }
 
-    /// A job's runtime in one run of a forecast. In run 0 it is the limit; a job without one never ends.
+    /// A job's runtime in one run of a forecast. Run 0 uses the time limit. A job without a limit never ends.
     pub(super) fn runtime(&self, spec: &JobSpec, seed: u64, run: usize) -> SimDuration {
         let elapsed = self.started(spec.id).map_or(SimDuration::ZERO, |start| self.initial.at.since(start));
         if run == 0 || spec.limit >= UNLIMITED {

@@ -15,13 +15,13 @@ use super::{Change, ChangeKind, Line, LiveCluster, Range, Start};
 /// What a change does to the whole queue.
 #[derive(Default)]
 pub(super) struct Effect {
-    /// The mean shift of each job that starts in all draws of both cases.
+    /// The mean change in start time of each job that starts in every sampled run of both cases.
     pub(super) shifts: Vec<i64>,
     worst: Option<(i64, JobId)>,
-    /// Jobs that start only with the change, and only without it.
+    /// The number of jobs that start only with the change. Those in `stuck` start only without it.
     pub(super) freed: usize,
     pub(super) stuck: Vec<JobId>,
-    /// Jobs that lose their start in only some draws.
+    /// The jobs that the change keeps from starting in some runs, but not all.
     at_risk: Vec<JobId>,
     beyond: usize,
 }
@@ -53,7 +53,7 @@ impl Effect {
         let average = match mean(&self.shifts) {
             _ if self.shifts.is_empty() => "no start times can be compared".to_owned(),
             -59..60 => "the mean wait stays the same".to_owned(),
-            // Those that a change pushes beyond the forecast are missing from the mean.
+            // The mean excludes jobs that the change pushes beyond the forecast period.
             secs if self.beyond > 0 => {
                 format!("jobs in the forecast period start {} on average", shift(secs))
             }
@@ -91,7 +91,7 @@ impl Effect {
     }
 }
 
-/// `45 min later on average, and later in 12 of 15 draws`.
+/// Summarizes the shifts, as in `45 min later on average (later in 12 of 15 runs)`.
 pub(super) fn paired(shifts: &[i64]) -> String {
     let secs = mean(shifts);
     if secs.abs() < 60 || shifts.len() == 1 {
@@ -122,7 +122,7 @@ pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Playe
     Line { words, detail, secs: (!effect.shifts.is_empty()).then(|| mean(&effect.shifts)), ..Line::default() }
 }
 
-/// `job 7`, `jobs 7, 8, 9 and 2 more`.
+/// Lists jobs, as in `job 7` or `jobs 7, 8, 9 and 2 more`.
 fn named(live: &LiveCluster, jobs: &[JobId]) -> String {
     let ids = jobs.iter().take(3).map(|job| live.label(*job)).collect::<Vec<_>>().join(", ");
     match jobs.len() {
@@ -141,7 +141,7 @@ fn timed_out(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Ch
         jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).map(|job| job.spec.id).collect()
     };
     let cut: Vec<Vec<JobId>> = (0..runs.len()).map(cut_in).filter(|jobs| !jobs.is_empty()).collect();
-    // The first run, by the limits, cuts off every job that any does.
+    // In the first run, jobs use their full limits, so it includes every job that any run cuts off.
     let jobs = named(live, cut.first()?);
     Some(format!(
         " The new limit would make {jobs} time out in {} of {}.",

@@ -1,4 +1,4 @@
-//! Plays the runs that a question needs, one at a time, and keeps them for the next question.
+//! Simulates the runs that a question needs, one at a time, and caches them for later questions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,25 +14,26 @@ use super::change::Case;
 use super::play::{Played, never_starting, play};
 use super::{Answer, Change, ChangeKind, LiveCluster, NowError, kubernetes, remedies};
 
-/// So many cases are kept beside those that the question needs.
+/// The number of cached cases, in addition to those that the current question needs.
 const KEPT: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// Which jobs are listed: an id, or else a user, or else part of an id, name, user, account or partition.
+    /// Selects the jobs to list. It is tried as a job ID, then as a user, then as part of an ID, name, user,
+    /// account or partition.
     pub find: String,
-    /// The job to tell about; without it, the first to start of those that were searched for.
+    /// The job to report on. Defaults to the matching job that starts first.
     pub job: Option<JobId>,
-    /// Runs end when this job starts, and tell nothing of others. Not for use with what-ifs.
+    /// Stops each run when this job starts, so other jobs get no forecast. Don't combine it with what-ifs.
     pub only: Option<JobId>,
-    /// Each is played beside the cluster as it stands.
+    /// Sets of changes, each of which is compared with the unchanged cluster.
     pub what_ifs: Vec<Vec<Change>>,
-    /// Whether to try what would help.
+    /// Whether to search for changes that would shorten the wait.
     pub remedies: bool,
-    /// The most jobs to list.
+    /// The maximum number of jobs to list.
     pub rows: usize,
     pub seed: u64,
-    /// How many draws of runtimes; without it, fewer the larger the snapshot is.
+    /// The number of runs with sampled runtimes. By default, larger snapshots get fewer.
     pub draws: Option<usize>,
     /// Multiplies the work that a run may take; 0 counts as 1.
     pub effort: u32,
@@ -47,13 +48,13 @@ pub enum Step {
     Done(Box<Answer>),
 }
 
-/// A waiting job. It has no reason if the next pass starts it.
+/// A pending job. `reason` is `None` if the next pass starts it.
 pub(super) struct Queued {
     pub(super) spec: Arc<JobSpec>,
     pub(super) reason: Option<Reason>,
 }
 
-/// Changes, and the one job that matters if it is only one.
+/// The cache key for runs: the changes, and the target job if only one matters.
 type Key = (Vec<Change>, Option<JobId>);
 
 struct Runs {
@@ -67,7 +68,7 @@ pub struct Forecaster {
     live: Arc<LiveCluster>,
     /// In the scheduler's order.
     queue: Vec<Queued>,
-    /// Seed, draws and effort of all kept runs.
+    /// The seed, number of draws and effort that the cached runs used.
     setting: (u64, usize, u32),
     kept: Vec<Runs>,
     calibrator: Calibrator,
@@ -120,7 +121,7 @@ impl Forecaster {
         }
     }
 
-    /// Plays one more run, or answers if none is missing.
+    /// Simulates one more run, or returns the answer if all runs are done.
     pub fn step(&mut self, question: &Question) -> Result<Step, NowError> {
         if let Some((asked, keys, budget)) = self.planned.take().filter(|(asked, ..)| asked == question)
             && let Some(step) = self.play_next(&keys, budget)?

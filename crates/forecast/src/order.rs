@@ -1,7 +1,8 @@
-//! Keeps waiting jobs in the order that Slurm reported.
+//! Keeps pending jobs in the order that Slurm reported.
 //!
-//! A snapshot has each job's priority, but not the usage behind its fair share. So fair share gets no weight, and what
-//! the other factors leave of the reported priority becomes the job's `nice`. Age then goes on as configured.
+//! A snapshot has each job's priority, but not the usage behind its fair share. So fair share gets no weight,
+//! and the part of the priority that other factors don't explain is stored in the job's `nice`. Age keeps
+//! accruing as configured.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use switchyard_workload::snapshot::ReportedJob;
 
 use super::{LiveCluster, NowError};
 
-/// The highest priority that `nice` holds with room above it.
+/// The highest priority that can be encoded in `nice`, with some headroom.
 const HIGHEST: u64 = 2_000_000_000;
 
 pub(super) fn keep_reported(
@@ -53,7 +54,7 @@ pub(super) fn keep_reported(
     for job in &mut jobs {
         let level =
             priority_of(job.spec.id).and_then(|priority| fitted.get(levels.binary_search(&priority).ok()?));
-        // Slurm reports 0 for a held job, which says nothing about its place after a release: that is the middle.
+        // Slurm reports priority 0 for a held job, so assume the median level once it is released.
         let level = level.filter(|level| **level > 0).or(fitted.get(fitted.len() / 2));
         if let Some((level, own)) =
             level.zip(scheduler.priority_of(replay.cluster(), job.spec.id, first_pass))
@@ -66,7 +67,8 @@ pub(super) fn keep_reported(
     Ok(())
 }
 
-/// The rising `levels`, within what `nice` holds. A gap that age can't close may shrink without changing any order.
+/// Compresses the ascending `levels` to fit in `nice`. A gap too wide for age to close can shrink without
+/// changing the order.
 fn fitted(levels: &[u64], age_weight: u32) -> Vec<u64> {
     if levels.last().is_none_or(|highest| *highest <= HIGHEST) {
         return levels.to_vec();

@@ -1,4 +1,4 @@
-//! One run of a case, with a bound on its work that is the same on every machine.
+//! Simulates one run of a case, within a work budget that is the same on every computer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ use super::{LiveCluster, NowError, Start, kubernetes};
 pub(super) struct Played {
     pub(super) starts: BTreeMap<JobId, SimTime>,
     never: BTreeSet<JobId>,
-    /// Where it was stopped with jobs left that might start.
+    /// The time when the run was cut short, if jobs that might still start were left.
     pub(super) stopped: Option<SimTime>,
     /// From when it skipped some scheduling to stay within its budget.
     pub(super) approximate_after: Option<SimTime>,
@@ -51,7 +51,7 @@ pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
     runs.iter().map(|run| run.start(job)).collect()
 }
 
-/// The jobs that can't start whatever ends, with those that depend on them.
+/// The jobs that can't start no matter which others end, and the jobs that depend on them.
 pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, NowError> {
     if kubernetes::simulates(live, case) {
         // Such a run finds the others by running out of pods that could end.
@@ -73,7 +73,7 @@ pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet
         };
         never.extend(is_final.then_some(waiting.job));
     }
-    // A job is submitted after those that it depends on.
+    // One pass is enough, because a job is submitted after its dependencies.
     for job in &jobs {
         if live.started(job.spec.id).is_none()
             && job.spec.terms.after.iter().any(|on| never.contains(&on.job))
@@ -84,7 +84,7 @@ pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet
     Ok(never)
 }
 
-/// Plays until all jobs have started that can, or the `target` has.
+/// Simulates until `target` has started, or until every job that can start has.
 pub(super) fn play(
     live: &LiveCluster,
     (case, never): (&Case, &BTreeSet<JobId>),

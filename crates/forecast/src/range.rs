@@ -5,22 +5,22 @@ use switchyard_model::{SimDuration, SimTime};
 
 use super::{LiveCluster, NO_NEW_JOBS};
 
-/// A start within this time is one of the first passes and backfill cycles.
+/// A start within this time counts as immediate, since it comes from the first passes or backfill cycles.
 pub(super) const AT_ONCE: SimDuration = SimDuration::from_secs(60);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Start {
     At(SimTime),
-    /// It still waited when the run was stopped at this moment.
+    /// The job was still pending when the run stopped at this time.
     After(SimTime),
-    /// Not unless somebody acts.
+    /// The job won't start without an intervention.
     Never,
     /// The files don't show enough to tell.
     Unknown,
 }
 
 impl Start {
-    /// It is not before this.
+    /// A lower bound on the start time.
     pub const fn bound(self) -> SimTime {
         match self {
             Start::At(at) | Start::After(at) => at,
@@ -32,7 +32,7 @@ impl Start {
         if let Start::At(at) = self { Some(at) } else { None }
     }
 
-    /// `14:35`, `after Tue 09:00`, `no start`.
+    /// Formats the start, as in `14:35`, `after Tue 09:00` or `never`.
     pub fn words(self, live: &LiveCluster) -> String {
         match self {
             Start::At(at) => live.time(at),
@@ -46,11 +46,12 @@ impl Start {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Range {
     pub earliest: Start,
-    /// The median of the draws.
+    /// The median start across the sampled runs.
     pub about: Start,
-    /// Of all runs. Jobs that end early can make another start later than it does by the limits.
+    /// The latest start in any run. It can be after `by_limits`, because jobs that end early can delay
+    /// another.
     pub latest: Start,
-    /// If every job runs to its limit.
+    /// The start if every job runs to its time limit.
     pub by_limits: Start,
 }
 
@@ -62,7 +63,8 @@ impl Range {
         by_limits: Start::Unknown,
     };
 
-    /// The first start is that by the limits, the others are draws.
+    /// Summarizes `starts`. The first is from the run that uses time limits, and the rest are from sampled
+    /// runs.
     pub(super) fn of(starts: &[Start]) -> Range {
         let drawn = draws(starts);
         Range {
@@ -82,7 +84,7 @@ impl Range {
         Range { earliest, about: earliest, latest: after(self.latest), by_limits: after(self.by_limits) }
     }
 
-    /// Goes on from "Job 4711".
+    /// The rest of a sentence that starts with "Job 4711".
     pub fn sentence(&self, live: &LiveCluster) -> String {
         let about = self.about.words(live);
         match (self.about, self.latest) {
@@ -110,12 +112,12 @@ impl Range {
     }
 }
 
-/// All runs but that by the limits, unless it is the only one.
+/// The runs with sampled runtimes, or the run that uses time limits if there is no other.
 pub(super) fn draws<T>(runs: &[T]) -> &[T] {
     &runs[usize::from(runs.len() > 1)..]
 }
 
-/// The start at this place in rising order. It is only a bound if a run was stopped before it.
+/// The start at index `place` in ascending order. It is only a lower bound if a run stopped before then.
 fn nth(starts: &[Start], place: usize) -> Start {
     let mut bounds: Vec<SimTime> = starts.iter().map(|start| start.bound()).collect();
     bounds.sort();
@@ -126,7 +128,7 @@ fn nth(starts: &[Start], place: usize) -> Start {
     if started > place { Start::At(bound) } else { Start::After(bound) }
 }
 
-/// Seconds by which a job starts later in each draw; none unless it starts in all of both cases.
+/// A job's delay in seconds in each sampled run. `None` unless it starts in all of them, before and after.
 pub(super) fn shifts(before: &[Start], after: &[Start]) -> Option<Vec<i64>> {
     let secs = |start: &Start| Some((start.at()?.as_micros() / 1_000_000) as i64);
     draws(before).iter().zip(draws(after)).map(|(before, after)| Some(secs(after)? - secs(before)?)).collect()

@@ -1,4 +1,4 @@
-//! From a snapshot, the site's configuration and a history of jobs to a [`LiveCluster`].
+//! Builds a [`LiveCluster`] from a snapshot, the site's configuration and a job history.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,18 +19,19 @@ use super::runtimes::{LimitUse, is_telling};
 use super::words::counted;
 use super::{LiveCluster, NowError, Reported, kubernetes, order, unseen_limits};
 
-/// A file is recognised by so much of its beginning.
+/// The number of leading bytes used to detect a file's kind.
 const HEAD_BYTES: usize = 1 << 18;
 /// The name of the policy for pods.
 pub(super) const KUBERNETES: &str = "kubernetes";
 
 impl LiveCluster {
-    /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with what belongs to it, histories.
+    /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with its related files, and job
+    /// histories.
     pub fn read(files: &[(&str, &[u8])]) -> Result<Self, NowError> {
         Self::read_with(files, SiteFiles::default(), SnapshotOptions::default())
     }
 
-    /// The same; what `given` has counts instead of what is among the files.
+    /// Like `read`, but the configuration in `given` takes precedence over any in `files`.
     pub fn read_with(
         files: &[(&str, &[u8])],
         given: SiteFiles,
@@ -38,7 +39,7 @@ impl LiveCluster {
     ) -> Result<Self, NowError> {
         let (mut parts, mut others, mut history) = (Vec::new(), Vec::new(), History::default());
         for &(name, bytes) in files {
-            // A history may be large. Only a compressed file has to be whole to be decoded.
+            // A history may be large, so decode only its start. A compressed file has to be decoded in full.
             let head =
                 text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
             if let Some(refusal) = head.as_ref().ok().and_then(|head| refusal_of_printed(name, head)) {
@@ -160,7 +161,7 @@ fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
     files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect()
 }
 
-/// `first`, and from `second` what it lacks.
+/// Merges two sets of site files, preferring `first`.
 fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
     match (&first.conf, &second.conf) {
         (Some(used), Some(other)) => {

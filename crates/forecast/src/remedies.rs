@@ -1,4 +1,5 @@
-//! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
+//! Suggests changes that could help one job or the whole queue, and measures the gain from each by simulating
+//! it.
 
 use switchyard_format::capital;
 use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
@@ -14,9 +15,9 @@ use super::read::KUBERNETES;
 use super::runtimes::UNLIMITED;
 use super::{Change, ChangeKind, Line, Start};
 
-/// A smaller gain in seconds is none.
+/// The smallest gain worth reporting, in seconds.
 const WORTHWHILE: i64 = 120;
-/// So many other partitions are tried.
+/// The number of other partitions to try.
 const PARTITIONS: usize = 2;
 const BY_OPERATOR: &str = "This requires an operator.";
 const BY_PRIORITY_CLASS: &str = "Recreate the pod with a higher PriorityClass.";
@@ -26,7 +27,7 @@ const BY_CONF: &str = "Set this in SchedulerParameters.";
 
 pub(super) struct Candidate {
     pub(super) change: Change,
-    /// Who can do it, and on what condition.
+    /// Who can make the change, and under what conditions.
     how: String,
 }
 
@@ -134,7 +135,7 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
     let asked = minutes(spec.limit);
     let mut limits = match reason {
         Some(Reason::PartitionTimeLimit { most, .. }) => vec![minutes(*most)],
-        // The job has to fit in at the next backfill cycle.
+        // Leave a margin, so that the job still fits at the next backfill cycle.
         Some(Reason::WouldDelayReservation { left, .. }) => {
             vec![asked / 2, minutes(*left).saturating_sub(2) / 5 * 5]
         }
@@ -184,7 +185,7 @@ const fn minutes(duration: SimDuration) -> u64 {
     duration.as_micros() / 60_000_000
 }
 
-/// Those that help, the best first; then one line with those that don't.
+/// One line for each change that helps, best first, and then one line for all that don't.
 pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])]) -> Vec<Line> {
     let (mut lines, mut useless) = (Vec::<Line>::new(), Vec::new());
     for (Candidate { change, how }, runs) in tried {
@@ -208,7 +209,7 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
     lines
 }
 
-/// The shift in seconds, and the words for it, if the change helps.
+/// The shift in seconds, a summary and the details, if the change helps.
 fn gain(findings: &Findings<'_>, change: &Change, runs: &[Played]) -> Option<(Option<i64>, String, String)> {
     let Some(job) = findings.focus.map(|one| one.spec.id) else {
         let effect = Effect::of(findings, std::slice::from_ref(change), runs);
@@ -221,7 +222,7 @@ fn gain(findings: &Findings<'_>, change: &Change, runs: &[Played]) -> Option<(Op
     let is_sooner = matches!(range.about, Start::At(at) if at + SimDuration::from_secs(WORTHWHILE as u64) <= before.bound());
     let detail =
         findings.shifts(runs, job).map(|shifts| capital(&paired(&shifts)) + ". ").unwrap_or_default();
-    // The mean alone can be one lucky draw.
+    // Check the median too, because one lucky run can skew the mean.
     let helps = is_sooner && secs.is_none_or(|secs| secs <= -WORTHWHILE);
     helps.then(|| (secs, format!("it {}", range.sentence(findings.live)), detail))
 }

@@ -10,18 +10,18 @@ use switchyard_workload::{Recorded, Status};
 
 use super::words::counted;
 
-/// What the readers take for no time limit.
+/// The value that the file readers use for "no time limit".
 pub(super) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);
-/// The whole limit; shares are millionths.
+/// Fractions of a time limit are in millionths.
 const WHOLE: u64 = 1_000_000;
-/// With so many ended jobs a user has a distribution of their own.
+/// The minimum number of finished jobs for a distribution, whether of one user or of the site.
 const ENOUGH: usize = 20;
-/// Of these, so many must have run longer than a running job has.
+/// A distribution only applies to a running job if this many of its jobs used more of their limits.
 const ENOUGH_LONGER: usize = 5;
-/// A longer list is thinned out evenly.
+/// Longer lists are evenly downsampled to at most this size.
 const QUANTILES: usize = 1_000;
 
-/// Shares of their limits that ended jobs used, each list in rising order.
+/// The fractions of their time limits that finished jobs used. Each list is in ascending order.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct LimitUse {
     jobs: usize,
@@ -30,7 +30,8 @@ pub(super) struct LimitUse {
 }
 
 impl LimitUse {
-    /// From jobs with their runtimes. Too few count as none.
+    /// Builds the distributions from finished jobs and their runtimes. They are empty if there are too few
+    /// jobs.
     pub(super) fn of(ended: &[(Arc<JobSpec>, SimDuration)]) -> Self {
         let mut used = LimitUse::default();
         if ended.len() < ENOUGH {
@@ -54,8 +55,8 @@ impl LimitUse {
         !self.all.is_empty()
     }
 
-    /// The runtime of a job that has run for `elapsed`, in whole seconds. It depends on no other job, and the tasks of an
-    /// array share their luck: they mostly do the same work.
+    /// Samples the runtime of a job that has run for `elapsed`, in whole seconds. Jobs are independent,
+    /// except that an array's tasks share a random number, because they usually do the same work.
     pub(super) fn draw(&self, spec: &JobSpec, elapsed: SimDuration, seed: u64, draw: usize) -> SimDuration {
         let job = spec.terms.array.map_or(spec.id, |task| task.array);
         let luck = u64::from(stream(seed, &format!("runtime {draw} of {job}")).next_u32());
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_job_draws_from_its_user_then_from_the_site_then_evenly() {
+    fn runtimes_are_sampled_from_the_user_then_the_site_then_uniformly() {
         let ended = |user, secs, count| vec![(job(user), SimDuration::from_secs(secs)); count];
         let used = LimitUse::of(&[ended("ann", 100, 20), ended("bob", 600, 19)].concat());
         let drawn = |user, elapsed| -> BTreeSet<u64> {

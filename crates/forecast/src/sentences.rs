@@ -180,7 +180,7 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
     }
 }
 
-/// When a running job ends.
+/// A sentence about when a running job should end.
 pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
     if let Some(problem) = live.evidence.stuck_pods.headline(live, job) {

@@ -1,4 +1,4 @@
-//! Who is starved: the users whose jobs wait longest, and the jobs that never start.
+//! Reports starvation: the users whose jobs wait longest, and the jobs that never start.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,14 @@ use super::forecaster::Queued;
 use super::words::{counted, grouped, size, span, why};
 use super::{Line, Start};
 
-/// So many users are named.
+/// The maximum number of users to list.
 const NAMED: usize = 5;
 
 pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
     let live = findings.live;
     let abouts: Vec<(&Queued, Start)> =
         findings.queue.iter().map(|one| (one, findings.range(one.spec.id).about)).collect();
-    // Both hold places in the queue.
+    // The values of both maps are queue positions.
     let (mut by_user, mut stuck) = (BTreeMap::<&str, Vec<usize>>::new(), BTreeMap::<&str, Vec<usize>>::new());
     for (place, (Queued { spec, reason }, about)) in abouts.iter().enumerate() {
         match reason {
@@ -75,7 +75,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
     lines
 }
 
-/// From when a job could have started to when it does.
+/// The time between a job becoming eligible and its start.
 fn wait((one, about): &(&Queued, Start)) -> SimDuration {
     about.bound().since(one.spec.submit.max(one.spec.terms.begin))
 }

@@ -13,7 +13,7 @@ const CONF: &str = "SelectType=select/cons_tres\nPriorityType=priority/multifact
                     PriorityWeightFairshare=100000\nPriorityWeightJobSize=50000\nSchedulerParameters=bf_interval=60\n\
                     NodeName=n[1-2] CPUs=4 RealMemory=1000\nPartitionName=all Nodes=n[1-2] Default=YES\n";
 
-/// A waiting job of whole nodes. The higher its id, the later it was submitted.
+/// A pending job that needs whole nodes. Higher IDs were submitted later.
 fn job(id: u32, user: &str, nodes: u32, hours: u32, rest: &str) -> String {
     let cpus = nodes * 4;
     format!(
@@ -22,7 +22,7 @@ fn job(id: u32, user: &str, nodes: u32, hours: u32, rest: &str) -> String {
     )
 }
 
-/// With `used`, a history in which all jobs used so many per cent of their limits.
+/// The test cluster. With `used`, it has a history in which every job used that percentage of its limit.
 fn cluster(waiting: &[String], used: Option<u32>) -> Arc<LiveCluster> {
     let running =
         job(1, "ann", 1, 4, "Priority=1 StartTime=2026-01-05T10:00:00 RunTime=02:00:00 NodeList=n1");
@@ -94,7 +94,7 @@ fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
 }
 
 #[test]
-fn the_reported_order_counts_and_not_size_age_or_usage() {
+fn the_reported_order_overrides_size_age_and_usage() {
     for base in [500_u32, 4_294_901_000] {
         let job = |id, user, nodes, above| job(id, user, nodes, 3, &format!("Priority={}", base + above));
         let live = cluster(&[job(2, "bob", 2, 0), job(3, "cy", 1, 3), job(4, "ann", 2, 6)], Some(100));
@@ -134,7 +134,7 @@ fn runs_are_paired_so_that_a_change_without_effect_shows_none() {
 }
 
 #[test]
-fn a_cancelled_or_timed_out_job_has_ended_but_not_well() {
+fn a_canceled_or_timed_out_job_counts_as_ended_but_not_successful() {
     let after = |id, kind| {
         job(id, "bob", 1, 1, &format!("Priority=5 Reason=Dependency Dependency={kind}:1(unfulfilled)"))
     };
@@ -146,7 +146,7 @@ fn a_cancelled_or_timed_out_job_has_ended_but_not_well() {
 }
 
 #[test]
-fn a_remedy_gains_what_the_same_what_if_gains() {
+fn a_remedy_matches_the_equivalent_what_if() {
     let live = blocked(Some(100));
     let told = answer(&live, "2", &[]);
     let shorter =
@@ -171,7 +171,7 @@ fn an_answer_does_not_depend_on_earlier_questions() {
 }
 
 #[test]
-fn a_limit_that_only_the_reason_tells_of_still_holds() {
+fn a_limit_inferred_from_a_pending_reason_is_enforced() {
     let with =
         |user, reason| cluster(&[job(2, user, 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));
     for reason in [
@@ -230,7 +230,7 @@ fn a_change_that_cannot_be_made_says_why() {
 }
 
 #[test]
-fn a_cluster_answers_the_same_after_its_way_to_a_worker() {
+fn a_cluster_gives_the_same_answer_after_transfer_to_a_worker() {
     // The job log doesn't travel, so only a forecaster that reads the files itself gives calibrated ranges.
     let live = Arc::new(LiveCluster { log: None, ..LiveCluster::clone(&blocked(Some(75))) });
     let sent = Arc::new(LiveCluster::from_json(&live.to_json(), live.jobs.clone()).unwrap());
@@ -238,14 +238,14 @@ fn a_cluster_answers_the_same_after_its_way_to_a_worker() {
 }
 
 #[test]
-fn behind_a_job_without_a_limit_no_time_is_made_up() {
+fn no_start_time_is_invented_behind_a_job_without_a_limit() {
     let endless = job(2, "bob", 2, 7, "Priority=9").replace("07:00:00", "UNLIMITED");
     let live = cluster(&[endless, job(3, "cy", 2, 4, "Priority=5")], Some(75));
     assert_eq!(starts(&live, &[(Policy, "fcfs")]), "2 13:00, 3 after 4 Feb 12:00");
 }
 
 #[test]
-fn a_damaged_row_of_the_history_is_told() {
+fn a_damaged_history_row_is_reported() {
     let row = "|old|2026-01-01T00:00:00|2026-01-01T00:00:00|60|01:40:00|1|1|COMPLETED\n";
     let history = format!(
         "JobID|User|Submit|Start|ElapsedRaw|Timelimit|NNodes|NCPUS|State\n7{row}8{}",
@@ -269,7 +269,7 @@ fn a_barred_job_is_starved_and_only_a_held_one_is_released() {
 }
 
 #[test]
-fn thin_cut_or_mismatched_files_give_a_caution() {
+fn sparse_truncated_or_mismatched_files_give_a_warning() {
     let runs = |id| {
         job(id, "ann", 1, 4, "StartTime=2026-01-05T10:00:00 RunTime=02:00:00 NodeList=n1")
             .replace("PENDING", "RUNNING")

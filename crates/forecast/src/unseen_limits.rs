@@ -25,7 +25,7 @@ impl Kind {
     fn of(reason: &str) -> Option<Kind> {
         let (of_qos, per_user, what) = match reason.trim_end_matches("Limit") {
             "AssocMaxJobs" => (false, true, "Jobs"),
-            // A QOS sets it for each account; the model has it as the account's own.
+            // Slurm sets this in a QOS for each account, but it is modeled as a limit on the account.
             reason if reason.ends_with("PerAccount") => {
                 (false, false, reason.strip_prefix("Max")?.strip_suffix("PerAccount")?)
             }
@@ -49,7 +49,7 @@ impl Kind {
         if self.of_qos { spec.terms.qos.as_ref() } else { Some(&spec.account) }
     }
 
-    /// Whose jobs count together.
+    /// The key that usage is grouped by: the user for per-user limits, and otherwise empty.
     fn group(self, spec: &JobSpec) -> &str {
         if self.per_user { &spec.user } else { "" }
     }
@@ -79,7 +79,7 @@ impl Kind {
         site.associations.iter_mut().find(|one| is_it(one)).map(|one| &mut one.limits)
     }
 
-    /// Sets the limit and words it, unless the site's files give it.
+    /// Sets the limit and describes it, unless the site's files already set it.
     fn set(self, limits: &mut Limits, most: u64) -> Option<String> {
         let cap = if self.per_user { &mut limits.running_per_user } else { &mut limits.running };
         let (place, noun) = match self.limited {
@@ -122,7 +122,7 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     let mut unexplained_jobs = Vec::new();
     let (mut site, mut notes) = (Site::clone(&live.site), Vec::new());
     let mut in_use: BTreeMap<String, BTreeMap<&str, u64>> = BTreeMap::new();
-    // By the name of their account and that of their QOS.
+    // Job indexes by account name and by QOS name.
     let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (place, Job { spec, .. }) in live.jobs.iter().enumerate() {
         for name in spec.terms.qos.iter().filter(|qos| **qos != spec.account).chain([&spec.account]) {
@@ -157,7 +157,7 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
             }));
             used
         });
-        // With nothing running, the job alone is over the limit.
+        // If nothing is running, the job exceeds the limit by itself and stays held.
         if used.contains_key(kind.group(spec)) {
             barred.remove(&spec.id);
             guessed.entry(reason.to_owned()).or_default().push(spec.id);
@@ -177,7 +177,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     Ok(())
 }
 
-/// What each group of a holder has running, and the lowest limit that allows this and each job that may yet run.
+/// The current usage of each group under `holder`, and the lowest limit that allows both that usage and each
+/// job that may still run.
 fn usage<'a>(
     live: &'a LiveCluster,
     kind: Kind,

@@ -1,4 +1,4 @@
-//! Counts, durations and pending reasons in the words of a forecast.
+//! Formats counts, durations and pending reasons for forecasts.
 
 use switchyard_format as text;
 use switchyard_model::{JobId, JobSpec, NamedResources, Shape, SimDuration};
@@ -23,7 +23,7 @@ pub(super) fn counted(n: usize, noun: &str) -> String {
     text::counted(grouped(n), noun)
 }
 
-/// To the nearest minute.
+/// Formats a duration to the nearest minute.
 pub(super) fn span(duration: SimDuration) -> String {
     match (duration.as_micros() / 1_000_000 + 30) / 60 {
         0 => "0 min".to_owned(),
@@ -31,7 +31,7 @@ pub(super) fn span(duration: SimDuration) -> String {
     }
 }
 
-/// `45 min later`, `2 h earlier`, `no change`.
+/// Formats a change in start time, as in `45 min later`, `2 h earlier` or `no change`.
 pub fn shift(secs: i64) -> String {
     difference(secs, "earlier", "later")
 }
@@ -93,7 +93,7 @@ pub(super) fn pending_reason(live: &LiveCluster, queued: &Queued, unknowns: &[Un
     }
 }
 
-/// Why a job waits, with local times and Slurm's own job ids.
+/// Explains why a job is pending, using local times and Slurm's job IDs.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_evidence: bool) -> String {
     if live.evidence.is_dump_without_nodes() {
         return "The dump has no nodes.".to_owned();

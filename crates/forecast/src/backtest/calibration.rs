@@ -62,7 +62,7 @@ impl CalibratedRange {
         self.ends(live).join(" to ")
     }
 
-    /// Goes on from "Job 4711".
+    /// The rest of a sentence that starts with "Job 4711".
     pub fn sentence(self, live: &LiveCluster) -> String {
         let [first, last] = self.ends(live);
         format!("has a 90% chance of starting by {last} (80% range: {first} to {last})")

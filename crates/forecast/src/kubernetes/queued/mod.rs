@@ -106,7 +106,7 @@ impl<'a> QueuedCluster<'a> {
         Ok(run)
     }
 
-    /// Plays until all jobs have started that can, or the `target` has.
+    /// Simulates until `target` has started, or until every job that can start has.
     pub(super) fn play(
         self,
         case: (&Case, Kind),
