@@ -15,20 +15,20 @@ use crate::replay::caveat;
 use crate::replicate::Replicate;
 use crate::trial::Trial;
 
-/// Stands in a table where there is no value.
+/// The placeholder for a missing value in a table.
 pub const NOTHING: &str = "-";
-/// Fewer workloads than this prove nothing.
+/// The minimum number of workloads for a conclusive result.
 pub const ENOUGH: usize = 5;
 
-/// What is compared, and on what.
+/// The policies, cluster and workloads of a comparison.
 pub struct Design {
-    /// The others are compared with the first.
+    /// The first policy is the baseline.
     pub policies: Vec<Policy>,
     pub fleet: Arc<Fleet>,
-    /// None where workloads are generated.
+    /// `None` for generated workloads.
     pub trace: Option<Arc<Workload>>,
     pub replicates: Vec<Replicate>,
-    /// Of the policies that have none of their own.
+    /// The time limit model for policies that don't set one.
     pub limits: LimitModel,
     pub overrun: &'static str,
     pub slowdown: SlowdownRule,
@@ -36,7 +36,7 @@ pub struct Design {
     pub not_modeled: Vec<String>,
 }
 
-/// The policies; one that runs under several limit models has the model in its name.
+/// Returns the policies, adding the time limit model to the name of any that runs under several.
 pub fn named_apart(variants: &[(Policy, LimitModel)]) -> Vec<Policy> {
     let named = |(policy, limits): &(Policy, LimitModel)| {
         let mut policy = policy.clone();
@@ -48,15 +48,15 @@ pub fn named_apart(variants: &[(Policy, LimitModel)]) -> Vec<Policy> {
     variants.iter().map(named).collect()
 }
 
-/// `easy+limits=exact`.
+/// A policy name with its time limit model, such as `easy+limits=exact`.
 pub fn with_limits(policy: &str, limits: LimitModel) -> String {
     format!("{policy}+limits={limits}")
 }
 
-/// What came of a design.
+/// The results of a comparison.
 pub struct Comparison<'a> {
     pub design: &'a Design,
-    /// By policy, then by workload.
+    /// Indexed by policy, then by workload.
     pub trials: &'a [Vec<Trial>],
     /// The rows of released output, starting with the mean wait.
     pub figures: Vec<Compared>,
@@ -71,7 +71,7 @@ pub struct Comparison<'a> {
 /// One quantity under all policies.
 pub struct Compared {
     pub quantity: Quantity,
-    /// What tables for people show it in.
+    /// The unit used in human-readable tables.
     pub unit: MetricUnit,
     pub rows: Vec<Row>,
 }
@@ -79,7 +79,7 @@ pub struct Compared {
 /// One quantity under one policy.
 pub struct Row {
     pub sample: Sample,
-    /// Against the first policy; none for itself.
+    /// The paired difference from the baseline policy, or `None` for the baseline itself.
     pub paired: Option<Paired>,
     /// `None` for the first policy, with fewer than [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means
     /// that there is no clear difference.
@@ -107,7 +107,7 @@ impl Compared {
         Compared { unit: quantity.unit.for_people(largest), quantity, rows }
     }
 
-    /// Whether any policy has another value than the first on any workload.
+    /// Whether any policy differs from the baseline on any workload.
     pub fn differs(&self) -> bool {
         let mut paired = self.rows.iter().filter_map(|row| row.paired.as_ref());
         paired.any(|paired| paired.better + paired.worse > 0)
@@ -123,7 +123,7 @@ impl Row {
         (difference.n >= ENOUGH as u64).then_some(verdict)
     }
 
-    /// Its text under [`Comparison::columns`]; `several` tells whether there is more than one workload.
+    /// The row's cells for [`Comparison::columns`]. Set `several` if there is more than one workload.
     pub fn cells(&self, unit: MetricUnit, several: bool) -> Vec<String> {
         let mut cells = vec![unit.shown(self.sample.mean)];
         if several {
@@ -205,7 +205,7 @@ impl<'a> Comparison<'a> {
         ReleasedKey::MEAN_WAIT.metric_of_all(self.trials.iter().flatten())
     }
 
-    /// Of the policies.
+    /// The policy names.
     pub fn names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         self.design.policies.iter().map(|policy| &*policy.name)
     }
@@ -226,7 +226,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// How to read the table, whose first policy is called `first`.
+    /// A caption that explains the table's columns. `first` is the name of the baseline policy.
     pub fn reading(&self, first: &str) -> String {
         let n = self.design.replicates.len();
         if n < 2 {
@@ -244,7 +244,7 @@ impl<'a> Comparison<'a> {
         self.trials.iter().flatten().any(|trial| trial.summary.jobs > 0 && trial.summary.max_wait_secs > 0.0)
     }
 
-    /// What a reader has to know before believing anything.
+    /// A warning if the workloads are too few or too light to support a conclusion.
     pub fn caution(&self) -> Option<String> {
         if !self.any_waited() {
             return Some(
@@ -317,7 +317,7 @@ impl<'a> Comparison<'a> {
         not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
     }
 
-    /// Which workloads, in words.
+    /// A description of the workloads.
     pub fn workloads(&self) -> String {
         let replicates = &self.design.replicates;
         let (first, last) = (replicates.first(), replicates.last());

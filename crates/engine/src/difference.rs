@@ -4,18 +4,19 @@ use std::collections::BTreeMap;
 
 use switchyard_scheduler::{Run, Span};
 
-/// A start that one schedule has and the other has not.
+/// A job start that appears in only one of two schedules.
 #[derive(Debug)]
 pub struct Difference<'a> {
     pub start: &'a Span,
     /// Whether the first of the two schedules has it.
     pub in_first: bool,
-    /// The same attempt in the other one: later, or on other nodes; none if it never starts there.
+    /// The same attempt in the other schedule, where it starts later or on other nodes. `None` if it never
+    /// starts there.
     pub otherwise: Option<&'a Span>,
 }
 
-/// None if every job starts at the same time on the same nodes. Within one instant another time counts before other nodes,
-/// which mostly follow from it.
+/// The earliest difference between two runs, if any. Within an instant, different start times come before
+/// different nodes, because they usually cause them.
 pub fn first<'a>(first: &'a Run, second: &'a Run) -> Option<Difference<'a>> {
     let only_in = |own: &'a Run, other: &'a Run, in_first| {
         let mut theirs = BTreeMap::new();

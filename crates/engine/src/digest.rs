@@ -1,4 +1,4 @@
-//! Digests of what an experiment is made of, so that two of them can be told apart.
+//! Digests that identify the inputs of an experiment.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use switchyard_model::{JobOption, RunDigest};
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Workload, WriteFormat, write};
 
-/// Of the jobs that were read.
+/// The digest of a workload's jobs.
 pub fn of_jobs(workload: &Workload) -> String {
     // Stored tables are identified by it, so it leaves out the layout and the declared nodes, which are only defaults.
     let mut workload = Workload { swf: None, ..workload.clone() };
@@ -14,7 +14,7 @@ pub fn of_jobs(workload: &Workload) -> String {
         Arc::make_mut(&mut job.spec).terms.set_option(JobOption::FEWEST_NODES, false);
     }
     let mut digest = Digesting::default();
-    // What takes digests refuses nothing.
+    // Writing to a digest can't fail.
     let _ = write(&workload, WriteFormat::Json, &mut digest);
     digest.finish()
 }
@@ -29,14 +29,15 @@ pub fn of_pods(first: &dyn std::fmt::Debug, trace: &PodTrace) -> String {
     digest.to_string()
 }
 
-/// Of what can be written as JSON.
+/// The digest of a value's JSON.
 pub fn of(what: &impl serde::Serialize) -> String {
     let mut digest = RunDigest::default();
     digest.absorb(&serde_json::to_vec(what).unwrap_or_default());
     digest.to_string()
 }
 
-/// Takes a digest of what is written, in pieces of one size, so that it doesn't depend on how it is written.
+/// A writer that digests its input in fixed-size chunks, so that the result doesn't depend on how writes are
+/// split.
 #[derive(Default)]
 struct Digesting {
     digest: RunDigest,

@@ -33,7 +33,7 @@ pub fn sized_for(workload: &Workload, hardware: Option<&Hardware>, spares: u32) 
     Ok(hardware.fleet(nodes.saturating_add(spares))?)
 }
 
-/// A fleet that has a name, or one from a file.
+/// Looks up a built-in cluster by name, or reads a cluster description file.
 pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
     if let Some(spec) = name.to_str().and_then(FleetSpec::named) {
         return Ok(spec);
@@ -53,7 +53,7 @@ pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
     open::json_in(&file, text.as_bytes())
 }
 
-/// How many processors the workload's machine has: those that it declares, else those that are derived from its jobs.
+/// The number of CPUs that the workload declares, or else the number estimated from its jobs.
 pub fn procs_of(workload: &Workload) -> u32 {
     workload.declared_procs.unwrap_or_else(|| processors(&guess_fleet(workload)))
 }
@@ -64,7 +64,7 @@ pub fn gpus_of(workload: &Workload) -> u32 {
     classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).gpus))
 }
 
-/// How many processors it has.
+/// The cluster's total number of CPUs.
 pub fn processors(spec: &FleetSpec) -> u32 {
     spec.classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).cpus))
 }

@@ -31,7 +31,7 @@ impl RunSource {
         Ok(Loaded { source: self, contents })
     }
 
-    /// The world at its beginning.
+    /// Creates the run's initial world.
     ///
     /// # Errors
     /// As [`loaded`](Self::loaded), and when the scenario is invalid.
@@ -143,7 +143,7 @@ impl Loaded<'_> {
 
 /// The jobs as a file that a scenario can name.
 pub(crate) fn jobs_file(trace: &Workload) -> Result<String, Error> {
-    // Generated jobs begin a little after 0, and a reader would move them there.
+    // Generated jobs start shortly after time 0. Without `from_zero`, reading the file would shift them to 0.
     let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
     let more = if starts_late { ",\"from_zero\":true," } else { "," };
     let mut bytes = Vec::new();

@@ -11,10 +11,10 @@ use crate::resolve::SingleRun;
 use crate::services::{eviction_advice, size_warning};
 use crate::trial::Trial;
 
-/// The job, its reason with the evidence, and an option that helps, if there is one.
+/// Explains why a job never started, and suggests a command-line option if one would help.
 pub fn never_started(job: &str, reason: &Reason, is_of_pods: bool) -> String {
     let hint = match reason {
-        // The option can't name such a partition.
+        // The syntax of `--partitions` can't express this partition's name.
         Reason::UnknownPartition { partition }
             if partition.contains(|c: char| matches!(c, ',' | '=') || c.is_control()) =>
         {

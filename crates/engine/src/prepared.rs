@@ -1,4 +1,4 @@
-//! What a run's files come to: machines, site, and the jobs as they are run there.
+//! The result of reading a run's files: the cluster, the site, and the jobs fitted to them.
 
 use std::sync::Arc;
 
@@ -19,26 +19,26 @@ use crate::run_source::{BrowserClock, RunSource};
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Prepared {
     pub fleet: FleetSpec,
-    /// None for the trace of a scenario, a lab or an earlier link.
+    /// `None` for the trace of a scenario, a lab, or a link from an earlier version.
     pub environment: Option<Environment>,
-    /// That of the `slurm.conf`, on the calendar of these jobs.
+    /// The policy from `slurm.conf`, aligned with the jobs' dates.
     pub policy: Option<Policy>,
-    /// Where the trace's own clock stood at the start.
+    /// The time on the trace's clock when the run starts.
     pub origin: SimTime,
-    /// They leave a worker in a form of their own, as does `live`.
+    /// A worker transfers the jobs separately, as it does `live`.
     #[serde(skip)]
     pub jobs: Vec<Job>,
     #[serde(skip)]
     pub input_table: InputTable,
     #[serde(skip)]
     pub live: Option<Arc<LiveCluster>>,
-    /// What was changed for these machines, and what the site has to say.
+    /// The changes made to fit the jobs to the cluster, and notes about the site.
     #[serde(skip)]
     pub report: Report,
 }
 
 impl Prepared {
-    /// `trace` is what the source's file of jobs holds.
+    /// Prepares a run. `trace` is the parsed contents of the source's job file.
     pub fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, Error> {
         let scenario = &source.scenario;
         let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
@@ -81,7 +81,7 @@ impl Prepared {
                 history.calibration_without(&choice.excluded).apply(&mut trace, site, &fleet);
             }
         }
-        // The world would do it, but within a frame.
+        // Sort here, because the world would otherwise do it during a frame.
         trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         let input_table = trace.input_table();
         Ok(Prepared {
@@ -124,13 +124,13 @@ impl Prepared {
         }
     }
 
-    /// Its jobs, on the clock of the run.
+    /// The jobs as a workload, with times relative to the start of the run.
     pub fn workload(&self, name: &str) -> Workload {
         let unix_start = self.environment.as_ref().and_then(|environment| environment.unix_start);
         Workload { unix_start, ..Workload::new(name, self.jobs.clone()) }
     }
 
-    /// The scenario with what only the files tell.
+    /// Adds the policy, queues and environment from the files to `scenario`.
     pub fn completed(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         if let Some(policy) = &self.policy {

@@ -17,7 +17,7 @@ pub struct Quantity {
     pub unit: MetricUnit,
     /// `None` if neither direction is better in itself.
     pub better: Option<Better>,
-    /// What it means, in words.
+    /// A description of what the quantity measures.
     pub definition: String,
     /// Differences up to this are too small to matter.
     pub floor: f64,

@@ -16,7 +16,7 @@ pub enum Replicate {
     Seed(Recipe),
     /// A workload mix, generated for the cluster with this seed.
     Mix(MixKind, u64),
-    /// Some of a trace's jobs: which part, counted from 1, of how many, and the places of its jobs.
+    /// Slice number `index` (starting at 1) out of `of`, which has the trace's jobs `from..to`.
     Slice { index: u32, of: u32, from: u64, to: u64 },
     /// The whole trace.
     Whole,
@@ -27,13 +27,13 @@ pub enum Replicate {
 }
 
 impl Replicate {
-    /// One of `of` parts of a trace of `jobs` jobs; they are as equal in their numbers of jobs as can be.
+    /// Slice number `index` when `jobs` jobs are split as evenly as possible into `of` slices.
     pub fn nth_slice(index: u32, of: u32, jobs: usize) -> Replicate {
         let end = |index: u32| u64::from(index) * jobs as u64 / u64::from(of.max(1));
         Replicate::Slice { index, of, from: end(index.saturating_sub(1)), to: end(index) }
     }
 
-    /// Its jobs among those of a trace.
+    /// Extracts this replicate's jobs from `trace`.
     pub fn cut_from(&self, trace: &Workload) -> Result<Workload, TransformError> {
         let mut part = trace.clone();
         if let &Replicate::Slice { from, to, .. } = self {
@@ -63,12 +63,12 @@ impl Replicate {
         }
     }
 
-    /// Which part of a trace.
+    /// The slice number, if this is a slice.
     pub const fn slice(&self) -> Option<u32> {
         if let Replicate::Slice { index, .. } = self { Some(*index) } else { None }
     }
 
-    /// The part of a trace, as `2/10`.
+    /// The slice as text, such as `2/10`.
     pub fn part(&self) -> Option<String> {
         if let Replicate::Slice { index, of, .. } = self { Some(format!("{index}/{of}")) } else { None }
     }

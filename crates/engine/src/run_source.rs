@@ -1,4 +1,4 @@
-//! What a run is made of, in a form from which a web worker can make the same run.
+//! The inputs of a run, in a form that lets a web worker recreate it.
 
 use std::sync::Arc;
 
@@ -21,28 +21,28 @@ use crate::recorded::History;
 use crate::resolve::start_with;
 use crate::sizes::{page_scenario, yard_scenario};
 
-/// Files of more bytes in all take too long for one frame.
+/// The maximum total file size to read within one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
 
-/// When a file was opened: the Unix time, and the seconds that the browser was ahead of UTC.
+/// When a file was opened: the Unix time, and the browser's UTC offset in seconds.
 pub type BrowserClock = (u64, i32);
 
-/// A scenario, and the jobs that it only names.
+/// A scenario, plus the jobs and files that it refers to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RunSource {
     pub scenario: Scenario,
     pub jobs: JobSource,
-    /// The moment at which the world begins, if what came before it is replayed by the scheduler alone.
+    /// The start time of the full simulation, if the time before it is replayed with only the scheduler.
     pub from: Option<SimTime>,
     /// The files that describe the cluster of a trace.
     pub site: Vec<InputFile>,
     /// What those files describe, so that the page doesn't have to read them.
     pub site_import: Option<Arc<SiteImport>>,
-    /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
+    /// Whether a trace's jobs start at exactly the same times as in `replay`. See `Environment::instant`.
     pub instant: bool,
     /// Whether the scenario's cluster was guessed from the trace.
     pub is_guessed: bool,
-    /// For a snapshot that does not tell its own date or time zone.
+    /// The fallback clock for a snapshot that has no date or time zone.
     pub clock: Option<BrowserClock>,
     /// Faults that the page must not show.
     pub hidden: Vec<Intervention>,
@@ -52,7 +52,7 @@ pub struct RunSource {
     pub plan_files: Option<Arc<PlanFiles>>,
     /// If the jobs of a trace run with the outages and holds that its recorded waits suggest.
     pub calibration: Option<CalibrationChoice>,
-    /// What came of all files, once they are read.
+    /// The result of reading the files, once that is done.
     #[serde(skip)]
     pub prepared: Option<Arc<Prepared>>,
 }
@@ -79,15 +79,15 @@ impl CalibrationChoice {
 pub enum JobSource {
     /// The scenario lists or generates them.
     Scenario,
-    /// They are those of the yard of so many nodes, or of the usual one.
+    /// The sample cluster's jobs, for this many nodes or for the default size.
     Yard { nodes: Option<u32> },
     /// They are generated from the workload mix of the run's plan.
     Mix,
-    /// They are those of an incident.
+    /// An incident's jobs.
     Incident(Ticket, Jobs),
     /// They are read from a trace.
     File(InputFile),
-    /// They run and wait in a snapshot; its configuration and history are among these files.
+    /// A snapshot's running and pending jobs. The files include its configuration and job history.
     Snapshot(Vec<InputFile>),
 }
 
@@ -110,7 +110,7 @@ impl RunSource {
         }
     }
 
-    /// The yard of so many nodes, or the usual one.
+    /// The sample cluster, with `nodes` nodes or at its default size.
     pub fn yard(nodes: Option<u32>, seed: u64) -> Self {
         Self::new(yard_scenario(nodes, seed), JobSource::Yard { nodes })
     }
@@ -122,7 +122,7 @@ impl RunSource {
         source
     }
 
-    /// A dropped trace on the machines that were chosen for it.
+    /// An imported trace on the chosen cluster.
     pub fn imported(file: InputFile, fleet: FleetChoice, site: Option<&SiteImport>, seed: u64) -> Self {
         let site = site.filter(|_| fleet == FleetChoice::Described);
         let scenario = Scenario {
@@ -164,7 +164,8 @@ impl RunSource {
         self.is_guessed || self.scenario.fleet.is_none()
     }
 
-    /// A cluster as it stands. Its scenario gets name, machines and policy when the files are read.
+    /// A snapshot of a live cluster. The scenario's name, nodes and policy are filled in when the files are
+    /// read.
     pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
         let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
         Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
@@ -212,7 +213,7 @@ impl RunSource {
         self
     }
 
-    /// All that it is read from.
+    /// All of the run's input files.
     pub fn files(&self) -> impl Iterator<Item = &InputFile> {
         let of_jobs = match &self.jobs {
             JobSource::File(file) => std::slice::from_ref(file),
@@ -222,7 +223,7 @@ impl RunSource {
         of_jobs.iter().chain(&self.site)
     }
 
-    /// In the order of [`files`](Self::files).
+    /// Like [`files`](Self::files), but mutable.
     pub fn files_mut(&mut self) -> impl Iterator<Item = &mut InputFile> {
         let of_jobs = match &mut self.jobs {
             JobSource::File(file) => std::slice::from_mut(file),
@@ -273,7 +274,7 @@ impl RunSource {
     }
 }
 
-/// Where time axes begin: of the time before a snapshot nothing is known.
+/// The start of time axes. For a snapshot, this is when it was taken, since nothing earlier is known.
 pub fn axis_begin(environment: &Environment) -> SimTime {
     environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
 }

@@ -11,16 +11,16 @@ use switchyard_workload::{plain_json, text_of};
 
 use crate::run_source::{JobSource, RunSource};
 
-/// Larger files are traces.
+/// Files larger than this are assumed to be traces.
 const MOST_BYTES: usize = 8_000_000;
-/// With more, setting the world up would freeze the page.
+/// Creating a world with more jobs than this would freeze the page.
 const MOST_JOBS: u32 = 100_000;
 const MOST_INTERVENTIONS: usize = 5_000;
 const MOST_NODES: u64 = 16_384;
-/// Playback is not slowed down so far that a scenario's interventions take longer than this, in seconds.
+/// The target for the longest time, in real seconds, that playing a scenario's interventions should take.
 const WATCH_SECS: f64 = 90.0;
 
-/// Nothing if the file is not meant as a scenario; else the scenario, or what is wrong with it.
+/// Parses a scenario file. Returns `None` if the file doesn't look like a scenario.
 pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
     let text = (bytes.len() <= MOST_BYTES).then(|| decode(bytes))?;
     let has = |key: &str| text.contains(&format!("\"{key}\""));
@@ -35,7 +35,8 @@ pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
     .map(|read| read.map_err(|why| format!("{file}: {why}")))
 }
 
-/// The file as plain JSON; empty if it is no text, or packed: that is a trace, and may be of any size.
+/// Decodes the file as plain JSON. Returns an empty string for binary or compressed files, which are traces
+/// and could be any size.
 pub fn decode(bytes: &[u8]) -> String {
     if bytes.starts_with(b"\x1f\x8b") {
         return String::new();
@@ -86,10 +87,10 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
     Ok(scenario)
 }
 
-/// The run of a scenario; `trace` is the last one that was dropped.
+/// Creates the run for a scenario. `trace` is the most recently imported trace.
 ///
 /// # Errors
-/// When the scenario names another trace.
+/// When the scenario needs a different trace.
 pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSource, String> {
     let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
         return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
@@ -101,7 +102,7 @@ pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSourc
     Ok(RunSource::new(scenario.clone(), JobSource::File(trace.clone())))
 }
 
-/// Where a scenario ends, unless it ends with its last job.
+/// The scenario's end time, or `None` if it ends with its last job.
 pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
     scenario
         .until
@@ -109,7 +110,7 @@ pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
         .filter(|end| *end > SimTime::ZERO)
 }
 
-/// The speed at which a scenario's interventions come about two seconds apart; nothing if it plans none.
+/// The playback speed that puts a scenario's interventions about two seconds apart, or `None` if it has none.
 pub fn speed(scenario: &Scenario) -> Option<f64> {
     let moments: BTreeSet<_> =
         scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
@@ -121,12 +122,12 @@ pub fn speed(scenario: &Scenario) -> Option<f64> {
     Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))
 }
 
-/// Whether the scenario plans something for this moment, in seconds.
+/// Whether the scenario has an intervention at `secs`.
 fn plans_at(scenario: &Scenario, secs: f64) -> bool {
     scenario.interventions.iter().any(|one| one.at.as_secs_f64().total_cmp(&secs).is_eq())
 }
 
-/// Sentences call every intervention the visitor's. This names the scenario where it was that.
+/// Replaces a leading "You" with "Scenario:" if the intervention at `secs` came from the scenario.
 pub fn attribute(words: &mut String, scenario: &Scenario, secs: f64) {
     if let Some(rest) = words.strip_prefix("You ").filter(|_| plans_at(scenario, secs)) {
         *words = format!("Scenario: {rest}");
@@ -152,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_scenario_plans_plays_slowly_enough_and_in_its_own_name() {
+    fn interventions_set_the_playback_speed_and_are_attributed_to_the_scenario() {
         let scenario =
             with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
                 .unwrap();
@@ -176,14 +177,14 @@ mod tests {
     }
 
     #[test]
-    fn traces_are_left_to_their_readers() {
+    fn traces_are_not_read_as_scenarios() {
         for trace in ["id,\"workload\"\n1,2", r#"{"jobs": [], "profiles": {"workload": {}}}"#, ""] {
             assert_eq!(read("a.json", trace.as_bytes()), None);
         }
     }
 
     #[test]
-    fn a_mistake_is_named_with_its_place_and_a_limit_with_its_remedy() {
+    fn errors_give_a_location_and_limits_suggest_a_fix() {
         assert!(with(r#""replicas": 3 4"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
         let huge = with(r#""workload": {"generate": {"name": "yard", "jobs": 100001, "seed": 1}}"#);
         assert!(huge.unwrap_err().ends_with("Use `switchyard run` instead."));

@@ -1,4 +1,4 @@
-//! Yards of other sizes: the same kinds of machines and jobs, from one node to thousands.
+//! The sample cluster at other sizes, with the same kinds of nodes and jobs, from one node to thousands.
 
 use std::sync::Arc;
 
@@ -8,22 +8,23 @@ use switchyard_settings::cluster_plan::MOST_NODES;
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
 
-/// Where the first screen opens: all GPUs are busy, and jobs wait.
+/// The time at which the first screen opens, when all GPUs are busy and jobs are pending.
 pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
 
-/// Nodes of the first screen's yard, for which its jobs are made.
+/// The sample cluster's default node count, which its jobs are designed for.
 pub const USUAL: u32 = 32;
-/// Jobs that fill the first screen's yard, and how soon.
+/// The number of jobs that fill the default sample cluster at the start.
 const FIRST_JOBS: u32 = 48;
 const FILLED_WITHIN: SimDuration = SimDuration::from_secs(180);
-/// Jobs of the first screen's yard. Larger yards have more, and they come faster.
+/// The default sample cluster's job count. Larger clusters get more jobs, at a higher rate.
 const JOBS: u32 = 2_000;
-/// Jobs of the largest yards: a few hours of work.
+/// The job limit for the largest clusters, which is a few hours of work.
 const MOST_JOBS: u32 = 20_000;
-/// As long as Slurm (`SlurmdTimeout`) and Kubernetes (the toleration of an unreachable node) wait for a silent node.
+/// Matches how long Slurm (`SlurmdTimeout`) and Kubernetes (the unreachable toleration) wait for an
+/// unresponsive node.
 const LEASE: SimDuration = SimDuration::from_secs(300);
 
-/// The first screen's scenario. All runs of the page have its timing.
+/// The first screen's scenario. All runs in the page use its timing.
 pub fn page_scenario(seed: u64) -> Scenario {
     let mut scenario = Scenario::yard(seed);
     scenario.timing.lease_micros = LEASE.as_micros();
@@ -41,18 +42,18 @@ pub fn same_jobs_on(nodes: u32, seed: u64) -> Scenario {
     Scenario { fleet: Some(fleet), ..page_scenario(seed) }
 }
 
-/// The first screen's scenario on `nodes` nodes, or on its own.
+/// The first screen's scenario, with `nodes` nodes or at its default size.
 pub fn yard_scenario(nodes: Option<u32>, seed: u64) -> Scenario {
     let nodes = size_of(nodes);
     if nodes == USUAL {
         return page_scenario(seed);
     }
-    // Only jobs that never fit into a small yard are made smaller.
+    // Jobs are only shrunk if they could never fit on a smaller cluster.
     let workload = WorkloadSource::Trace { file: "yard".into(), as_is: nodes > USUAL };
     Scenario { workload, ..same_jobs_on(nodes, seed) }
 }
 
-/// The same with its workload, where that has to be made anew.
+/// The sample scenario, plus a newly generated workload if the cluster isn't the default size.
 pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
     let (scenario, nodes) = (yard_scenario(nodes, seed), size_of(nodes));
     let recipe =
@@ -62,14 +63,14 @@ pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
     };
     if nodes > USUAL {
         let faster = LoadScale::Times(f64::from(nodes) / f64::from(USUAL));
-        // It has a load, so it can be scaled.
+        // This can't fail, because the workload has a nonzero load.
         drop(faster.apply(&mut workload, 0));
         fill(&mut workload, (FIRST_JOBS * nodes / USUAL) as usize);
     }
     (scenario, Some(workload))
 }
 
-/// Has the first jobs come within the first minutes, as on the first screen; the others follow at their own pace.
+/// Submits the `first` jobs within the opening minutes, as on the first screen. The rest keep their spacing.
 fn fill(workload: &mut Workload, first: usize) {
     let Some(begin) = workload.jobs.get(first).map(|job| job.spec.submit) else { return };
     let filled = SimTime::ZERO + FILLED_WITHIN;
@@ -91,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn jobs_outlast_the_control_plane_by_five_minutes() {
+    fn jobs_survive_five_minutes_without_the_control_plane() {
         let (mut world, _) = World::from_scenario(&page_scenario(5), None).unwrap();
         world.run_until(SimTime::from_secs(600), u64::MAX);
         for id in (0..3).map(switchyard_model::ReplicaId) {
@@ -104,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn yards_of_all_sizes_are_busy_soon() {
+    fn sample_clusters_of_all_sizes_fill_up_quickly() {
         for nodes in [1, 32, 128] {
             let (scenario, workload) = yard_of(Some(nodes), 5);
             let (mut world, _) = World::from_scenario(&scenario, workload).unwrap();

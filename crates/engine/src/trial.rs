@@ -51,7 +51,7 @@ pub struct Trial {
     /// Without interrupted attempts.
     pub effective: Shares,
     pub fragmentation: Option<f64>,
-    /// Why the first job that never started didn't.
+    /// The pending reason of the first job that never started.
     pub never: Option<String>,
     /// The jobs that never started, in ascending order.
     pub unstarted: Vec<JobId>,

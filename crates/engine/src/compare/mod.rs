@@ -69,7 +69,7 @@ pub type Outcome = (Trial, Option<Breakdown>);
 /// The results of a comparison.
 pub struct Runs {
     pub design: Design,
-    /// By policy, then by workload.
+    /// Indexed by policy, then by workload.
     pub trials: Vec<Vec<Trial>>,
     /// In the same order, if they were asked for.
     pub breakdowns: Vec<Vec<Breakdown>>,

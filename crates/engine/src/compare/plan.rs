@@ -1,4 +1,5 @@
-//! What the visitor has chosen to compare, and how much may be chosen.
+//! The policies, time limit models and workloads that the user chose to compare, and the limits on that
+//! choice.
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::{count, grouped};
@@ -8,21 +9,22 @@ use switchyard_workload::LimitModel;
 use super::Subject;
 use crate::comparison::with_limits;
 
-/// Policies times limit models: as many as there are colours for curves.
+/// The maximum number of policy and time limit combinations. Charts have this many colors.
 pub const MOST_VARIANTS: usize = 8;
-/// Seeds, or parts of a trace.
+/// The maximum number of seeds or trace slices.
 pub const MOST_WORKLOADS: u32 = 30;
-/// Jobs of one workload times variants. Each variant's curves are kept, so this bounds the worker's memory.
+/// The limit on jobs per workload times variants. Each variant's curves are kept, so this bounds the worker's
+/// memory.
 pub const MOST_JOBS: usize = 1_000_000;
 
 /// Each policy runs under each limit model; such a pair is a variant.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The others are compared with the first.
+    /// The policy names. The first is the baseline.
     pub policies: Vec<String>,
-    /// As `--limits` spells them.
+    /// The time limit models, in the syntax of `--limits`.
     pub limits: Vec<String>,
-    /// How many seeds, or parts of a trace.
+    /// The number of seeds or trace slices.
     pub workloads: u32,
     /// Whether a trace with recorded waits is calibrated, as with `--calibrate`.
     pub calibrate: bool,
@@ -39,7 +41,7 @@ impl Plan {
         }
     }
 
-    /// From lists with commas: each name once, and no more of anything than the page takes.
+    /// Builds a plan from comma-separated lists, dropping duplicates and anything beyond the page's limits.
     pub fn clamped(policies: &str, limits: &str, workloads: u64) -> Plan {
         let names = |list: &str, most: usize| {
             let mut names: Vec<String> = Vec::new();
@@ -60,7 +62,8 @@ impl Plan {
         }
     }
 
-    /// Without backfill against the run's own policy. Generated jobs are few, so they get a third policy and ten seeds.
+    /// The default plan, which compares `fcfs` with the run's policy. Generated workloads are small, so they
+    /// get a third policy and ten seeds.
     pub fn usual(subject: &Subject) -> Plan {
         let own = &*subject.source().scenario.policy;
         let mut plan = Plan { calibrate: subject.source().has_recorded_waits(), ..Plan::single("fcfs") };
@@ -77,7 +80,7 @@ impl Plan {
         self.policies.iter().flat_map(|policy| models().map(|limits| (policy.as_str(), limits))).collect()
     }
 
-    /// Of the variants, as `--policies` takes them.
+    /// The names of the variants, in the syntax of `--policies`.
     pub fn names(&self) -> Vec<String> {
         let name = |(policy, limits)| {
             if self.limits.len() > 1 { with_limits(policy, limits) } else { policy.to_owned() }
@@ -85,7 +88,7 @@ impl Plan {
         self.variants().into_iter().map(name).collect()
     }
 
-    /// How many replays it takes.
+    /// The total number of replays.
     pub const fn runs(&self) -> usize {
         self.policies.len() * self.limits.len() * self.workloads as usize
     }
@@ -121,7 +124,7 @@ impl Plan {
         Ok(())
     }
 
-    /// Refuses what is unknown or beyond the limits.
+    /// Rejects unknown names, and plans that exceed the page's limits.
     pub fn check(&self, subject: &Subject) -> Result<(), String> {
         self.policies
             .iter()
@@ -154,7 +157,7 @@ impl Plan {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
     pub plan: Plan,
-    /// On the yard's jobs, although the scene has others.
+    /// Whether to compare on the sample cluster's jobs instead of the scene's.
     pub on_yard: bool,
     pub has_results: bool,
 }

@@ -99,7 +99,7 @@ impl Subject {
         self.recipe().is_none() && !self.0.needs_readers()
     }
 
-    /// The scenario's own policies, then the published ones.
+    /// The names of the scenario's custom policies, followed by the built-in ones.
     pub fn policy_names(&self) -> impl Iterator<Item = &str> {
         let own = self.0.scenario.policies.iter().map(|policy| &*policy.name);
         let per_pod = NamedPolicy::all().filter(|entry| entry.policy().discipline.is_per_pod());

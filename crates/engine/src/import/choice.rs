@@ -1,15 +1,15 @@
-//! Which files belong together, where there are several of a kind.
+//! Decides which files to use together when there are several of one kind.
 
 use switchyard_inputs::input_file::InputFile;
 
 use super::kind::{Kind, Scope};
 use super::{Entry, Import};
 
-/// A file of no known kind may be included by a `slurm.conf` if it is no larger.
+/// The maximum size of an unrecognized file that a `slurm.conf` may include.
 const MOST_UNKNOWN_BYTES: u64 = 64 << 10;
 
 impl Import {
-    /// The one that came or was chosen last comes last.
+    /// The entries of the `wanted` kinds, with the most recently added or selected last.
     pub(super) fn by_age(&self, wanted: fn(&Kind) -> bool) -> Vec<&Entry> {
         let mut found: Vec<_> =
             self.entries.iter().filter(|entry| entry.kind.as_ref().is_some_and(wanted)).collect();
@@ -21,7 +21,8 @@ impl Import {
         self.by_age(wanted).into_iter().map(|entry| entry.file.clone()).collect()
     }
 
-    /// The files that may describe the cluster. A whole `slurm.conf` sets earlier ones aside, with their folders.
+    /// The files that may describe the cluster. A complete `slurm.conf` supersedes earlier ones and their
+    /// folders.
     pub(super) fn site_files(&self) -> Vec<InputFile> {
         let mut all = self.by_age(|kind| matches!(kind, Kind::Site | Kind::Fleet | Kind::Refused(_)));
         let known = all.iter().filter(|entry| entry.kind == Some(Kind::Site));
@@ -57,7 +58,8 @@ impl Import {
         all.into_iter().map(|entry| entry.file.clone()).collect()
     }
 
-    /// The newest queue, nodes or whole snapshot with the parts that go with it; none without such a one.
+    /// The newest queue, node list or complete snapshot, plus the files that belong with it. Empty if there
+    /// is none.
     pub(super) fn snapshot_parts(&self) -> Vec<InputFile> {
         let all = self.by_age(|kind| matches!(kind, Kind::Snapshot(..)));
         let scope = |entry: &Entry| {
@@ -66,7 +68,8 @@ impl Import {
         let Some(newest) = all.iter().rfind(|entry| scope(entry) != Scope::Detail) else { return Vec::new() };
         let mut parts: Vec<&Entry> = Vec::new();
         for entry in all.iter().filter(|entry| [scope(newest), Scope::Detail].contains(&scope(entry))) {
-            // Any part may come in several files, as running and waiting jobs do.
+            // Only a complete snapshot replaces an older one. A part may span files, such as running and
+            // pending jobs.
             if scope(entry) == Scope::Whole {
                 parts.retain(|older| older.kind != entry.kind);
             }
@@ -79,7 +82,7 @@ impl Import {
     }
 }
 
-/// Whether a text in lower case is a `slurm.conf` by itself, and not a part of one.
+/// Whether `text`, which must be lowercase, is a complete `slurm.conf` rather than an included fragment.
 pub fn is_whole(file: &InputFile, text: &str) -> bool {
     let has =
         |keys: &[&str]| text.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)));

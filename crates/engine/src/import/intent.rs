@@ -8,7 +8,7 @@ pub enum ImportIntent {
     /// Opens the dialog.
     Show,
     PickFolder,
-    /// The file of this name counts in place of others of its kind; a scenario or a lab is played.
+    /// Selects the named file over others of its kind. A scenario or lab starts playing.
     Use(String),
     Remove(String),
     Clear,
@@ -17,20 +17,20 @@ pub enum ImportIntent {
     /// Stops reading.
     Cancel,
     Run(FleetChoice),
-    /// Also has the Compare tab schedule all jobs at once.
+    /// Starts the run, and also replays all of its jobs in the Compare tab.
     ToEnd(FleetChoice),
 }
 
-/// The machines for an imported trace.
+/// The cluster to run an imported trace on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FleetChoice {
-    /// The machines of the `slurm.conf` that was dropped, with its scheduler.
+    /// The nodes and scheduler of the imported `slurm.conf`.
     Described,
-    /// The machine that the trace tells of.
+    /// A cluster derived from the trace.
     Derived,
-    /// The yard of the first screen; the requests are scaled to it.
+    /// The sample cluster. Job requests are scaled to fit it.
     Yard,
-    /// The cluster of a snapshot, with its own jobs; a trace is only its history.
+    /// A snapshot's cluster and jobs. A trace only serves as its job history.
     Now,
 }

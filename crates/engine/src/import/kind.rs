@@ -1,4 +1,4 @@
-//! Tells what a file is, seen alone.
+//! Detects a file's kind without looking at other files.
 
 use std::io::Read;
 
@@ -20,40 +20,40 @@ use super::TraceReport;
 use super::queues::has_only_queues;
 use crate::scenario_file;
 
-/// So many bytes tell a file's kind.
+/// The number of leading bytes used to detect a file's kind.
 const HEAD: usize = 256 << 10;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
 pub enum Kind {
     Trace(TraceReport),
-    /// It describes a cluster, or a part of one; the files beside it decide which.
+    /// All or part of a cluster's configuration. Its exact role depends on the other files.
     Site,
     Fleet,
     /// With its title.
     Hardware(String),
     /// Manifests or the configuration of Kueue, Volcano or KAI, without nodes or pods.
     Queues,
-    /// With what it holds.
+    /// All or part of a snapshot, with a description of its contents.
     Snapshot(Scope, String),
     Scenario,
-    /// Or an incident, which is played on the same card.
+    /// A lab or an incident. Both play on the lab card.
     Lab,
     /// The demand curve of an inference service, or why it can't be read.
     Demand(Result<Demand, String>),
-    /// With the reason.
+    /// A file that was rejected, with the reason.
     Refused(String),
 }
 
-/// Which other parts of a snapshot a part goes with.
+/// Determines which snapshot files can be combined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Scope {
-    /// It has all parts.
+    /// A complete snapshot.
     Whole,
     /// The queue or the nodes of a Slurm cluster.
     Slurm,
     Kubernetes,
-    /// It means nothing without one of the others.
+    /// Extra information that is only useful with one of the other scopes.
     Detail,
 }
 
@@ -78,12 +78,12 @@ pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, Error> {
     Hardware::from_json(&switchyard_workload::plain_json(&text)).map_err(|error| file.invalid(&error))
 }
 
-/// Nothing if it is to be read as a trace.
+/// Detects the file's kind. Returns `None` if it should be read as a trace.
 pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, Error> {
     let (name, bytes) = (&*file.name, &*file.bytes);
     let mut head = Vec::new();
     if file.is_packed() {
-        // The reader of its kind tells of damage.
+        // Ignore errors here. The file's reader reports corruption later.
         drop(MultiGzDecoder::new(bytes).take(HEAD as u64).read_to_end(&mut head));
     } else {
         head.extend(bytes.iter().take(HEAD));

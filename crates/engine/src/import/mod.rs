@@ -1,4 +1,4 @@
-//! The files that the visitor has opened, in any order: what each is, and what can be run from them together.
+//! Identifies the files that the user opens, in any order, and works out which runs they can form together.
 //!
 //! [`Import`] lives in the page and links no reader. It makes [`Request`]s, one at a time, for a [`Reader`].
 
@@ -31,12 +31,13 @@ pub use transfer::Receiver;
 use crate::run_source::{BrowserClock, RunSource};
 use crate::scenario_file;
 
-/// Beyond so many files, or twice [`MOST_BYTES`] in all, the oldest are removed.
+/// The oldest files are removed when there are more than this, or when they total more than twice
+/// [`MOST_BYTES`].
 pub const MOST_FILES: usize = 200;
 
 const CANCELED: &str = "Reading was canceled; open \"Your files\" in the menu to continue";
 
-/// What plays without a question.
+/// An imported file that starts playing without asking the user.
 #[derive(Debug)]
 pub enum Play {
     Lab(InputFile),
@@ -48,9 +49,9 @@ pub enum Play {
 #[derive(Debug)]
 pub struct Entry {
     pub file: InputFile,
-    /// None until it is examined.
+    /// `None` until the file has been examined.
     pub kind: Option<Kind>,
-    /// Files that came together have one number, later ones a higher one.
+    /// Files that were added together share a batch number. Later batches have higher numbers.
     batch: u32,
 }
 
@@ -60,7 +61,7 @@ impl Entry {
     }
 }
 
-/// A run that needs several files, and what came of reading them together.
+/// A run that needs several files, and the result of reading them together.
 #[derive(Debug)]
 struct Combined {
     source: RunSource,
@@ -106,15 +107,15 @@ enum Stage {
 
 #[derive(Debug, Default)]
 pub struct Import {
-    /// The page sets it when files come.
+    /// The browser's clock, which the page sets when files are added.
     pub clock: Option<BrowserClock>,
-    /// In the order in which they came.
+    /// The files in the order they were added.
     entries: Vec<Entry>,
     batch: u32,
     /// Files of later batches are new to the visitor.
     told: u32,
     stage: Stage,
-    /// The chosen one comes last.
+    /// The selected trace is last.
     traces: Vec<InputFile>,
     sites: FileSet<Box<Sites>>,
     queues: FileSet<QueueFiles>,
@@ -123,7 +124,7 @@ pub struct Import {
     snapshot: Option<Combined>,
     /// The number of nodes that the visitor has entered for a trace's guessed cluster.
     real_size: Option<(Checksums, u32)>,
-    /// Whether `scenario` has not been played, for want of its trace.
+    /// Whether `scenario` is still waiting for its trace.
     scenario_waits: bool,
     is_busy: bool,
     revision: u32,
@@ -188,7 +189,7 @@ impl Import {
         (self.is_busy, self.stage) = (true, Stage::Examining);
     }
 
-    /// Gives up all that has not been read yet.
+    /// Cancels all unfinished reads.
     pub fn cancel(&mut self) {
         if !self.is_busy {
             return;
@@ -206,7 +207,7 @@ impl Import {
         }
     }
 
-    /// What has to be read next. The answer goes to [`take`](Self::take).
+    /// The next read request. Pass its answer to [`take`](Self::take).
     pub fn request(&mut self) -> Option<Request> {
         if let Some(entry) = self.entries.iter().find(|entry| entry.kind.is_none()) {
             return Some(Request::Examine(entry.file.clone()));
@@ -312,7 +313,7 @@ impl Import {
         Some(self.play())
     }
 
-    /// Reads all that is left without a worker, and finishes.
+    /// Handles all remaining requests without a worker, and finishes the import.
     pub fn read_at_once(&mut self) -> Option<Option<Play>> {
         let mut reader = Reader::default();
         while let Some(request) = self.request() {
@@ -354,7 +355,7 @@ impl Import {
     }
 }
 
-/// Keeps what was read of the same files.
+/// Replaces `combined` with `source`, unless it has already read the same files successfully.
 fn renew(combined: &mut Option<Combined>, source: Option<RunSource>) {
     let old = combined.take().filter(|old| matches!(old.offer, Some(Ok(_))));
     *combined = source.map(|source| {

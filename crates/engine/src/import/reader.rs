@@ -15,9 +15,9 @@ use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport, refusal};
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
 
-/// The page and its workers each hold all jobs of a run.
+/// Limits memory use, since the page and its workers each hold all of a run's jobs.
 const MOST_JOBS: u64 = 2_000_000;
-/// Progress is told, and an exported file is sent, in pieces of so many bytes.
+/// The chunk size in bytes for reporting progress and for sending exported files.
 const PIECE: usize = 256 << 10;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -67,7 +67,7 @@ impl Sites {
     }
 }
 
-/// What is sent ahead of a reply.
+/// A message that a worker sends before its reply.
 pub enum Output<'a> {
     Progress(f32),
     Chunk(&'a [u8]),
@@ -105,7 +105,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Both ends in one.
+    /// Handles a request and assembles its answer directly, without a worker.
     pub fn answer(&mut self, request: &Request) -> Result<Answer, Error> {
         let mut receiver = Receiver::new(request.clone());
         let reply = self.handle(request, &mut |output| {
@@ -191,7 +191,7 @@ impl Reader {
     }
 }
 
-/// Tells how much of it has been read.
+/// A reader that reports its progress.
 struct Watched<'a> {
     rest: &'a [u8],
     all: usize,

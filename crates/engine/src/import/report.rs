@@ -1,4 +1,5 @@
-//! What was read of a trace, what was skipped or changed and why, and on which machines it can run.
+//! The import report for a trace: what was read, what was skipped or changed and why, and which clusters it
+//! can run on.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,25 +18,25 @@ use crate::recorded;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportLine {
-    /// How many rows or jobs.
+    /// The number of affected rows or jobs.
     pub count: String,
-    /// Why, or what was changed.
+    /// The reason for skipping them, or the change that was made.
     pub words: String,
-    /// Where that was seen first, and what stood there.
+    /// The location and text of the first occurrence.
     pub first: String,
 }
 
-/// Machines that can be run.
+/// A cluster that the import dialog offers to run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FleetOffer {
     pub choice: FleetChoice,
     pub button: String,
     pub title: String,
-    /// What it is made of.
+    /// A summary of the cluster's hardware.
     pub about: String,
     /// How much work time limits will cut off, if any job hits its limit.
     pub warning: Option<String>,
-    /// What of the jobs is changed for it.
+    /// The changes needed to fit the jobs to this cluster.
     pub changed: Vec<ReportLine>,
     pub notes: Vec<String>,
 }
@@ -46,18 +47,18 @@ pub struct TraceReport {
     pub file: String,
     /// How much was read.
     pub headline: String,
-    /// The same for a notice, with the first damaged row.
+    /// A version of the headline for a notification, which includes the first damaged row.
     pub news: String,
-    /// Rows that became no job, by reason.
+    /// The skipped rows, by reason.
     pub skipped: Vec<ReportLine>,
-    /// Jobs that are not as the trace says, by reason.
+    /// The jobs that were modified, by reason.
     pub changed: Vec<ReportLine>,
     /// Fields that are not used; empty if none.
     pub unused: String,
     pub notes: Vec<String>,
-    /// On which machines it can run.
+    /// The clusters that the trace can run on.
     pub fleets: Vec<FleetOffer>,
-    /// Whether it can be the history of a snapshot.
+    /// Whether the trace can serve as a snapshot's job history.
     pub is_history: bool,
     /// Whether it records when its jobs started.
     pub has_waits: bool,

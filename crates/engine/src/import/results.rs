@@ -47,7 +47,7 @@ impl Import {
         self.snapshot.iter().any(|snapshot| snapshot.source.files().any(|part| part == file))
     }
 
-    /// Of the chosen trace.
+    /// The report for the selected trace.
     pub fn trace(&self) -> Option<&TraceReport> {
         self.report_of(self.traces.last()?)
     }
@@ -56,7 +56,7 @@ impl Import {
         self.snapshot.as_ref().map(|snapshot| &snapshot.source).filter(|source| source.live().is_some())
     }
 
-    /// The run of the chosen files. Where none describes machines, those of the trace stand in.
+    /// The run for the selected files. If none describes a cluster, one is derived from the trace.
     pub fn source(&self, fleet: FleetChoice, seed: u64) -> Option<RunSource> {
         match (fleet, self.site_error()) {
             (FleetChoice::Now, _) => self.read_snapshot().cloned().map(|mut source| {
@@ -117,12 +117,12 @@ impl Import {
         self.scenario.as_ref()
     }
 
-    /// From a change of the list until [`finish`](Self::finish).
+    /// Whether the file list has changed since the last [`finish`](Self::finish).
     pub const fn is_busy(&self) -> bool {
         self.is_busy
     }
 
-    /// Counts the changes that are finished.
+    /// The number of finished changes to the file list.
     pub const fn revision(&self) -> u32 {
         self.revision
     }

@@ -16,7 +16,7 @@ const TABLE_BYTES_PER_CHUNK: usize = 1 << 20;
 /// Starts a chunk of the input table, in place of the number of jobs.
 const TABLE_MARK: [u8; 4] = [u8::MAX; 4];
 
-/// A chunk is the number of all jobs, and then some of them.
+/// Sends the jobs in chunks, each of which starts with the total job count.
 pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(), Error> {
     let oracle = Oracle::new();
     for some in jobs.chunks(JOBS_PER_CHUNK) {
@@ -46,13 +46,13 @@ pub(super) fn send_table(table: &InputTable, send: &mut dyn FnMut(&[u8])) -> Res
     Ok(())
 }
 
-/// The page's end of a request.
+/// Assembles a worker's chunks and reply into an answer, in the page.
 #[derive(Debug)]
 pub struct Receiver {
     request: Request,
     jobs: Vec<Job>,
     promised: usize,
-    /// Each is kept once, however many jobs have it.
+    /// Interned names, which the jobs share.
     names: BTreeSet<Arc<str>>,
     /// An exported file, or the input table.
     bytes: Vec<u8>,
@@ -63,7 +63,7 @@ impl Receiver {
         Receiver { request, jobs: Vec::new(), promised: 0, names: BTreeSet::new(), bytes: Vec::new() }
     }
 
-    /// Returns the share of the jobs that has come.
+    /// Adds a chunk. Returns the fraction of the jobs received so far.
     pub fn take(&mut self, chunk: &[u8]) -> Option<f32> {
         if matches!(self.request, Request::Export(_)) {
             self.bytes.extend_from_slice(chunk);
@@ -99,7 +99,7 @@ impl Receiver {
     }
 
     /// # Errors
-    /// When jobs were lost on the way.
+    /// When some jobs never arrived, or the reply is invalid for the request.
     pub fn finish(self, reply: Reply) -> Result<Answer, Error> {
         if self.jobs.len() != self.promised {
             return Err(Error::Worker("the web worker did not return all jobs".to_owned()));

@@ -47,13 +47,13 @@ pub(super) struct Baseline<'a> {
     by_name: Vec<usize>,
     free: Vec<Amounts>,
     is_in_service: Vec<bool>,
-    /// What is promised to preemptors.
+    /// The resources reserved on each node for pods that preempted others.
     promised: Vec<Amounts>,
     /// The same two for extended resources. Empty if no pod requests any.
     extended: Vec<(NamedResources, NamedResources)>,
-    /// The nodes on which something has become free, in order: a pod that has failed need look at no others.
+    /// The nodes where resources were freed, in order. A pod that didn't fit only needs to recheck these.
     gains: Vec<usize>,
-    /// In the baseline's order.
+    /// The pending pods, in the baseline's queue order.
     pending: Vec<Pending>,
     running: Running,
     /// The tick at which it sees the pods that have come or gone since the last pass.
@@ -179,7 +179,7 @@ impl<'a> Baseline<'a> {
         self.rules.order == PodOrder::Random { draws_when_idle: true }
     }
 
-    /// Tries each active pod once. Whether any was bound or has preempted.
+    /// Tries each active pod once. Returns whether any pod was bound or evicted.
     fn pass(&mut self, pods: &mut Pods<'_>) -> bool {
         let mut order: Vec<usize> =
             (0..self.pending.len()).filter(|place| self.pending[*place].stage == Stage::Active).collect();
@@ -250,7 +250,8 @@ impl<'a> Baseline<'a> {
         pods.spans.len() > first_new || !evicted.is_empty()
     }
 
-    /// Whether the pod fits on the node if `freed` were free there too. What is promised to others doesn't count.
+    /// Whether the pod would fit on the node once `freed` is released. Resources reserved for other pods are
+    /// excluded.
     fn has_room(&self, pod: &Pending, node: usize, freed: Amounts, freed_extended: &NamedResources) -> bool {
         let spec = pod.key.spec(self.trace);
         let own = if pod.nominated == Some(node) { spec.requests } else { Amounts::default() };

@@ -52,14 +52,14 @@ pub(super) struct Victims {
 }
 
 impl Victims {
-    /// The node where this is lowest is chosen.
+    /// The cost of evicting these victims. The node with the lowest cost is chosen.
     pub(super) fn cost(&self) -> (usize, i32) {
         (self.spans.len(), self.highest_priority)
     }
 }
 
-/// Takes jobs with a pod on the node until it `suffices` what they free there: the lowest priority first, then the fewest pods, then the
-/// most GPUs here.
+/// Picks jobs with a pod on the node until `suffices` accepts the freed resources. Prefers the lowest
+/// priority, then the fewest pods, then the most GPUs on this node.
 pub(super) fn victims(
     running: &Running,
     node: usize,

@@ -10,7 +10,8 @@ use switchyard_workload::kubernetes::PodTrace;
 use super::failures::out_of_service;
 use super::{Ending, PodKey, PodScheduler, PodSpan, Pods};
 
-/// From one pod of a gang to the next, and from a pod's end until the scheduler knows, as measured in replays on a real API server.
+/// The delay between creating two pods of a gang, and between a pod's end and the scheduler noticing it.
+/// Measured in replays on a real API server.
 const CREATION_GAP: SimDuration = SimDuration::from_millis(9);
 const DELETION_LAG: SimDuration = SimDuration::from_millis(20);
 

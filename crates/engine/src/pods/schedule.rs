@@ -78,14 +78,14 @@ impl Ending {
 pub struct PodSpan {
     pub pod: PodKey,
     pub node: u32,
-    /// From when it was pending.
+    /// When the pod became pending.
     pub created: SimTime,
     pub bound: SimTime,
     /// When it began to work: at its binding, unless it waited for the rest of its job.
     pub started: SimTime,
     /// When it finished, was evicted or gave up.
     pub end: SimTime,
-    /// When its share was free again.
+    /// When its resources were released.
     pub released: SimTime,
     pub ending: Ending,
 }
@@ -201,7 +201,7 @@ impl PodSchedule {
     }
 }
 
-/// The bindings after which no pod of a job was still to be bound, in order.
+/// The times when a job became fully bound, in order.
 fn completions(spans: &[&PodSpan], pods: usize) -> Vec<SimTime> {
     let lost = spans.iter().filter(|span| !span.ending.is_final()).map(|span| (span.end, -1));
     let mut changes: Vec<(SimTime, i64)> = spans.iter().map(|span| (span.bound, 1)).chain(lost).collect();

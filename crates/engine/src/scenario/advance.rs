@@ -3,10 +3,11 @@
 use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_sim::{Agent, Command, Order, Scenario, World};
 
-/// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
-/// fits nowhere would keep it alive for ever.
+/// Without `--until`, a run ends at most this long (plus the longest time limit) after the last submission.
+/// Otherwise a job that never fits would keep it going forever.
 const PATIENCE: SimDuration = SimDuration::from_secs(30 * 86_400);
-/// When no job has come, started or ended for so long (and the longest time limit), none will.
+/// A run counts as stuck when no job has arrived, started or ended for this long, plus the longest time
+/// limit.
 const STANDSTILL: SimDuration = SimDuration::from_secs(86_400);
 /// How many events pass between checks for a standstill.
 const STEPS_PER_CHECK: u64 = 10_000;
@@ -40,7 +41,7 @@ pub fn run_to_end<E>(
     let was_done = world.is_done();
     run_until(world, planned.max(world.now()), watch)?;
     if was_done && !expects_harm {
-        // The last interventions may be requests that are still on their way.
+        // The last interventions may be requests that are still in flight.
         run_until_done(world, planned, watch)?;
     }
     Ok(())
@@ -71,12 +72,12 @@ fn run_until_done<E>(world: &mut World, planned: SimTime, watch: Watch<'_, E>) -
     Ok(())
 }
 
-/// No job runs for longer: the longest time limit that a job has, or is given by an intervention.
+/// An upper bound on any job's runtime: the longest time limit, including those that interventions set.
 fn longest_run(world: &World) -> SimDuration {
     let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command {
         Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(limit),
         Command::SubmitJob(ref job) => Some(job.limit),
-        // Every model lets jobs run to their ends.
+        // Every time limit model lets jobs run to completion.
         Command::SetLimits(_) => world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max(),
         _ => None,
     });

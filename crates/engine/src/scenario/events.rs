@@ -2,7 +2,7 @@
 
 use switchyard_sim::Event;
 
-/// Scripts rely on these words, so they are not derived from the Rust names.
+/// The event's name in output. Scripts rely on these names, so they aren't derived from the Rust ones.
 pub const fn event_kind(event: &Event) -> &'static str {
     match event {
         Event::Intervened(_) => "intervention",

@@ -72,8 +72,8 @@ pub fn given_conf(
     Ok(given)
 }
 
-/// Takes a `slurm.conf` out of the files, to be read with what lies around it on the disk. With parts of it that are given
-/// from elsewhere it stays, and they are read as a set.
+/// Removes a `slurm.conf` from `files`, so that it can be read with its neighbors on disk. If parts of it
+/// were given from other directories, it stays, and the files are read as a set.
 fn take_conf<'a>(
     paths: &'a [PathBuf],
     files: &mut Vec<(String, Vec<u8>)>,

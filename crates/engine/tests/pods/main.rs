@@ -23,7 +23,7 @@ fn trace(profile: &str, fleet: &FleetSpec) -> PodTrace {
     PodTrace::of_jobs(&Workload::new(profile, jobs), fleet.build().unwrap()).unwrap()
 }
 
-/// Each figure over so many repeats, by its key.
+/// Runs `repeats` times, and returns a function that looks up each metric's sample by key.
 fn measure(
     trace: &PodTrace,
     name: &str,

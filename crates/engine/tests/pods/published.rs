@@ -1,4 +1,5 @@
-//! The rows that k8s-gpu-scheduler-lab publishes of its reference model, and slurm-scheduler-lab of S0, to the printed digit.
+//! Checks the published results of k8s-gpu-scheduler-lab's reference model and slurm-scheduler-lab's S0, to
+//! the printed digit.
 
 use switchyard_model::FleetSpec;
 use switchyard_report::legacy::figures::{figures, notation};
@@ -20,7 +21,8 @@ const COLUMNS: [&str; 12] = [
     "size_wait_rho",
 ];
 
-/// `published` has hours, per cent and minutes in the order of `keys`, and `-` for what was not printed.
+/// Describes the mismatch with a published row, if any. `published` has hours, percentages and minutes in the
+/// order of `keys`, and `-` for unpublished values.
 fn row(
     profile: &str,
     fleet: &FleetSpec,

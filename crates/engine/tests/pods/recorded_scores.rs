@@ -33,7 +33,8 @@ fn spec_of(recorded: &Value) -> PodSpec {
     spec
 }
 
-/// The pods of earlier steps, and others that make up the recorded sums.
+/// Rebuilds the cluster before `step`, from the pods of earlier steps plus filler pods that match the
+/// recorded totals.
 fn cluster_before(profile: Profile, nodes: &[Node], earlier: &[Value], step: &Value) -> KubeScheduler {
     let mut scheduler = KubeScheduler::new(profile, nodes.to_vec());
     for (place, node) in (0..).zip(nodes) {

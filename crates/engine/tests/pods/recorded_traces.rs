@@ -1,4 +1,5 @@
-//! Whole traces on the real scheduler: the best nodes of each placement, and the figures of the runs.
+//! Compares with whole traces recorded on the real scheduler: the best nodes for each placement, and each
+//! run's metrics.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
