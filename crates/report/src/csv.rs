@@ -1,4 +1,4 @@
-//! Schedules and figures as CSV.
+//! Schedules and metrics as CSV.
 
 use std::io::{self, Write};
 
@@ -13,8 +13,9 @@ use switchyard_workload::text_cell;
 
 /// The schedule, in the order of submission.
 ///
-/// Times are in the trace's own seconds, with decimals only where there are some; nodes are numbers from 0, as `0-3 7`.
-/// An attempt that still runs ends at [`SimTime::MAX`], which is left empty. If jobs have names, they are in a last column.
+/// Times are seconds on the trace's clock, with decimals only if needed. Nodes are numbered from 0, as in
+/// `0-3 7`. A running attempt ends at [`SimTime::MAX`], which is written as an empty cell. Job names, if any,
+/// are in an extra last column.
 pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) -> io::Result<()> {
     let mut table = csv::Writer::from_writer(out);
     let has_names = names.jobs().next().is_some();

@@ -7,7 +7,7 @@ use switchyard_scheduler::metrics::{Better, Paired, Verdict};
 pub(crate) struct Tag(pub(crate) &'static str);
 
 impl Tag {
-    /// With this text inside.
+    /// Wraps the escaped text in this element.
     pub(crate) fn with(&self, text: &str) -> String {
         format!("<{0}>{1}</{0}>", self.0, escaped(text))
     }
@@ -18,7 +18,7 @@ pub(crate) fn term(name: &str, text: &str) -> String {
     Tag("dt").with(name) + &Tag("dd").with(text)
 }
 
-/// Differences with their intervals on one scale, which has 0 in it.
+/// A forest plot: differences and their confidence intervals on a shared scale that includes 0.
 pub(crate) struct Forest {
     low: f64,
     high: f64,
@@ -29,7 +29,7 @@ const FOREST: f64 = 200.0;
 const MARGIN: f64 = 6.0;
 
 impl Forest {
-    /// For all of these values.
+    /// Creates a scale that covers all of `values`.
     pub(crate) fn new(values: impl Iterator<Item = f64>) -> Forest {
         let (low, high) =
             values.fold((0.0f64, 0.0f64), |(low, high), value| (low.min(value), high.max(value)));
@@ -40,7 +40,7 @@ impl Forest {
         MARGIN + (value - self.low) / (self.high - self.low) * (FOREST - 2.0 * MARGIN)
     }
 
-    /// One of them, beside a line at 0.
+    /// Draws one difference as SVG, with a line at 0.
     pub(crate) fn row(&self, paired: &Paired, better: Option<Better>) -> String {
         if self.high <= self.low {
             return String::new();
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_can_not_break_out() {
+    fn names_are_escaped() {
         assert_eq!(Tag("td").with("<script>\"&"), "<td>&lt;script&gt;&quot;&amp;</td>");
     }
 }

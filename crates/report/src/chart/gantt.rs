@@ -44,7 +44,7 @@ pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
     svg::picture(caption, canvas, Theme::Light)
 }
 
-/// Which rows are in use until when.
+/// Tracks when each row of the chart becomes free.
 pub(crate) struct Lanes {
     /// Whether a row is a GPU rather than a CPU.
     is_gpus: bool,
@@ -102,7 +102,7 @@ mod tests {
 
     /// Two nodes of two CPUs: job 1 has three CPUs for 100 s, job 2 one for 50 s, job 3 one for 100 s after it.
     #[test]
-    fn jobs_lie_side_by_side_and_never_on_each_other() {
+    fn jobs_never_overlap() {
         let fleet = FleetSpec::uniform("two", 2, Resources::cpus(2)).build().unwrap();
         let jobs = [job(1, 3, 100), job(2, 1, 50), job(3, 1, 100)];
         let policy = Policy::named("easy").unwrap();

@@ -11,37 +11,38 @@ use switchyard_engine::comparison::Comparison;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::metrics::{Curves, Series, Window};
 
-/// A chart of curves over the same time.
+/// A chart of curves that share a time axis.
 pub struct Chart<'a> {
     pub title: String,
     pub curves: Vec<&'a Series>,
-    /// The end of time.
+    /// The end of the time axis.
     pub until: SimTime,
-    /// What values are shown as parts of, in per cent; none to show them as they are.
+    /// The value that counts as 100%, or `None` to show absolute values.
     pub whole: Option<f64>,
-    /// Over how long stretches means are shown; none for every step.
+    /// The averaging interval, or `None` to show every step.
     pub stretch: Option<SimDuration>,
 }
 
 impl Chart<'_> {
-    /// The title, and what the means are taken over.
+    /// The title, including the averaging interval.
     pub fn caption(&self) -> String {
         let means = self.stretch.map(|stretch| format!(", averaged over {stretch}"));
         format!("{}{}", self.title, means.unwrap_or_default())
     }
 
-    /// What stands behind a value.
+    /// The suffix for values.
     pub const fn unit(&self) -> &'static str {
         if self.whole.is_some() { "%" } else { "" }
     }
 
-    /// The upper end of the axis of values.
+    /// The maximum of the value axis.
     pub fn top(&self) -> f64 {
         let most = self.curves.iter().map(|curve| self.shown(curve.max() as f64)).fold(1.0, f64::max);
         if self.whole.is_some() { most.max(100.0) } else { most * 1.05 }
     }
 
-    /// A curve in `count` equal stretches: their means if the chart shows means, else their peaks.
+    /// Resamples a curve into `count` equal intervals, using means if the chart is averaged and peaks
+    /// otherwise.
     pub fn columns(&self, curve: &Series, count: u32) -> Vec<f32> {
         let edge =
             |index: u32| SimTime::from_micros(self.until.as_micros() / u64::from(count) * u64::from(index));
@@ -60,7 +61,7 @@ impl Chart<'_> {
     }
 }
 
-/// The course of the first workload, with a curve for each policy.
+/// Time series charts of the first workload, with a curve for each policy.
 pub fn overlaid<'a>(comparison: &Comparison<'a>) -> Vec<Chart<'a>> {
     let of_policy = || comparison.trials.iter().filter_map(|trials| trials.first()?.curves.as_ref());
     let ends = of_policy().flat_map(|curves| [&curves.running, &curves.pending]);
@@ -83,7 +84,8 @@ pub fn overlaid<'a>(comparison: &Comparison<'a>) -> Vec<Chart<'a>> {
     charts
 }
 
-/// How long the stretches are that means are taken over: a curve of every single start is only noise.
+/// The averaging interval for a run of this length. Without averaging, individual job starts make the curve
+/// noisy.
 pub(crate) fn stretch(until: SimTime) -> SimDuration {
     let minutes = until.as_micros() / 60_000_000;
     let usual = [1, 5, 10, 15, 30, 60, 120, 240, 720, 1440, 10_080];

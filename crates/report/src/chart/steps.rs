@@ -13,7 +13,7 @@ pub(crate) fn corners(steps: &[Step], until: SimTime) -> Vec<(f64, f64)> {
     line
 }
 
-/// The means over stretches of one length, as corners of a line from 0 to `until`.
+/// The points of a step line from 0 to `until`, averaged over intervals of length `stretch`.
 pub(super) fn means(series: &Series, until: SimTime, stretch: SimDuration) -> Vec<(f64, f64)> {
     let micros = stretch.as_micros().max(1);
     let count = until.as_micros().div_ceil(micros);
@@ -42,7 +42,7 @@ mod tests {
     }
 
     #[test]
-    fn means_are_those_of_their_stretches() {
+    fn means_are_computed_per_interval() {
         let series = Series::of_changes(vec![(SimTime::from_secs(5), 4), (SimTime::from_secs(15), -4)]);
         let line = means(&series, SimTime::from_secs(25), SimDuration::from_secs(10));
         assert_eq!(line, [(0.0, 2.0), (10.0, 2.0), (10.0, 2.0), (20.0, 2.0), (20.0, 0.0), (25.0, 0.0)]);

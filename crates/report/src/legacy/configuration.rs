@@ -15,7 +15,7 @@ use switchyard_workload::kubernetes::PodTrace;
 
 /// The configuration that has the profile of `--scheduler-config`.
 pub const OWN: &str = "K0-own";
-/// What is compared unless others are named.
+/// The configurations that are compared by default.
 pub const USUAL: [&str; 8] =
     ["K0", "K0-pack", "K0+gangs=wait", "S0", "D-fifo", "D-random", "D-largest", "D-preempt"];
 /// Each name with its policy, and what the released table says about it.
@@ -103,7 +103,7 @@ impl Configuration {
         base.to_owned() + &parts.map(change).collect::<String>()
     }
 
-    /// Whether its repeats can differ.
+    /// Whether the scheduler makes random choices, so that repeats can differ.
     pub fn draws(&self) -> bool {
         let mut discipline = self.policy.discipline;
         discipline.seed_mut().is_some()

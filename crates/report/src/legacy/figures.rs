@@ -93,7 +93,7 @@ pub fn values(trace: &PodTrace, schedule: &PodSchedule) -> Values {
         of_gpus(node),
         of_gpus(rack),
         of_gpus(switch),
-        // Against waits of seconds, a ratio says nothing.
+        // The ratio is meaningless if small jobs wait only seconds.
         sizes.starvation.filter(|_| one.is_some_and(|secs| secs >= 30.0)),
         sizes.rho,
         Some(ended(Ending::Evicted).count() as f64),

@@ -12,9 +12,9 @@ use crate::report::Report;
 
 /// A quantity is unstable if its standard deviation is more than this part of its mean, and above its floor.
 const VARIATION_MAX: f64 = 0.05;
-/// Large jobs may be starved from this ratio of waits on.
+/// A wait time ratio above this suggests that large jobs are starved.
 const STARVED_ABOVE: f64 = 2.0;
-/// The figures of which the summary speaks.
+/// The metrics that the summary covers.
 const HEADLINES: [&str; 6] = [
     "utilisation",
     "mean_wait_s",
@@ -34,10 +34,10 @@ const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) sch
 
 /// All runs of a comparison.
 pub struct Results {
-    /// What was run, and on what, in words.
+    /// A description of the workload.
     pub workload: String,
     pub fleet: String,
-    /// What was assumed of the input.
+    /// The assumptions made about the input.
     pub notes: Vec<String>,
     /// Of the configurations. The others are compared with the first.
     pub names: Vec<String>,
@@ -54,7 +54,8 @@ pub struct Cell<'a> {
     pub values: &'a [f64],
     /// Of the means, against the first configuration.
     pub difference: Option<f64>,
-    /// The repeats vary too much for a verdict, yet all of one configuration lie below all of the other.
+    /// Whether the two configurations' ranges don't overlap, even though the repeats vary too much for a
+    /// verdict.
     pub is_apart: bool,
 }
 
@@ -144,7 +145,8 @@ impl Results {
         judge().unwrap_or(false)
     }
 
-    /// What the repeats allow to be said of a configuration beside the first, in a sentence or two.
+    /// Summarizes in a sentence or two how a configuration compares with the first, as far as the repeats
+    /// support it.
     pub fn summary(&self, configuration: usize) -> String {
         if self.repeats < ENOUGH {
             return format!("Inconclusive with fewer than {ENOUGH} runs.");
@@ -196,7 +198,7 @@ impl Results {
         report.html(command)
     }
 
-    /// Where the configurations differ in more than their choices, so that figures can mislead.
+    /// Warnings about differences between the configurations that could make the metrics misleading.
     pub fn cautions(&self) -> Vec<String> {
         let having = |key| self.having(key, 0.05);
         let (mut evicting, incomplete) = (having("evictions"), having("never_started").join(", "));
@@ -234,7 +236,7 @@ impl Cell<'_> {
         format!("{:.decimals$}", value * factor)
     }
 
-    /// `63.2 ± 2.0`, or the value alone where all repeats gave it.
+    /// Formats the cell as `63.2 ± 2.0`, or as just the value if all repeats agree.
     pub fn show(self) -> String {
         let spread =
             self.row.sample.sd.map(|sd| self.number(sd)).filter(|sd| sd.contains(|c| matches!(c, '1'..='9')));

@@ -60,7 +60,7 @@ pub(super) fn key(index: usize) -> String {
 fn cell(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let Some(row) = compared.rows.get(index) else { return "<td></td>".to_owned() };
     let means = compared.rows.iter().map(|row| row.sample.mean);
-    // Shares are parts of a whole that is known.
+    // Scale percentages to 100%, and other metrics to the largest mean.
     let whole = if compared.unit == MetricUnit::Share { 1.0 } else { means.fold(0.0, f64::max) };
     let part = if whole > 0.0 { (row.sample.mean / whole * 100.0).clamp(0.0, 100.0) } else { 0.0 };
     let unit = match compared.unit {

@@ -1,4 +1,4 @@
-//! A comparison as a report for people who were not there: one file that needs no network.
+//! A comparison as a self-contained HTML report that works offline.
 
 mod glance;
 pub mod recorded;
@@ -35,7 +35,7 @@ pub(crate) struct Report<'a> {
     pub(crate) details: String,
 }
 
-/// The report; `command` is the command line that gives the same.
+/// Renders the report. `command` is the command line that reproduces it.
 pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
     let cluster = described(&comparison.design.fleet);
     let subtitle = format!(
@@ -159,7 +159,7 @@ fn teams(comparison: &Comparison<'_>) -> String {
     if tables.is_empty() { tables } else { format!("<h2>Teams</h2>\n{tables}") }
 }
 
-/// All figures, a row for each with its definition, closed until somebody asks.
+/// A collapsed table of all the metrics that differ, with their definitions.
 fn all_figures(comparison: &Comparison<'_>) -> String {
     if comparison.metrics.is_empty() {
         return String::new();
@@ -212,7 +212,7 @@ fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Fores
     )
 }
 
-/// The course of the first workload under each policy.
+/// The section that charts the first workload over time under each policy.
 fn curves(comparison: &Comparison<'_>, charts: &[Chart<'_>], side: &str) -> String {
     let Some(first) = comparison.design.replicates.first() else { return String::new() };
     let entry = |(index, name)| format!("<span>{}{}</span>", key(index), escaped(name));
@@ -241,7 +241,7 @@ fn definitions(report: &Report<'_>) -> String {
     format!("<h2>Definitions</h2>\n<dl>{}</dl>", figures.chain(rest).collect::<String>())
 }
 
-/// What it takes to get the same figures again.
+/// The section with the settings needed to reproduce the results.
 fn setup(comparison: &Comparison<'_>) -> String {
     let design = comparison.design;
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
