@@ -1,4 +1,4 @@
-//! The commands that there are, with their options, and how one is called.
+//! The table of commands and their options, and the code that dispatches them.
 
 use super::context::Context;
 use super::options::Options;
@@ -9,20 +9,20 @@ use super::{
 
 #[derive(Clone, Copy)]
 pub(super) enum Body {
-    /// It asks the cluster.
+    /// A command that queries the cluster.
     Source(fn(&Context<'_>, &Options<'_>) -> Printed),
     /// It hands some of its words to another host or program, so it reads them itself.
     Remote(fn(&Context<'_>, &[&str]) -> Printed),
-    /// It works on the lines of the command before it.
+    /// A command that processes the previous command's output.
     Filter(fn(&Options<'_>, &[&str]) -> Printed),
 }
 use Body::{Filter, Remote, Source};
 
 pub(super) struct Program {
     pub(super) name: &'static str,
-    /// As [`Options::parse`] takes them.
+    /// The supported options, in the format of [`Options::parse`].
     pub(super) options: &'static str,
-    /// What its formats may name.
+    /// The fields that its format options accept.
     pub(super) fields: &'static str,
     pub(super) body: Body,
     takes_operands: bool,
@@ -101,9 +101,9 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("cat", "", Filter(filters::cat)),
 ];
 
-/// Runs one command of a pipeline on what the one before it printed.
+/// Runs one command of a pipeline. `piped` is the previous command's output.
 pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) -> Printed {
-    // The visitor is an operator anyway.
+    // Ignore `sudo`, since the user is already an operator.
     let mut words = words.strip_prefix(&["sudo"]).unwrap_or(words).to_vec();
     if let (["xargs", rest @ ..], Some(piped)) = (&*words, piped) {
         let command = rest.strip_prefix(&["-r"]).unwrap_or(rest);

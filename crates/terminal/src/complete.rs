@@ -1,4 +1,4 @@
-//! What Tab offers: commands, options, and the names that this cluster has.
+//! Tab completion for commands, options and names in the cluster.
 
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
@@ -6,7 +6,7 @@ use super::options::{begins_with, entry, names};
 use super::selection::named;
 use super::{inject, kubectl, nccl, remote, reservations, sbatch, scontrol, show};
 
-/// How a line could go on: whole lines that begin with it.
+/// The possible completions of `line`, as whole lines.
 pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
     let typed = line.rsplit([' ', '|', '=', ',']).next().unwrap_or_default();
     let before = &line[..line.len() - typed.len()];
@@ -81,7 +81,7 @@ fn options_after(words: &[&str]) -> &'static str {
     }
 }
 
-/// The words that may follow these, or their kind in capitals.
+/// The words that can follow `words`, or an uppercase placeholder such as `NODES`.
 fn expected(words: &[&str], options: &'static str) -> &'static str {
     let value = words.last().and_then(|last| entry(options, last)?.split_once('=')).map(|(_, value)| value);
     let key = |word| scontrol::keyword(scontrol::UPDATE_KEYS, word);

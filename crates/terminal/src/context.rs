@@ -1,4 +1,5 @@
-//! What the commands of one line share: the cluster, who asks, and what they have to say or order beside their output.
+//! The state shared by the commands on one line: the cluster, the user, and any warnings and intents that
+//! they produce.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,14 +25,14 @@ pub(super) struct Context<'a> {
     pub(super) calendar: Calendar,
     pub(super) now: i64,
     pub(super) user: RefCell<Option<Arc<str>>>,
-    /// Its text is standard error, which no pipe takes.
+    /// The line's side effects. Its text is standard error, which bypasses pipes.
     pub(super) aside: RefCell<Answer>,
     pub(super) unknown_fields: RefCell<Vec<String>>,
-    /// Whether a busy controller was asked.
+    /// Whether a command contacted an overloaded controller.
     pub(super) was_slow: std::cell::Cell<bool>,
-    /// The partition of a site that has none.
+    /// The default partition for a site that defines none.
     main: [Partition; 1],
-    // Made when a row first asks, so that no row has to search.
+    // Lookup tables, built on first use so that each row doesn't have to search.
     queue: OnceCell<(Waiters, BTreeMap<JobId, usize>)>,
     forecast: OnceCell<Waiters>,
     planned: OnceCell<BTreeMap<JobId, usize>>,
@@ -82,13 +83,13 @@ impl<'a> Context<'a> {
         !network.is_cut(Endpoint::Login, at) && !network.is_cut(at, Endpoint::Login)
     }
 
-    /// The line gets no answer for now.
+    /// Makes the command line hang.
     pub(super) fn hang(&self) -> Printed {
         self.aside.borrow_mut().hangs = true;
         Ok(String::new())
     }
 
-    /// For how many seconds a fault has lasted on this node, or on everything.
+    /// How many seconds a fault has been active on `node`, or cluster-wide for `None`.
     pub(super) fn lasted(&self, kind: FaultKind, node: Option<NodeId>) -> Option<i64> {
         self.world.operations().since(kind, node).map(|since| self.now - second(since))
     }
@@ -100,7 +101,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The leader, if it acts and the login host can talk to it. `asked` begins the complaint.
+    /// The leader's controller, if it is active and reachable from the login host. `asked` is the error
+    /// message's prefix.
     pub(super) fn controller(&self, asked: &str) -> Result<&'a LeaderController, Complaint> {
         self.was_slow.set(self.lasted(FaultKind::RpcFlood, None).is_some());
         let reachable =
@@ -136,7 +138,8 @@ impl<'a> Context<'a> {
             || self.world.site().associations.iter().any(|one| one.user.as_deref() == Some(name))
     }
 
-    /// Who the visitor is. Unless they chose a user of this run, they become the one who has waited longest, and are told so.
+    /// The current user. If none from this run was chosen, it picks the one who has waited longest and prints
+    /// a notice.
     pub(super) fn me(&self) -> String {
         let mut user = self.user.borrow_mut();
         user.take_if(|name| !self.has_user(name));
@@ -167,7 +170,7 @@ impl<'a> Context<'a> {
             .unwrap_or_else(|| self.world.fleet().nodes().iter().map(|node| node.id).collect())
     }
 
-    /// The nodes of a host list. The error is a name that no node has, or the list if it is none.
+    /// Resolves a host list. The error holds the first unknown name, or the whole list if it is malformed.
     pub(super) fn nodes(&self, list: &str) -> Result<Vec<NodeId>, String> {
         let by_name: BTreeMap<&str, NodeId> =
             self.world.fleet().nodes().iter().map(|node| (&*node.name, node.id)).collect();
@@ -193,30 +196,30 @@ impl<'a> Context<'a> {
         places.get(&job).copied()
     }
 
-    /// What the leader says of a waiting job.
+    /// The leader's information about a pending job.
     pub(super) fn waiter(&self, job: JobId) -> Option<Waiter> {
         let place = self.place_in_queue(job)?;
         self.queue.get()?.0.get(place)
     }
 
-    /// Says that the priority settings of a snapshot's run are not quite the site's.
+    /// Warns that a snapshot's run uses slightly different priority settings than the site.
     pub(super) fn note_reported_priorities(&self) {
         if self.live.is_some_and(|live| live.policy.order == self.world.policy().order) {
             self.warn("(This run keeps the snapshot's queue order. Fair share is included in sprio's SITE column as a fixed value, so its weight shows as 0.)");
         }
     }
 
-    /// When a waiting job is expected to start.
+    /// A pending job's expected start time.
     pub(super) fn expected_start(&self, job: JobId) -> Option<i64> {
         let waiters = self.forecast.get_or_init(|| {
-            // This plays the policy further forward than the queue's tab has time for.
+            // Complete the forecast, since the Queue tab only has time to compute part of it.
             self.world.forecast();
             Waiters::of(self.world)
         });
         Some(second(waiters.get(self.place_in_queue(job)?)?.planned?).max(self.now))
     }
 
-    /// The nodes that the leader's plan keeps for a job.
+    /// The nodes that the leader's plan reserves for a job.
     pub(super) fn planned_nodes(&self, job: JobId) -> Option<&[NodeId]> {
         let all = &self.world.plan()?.reservations;
         let places = self.planned.get_or_init(|| all.iter().map(|kept| kept.job).zip(0..).collect());
@@ -229,7 +232,7 @@ impl<'a> Context<'a> {
         self.held.get_or_init(|| initial.flat_map(|initial| &initial.held).copied().collect()).contains(&job)
     }
 
-    /// The most of each resource that a node of this partition has.
+    /// The maximum of each resource across the partition's nodes.
     pub(super) fn largest_node(&self, partition: &str) -> Resources {
         let largest = |partition| {
             let nodes = self.nodes_of(partition).into_iter().filter_map(|node| self.world.fleet().node(node));
@@ -239,7 +242,7 @@ impl<'a> Context<'a> {
         all[self.partitions().iter().position(|one| *one.name == *partition).unwrap_or(0)]
     }
 
-    /// A moment that is not known sorts last.
+    /// A timestamp cell. A missing time is shown as `unknown` and sorts last.
     pub(super) fn moment(&self, at: Option<i64>, unknown: &str) -> Cell {
         Cell {
             rank: at.unwrap_or(i64::MAX),
@@ -248,7 +251,7 @@ impl<'a> Context<'a> {
     }
 }
 
-/// Some traces name no users; a blank would shift the columns behind it.
+/// Replaces an empty user name, which some traces have and which would shift the later columns.
 pub(super) const fn user_name(name: &str) -> &str {
     if name.is_empty() { "nobody" } else { name }
 }

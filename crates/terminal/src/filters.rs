@@ -1,4 +1,5 @@
-//! What may stand behind a pipe: `grep`, `head`, `tail`, `wc`, `sort`, `uniq`, `cut`, `awk`. They work as GNU's do in the C locale.
+//! Pipeline filters: `grep`, `head`, `tail`, `wc`, `sort`, `uniq`, `cut` and `awk`. They match the GNU tools
+//! in the C locale.
 
 use std::cmp::Ordering;
 
@@ -148,7 +149,7 @@ pub(super) fn cut(options: &Options<'_>, lines: &[&str]) -> Printed {
     Ok(out)
 }
 
-/// Only the program that picks columns.
+/// Supports only programs that print columns, such as `{print $1, $NF}`.
 pub(super) fn awk(options: &Options<'_>, lines: &[&str]) -> Printed {
     let program = options.operands.join(" ").replace(' ', "");
     let unsupported =
@@ -226,7 +227,7 @@ pub(super) fn sort(options: &Options<'_>, lines: &[&str]) -> Printed {
             Some((first, last)) => (field(first)?, field(last)?),
             None => (field(key)?, usize::MAX),
         };
-        // A key with flags of its own takes none of the command's.
+        // A key with its own flags ignores the global ones.
         let has =
             |flag: &str| if key.contains(is_flag) { key.contains(&flag[1..]) } else { options.has(flag) };
         let (numeric, human, trimmed) = (has("-n"), has("-h"), has("-b"));

@@ -1,4 +1,4 @@
-//! `help`, `COMMAND --help`, and the same for the manual.
+//! The text of `help` and `COMMAND --help`, which the manual also uses.
 
 use super::commands::{PROGRAMS, Program};
 use super::context::Context;
@@ -118,7 +118,7 @@ pub const TOOLS: [Tool; 57] = [
     tool("help [COMMAND]", "Show this list, or a command's options and fields"),
 ];
 
-/// Each command that has options, with all of them.
+/// Each command that has options, with its list of options.
 pub fn options_of_commands() -> impl Iterator<Item = (&'static str, Vec<&'static str>)> {
     let with_options = PROGRAMS.iter().filter(|program| !program.options.is_empty());
     with_options.map(|program| (program.name, program.options.split(", ").collect()))

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-/// These names, sorted and in short.
+/// Sorts the names and compresses them into a host list.
 pub(super) fn hostlist(names: &[&str]) -> String {
     let mut names = names.to_vec();
     names.sort_by(|one, other| name_order(one, other));
@@ -11,7 +11,7 @@ pub(super) fn hostlist(names: &[&str]) -> String {
     groups.map(compress).collect::<Vec<_>>().join(",")
 }
 
-/// `n9` comes before `n10`.
+/// Compares names in natural order, so that `n9` comes before `n10`.
 pub(super) fn name_order(one: &str, other: &str) -> Ordering {
     let (one, other) = (cut(one), cut(other));
     (one.0, one.1.len(), one.1).cmp(&(other.0, other.1.len(), other.1))
@@ -26,7 +26,7 @@ pub(super) fn number_ranges(numbers: &[u32]) -> String {
     runs.collect::<Vec<_>>().join(",")
 }
 
-/// A name, cut before the number that it ends with.
+/// Splits a name into its prefix and trailing digits.
 fn cut(name: &str) -> (&str, &str) {
     let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
     name.split_at(name.len() - digits)
@@ -44,7 +44,7 @@ fn compress(names: &[(&str, &str)]) -> String {
     format!("{}[{}]", names[0].0, ranges.collect::<Vec<_>>().join(","))
 }
 
-/// Whether the second number comes right after the first, padded alike.
+/// Whether `after` is `before` plus one, with the same zero padding.
 fn follows(before: &str, after: &str) -> bool {
     let next = before.parse::<u64>().ok().and_then(|before| before.checked_add(1));
     next.is_some_and(|next| format!("{next:0width$}", width = before.len()) == after)

@@ -80,7 +80,7 @@ pub(super) fn inject(context: &Context<'_>, options: &Options<'_>) -> Printed {
     }
 }
 
-/// Without words, the lines that would repair each fault.
+/// Repairs a fault. Without arguments, it lists the command that would repair each active fault.
 pub(super) fn repair(context: &Context<'_>, options: &Options<'_>) -> Printed {
     if let Some(fault) = fault(context, options)? {
         return give(context, Command::Repair(fault));

@@ -1,4 +1,4 @@
-//! A job in Slurm's words: the fields that `squeue`, `sacct` and `scontrol` share.
+//! Formats the job fields that `squeue`, `sacct` and `scontrol` share.
 
 use std::sync::Arc;
 
@@ -16,10 +16,10 @@ pub(super) const STATES: &str = "PENDING PD, RUNNING R, SUSPENDED S, COMPLETED C
     NODE_FAIL NF, PREEMPTED PR, BOOT_FAIL BF, DEADLINE DL, OUT_OF_MEMORY OOM, REQUEUED RQ, CONFIGURING CF, COMPLETING CG";
 /// `priority/basic` counts down from here.
 const TOP_PRIORITY: i64 = 0xffff_0000 - 1;
-/// For so many seconds the controller lists a job that has ended (`MinJobAge`).
+/// How many seconds the controller keeps listing a finished job (`MinJobAge`).
 pub(super) const MIN_JOB_AGE: i64 = 300;
 
-/// The long and the short form of a state that is given in either.
+/// Looks up a state by its long or short name, and returns both.
 pub(super) fn state_named(word: &str) -> Option<(&'static str, &'static str)> {
     let mut states = STATES.split(',').filter_map(|entry| entry.trim_start().split_once(' '));
     states.find(|(long, short)| long.eq_ignore_ascii_case(word) || short.eq_ignore_ascii_case(word))
@@ -51,7 +51,8 @@ pub(super) fn tres(of: &Resources, nodes: usize) -> String {
     all.split(',').filter(|part| !part.ends_with("=0")).collect::<Vec<_>>().join(",")
 }
 
-/// Without those that a snapshot makes up for `--nodelist`, `--exclude` and node selectors.
+/// Joins features, omitting the synthetic ones that a snapshot adds for `--nodelist`, `--exclude` and node
+/// selectors.
 pub(super) fn features<'a>(all: impl Iterator<Item = &'a Arc<str>>, separator: &str) -> Cell {
     let is_real = |name: &&str| !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)));
     Cell::or_null(&all.map(|name| &**name).filter(is_real).collect::<Vec<_>>().join(separator))
@@ -67,7 +68,7 @@ pub(super) struct JobRow<'a> {
     pub(super) start: Option<i64>,
     pub(super) end: Option<i64>,
     pub(super) placement: Option<&'a Placement>,
-    /// The waiting tasks of an array that this row stands for, as `3-9%2`.
+    /// The pending array tasks that this row represents, such as `3-9%2`.
     pub(super) tasks: Option<String>,
 }
 
@@ -118,12 +119,12 @@ impl<'a> JobRow<'a> {
         context.world.leader()?.0.controller()?.priority_of(self.spec.id, context.world.now())
     }
 
-    /// A job that waits is expected to start at this moment.
+    /// The actual start time, or the expected one for a pending job.
     fn start_or_forecast(&self, context: &Context<'_>) -> Option<i64> {
         if self.waits() { context.expected_start(self.spec.id) } else { self.start }
     }
 
-    /// How many nodes it needs at least.
+    /// The minimum number of nodes that the job needs.
     fn nodes_asked(&self, context: &Context<'_>) -> usize {
         match self.spec.shape {
             Shape::Nodes { nodes, .. } => nodes as usize,
@@ -148,7 +149,7 @@ impl<'a> JobRow<'a> {
     fn reason(&self, context: &Context<'_>) -> String {
         let reported = self.reported(context).map(|job| &*job.reason);
         let reason = match (self.state, reported) {
-            // A snapshot holds jobs for several reasons, which the scheduler does not tell apart.
+            // Use the snapshot's reason, because the scheduler doesn't distinguish between kinds of holds.
             ("PENDING", Some(reason))
                 if self.record.held && !reason.is_empty() && context.began_held(self.spec.id) =>
             {
@@ -163,7 +164,7 @@ impl<'a> JobRow<'a> {
         reason.to_owned()
     }
 
-    /// Slurm drops those that are met.
+    /// The job's unmet dependencies. As in Slurm, satisfied ones are omitted.
     fn dependencies(&self, context: &Context<'_>) -> String {
         let open = self.spec.terms.after.iter().filter_map(|after| {
             let other = JobRow::of(context.world.cluster_state().job(after.job)?);
@@ -180,7 +181,7 @@ impl<'a> JobRow<'a> {
         open.collect::<Vec<_>>().join(",")
     }
 
-    /// Its place among job ids: by array, then by the task's index, which has 22 bits in Slurm.
+    /// The sort key for job IDs: by array, then by task index, which has 22 bits in Slurm.
     pub(super) fn rank(&self) -> i64 {
         let (job, index) = self.spec.terms.array.map_or((self.spec.id, 0), |task| (task.array, task.index));
         (job.0 as i64).saturating_mul(1 << 22).saturating_add(index.into())
@@ -219,7 +220,7 @@ impl<'a> JobRow<'a> {
                 (None, Some(task)) => Cell::number(task.index.into()),
                 (tasks, _) => Cell::text(tasks.as_deref().unwrap_or("N/A")),
             },
-            // What `sbatch --wrap` calls a job.
+            // The default is the name that `sbatch --wrap` gives a job.
             "Name" | "JobName" => Cell::text(
                 self.reported(context)
                     .map(|job| &*job.name)

@@ -1,4 +1,4 @@
-//! `slurm-JOB.out`: what a job has printed. Every job is taken for a training run that logs its speed once a minute.
+//! `slurm-JOB.out`: a job's output. Every job is treated as a training run that logs its speed once a minute.
 
 use std::fmt::Write as _;
 
@@ -14,7 +14,7 @@ use super::{Printed, refuse};
 const SAMPLES_PER_SECOND: u64 = 4_200;
 const MINUTES_KEPT: u64 = 600;
 
-/// The job whose output a word names.
+/// Parses the job ID from a file name such as `slurm-7.out`.
 pub(super) fn job_of(word: &str) -> Option<JobId> {
     word.strip_prefix("slurm-")?.strip_suffix(".out")?.parse().ok().map(JobId)
 }

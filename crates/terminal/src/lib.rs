@@ -1,7 +1,7 @@
 //! The terminal: what an operator would type on the login host, answered from the simulated world in the tools' own formats.
 //!
-//! Slurm's commands ask the leader, as `slurmctld` would be asked: without one that can be reached they say so. `sacct` reads the
-//! accounting, which knows what is committed.
+//! Slurm commands query the leader as they would `slurmctld`, and fail if it is unreachable. `sacct` reads
+//! the accounting database, which holds committed records.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod commands;
@@ -51,38 +51,38 @@ use context::Context;
 pub use help::{TOOLS, Tool, options_of_commands};
 pub use session::{PROMPT, Session, TerminalView, explain_terms};
 
-/// Each order is an entry of the log and a part of the run's link.
+/// Limits the number of orders, since each becomes a log entry and part of the run's link.
 const ORDERS_MAX: usize = 5_000;
 
 const READ_ONLY: &str =
     "Access/permission denied\n(You can't change the cluster until you identify the root cause.)";
 
-/// What a command says instead of an answer. Nothing of its line is carried out.
+/// A command's error message. Nothing on its command line takes effect.
 #[derive(Debug)]
 struct Complaint(String);
 
 /// A command's standard output.
 type Printed = Result<String, Complaint>;
 
-/// A complaint, written as with `format!`.
+/// Builds an `Err(Complaint)` from the arguments of `format!`.
 macro_rules! refuse {
     ($($text:tt)*) => { Err($crate::Complaint(format!($($text)*))) };
 }
 use refuse;
 
-/// What comes back when a line is entered.
+/// The result of entering a command line.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// What is printed.
+    /// The printed output.
     pub text: String,
-    /// What is asked of the control plane.
+    /// The requests to send to the control plane.
     pub intents: Vec<Intent>,
-    /// Nobody gets this answer at the moment: the command waits for something that stands still.
+    /// Whether the command is blocked on something that has stalled, so that its output isn't shown yet.
     pub hangs: bool,
     clears_screen: bool,
 }
 
-/// Answers a line in full, as a new terminal does.
+/// Runs a command line in a fresh terminal, and returns its untruncated output.
 pub fn answer(world: &World, line: &str) -> Answer {
     respond(&Context::new(world, None, None), line)
 }

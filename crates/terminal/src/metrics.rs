@@ -1,4 +1,4 @@
-//! `curl NODE/metrics`: what a node's collector delivers to the daemons, with the names of dcgm-exporter.
+//! `curl NODE/metrics`: the metrics that a node's collector gives the daemons, using dcgm-exporter's names.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,4 @@
-//! A node in Slurm's words (`node_state_string` in `src/common/slurm_protocol_defs.c`).
+//! Formats a node as Slurm does (`node_state_string` in `src/common/slurm_protocol_defs.c`).
 
 use switchyard_model::{GpuSet, Node, Resources};
 use switchyard_sim::{Event, NodeState, World};
@@ -9,13 +9,13 @@ use super::job::{features, tres};
 use super::table::Cell;
 use super::times::second;
 
-/// What a node has that the controller doesn't know to be broken.
+/// A node's capacity, minus the GPUs that the controller knows are broken.
 pub(super) fn sound(world: &World, node: &Node) -> Resources {
     let broken = world.cluster_state().gpu_faults(node.id).all().len();
     Resources { gpus: node.capacity.gpus.saturating_sub(broken), ..node.capacity }
 }
 
-/// `gpu:a100:2(IDX:0-1)`.
+/// Formats GPUs as a GRES string, such as `gpu:a100:2(IDX:0-1)`.
 pub(super) fn gres(node: &Node, count: u32, slots: Option<GpuSet>) -> Cell {
     let model = node.gpu_model.as_ref().map(|model| format!("{model}:")).unwrap_or_default();
     Cell::or_null(&match slots.map(|set| number_ranges(&set.slots().collect::<Vec<_>>())) {
@@ -25,7 +25,7 @@ pub(super) fn gres(node: &Node, count: u32, slots: Option<GpuSet>) -> Cell {
     })
 }
 
-/// In the order of Slurm's numbers, by which `sinfo` sorts.
+/// A node's base state, in Slurm's numeric order, which `sinfo` sorts by.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Base {
     Unknown,
@@ -44,7 +44,7 @@ pub(super) struct NodeRow<'a> {
     reserved: bool,
     maintenance: bool,
     gpus: GpuSet,
-    /// Why it is out of service, and who says so.
+    /// Why the node is out of service, and the user who set that reason.
     reason: Option<(&'a str, &'a str)>,
     since: Option<i64>,
 }
@@ -70,11 +70,11 @@ impl<'a> NodeRow<'a> {
                 NodeState::Down => Base::Down,
                 NodeState::Joining => Base::Unknown,
                 _ if record.is_idle() && held.is_none() => Base::Idle,
-                // Only processors count, even if all GPUs are taken.
+                // Only CPUs decide this, even if all GPUs are allocated.
                 _ if used.cpus < node.capacity.cpus => Base::Mixed,
                 _ => Base::Allocated,
             };
-            // A snapshot does not keep who gave its reasons, or when.
+            // A snapshot doesn't record who set a reason, or when.
             let initial = world.environment().initial.as_ref();
             let since = noted
                 .map(|noted| noted.since)
@@ -129,7 +129,7 @@ impl<'a> NodeRow<'a> {
         self.drained || self.base == Base::Down
     }
 
-    /// Whether `sinfo -t` lists it under this word; `None` if that is no state.
+    /// Whether the node matches `sinfo -t WORD`, or `None` if the word isn't a valid state.
     pub(super) fn is(&self, word: &str) -> Option<bool> {
         Some(match &*word.to_ascii_lowercase() {
             "all" => true,

@@ -1,12 +1,12 @@
-//! The words behind a command, read as `getopt_long` reads them.
+//! Parses command arguments as `getopt_long` does.
 
 use super::{Complaint, refuse};
 
-/// The options of one call, each under the first of its names.
+/// A command's parsed options, each stored under its first name.
 pub(super) struct Options<'a> {
     pub(super) tool: &'a str,
     given: Vec<(&'static str, &'a str)>,
-    /// The words that are no options.
+    /// The positional arguments.
     pub(super) operands: Vec<&'a str>,
 }
 
@@ -15,7 +15,7 @@ pub(super) fn names(entry: &str) -> impl Iterator<Item = &str> {
     entry.split('=').next().unwrap_or_default().split(' ')
 }
 
-/// The entry for a name. A long name may be cut short while it stays unambiguous.
+/// Looks up an option by name. A long name may be abbreviated if it stays unambiguous.
 pub(super) fn entry(known: &'static str, name: &str) -> Option<&'static str> {
     let exact = known.split(", ").find(|entry| names(entry).any(|other| other == name));
     let mut longer = known.split(", ").filter(|entry| names(entry).any(|other| other.starts_with(name)));
@@ -23,7 +23,8 @@ pub(super) fn entry(known: &'static str, name: &str) -> Option<&'static str> {
 }
 
 impl<'a> Options<'a> {
-    /// `known` reads `-h --noheader, -u --user=USERS`. Any other option is refused.
+    /// Parses `words`, rejecting options that aren't in `known`, a list such as
+    /// `-h --noheader, -u --user=USERS`.
     pub(super) fn parse(tool: &'a str, known: &'static str, words: &[&'a str]) -> Result<Self, Complaint> {
         Self::read(tool, known, words, false)
     }
@@ -110,12 +111,12 @@ impl<'a> Options<'a> {
         self.given.iter().filter(|(other, _)| *other == key).map(|(_, value)| *value).collect()
     }
 
-    /// The items of a value with commas.
+    /// The items of a comma-separated value.
     pub(super) fn list(&self, key: &str) -> Option<Vec<&'a str>> {
         self.value(key).map(items)
     }
 
-    /// Whether the option is absent, or lists this.
+    /// Whether the option is absent or its list includes `item`.
     pub(super) fn admits(&self, key: &str, item: &str) -> bool {
         self.value(key).is_none_or(|list| list.split(',').any(|other| other == item))
     }

@@ -29,7 +29,7 @@ pub(super) struct Pattern {
 }
 
 impl Pattern {
-    /// Matches where any of the texts does.
+    /// Compiles a pattern that matches if any of `texts` does.
     pub(super) fn new(
         texts: &[&str],
         syntax: Syntax,

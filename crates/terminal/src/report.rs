@@ -5,7 +5,8 @@ use super::options::{Options, begins_with, items};
 use super::table::{Column, Values, check_size, printable};
 use super::{Printed, refuse};
 
-/// `fields` reads `JobID%-12, State%10`: names with their widths, negative for left-aligned. A name may be cut short.
+/// Prints a table. `fields` lists names and widths, as in `JobID%-12, State%10`, where a negative width
+/// aligns left. The user may abbreviate names.
 pub(super) fn print(
     context: &Context<'_>,
     options: &Options<'_>,

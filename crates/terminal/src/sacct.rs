@@ -1,4 +1,4 @@
-//! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
+//! `sacct`: lists jobs from the accounting database. Jobs have no steps, so `-X` is always in effect.
 
 use switchyard_model::JobId;
 use switchyard_sim::{AccountingRecord, Attempt, Cause, Change, Event, JobState};
@@ -24,13 +24,13 @@ pub(super) const FIELDS: &str = "Account%10, AllocCPUS%10, AllocNodes%10, AllocT
 const FILTERS: [(&str, &str); 5] =
     [("-A", "Account"), ("-N", "NodeList"), ("--name", "Name"), ("-q", "QOS"), ("-r", "Partition")];
 
-/// What it prints when nobody listens at the daemon's port.
+/// The error when slurmdbd is down.
 const REFUSED: &str = "sacct: error: slurm_persist_conn_open_without_init: failed to open persistent connection to \
                        host:dbd:6819: Connection refused\n\
                        sacct: error: Sending PersistInit msg: Connection refused\n\
                        sacct: error: Problem talking to the database: Connection refused";
 
-/// Asks slurmdbd, which may be dead, or hang.
+/// Connects to slurmdbd. Fails if it is down, and makes the command hang if it is stalled.
 pub(super) fn connect(context: &Context<'_>, tool: &str) -> Result<(), Complaint> {
     let world = context.world;
     if world.accounting().is_down() {
@@ -41,7 +41,7 @@ pub(super) fn connect(context: &Context<'_>, tool: &str) -> Result<(), Complaint
     Ok(())
 }
 
-/// The times between which it looks: "DEFAULT TIME WINDOW" in `sacct(1)`.
+/// The time range to query. See "DEFAULT TIME WINDOW" in `sacct(1)`.
 fn window(context: &Context<'_>, options: &Options<'_>) -> Result<(i64, i64), Complaint> {
     let (calendar, now) = (context.calendar, context.now);
     let time = |key, default| match options.value(key).map(|text| calendar.parse(text, now).ok_or(text)) {
@@ -69,7 +69,7 @@ fn window(context: &Context<'_>, options: &Options<'_>) -> Result<(i64, i64), Co
     Ok((from, to))
 }
 
-/// A row for each attempt of these jobs that the database has heard of, and one for each job that waits.
+/// A row for each of these jobs' attempts in the database, and one for each pending job.
 fn attempts<'a>(context: &Context<'a>, jobs: &[JobRow<'a>]) -> Vec<JobRow<'a>> {
     let world = context.world;
     let mut known: Vec<(Vec<&AccountingRecord>, Vec<&Attempt>)> = vec![Default::default(); jobs.len()];
@@ -122,7 +122,7 @@ fn attempts<'a>(context: &Context<'a>, jobs: &[JobRow<'a>]) -> Vec<JobRow<'a>> {
     rows
 }
 
-/// Whether it was in this state at some time of the window.
+/// Whether the job was in this state at any time in the window.
 fn was(row: &JobRow<'_>, state: &str, (from, to): (i64, i64)) -> bool {
     match state {
         "PENDING" => {

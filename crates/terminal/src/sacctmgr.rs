@@ -1,4 +1,4 @@
-//! `sacctmgr show assoc`: the accounts and their limits, as the accounting has them.
+//! `sacctmgr show assoc`: lists the accounts and their limits from the accounting database.
 
 use switchyard_model::Limits;
 
@@ -50,7 +50,7 @@ pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed 
         }
     }
     if let Some(user) = of_user {
-        // An account's limit binds its users, whether or not they have a row of their own.
+        // An account's limit applies to its users, even if they have no row of their own.
         let uses = |account| {
             crate::context::all_jobs(world)
                 .any(|job| (&*job.spec.user, &*job.spec.account) == (user, account))

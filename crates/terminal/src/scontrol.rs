@@ -1,4 +1,4 @@
-//! `scontrol` and `scancel`: what an operator orders.
+//! `scontrol` and `scancel`: operator commands that change jobs and nodes.
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::set_priority;
@@ -20,7 +20,7 @@ pub(super) const CANCEL_OPTIONS: &str = "-A --account=ACCOUNTS, --me, -n --name 
 
 const TIME_FORMATS: &str = "Use MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]. Prefix the value with + or - to adjust the current limit.";
 
-/// The first of these words that begins with what was typed, in any case.
+/// The first keyword in `known` that starts with `typed`, ignoring case.
 pub(super) fn keyword(known: &'static str, typed: &str) -> Option<&'static str> {
     known.split(' ').find(|word| begins_with(word, typed)).filter(|_| typed.len() > 1)
 }
@@ -116,7 +116,7 @@ fn order_jobs(
     Ok(String::new())
 }
 
-/// Whether an order is still on its way through the log, as it stays while time stands still.
+/// Whether an operator request is still in flight. Requests can't complete while the run is paused.
 pub(super) fn has_open_orders(world: &World) -> bool {
     world.login().asked().any(|op| !matches!(op, Op::Submit(_)))
 }
@@ -225,7 +225,7 @@ fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: 
             (Some("down"), Some(reason)) => drain(reason, true),
             (Some("drain"), Some(reason)) => drain(reason, is_down),
             (None, Some(reason)) if is_drained => drain(reason, is_down),
-            // Slurm wants a reason here too, but scripts for this page may leave it out.
+            // Slurm requires a reason here too, but scripts written for this page may omit it.
             (Some("drain"), None) if !is_drained => context.send(Intent::Order(Order::Drain(node))),
             (Some("drain"), None) => {}
             (Some(_), _) if is_drained => context.send(Intent::Order(Order::Resume(node))),
@@ -241,7 +241,7 @@ fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: 
     Ok(String::new())
 }
 
-/// A time, rounded up to whole minutes as Slurm keeps limits. With a sign it is added to `old`, or taken from it.
+/// Parses a time limit, rounded up to whole minutes as in Slurm. A leading sign makes it relative to `old`.
 fn time_limit(text: &str, old: SimDuration) -> Option<SimDuration> {
     let time = slurm_time(text.strip_prefix(['+', '-']).unwrap_or(text))?;
     let time = SimDuration::from_secs(time.as_micros().div_ceil(60_000_000) * 60);
@@ -252,7 +252,7 @@ fn time_limit(text: &str, old: SimDuration) -> Option<SimDuration> {
     })
 }
 
-/// Which replicas answer, the leader first.
+/// Lists whether each replica is up, starting with the leader.
 pub(super) fn ping(world: &World) -> String {
     let leader = world.leader().map(|(leader, _)| leader.id());
     let mut replicas: Vec<_> = world.replicas().iter().collect();

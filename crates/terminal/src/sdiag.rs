@@ -1,4 +1,4 @@
-//! `sdiag`: what the scheduler has done.
+//! `sdiag`: controller and scheduler statistics.
 
 use switchyard_sim::operations::FaultKind;
 
@@ -7,7 +7,7 @@ use super::context::{Context, user_name};
 use super::options::Options;
 use super::times::second;
 
-/// What 256 threads serve when each call takes 0.85 s.
+/// The RPC rate of 256 threads when each call takes 0.85 s.
 const FLOOD_PER_SECOND: i64 = 300;
 
 pub(super) fn sdiag(context: &Context<'_>, _: &Options<'_>) -> Printed {
@@ -46,7 +46,7 @@ pub(super) fn sdiag(context: &Context<'_>, _: &Options<'_>) -> Printed {
     ))
 }
 
-/// The counts of RPCs. A flood comes from the user of the first job; the times are round numbers.
+/// The RPC statistics. A flood is attributed to the first job's user, and the times are fixed round numbers.
 fn calls(context: &Context<'_>) -> String {
     let world = context.world;
     let floods = world.operations().outages().filter(|outage| outage.fault.kind == FaultKind::RpcFlood);

@@ -1,4 +1,4 @@
-//! Which jobs a command is about: lists of ids, and filters by user, partition, state or node.
+//! Selects the jobs for a command, by ID or by filtering on user, partition, state or node.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,8 @@ use super::job::{JobRow, MIN_JOB_AGE, STATES, state_named};
 use super::options::{Options, items, ranges, within};
 use super::{Complaint, refuse};
 
-/// `4711`, which includes the tasks of that array; `4711_3`; `4711_[1-3,7]`; or what a snapshot calls a job.
+/// A job reference: `4711` (including that array's tasks), `4711_3`, `4711_[1-3,7]`, or an ID from a
+/// snapshot.
 pub(super) struct JobName<'a> {
     pub(super) text: &'a str,
     number: Option<u64>,
@@ -40,7 +41,8 @@ impl<'a> JobName<'a> {
     }
 }
 
-/// The jobs that the names stand for, by number, and the names that stand for none. No names stand for all jobs.
+/// The jobs that match `names`, sorted by ID, and the names that match nothing. An empty list matches all
+/// jobs.
 pub(super) fn named<'a, 'n>(context: &Context<'a>, names: &[JobName<'n>]) -> (Vec<JobRow<'a>>, Vec<&'n str>) {
     let mut by_number: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (place, name) in names.iter().enumerate() {
@@ -93,7 +95,7 @@ pub(super) fn states(options: &Options<'_>, key: &str) -> Result<Option<Vec<&'st
     Ok(Some(states))
 }
 
-/// Keeps the rows that pass `-u`, `--me`, and the options that are paired here with a field.
+/// Keeps the rows that match `-u`, `--me`, and the pairs of option and field in `by`.
 pub(super) fn filter(
     context: &Context<'_>,
     options: &Options<'_>,
@@ -125,7 +127,7 @@ pub(super) fn filter(
     Ok(())
 }
 
-/// Puts the tasks of an array that have not started yet into the row of the first, as Slurm keeps them in one record.
+/// Merges an array's unstarted tasks into one row, since Slurm keeps them in one record.
 pub(super) fn fold_arrays(rows: &mut Vec<JobRow<'_>>) {
     let key = |row: &JobRow<'_>| {
         let task = row.spec.terms.array.filter(|_| row.waits() && row.record.attempt == 0)?;

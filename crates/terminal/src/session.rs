@@ -1,4 +1,4 @@
-//! What was typed and answered so far, in bounded memory.
+//! A terminal's command history and output, in bounded memory.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -14,18 +14,18 @@ use super::context::Context;
 use super::respond;
 use super::times::second;
 
-/// What stands before a line.
+/// The shell prompt.
 pub const PROMPT: &str = "login:~$ ";
-/// More lines than this are forgotten, oldest first.
+/// The scrollback limit. The oldest lines are dropped first.
 const LINES_KEPT: usize = 2_000;
-/// Of a long answer so many lines are shown from its start, and from its end, where the remarks are.
+/// How many lines of long output to show from the start and from the end, where the warnings are.
 const SHOWN: (usize, usize) = (980, 20);
-/// The tab lays out all that is kept, so long lines and their sum have limits too.
+/// The tab lays out the whole scrollback, so line length and total size are limited too.
 const LETTERS_SHOWN: usize = 2_000;
 const BYTES_KEPT: usize = 400_000;
 const COMPLETIONS_SHOWN: usize = 100;
-/// Words of the real tools that someone who looks for a hidden fault may not know.
-/// The lines are short enough for a phone, where the terminal does not wrap.
+/// Explanations of jargon in the tools' output, for students looking for a hidden fault. The lines are short
+/// enough for a phone, where the terminal doesn't wrap.
 const TERMS: [(&str, &str); 6] = [
     (
         " STAT ",
@@ -52,7 +52,7 @@ const KUEUE_SUGGESTIONS: &[&str] =
 const POD_GROUP_SUGGESTIONS: &[&str] =
     &["kubectl get podgroups", "help", "kubectl get queues", "kubectl get pods"];
 
-/// More entered lines than this are forgotten.
+/// The size of the command history.
 const ENTERED_KEPT: usize = 100;
 
 /// A terminal on the login host.
@@ -60,14 +60,14 @@ const ENTERED_KEPT: usize = 100;
 pub struct Session {
     lines: VecDeque<String>,
     entered: Vec<Arc<str>>,
-    /// How often the line was completed, and what it became last.
+    /// The number of tab completions so far, and the latest completed line.
     completed: (u32, Arc<str>),
-    /// A line that has got no answer yet.
+    /// The command line that is hanging, if any.
     hanging: Option<Arc<str>>,
-    /// The second and the number of acts at which it was last tried.
+    /// The time in seconds and the number of actions when the hanging line was last retried.
     tried: (i64, usize),
     changes: u32,
-    /// The sum over `lines`.
+    /// The total size of `lines`.
     bytes: usize,
     /// Who `--me` is.
     user: Option<Arc<str>>,
@@ -76,28 +76,28 @@ pub struct Session {
     suggestions: Option<&'static [&'static str]>,
 }
 
-/// What the tab shows.
+/// The contents of the Terminal tab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TerminalView {
     /// Everything printed so far.
     pub transcript: String,
-    /// What was entered, oldest first.
+    /// The command history, oldest first.
     pub entered: Vec<Arc<str>>,
-    /// A new number means that the line is to become this.
+    /// When the counter changes, the input line should be replaced with this text.
     pub completed: (u32, Arc<str>),
-    /// Whether the last line still waits for its answer, so that there is no prompt.
+    /// Whether the last command is still hanging, so that there is no prompt.
     pub is_waiting: bool,
     /// Commands to offer as buttons for the current scheduler, the most useful first.
     pub suggestions: &'static [&'static str],
 }
 
 impl Session {
-    /// The snapshot that the world was made from, if any: it knows the names of jobs and the time zone.
+    /// Sets the snapshot that the world came from, which provides job names and the time zone.
     pub fn set_snapshot(&mut self, live: Option<&Arc<LiveCluster>>) {
         self.live = live.cloned();
     }
 
-    /// Answers a line; what it asks of the control plane is handed back.
+    /// Runs a command line, and returns its requests for the control plane.
     pub fn enter(&mut self, world: &World, line: &str) -> Vec<Intent> {
         self.wait(world);
         if self.hanging.take().is_some() {
@@ -167,7 +167,7 @@ impl Session {
         }
     }
 
-    /// Completes a line as far as it is clear how it goes on; else lists what is possible.
+    /// Completes a line as far as it is unambiguous, or else lists the candidates.
     pub fn complete(&mut self, world: &World, line: &str) {
         let possible = completions(&Context::new(world, self.live.as_deref(), None), line);
         let Some(first) = possible.first() else { return };
@@ -186,12 +186,12 @@ impl Session {
         }
     }
 
-    /// Counts up with every change.
+    /// A counter that increases with every change.
     pub const fn changes(&self) -> u32 {
         self.changes
     }
 
-    /// What the tab shows.
+    /// The contents of the Terminal tab.
     pub fn view(&self) -> TerminalView {
         TerminalView {
             transcript: self.lines.iter().map(|line| format!("{line}\n")).collect(),
@@ -222,7 +222,7 @@ pub fn explain_terms(output: &str) -> String {
     terms.map(|(_, meaning)| meaning.trim_matches(['(', ')']).replace('\n', "")).collect::<Vec<_>>().join(" ")
 }
 
-/// What both begin with.
+/// The longest common prefix.
 fn shared<'a>(one: &'a str, other: &str) -> &'a str {
     let alike = one.char_indices().zip(other.chars()).find(|((_, a), b)| a != b);
     let end = alike.map_or(one.len().min(other.len()), |((at, _), _)| at);
@@ -238,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_hangs_is_answered_when_the_database_thaws_or_given_up() {
+    fn a_hanging_command_finishes_when_the_database_thaws_or_is_interrupted() {
         let mut world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
         let mut session = Session::default();
         world.apply(Command::FreezeDatabase).unwrap();
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_typed_stands_over_its_answer_and_tab_goes_on_as_far_as_it_is_clear() {
+    fn commands_are_echoed_and_tab_completes_the_common_prefix() {
         let world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
         let mut session = Session::default();
         assert_eq!(session.enter(&world, "scontrol ping"), []);

@@ -1,4 +1,4 @@
-//! Cuts a line into commands and words as a shell does: quotes, backslashes, pipes, `$USER`.
+//! Splits a line into commands and words as a shell does, handling quotes, backslashes, pipes and `$USER`.
 
 use super::{Complaint, refuse};
 
@@ -15,7 +15,7 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
     let mut letters = line.chars();
     while let Some(letter) = letters.next() {
         let rest = letters.as_str();
-        // Phones, and pages that people copy from, curl their quotes.
+        // Accept curly quotes, which come from phone keyboards and pasted text.
         let plain = match letter {
             '“' | '”' => '"',
             '‘' | '’' => '\'',

@@ -34,7 +34,7 @@ const PARTITION: &str = "PartitionName\nDefault\nDefaultTime GraceTime\nMaxNodes
 const RESERVATION: &str =
     "ReservationName StartTime EndTime Duration\nNodes NodeCnt CoreCnt\nUsers Accounts State";
 
-/// A key without a value is left out, and so is a line without keys.
+/// Formats a record in `layout`, omitting keys without values and lines that end up empty.
 fn record(options: &Options<'_>, layout: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
     let mut out = String::new();
     for line in layout.lines() {

@@ -1,4 +1,4 @@
-//! `scontrol show config`: the policy that is in force, in the keys of `slurm.conf`.
+//! `scontrol show config`: the current policy as `slurm.conf` settings.
 
 use switchyard_model::PreemptMode;
 use switchyard_scheduler::{

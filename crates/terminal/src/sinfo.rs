@@ -44,7 +44,7 @@ pub(super) fn partition_value(context: &Context<'_>, partition: &Partition, fiel
             Some(1) => Cell::text("1"),
             Some(most) => Cell::text(&format!("1-{most}")),
         },
-        // The simulation admits everybody.
+        // The simulation doesn't restrict access to partitions.
         "Root" => Cell::text("no"),
         "Groups" => Cell::text("all"),
         "OverSubscribe" => Cell::text(if partition.exclusive { "EXCLUSIVE" } else { "NO" }),
@@ -70,7 +70,7 @@ fn default_format(options: &Options<'_>) -> &'static str {
     }
 }
 
-/// For each node, whether the options let it be shown.
+/// Whether each node passes the filter options.
 fn shown(
     context: &Context<'_>,
     options: &Options<'_>,
@@ -101,7 +101,7 @@ fn shown(
     Ok(shown)
 }
 
-/// Allocated, idle, other and total, of nodes or of their processors.
+/// The allocated/idle/other/total counts of nodes or CPUs.
 fn counts(rows: &mut dyn Iterator<Item = &NodeRow<'_>>, field: &str) -> Cell {
     let (mut busy, mut idle, mut other) = (0, 0, 0);
     for row in rows {
@@ -128,7 +128,7 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
             .or_else(|| nodes.get(node?.index())?.value(context, field))
     };
     let lists_partitions = !by_node && columns.iter().any(|column| column.head == "PARTITION");
-    // What must agree, the partition, and the node; a partition without any keeps a row.
+    // Each entry has a grouping key, a partition and a node. A partition without nodes still gets a row.
     let mut entries: Vec<(String, usize, Option<NodeId>)> = Vec::new();
     for (place, partition) in
         partitions.iter().enumerate().filter(|(_, partition)| options.admits("-p", &partition.name))
@@ -180,7 +180,7 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
             _ => value(*partition, members.first(), field)?,
         })
     };
-    // The usual formats make room for the longest name.
+    // The default formats widen to fit the longest name.
     for column in columns.iter_mut().filter(|_| !options.has("-o") && !options.has("-O")) {
         if column.width > 0 && matches!(column.field, "Partition" | "NodeList") {
             let widths = (0..rows.len()).filter_map(|row| Some(values(row, column.field)?.text.len()));

@@ -1,4 +1,4 @@
-//! `sprio`: what the priorities of waiting jobs are made of.
+//! `sprio`: the priority factors of pending jobs.
 
 use switchyard_scheduler::{Multifactor, TresWeights};
 
@@ -92,7 +92,7 @@ pub(super) fn sprio(context: &Context<'_>, options: &Options<'_>) -> Printed {
             ("Sum" | "NormSum", _) => (of.priority, u32::MAX),
             ("TRES", _) => (of.tres, 1),
             ("Assoc", _) => (0.0, 1),
-            // What a snapshot's reported priority has beyond the simulated factors.
+            // The part of a snapshot's reported priority that the simulated factors don't explain.
             ("Site", _) => return Some(Cell::number(nice(row) - i64::from(of.nice))),
             ("JobID", _) => return rows[row].value(context, "JobArrayID"),
             _ => return rows[row].value(context, field),

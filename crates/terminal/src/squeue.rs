@@ -1,4 +1,4 @@
-//! `squeue`: who waits and who runs.
+//! `squeue`: lists pending and running jobs.
 
 use super::context::Context;
 use super::options::Options;
@@ -60,7 +60,7 @@ pub(super) fn squeue(context: &Context<'_>, options: &Options<'_>) -> Printed {
         fold_arrays(&mut rows);
     }
     let values = |row: usize, field: &str| rows[row].value(context, field);
-    // Priorities that are shown alike may differ behind the point; the queue knows.
+    // Priorities that print the same may differ by a fraction, so break ties by queue position.
     let key = |row: usize, field: &str| match field {
         "Priority" | "PriorityLong" => {
             let place = context.place_in_queue(rows[row].spec.id).unwrap_or(0) as i64;

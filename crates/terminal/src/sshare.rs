@@ -1,4 +1,4 @@
-//! `sshare`: the tree of shares that the leader's priorities come from.
+//! `sshare`: the fair-share tree behind the leader's priorities.
 
 use super::context::Context;
 use super::options::Options;

@@ -22,7 +22,7 @@ impl Cell {
         Cell { rank: number, text: number.to_string() }
     }
 
-    /// Slurm's word for a text that is not set.
+    /// A text cell that shows `(null)` if it is empty, as in Slurm.
     pub(super) fn or_null(text: &str) -> Self {
         Cell::text(if text.is_empty() { "(null)" } else { text })
     }
@@ -36,7 +36,7 @@ pub(super) struct Column<'a> {
     /// Empty for the text before the first field.
     pub(super) field: &'a str,
     pub(super) head: &'a str,
-    /// Zero for as wide as its value.
+    /// Zero means as wide as the value.
     pub(super) width: usize,
     pub(super) right: bool,
     pub(super) suffix: &'a str,
@@ -56,7 +56,7 @@ impl Fields {
         })
     }
 
-    /// The columns that `-o` or `-O` ask for, else those of a format in the way of `-o`.
+    /// The columns that `-o` or `-O` requests, or else those of `default`, which uses the syntax of `-o`.
     pub(super) fn columns<'a>(
         self,
         options: &Options<'a>,
@@ -111,7 +111,7 @@ impl Fields {
         Ok(columns)
     }
 
-    /// The rows in the order of `-S`, such as `P,t,-p`. Equal ones keep their order.
+    /// The row indexes, stably sorted by the `-S` keys, such as `P,t,-p`.
     pub(super) fn order(
         self,
         options: &Options<'_>,
@@ -197,7 +197,7 @@ pub(super) fn print(
             if cell.is_none() {
                 context.not_simulated(column.field);
             }
-            // squeue lets times and lists of nodes run over.
+            // squeue doesn't truncate times or node lists.
             let whole = options.tool == "squeue"
                 && matches!(
                     column.field,

@@ -9,7 +9,8 @@ use switchyard_sim::{Command, Order, World};
 use super::answer;
 use super::context::Context;
 
-/// Job 7 has three of four nodes until 600 s; job 8 wants all four, and job 9 one for longer than there is.
+/// Job 7 has three of four nodes until 600 s. Job 8 needs all four, and job 9 needs one but is too long to
+/// backfill.
 pub(super) fn busy() -> World {
     world(4, vec![job(7, "vision", 1, 600, 3), job(8, "fluids", 2, 600, 4), job(9, "vision", 3, 900, 1)], 63)
 }
@@ -45,7 +46,7 @@ fn sinfo_groups_nodes_by_state() {
 }
 
 #[test]
-fn squeue_says_who_waits_and_why_and_who_runs_and_where() {
+fn squeue_shows_pending_reasons_and_running_nodes() {
     let world = busy();
     let head = "             JOBID PARTITION     NAME     USER ST       TIME  NODES NODELIST(REASON)\n";
     let waits = "                 8      main     wrap     kaya PD       0:00      4 (Resources)\n";
@@ -159,7 +160,7 @@ fn one_node_and_one_job_in_full() {
 }
 
 #[test]
-fn nonsense_gets_a_sentence() {
+fn invalid_input_gets_an_error_message() {
     let world = busy();
     let lines = [
         "",
@@ -190,7 +191,7 @@ fn nonsense_gets_a_sentence() {
 }
 
 #[test]
-fn lines_are_completed_with_what_there_is() {
+fn completion_offers_existing_names() {
     let world = busy();
     assert_eq!(completions(&world, "sq"), ["squeue"]);
     assert_eq!(

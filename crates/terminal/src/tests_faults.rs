@@ -1,4 +1,4 @@
-//! Silent faults in the terminal: how they are given, and what the tools show of them.
+//! Tests for injecting silent faults from the terminal, and for how they appear in the tools.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::intent::Intent;
@@ -44,7 +44,7 @@ fn every_fault_is_injected_and_repaired_by_the_line_that_is_listed() {
 }
 
 #[test]
-fn telemetry_goes_wrong_by_itself_while_the_driver_reads_true() {
+fn telemetry_can_be_wrong_while_the_driver_is_right() {
     let seen = |fault: &str| {
         let mut world = busy();
         pass(&mut world, 600);
@@ -64,7 +64,7 @@ fn telemetry_goes_wrong_by_itself_while_the_driver_reads_true() {
 }
 
 #[test]
-fn a_hung_driver_hangs_its_own_node_s_tool_until_it_is_repaired() {
+fn a_hung_driver_hangs_nvidia_smi_on_its_node_until_repaired() {
     let (mut world, mut session) = (busy(), Session::default());
     enter(&mut world, "inject driver_hang n2");
     let all = enter(&mut world, "pdsh -a nvidia-smi -L -i 0");

@@ -11,7 +11,7 @@ use super::{Session, answer, shell};
 const INPUT: &str = " 10 gpu R 2G\n  9 gpu2 PD 512M\n  9 gpu2 PD 512M\n100 CPU pd 1T\n";
 
 #[test]
-fn filters_print_what_gnus_do() {
+fn filters_match_the_gnu_tools() {
     let world = busy();
     let context = Context::new(&world, None, None);
     for (line, expected) in [
@@ -76,7 +76,7 @@ fn an_option_has_many_spellings() {
 }
 
 #[test]
-fn what_is_not_supported_is_said_and_nothing_is_done() {
+fn unsupported_input_is_reported_and_has_no_effect() {
     let world = busy();
     for (line, part) in [
         ("squeue --json | wc -l", "'--json' is not supported"),

@@ -1,4 +1,5 @@
-//! The terminal on somebody's own cluster: partitions, dates, arrays, preemption, reservations, a snapshot.
+//! Tests the terminal on a custom site, with partitions, dates, arrays, preemption, reservations and a
+//! snapshot.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -192,7 +193,7 @@ fn the_rules_of_the_site_are_shown() {
 }
 
 #[test]
-fn the_visitor_is_told_who_they_are_and_can_choose() {
+fn the_current_user_is_announced_and_can_be_changed() {
     let (world, mut session) = (site(120, 2), Session::default());
     for line in ["squeue --me -ht R -o %i", "whoami", "su ada", "squeue -hu $USER -o %i"] {
         session.enter(&world, line);

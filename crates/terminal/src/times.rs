@@ -13,7 +13,7 @@ pub(super) const fn seconds(duration: SimDuration) -> i64 {
     (duration.as_micros() / 1_000_000) as i64
 }
 
-/// `[days-]hours:minutes:seconds`, at least `minutes:seconds`.
+/// Formats a duration as `[[days-]hours:]minutes:seconds`.
 pub(super) fn elapsed(secs: i64) -> String {
     match secs {
         ..3_600 => format!("{}:{:02}", secs / 60, secs % 60),
@@ -22,7 +22,7 @@ pub(super) fn elapsed(secs: i64) -> String {
     }
 }
 
-/// The same with all places.
+/// Formats a duration as `[days-]HH:MM:SS`.
 pub(super) fn elapsed_in_full(secs: i64) -> String {
     let time = format!("{:02}:{:02}:{:02}", secs / 3_600 % 24, secs / 60 % 60, secs % 60);
     match secs / DAY {
@@ -60,7 +60,7 @@ impl Calendar {
         }
     }
 
-    /// `Mon Jan 05 14:35:00 2026`.
+    /// Formats a time like `Mon Jan 05 14:35:00 2026`.
     pub(super) fn in_words(self, at: i64) -> String {
         if self.0.is_none() {
             return self.moment(at);
@@ -71,7 +71,7 @@ impl Calendar {
         format!("{weekday} {month} {day:02} {} {year}", elapsed_in_full(time))
     }
 
-    /// Reads what `sacct -S` takes, and all that [`Calendar::moment`] writes.
+    /// Parses the formats that `sacct -S` accepts, and anything that [`Calendar::moment`] writes.
     pub(super) fn parse(self, text: &str, now: i64) -> Option<i64> {
         let text = text.to_ascii_lowercase();
         if let Some(offset) = text.strip_prefix("now") {
@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_slurm_writes_and_reads_them() {
+    fn times_are_formatted_and_parsed_as_in_slurm() {
         assert_eq!([7, 62, 3_723, 90_061].map(elapsed), ["0:07", "1:02", "1:02:03", "1-01:01:01"]);
         assert_eq!(Calendar(None).moment(90_061), "day2T01:01:01");
         assert_eq!(Calendar(None).parse("day2T01:01:01", 0), Some(90_061));

@@ -1,4 +1,4 @@
-//! `kubectl`: the same nodes and jobs in the words of Kubernetes.
+//! `kubectl`: shows the simulated nodes and jobs as Kubernetes objects.
 
 mod namespaces;
 mod nodes;
@@ -21,7 +21,7 @@ pub(super) use queues::Resource;
 
 pub(super) const OPTIONS: &str = "-A --all-namespaces, --delete-emptydir-data, --force, --ignore-daemonsets, \
     -n --namespace=NAMESPACE, --no-headers, -o --output=wide";
-/// What the API server's absence looks like.
+/// The error when the API server is unreachable.
 const REFUSED: &str =
     "The connection to the server login:6443 was refused - did you specify the right host or port?\n";
 const USAGE: &str = "kubectl: this terminal supports the following commands:
@@ -91,7 +91,8 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     }
 }
 
-/// The kind and the names in `pods a b`, `pod/a`, or after a verb that is about nodes only.
+/// Parses the resource kind and names from `pods a b`, `pod/a`, or the arguments of a verb that only takes
+/// nodes.
 fn objects<'a>(verb: &str, words: &[&'a str]) -> Option<(&'static str, Vec<&'a str>)> {
     if matches!(verb, "cordon" | "uncordon" | "drain") {
         return Some(("node", words.iter().map(|name| name.strip_prefix("node/").unwrap_or(name)).collect()));
@@ -142,7 +143,7 @@ fn age(duration: SimDuration) -> String {
     }
 }
 
-/// `resource  amount` for all that there is of it.
+/// One `resource: amount` line for each nonzero resource.
 fn amounts(of: &Resources) -> String {
     let lines = [
         ("cpu", u64::from(of.cpus), ""),
@@ -165,7 +166,7 @@ mod tests {
     use switchyard_actions::testing::{job, pass, world};
 
     #[test]
-    fn nodes_and_pods_in_the_words_of_kubernetes() {
+    fn nodes_and_pods_are_shown_in_kubernetes_format() {
         let mut world = world(4, vec![job(7, "vision", 1, 600, 3), job(8, "fluids", 2, 600, 4)], 63);
         let said = |world: &World, line: &str| answer(world, line).text;
         world.apply(Command::Order(Order::Drain(NodeId(0)))).unwrap();
@@ -189,7 +190,7 @@ mod tests {
         assert_eq!(said(&world, "kubectl get pods"), REFUSED);
     }
 
-    /// Of four nodes job 7 takes three, and job 8 needs two.
+    /// A four-node cluster where job 7 has three nodes and job 8 needs two.
     fn torn() -> World {
         let mut world = world(4, vec![job(7, "vision", 1, 600, 3), job(8, "fluids", 2, 600, 2)], 30);
         world.apply(Command::SetPolicy("kubernetes".into())).unwrap();
@@ -198,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_half_started_job_in_the_words_of_the_scheduler() {
+    fn a_partly_scheduled_job_shows_the_scheduler_message() {
         let world = torn();
         let words = |line: &str| answer(&world, line).text.split_whitespace().collect::<Vec<_>>().join(" ");
         let pods = words("kubectl get po job-8-0 job-8-1 -o wide --no-headers");

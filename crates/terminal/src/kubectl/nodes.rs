@@ -13,7 +13,7 @@ const HEADS: &str = "NAME,STATUS,ROLES,AGE,VERSION";
 const WIDE_HEADS: &str =
     "NAME,STATUS,ROLES,AGE,VERSION,INTERNAL-IP,EXTERNAL-IP,OS-IMAGE,KERNEL-VERSION,CONTAINER-RUNTIME";
 
-/// A row for each of these nodes, or for all.
+/// A table of the named nodes, or of all nodes if `names` is empty.
 fn list(
     world: &World,
     names: &[&str],
@@ -46,7 +46,7 @@ pub(super) fn get(world: &World, wide: bool, names: &[&str]) -> String {
     })
 }
 
-/// What running jobs use, and the pods of half-started jobs hold.
+/// The resources held on a node by running jobs and by the pods of partly scheduled jobs.
 fn allocated(world: &World, node: &Node, record: &NodeRecord) -> Resources {
     let pods = world
         .cluster_state()
@@ -78,7 +78,7 @@ pub(super) fn top(world: &World, names: &[&str]) -> String {
 }
 
 pub(super) fn describe(context: &Context<'_>, node: &Node, record: &NodeRecord) -> String {
-    // Silence says nothing of the node, and so does Kubernetes.
+    // As in Kubernetes, a node that isn't reporting has an unknown status.
     let (ready, reason) = match record.state {
         NodeState::Up => ("True", "KubeletReady"),
         NodeState::Joining | NodeState::Suspect => ("Unknown", "NodeStatusUnknown"),
@@ -91,7 +91,7 @@ pub(super) fn describe(context: &Context<'_>, node: &Node, record: &NodeRecord) 
         node.name,
         record.drained,
         amounts(&node.capacity),
-        // The device plugin takes broken GPUs off the list.
+        // The device plugin excludes broken GPUs from the allocatable resources.
         amounts(&sound(context.world, node)),
         amounts(&allocated(context.world, node, record)),
         here.map(|pod| format!("  {}\n", pod.name)).collect::<String>(),

@@ -1,4 +1,5 @@
-//! `cordon`, `uncordon`, `drain` and `delete`. The pods of a job only work together, so with one of them the whole job starts again.
+//! `cordon`, `uncordon`, `drain` and `delete`. A job needs all of its pods, so removing one restarts the
+//! whole job.
 
 use switchyard_actions::intent::Intent;
 use switchyard_model::{JobId, Node};
@@ -52,7 +53,7 @@ pub(super) fn delete_job(context: &Context<'_>, scope: Scope<'_>, name: &str) ->
     Ok(format!("job.batch \"{name}\" deleted\n"))
 }
 
-/// Several pods may be of one job.
+/// Sends an order unless it is invalid or was already sent, since several pods may belong to one job.
 fn order_once(context: &Context<'_>, order: Order) {
     let is_given = context.aside.borrow().intents.contains(&Intent::Order(order));
     if !is_given && context.world.cluster_state().order_error(order).is_none() {

@@ -13,13 +13,13 @@ use super::{Scope, age, amounts, namespace_and_name};
 pub(super) struct Pod<'a> {
     pub(super) record: &'a JobRecord,
     pub(super) name: String,
-    /// With what it holds there.
+    /// The pod's node and the resources that it holds there.
     pub(super) node: Option<(NodeId, Resources)>,
-    /// Since when it has its node, or waits for one.
+    /// When the pod was bound, or when its job was submitted if it is still pending.
     since: SimTime,
 }
 
-/// `job-7-0`, or `namespace/pod` as a snapshot of Kubernetes has it.
+/// A name such as `job-7-0`, or the `namespace/pod` from a Kubernetes snapshot.
 pub(crate) fn pod_name(context: &Context<'_>, job: JobId, part: usize) -> String {
     match context.live.and_then(|live| live.reported(job)).filter(|pod| pod.id.contains('/')) {
         Some(pod) if part == 0 => pod.id.to_string(),
@@ -28,12 +28,12 @@ pub(crate) fn pod_name(context: &Context<'_>, job: JobId, part: usize) -> String
     }
 }
 
-/// Under Slurm, nobody knows before the start on how many nodes single tasks come to lie.
+/// A job's pods. Under Slurm, the node count of a job that requests tasks isn't known until it starts.
 fn of_job<'a>(context: &Context<'a>, record: &'a JobRecord) -> Vec<Pod<'a>> {
     let (job, shares) = (record.spec.id, &record.placement.0);
     let mut places = Vec::new();
     let count = match (record.state, record.spec.shape) {
-        // Kubernetes may put several on one node.
+        // Kubernetes may put several pods on one node.
         (JobState::Running, Shape::Nodes { nodes, per_node }) if shares.len() < nodes as usize => {
             for share in shares {
                 let here = share.resources().times(&per_node).min(nodes) as usize;
@@ -64,7 +64,7 @@ fn of_job<'a>(context: &Context<'a>, record: &'a JobRecord) -> Vec<Pod<'a>> {
     (0..count).map(pod).collect()
 }
 
-/// Of all jobs that haven't ended: those that run, then those that wait.
+/// The pods of all running jobs, followed by those of pending jobs.
 pub(super) fn all<'a>(context: &Context<'a>) -> Vec<Pod<'a>> {
     let (world, attempts) = (context.world, context.world.attempts());
     let running = attempts.since(world.now()).into_iter().filter_map(|place| attempts.get(place));
@@ -159,7 +159,7 @@ pub(super) fn get(context: &Context<'_>, options: &Options<'_>, names: &[&str]) 
     list(context, scope, heads, &|pod, name| {
         let (ready, status) = match (pod.record.state, pod.node) {
             (JobState::Running, _) => ("1/1", "Running"),
-            // As with an init container that waits for the job's other pods.
+            // Show it as if an init container were waiting for the job's other pods.
             (_, Some(_)) => ("0/1", "Init:0/1"),
             (_, None) => ("0/1", "Pending"),
         };
@@ -190,7 +190,8 @@ pub(super) fn events(context: &Context<'_>, scope: Scope<'_>) -> String {
     })
 }
 
-/// A job that runs uses all that it has asked for; a pod that waits for the others uses nothing.
+/// Lists pod usage. A running job uses everything it requested, and a pod waiting for the rest of its job
+/// uses nothing.
 pub(super) fn top(context: &Context<'_>, scope: Scope<'_>) -> String {
     list(context, scope, "NAME,CPU(cores),MEMORY(bytes),GPUS(used/held)", &|pod, name| {
         let (_, holds) = pod.node?;

@@ -1,4 +1,4 @@
-//! `mysqladmin` and `mysql`: whether the accounting's database answers, and what its sessions do.
+//! `mysqladmin` and `mysql`: show whether the accounting database responds, and what its sessions are doing.
 
 use std::fmt::Write as _;
 
@@ -9,7 +9,7 @@ use crate::context::Context;
 use crate::options::Options;
 use crate::{Printed, refuse};
 
-/// Whether its process stands still.
+/// Whether the database process is frozen or stalled.
 pub(super) fn is_stopped(context: &Context<'_>) -> bool {
     context.world.accounting().is_frozen() || context.lasted(FaultKind::DatabaseStall, None).is_some()
 }
@@ -18,7 +18,8 @@ pub(super) fn mysqladmin(context: &Context<'_>, host: Host<'_>, options: &Option
     ask(context, host, options.tool, &options.operands)
 }
 
-/// The shell of `ssh` splits a statement that was quoted only once, so its last word may be an operand.
+/// Runs `show processlist`. The remote shell splits a statement that was only quoted once, so its last word
+/// may be an operand.
 pub(super) fn mysql(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let statement = options.operands.last().copied().or(options.value("-e")).unwrap_or_default();
     if !statement.trim_end_matches(';').to_ascii_lowercase().ends_with("processlist") {

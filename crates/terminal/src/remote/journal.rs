@@ -1,4 +1,4 @@
-//! `journalctl` and `dmesg`: what the daemons and the kernel of a host have logged, made from the run's events and faults.
+//! `journalctl` and `dmesg`: a host's daemon and kernel logs, generated from the run's events and faults.
 
 use std::fmt::Write as _;
 
@@ -18,10 +18,10 @@ use crate::{Printed, refuse};
 pub(super) const OPTIONS: &str = "-0, -1, -b --boot, -e --pager-end, -k --dmesg, --list-boots, -n --lines=LINES, --no-pager, \
     -p --priority=err|warning, -S --since=TIME, -u --unit=UNIT, -x --catalog";
 const KERNEL: &str = "kernel";
-/// Of a line that a fault repeats, only the last ones are kept, as a journal that is full keeps them.
+/// Only this many of a fault's most recent repeated lines are kept, as in a full journal.
 const REPEATS_KEPT: usize = 200;
 
-/// The lines of one host: moment, unit, text.
+/// One host's log lines, each with its time, systemd unit and text.
 struct Journal<'a> {
     context: &'a Context<'a>,
     lines: Vec<(i64, &'static str, String)>,
@@ -35,7 +35,7 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
         );
     }
     let (start, rest) = match (options.value("-S"), &*options.operands) {
-        // The shell of `ssh` splits "10 min ago".
+        // The remote shell splits "10 min ago" into three words.
         (Some(count), [unit, "ago"]) => (Some(format!("{count} {unit} ago")), &[][..]),
         (start, rest) => (start.map(str::to_owned), rest),
     };
@@ -89,7 +89,7 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
     Ok(if out.is_empty() { "-- No entries --\n".to_owned() } else { out })
 }
 
-/// As Slurm reads it, or so long before now: `-10min`, `10 min ago`.
+/// Parses a time in Slurm's format, or a relative one such as `-10min` or `10 min ago`.
 fn moment(context: &Context<'_>, text: &str) -> Option<i64> {
     let span = text.strip_suffix("ago").or(text.strip_prefix('-'));
     let text = span.map_or_else(|| text.to_owned(), |span| format!("now-{}", span.replace(' ', "")));
@@ -156,7 +156,7 @@ impl<'a> Journal<'a> {
         }
     }
 
-    /// Where an attempt ran, or the job's last one.
+    /// The nodes of the given attempt, or of the job's latest attempt.
     fn nodes_of(&self, job: JobId, attempt: Option<u32>) -> Vec<NodeId> {
         let world = self.context.world;
         let Some(record) = world.cluster_state().job(job) else { return Vec::new() };
@@ -194,7 +194,7 @@ impl<'a> Journal<'a> {
             }
             Event::NodeSuspect(node) => format!("error: Nodes {} not responding", name(node)),
             Event::NodeDown(node) => format!("error: Nodes {} not responding, setting DOWN", name(node)),
-            // Every node reports as the run begins.
+            // Skip the first reports, which every node sends when the run starts.
             Event::NodeUp(node) if at > second(world.began()) + 20 => {
                 format!("Node {} now responding", name(node))
             }

@@ -24,15 +24,15 @@ use super::{Complaint, Printed, nccl, refuse, shell};
 #[derive(Clone, Copy)]
 pub(super) enum Host<'a> {
     Node(&'a Node),
-    /// Where the leader runs.
+    /// The leader's host.
     Controller,
-    /// Where slurmdbd and its database run.
+    /// The host of slurmdbd and its database.
     Database,
 }
 
 type Run = fn(&Context<'_>, Host<'_>, &Options<'_>) -> Printed;
 
-/// Each with its options.
+/// The name, options and implementation of each remote command.
 pub(super) const COMMANDS: [(&str, &str, Run); 16] = [
     ("date", "", |context, _, _| Ok(context.calendar.in_words(context.now) + "\n")),
     ("df", "-h --human-readable", system::df),
@@ -52,7 +52,7 @@ pub(super) const COMMANDS: [(&str, &str, Run); 16] = [
     ("uptime", "", system::uptime),
 ];
 
-/// Commands that are not simulated, and what tells the same here.
+/// Commands that aren't simulated, with alternatives that give the same information.
 const INSTEAD: [(&str, &str); 9] = [
     ("top htop free vmstat pgrep", "ssh HOST ps or ssh HOST uptime"),
     ("iostat mount findmnt nfsstat", "ssh HOST df -h or ssh HOST dmesg"),
@@ -65,7 +65,7 @@ const INSTEAD: [(&str, &str); 9] = [
     ("time timeout", "the command by itself (if it hangs, press Enter to interrupt it)"),
 ];
 
-/// What to type in place of a command that there is not.
+/// Suggests an alternative to a command that isn't simulated.
 pub(super) fn instead(name: &str) -> Option<String> {
     let (_, line) = INSTEAD.iter().find(|(names, _)| names.split(' ').any(|other| other == name))?;
     Some(format!("This command is not simulated. Try {line}."))
@@ -88,7 +88,7 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// The daemon of Slurm that runs there.
+    /// The Slurm daemon that runs on this host.
     const fn daemon(self) -> &'static str {
         match self {
             Host::Node(_) => "slurmd",
@@ -97,10 +97,10 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// A node's name comes first.
+    /// Looks up a host by name. Node names take precedence.
     pub(super) fn named(context: &Context<'a>, name: &str) -> Option<Self> {
         let node = context.world.fleet().nodes().iter().find(|node| *node.name == *name).map(Host::Node);
-        // As `scontrol ping` names it.
+        // Also accept the leader's letter, which `scontrol ping` shows.
         let is_leader =
             context.world.leader().is_some_and(|(leader, _)| name.chars().eq([leader.id().letter()]));
         let name = if is_leader { "ctl" } else { name };
@@ -144,14 +144,14 @@ pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
     run_on(context, host, command).inspect(|out| note_silence(context, out))
 }
 
-/// Else a newcomer can't tell a quiet host from a command that did nothing.
+/// Prints a note for empty output, so that a newcomer can tell that the command ran.
 fn note_silence(context: &Context<'_>, out: &str) {
     if out.is_empty() {
         context.warn("(The command produced no output.)");
     }
 }
 
-/// As with a real ssh, the words are joined and read again by the shell there.
+/// Runs a command on a host. As with real ssh, the words are joined and parsed again by the remote shell.
 fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
     if !host.is_reachable(context) {
         return refuse!("ssh: connect to host {} port 22: No route to host", host.name());
@@ -216,7 +216,7 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
     for node in nodes.into_iter().filter_map(|node| fleet.node(node)) {
         let text = match run_on(context, Host::Node(node), command) {
             Ok(text) => text,
-            // The same mistake would be told once for each node.
+            // Stop here, instead of repeating the same error for every node.
             Err(complaint)
                 if Host::Node(node).is_reachable(context) && out.is_empty() && node.capacity.gpus > 0 =>
             {
@@ -242,7 +242,7 @@ pub(super) fn ping(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let [name] = *options.operands else { return refuse!("usage: ping [-c COUNT] HOST") };
     let answers = match Host::named(context, name) {
         Some(host) => host.is_reachable(context),
-        // The file servers that df names. One that stalls still answers a ping.
+        // These are the file servers that df lists. They answer pings even when stalled.
         None if matches!(name, "storage" | "scratch") => true,
         None => return refuse!("ping: {name}: Name or service not known"),
     };

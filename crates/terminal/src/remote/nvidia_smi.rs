@@ -25,7 +25,7 @@ const FIELDS: &str = "index name pci.bus_id utilization.gpu memory.used memory.t
 type Gpus = [(u32, GpuReading)];
 type MigMode<'a> = &'a dyn Fn(u32) -> &'static str;
 
-/// Where a GPU is on the bus.
+/// A GPU's PCI bus address.
 fn address(slot: u32) -> String {
     format!("00000000:{:02X}:00.0", slot + 1)
 }
@@ -151,7 +151,7 @@ fn reset(context: &Context<'_>, node: &Node, gpu: u32) -> String {
     let unit = world.fabric().and_then(|fabric| fabric.units_of(node.id, gpu).slots().next()).unwrap_or(gpu);
     let mut pending = Fault::new(FaultKind::GpuRemapPending);
     (pending.node, pending.gpu) = (Some(node.id), Some(unit));
-    // Resetting one that works changes nothing here.
+    // Resetting a healthy GPU has no effect in the simulation.
     if world
         .agents()
         .get(node.id.index())
@@ -219,7 +219,7 @@ fn csv(model: Model<'_>, gpus: &Gpus, mig_mode: MigMode<'_>, fields: &[&str], fo
     Ok(if format.contains(&"noheader") { out } else { format!("{}\n{out}", head.join(", ")) })
 }
 
-/// Lines of `name:value`, each indented by as many levels as it has spaces.
+/// One section of `nvidia-smi -q` as `name:value` lines. Each leading space is one level of indentation.
 fn section(name: &str, model: Model<'_>, gpu: &GpuReading) -> Option<String> {
     let GpuReading { corrected, uncorrectable_sram: sram, uncorrectable_dram: dram, memory_mib, .. } = *gpu;
     Some(match &*name.to_ascii_uppercase() {

@@ -1,4 +1,5 @@
-//! A host's ordinary commands, as far as a fault shows in them: disks, processes, services, the key, the fabric port.
+//! The standard host commands that can reveal a fault in disks, processes, services, the Slurm key or the
+//! fabric port.
 
 use std::fmt::Write as _;
 
@@ -16,7 +17,7 @@ use crate::{Printed, refuse};
 pub(crate) const STATE_DIRECTORY: &str = "/var/spool/slurmctld";
 const KEY: &str = "/etc/slurm/slurm.key";
 
-/// When it last booted, if that was within the run.
+/// When the host last booted, if that was during the run.
 pub(crate) fn booted(context: &Context<'_>, host: Host<'_>) -> Option<i64> {
     let Host::Node(node) = host else { return None };
     Some(context.world.agents().get(node.id.index())?.booted_at())
@@ -30,7 +31,7 @@ pub(super) fn uptime(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> 
         Some(minutes) => format!("{}:{:02}", minutes / 60, minutes % 60),
         None => format!("{} days", 41 + context.now / 86_400),
     };
-    // Linux counts the tasks that run, and those that wait for a disk.
+    // Linux's load average counts running tasks and tasks waiting for a disk.
     let load = match host {
         Host::Node(node) => parts(context, node).map(|part| part.share.gpus.len().max(1)).sum::<u32>(),
         _ => {
@@ -51,7 +52,7 @@ fn parts<'a>(context: &Context<'a>, node: &Node) -> impl Iterator<Item = Running
     context.world.agents().get(node.id.index()).into_iter().flat_map(Agent::running)
 }
 
-/// A machine that crashed has recorded no shutdown.
+/// Lists the host's boots. A node that crashed has no shutdown record.
 pub(super) fn last(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
     let line = |when: &str, end| format!("reboot   system boot  6.8.0  {when:12} {end}\n");
     Ok(match booted(context, host) {
@@ -96,7 +97,7 @@ pub(super) fn sha256sum(context: &Context<'_>, host: Host<'_>, options: &Options
     if options.operands != [KEY] {
         return refuse!("sha256sum: this terminal only supports: sha256sum {KEY}");
     }
-    // The first digits are those that slinky-gitops saw after its rotation.
+    // The leading digits are those that slinky-gitops saw after its key rotation.
     let is_new = context.lasted(FaultKind::StaleKeys, None).is_some() && !matches!(host, Host::Node(_));
     let digits = if is_new { "c50162817d3e94b0a6f2c8e15b09d47a" } else { "8cbda0763f51e2c97a04b6d8e93f1c25" };
     Ok(format!("{digits}{}  {KEY}\n", digits.chars().rev().collect::<String>()))
@@ -106,7 +107,7 @@ fn is_dead(context: &Context<'_>, unit: &str) -> bool {
     unit == "slurmdbd" && context.world.accounting().is_down()
 }
 
-/// A process that stands still is "running" to systemd.
+/// Shows a service's status. As in systemd, a frozen process still counts as running.
 pub(super) fn systemctl(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let [verb @ ("status" | "is-active"), unit] = *options.operands else {
         return refuse!("usage: systemctl status|is-active {}", host.daemon());
@@ -191,7 +192,7 @@ pub(super) fn perfquery(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) 
     let node = host.node("perfquery")?;
     let port = context.world.port_counters(node.id);
     let mut out = format!("# Port counters: Lid {} port 1\n", node.id.0 + 1);
-    // The counters of errors have 16 bits, and stay at their highest value.
+    // The error counters are 16 bits wide, and saturate.
     for (name, value) in [
         ("SymbolErrorCounter:", port.symbol_errors.min(65_535)),
         ("LinkDownedCounter:", 0),
