@@ -21,12 +21,12 @@ pub fn lab(name: &str) -> Arc<Lab> {
     Arc::new(Lab::read(text_of(&format!("traces/labs/{name}.json")).as_bytes()).unwrap())
 }
 
-/// Does with a session's effects what the app does.
+/// A mock page that applies a session's effects as the app does.
 #[derive(Clone)]
 pub struct Page {
     pub session: Session,
     pub time: Timeline,
-    /// The speed, and where time stops.
+    /// The playback speed and stop time, while playing.
     pub playing: Option<(f64, SimTime)>,
 }
 
@@ -79,7 +79,7 @@ impl Page {
         }
     }
 
-    /// By key, menu or terminal.
+    /// Applies a command as if the student had used a key, a menu or the terminal.
     pub fn act(&mut self, command: &str) -> &mut Self {
         self.time.apply(serde_json::from_str(command).unwrap(), "").unwrap();
         self.settle();
@@ -98,7 +98,7 @@ impl Page {
         self
     }
 
-    /// Until the clock stands.
+    /// Plays frames until the clock stops.
     pub fn watch(&mut self, frame_secs: f64) -> &mut Self {
         while self.playing.is_some() {
             self.frame(frame_secs);

@@ -1,4 +1,5 @@
-//! The site's incidents. All are fetched together, so that no request tells which one is played.
+//! The website's incidents. They are all fetched together, so that network requests don't reveal which one is
+//! being played.
 
 use switchyard_incident::{Case, Catalogue, Incident, Score, Ticket};
 
@@ -9,18 +10,18 @@ const MOST_FILES: usize = 200;
 #[derive(Debug, Default)]
 pub struct Library {
     pub(crate) catalogue: Catalogue,
-    /// Paths that were asked for and have not come.
+    /// The paths that were requested but haven't arrived.
     awaited: Vec<String>,
     problem: Option<String>,
     dropped: Option<Incident>,
-    /// The canaries of this visit.
+    /// The canary strings of the incidents played in this visit.
     played: Vec<String>,
     /// Of this visit.
     pub score: Score,
 }
 
 impl Library {
-    /// The file to fetch first, unless all is there or on its way.
+    /// The first file to fetch, or `None` if everything is loaded or loading.
     pub fn want(&mut self) -> Option<String> {
         if !self.awaited.is_empty() || self.problem.is_none() && !self.catalogue.all().is_empty() {
             return None;
@@ -33,7 +34,7 @@ impl Library {
         self.awaited.iter().any(|awaited| awaited == path)
     }
 
-    /// Takes a file that it awaits, and tells which to fetch next.
+    /// Handles a fetched file, and returns the paths to fetch next.
     pub fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) -> Vec<String> {
         self.awaited.retain(|awaited| awaited != path);
         let next = bytes.map_err(|why| format!("{path}: {why}")).and_then(|bytes| match path {
@@ -50,7 +51,8 @@ impl Library {
         Ticket::of(self.dropped.insert(incident), seed)
     }
 
-    /// A number from `seed` on whose incident this visit has not had yet, if one is near.
+    /// The first ticket from `seed` on whose incident hasn't been played in this visit. Falls back to `seed`
+    /// if there is none nearby.
     pub fn unplayed(&self, seed: u64) -> Ticket {
         let is_new = |ticket: &Ticket| {
             self.catalogue.find(*ticket).is_none_or(|incident| !self.played.contains(&incident.canary))
@@ -58,7 +60,7 @@ impl Library {
         (seed..seed + 200).map(Ticket::any).find(is_new).unwrap_or(Ticket::any(seed))
     }
 
-    /// Nothing while files are on their way.
+    /// The case for a ticket, or `None` while files are loading.
     pub fn case(&mut self, ticket: Ticket) -> Option<Result<Case, String>> {
         if !self.awaited.is_empty() {
             return None;

@@ -86,7 +86,7 @@ pub struct Investigation {
 }
 
 impl Investigation {
-    /// The page must show the case's run, with its faults hidden.
+    /// Starts an investigation. The page must be showing the case's run, with its faults hidden.
     pub fn new(case: Arc<Case>) -> Self {
         let start = Start::of(&case.incident.symptom, &case.target);
         Investigation {
@@ -203,7 +203,8 @@ impl Investigation {
                 }
                 return;
             }
-            // Not a seek: a test job in the past begins a timeline that has yet to get there.
+            // Run forward instead of seeking: a test job submitted in the past starts a branch that hasn't
+            // reached that time.
             (Step::Look, LabIntent::Back) => return self.effects.push(Effect::Hurry(case.reported_at())),
             (Step::Choose, LabIntent::Back) => Step::Look,
             (Step::Look, LabIntent::Next) => Step::Choose,
@@ -238,12 +239,12 @@ impl Investigation {
         self.effects.push(Effect::Send(Intent::CloseDetails));
     }
 
-    /// Whether the page shows the step.
+    /// Whether the page has caught up with the current step.
     pub fn is_ready(&self) -> bool {
         self.replay == Replay::There && self.effects.is_empty()
     }
 
-    /// Looks at the page's run, once a frame.
+    /// Checks the page's run, and returns the effects to apply. Call it once per frame.
     pub fn update(&mut self, page: &World) -> Vec<Effect> {
         let mut effects = match self.step {
             _ if self.replay == Replay::There => Vec::new(),

@@ -10,7 +10,7 @@ use super::view::{HopView, InvestigationView, Panel};
 use super::{Investigation, Library, Replay, Step, clue, tools};
 use crate::lab::{Control, LabView};
 
-/// The answers, in rows.
+/// The root causes that the student can choose from, grouped into rows.
 pub(super) const CAUSES: [(&str, &[(&str, Component)]); 6] = [
     ("Storage", &[("Shared storage", SharedStorage), ("State directory", StateDirectory)]),
     ("Accounting", &[("Database", Database), ("slurmdbd", Slurmdbd)]),
@@ -26,7 +26,7 @@ fn next(text: &str) -> Control {
     Control { is_main: true, ..Control::new(text, LabIntent::Next) }
 }
 
-/// What an answer means, for those who don't know Slurm's parts.
+/// Describes a component for students who don't know Slurm's architecture.
 const fn about(component: Component) -> &'static str {
     match component {
         SharedStorage => "The network volume that holds the accounting database.",

@@ -9,7 +9,7 @@ use crate::lab::LabView;
 use crate::testing::{assert_fits, library, reported};
 
 #[test]
-fn every_button_s_line_is_understood() {
+fn the_terminal_accepts_the_command_of_every_button() {
     let (case, _, world) = reported(&library().catalogue.all()[4]);
     let things = [
         Thing::Node(case.target.node),
@@ -172,7 +172,7 @@ fn the_card_offers_every_component_and_a_visit_repeats_no_incident() {
 }
 
 #[test]
-fn a_folder_that_can_t_be_fetched_is_named_and_tried_again() {
+fn a_failed_fetch_is_reported_and_retried() {
     let mut library = Library::default();
     let index = library.want().unwrap();
     assert!(library.receive(&index, Ok(br#"["../secret.json"]"#.to_vec())).is_empty());

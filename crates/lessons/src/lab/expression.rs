@@ -1,4 +1,4 @@
-//! The two kinds of strings in a lab file that name figures: conditions, and texts with figures in braces.
+//! The two kinds of strings in a lab file that use variables: conditions, and text with variables in braces.
 
 use std::cmp::Ordering;
 
@@ -12,7 +12,7 @@ use super::variable::{Facts, Unit, Variable};
 const MOST_WORDS: usize = 50;
 const MOST_CHARACTERS: usize = 300;
 
-/// Comparisons joined by `and`, and those by `or`: `replicas_off >= 3 and leaders == 0`.
+/// Comparisons joined by `and` and `or`, where `and` binds tighter: `replicas_off >= 3 and leaders == 0`.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Condition(Vec<Vec<Comparison>>);
@@ -77,7 +77,7 @@ fn comparison(text: &str) -> Result<Comparison, String> {
     Ok(Comparison { variable, allowed, value })
 }
 
-/// Words with figures of the run in them: `{waiting} jobs wait.`
+/// A text template with variables from the run, such as `{waiting} jobs are pending.`
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Text {

@@ -21,7 +21,7 @@ use super::tuning::Tuning;
 
 const VERSION: u32 = 1;
 const MOST_BYTES: usize = 256 * 1024;
-/// The player copies and rewinds its world between two frames.
+/// Keeps the world small enough for the player to copy and rewind it between two frames.
 const MOST_NODES: u64 = 256;
 /// With `hardware`, the world skips the heartbeats of a large cluster, so it needs few events.
 const MOST_NODES_WITH_HARDWARE: u64 = 2_304;
@@ -40,7 +40,7 @@ pub struct Lab {
     _schema: Option<String>,
     pub title: String,
     pub scenario: Scenario,
-    /// Its steps hold for the scenario's seed only, so a link's seed is ignored.
+    /// Whether the steps only work with the scenario's seed, so that a link's seed is ignored.
     #[serde(default)]
     pub fixed_seed: bool,
     /// The terminal gets more room.
@@ -57,7 +57,7 @@ pub struct Lab {
     pub(super) sweep: Option<Sweep>,
     #[serde(default)]
     pub(super) phrases: super::Phrases,
-    /// The lines of a table of jobs, which take the place of the scenario's.
+    /// The lines of a job table, which replaces the scenario's workload.
     #[serde(default)]
     jobs: Vec<String>,
     pub(super) steps: Vec<Step>,
@@ -85,10 +85,10 @@ impl PartialEq for Lab {
 pub(super) struct Step {
     pub id: String,
     pub text: Text,
-    /// The scenario begins anew, without any acts, and stands at this moment.
+    /// Restarts the scenario without any actions, and runs it to this time.
     #[serde(default, with = "scenario_syntax::perhaps_moment")]
     pub start_at: Option<SimTime>,
-    /// The run goes back to where it stood when this step last began.
+    /// Rewinds the run to when the named step last began.
     pub resume: Option<String>,
     #[serde(default, rename = "do")]
     pub intents: Vec<Intent>,
@@ -100,7 +100,7 @@ pub(super) struct Step {
     #[serde(default)]
     pub apply_board: bool,
     pub show_board: Option<Shown>,
-    /// What the text takes for granted.
+    /// A condition that must hold for the step's text to be true.
     pub assert: Option<Condition>,
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
@@ -114,14 +114,14 @@ pub(super) struct Step {
     pub answers: Vec<Button>,
     #[serde(default)]
     pub buttons: Vec<Button>,
-    /// Beginnings of commands that end the step too.
+    /// Prefixes of commands that also end the step.
     #[serde(default)]
     pub accepts: Vec<String>,
     pub run: Option<Run>,
     /// Shows the last answer with its reply.
     #[serde(default)]
     pub reply: bool,
-    /// Heads of two columns: this run, and the scenario without any acts.
+    /// The headings of two columns: this run, and the baseline without any actions.
     pub columns: Option<(String, String)>,
     #[serde(default)]
     pub rows: Vec<(String, Text)>,
@@ -129,7 +129,7 @@ pub(super) struct Step {
     pub goals: Vec<(Text, Condition)>,
     pub tuning: Option<Tuning>,
     pub challenge: Option<Challenge>,
-    /// The first that holds names the next step.
+    /// The first condition that holds selects the next step.
     #[serde(default)]
     pub branches: Vec<(Condition, String)>,
     pub then: Option<String>,
@@ -140,17 +140,17 @@ pub(super) struct Step {
 #[serde(deny_unknown_fields)]
 pub(super) struct Run {
     pub speed: f64,
-    /// The step ends after this at the latest.
+    /// The step's maximum duration.
     #[serde(rename = "for", with = "scenario_syntax::duration")]
     pub lasts: SimDuration,
     pub until: Option<Condition>,
     /// The clock stops when each of these first holds, in order, and the text replaces the step's.
     #[serde(default)]
     pub pauses: Vec<(Condition, Text)>,
-    /// Whatever the visitor does belongs to the lab.
+    /// Whether any action by the student counts as part of the lab.
     #[serde(default)]
     pub free: bool,
-    /// Shows the page's comparison with the run without the last act.
+    /// Whether to show the comparison with the baseline, which is the run without the last action.
     #[serde(default)]
     pub baseline: bool,
 }
@@ -164,18 +164,19 @@ pub(super) struct Button {
     pub reply: Option<Text>,
     /// Without this, an answer is correct if its reply starts with "Yes".
     pub correct: Option<bool>,
-    /// The step goes on.
+    /// Whether the lab stays on this step after the button is pressed.
     #[serde(default)]
     pub stay: bool,
     pub then: Option<String>,
 }
 
-/// Figures over many seeds.
+/// Metrics measured over many seeds.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Measured {
     pub text: String,
-    /// A label, a value with its spread, and the words in the commands' output from which that is taken.
+    /// Each row has a label, a value with its spread, and the text in the commands' output that it comes
+    /// from.
     pub rows: Vec<(String, String, String)>,
     pub commands: Vec<String>,
 }
@@ -191,7 +192,7 @@ fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<()
 
 impl Lab {
     /// # Errors
-    /// With the place of the first mistake, and its remedy.
+    /// When the file is invalid. The message locates the first problem and says how to fix it.
     pub fn read(bytes: &[u8]) -> Result<Lab, String> {
         if bytes.len() > MOST_BYTES {
             return Err(format!(
@@ -232,12 +233,12 @@ impl Lab {
         Ok(lab)
     }
 
-    /// The names of its steps.
+    /// The IDs of the steps.
     pub fn step_ids(&self) -> Vec<&str> {
         self.steps.iter().map(|step| step.id.as_str()).collect()
     }
 
-    /// All that its steps, answers and buttons may send.
+    /// Every intent that the lab's steps, answers and buttons can send.
     pub fn intents(&self) -> impl Iterator<Item = &Intent> {
         self.steps.iter().flat_map(|step| {
             step.answers.iter().chain(&step.buttons).flat_map(|button| &button.intents).chain(&step.intents)
@@ -266,7 +267,7 @@ impl Lab {
         self.steps.iter().position(|step| step.id == id)
     }
 
-    /// Its run without any acts.
+    /// The lab's run, without any actions.
     pub fn source(&self) -> RunSource {
         self.source_with(self.scenario.clone(), true)
     }
@@ -339,7 +340,7 @@ pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
         ));
     }
     match (source.scenario.jobs(), &source.jobs) {
-        // Strictly: the page would skip a damaged row.
+        // Parse strictly here, because the page would skip damaged rows.
         (_, JobSource::File(file)) => {
             read(JOBS_FILE, &file.bytes, &ReadOptions::default()).map(drop).map_err(|error| error.to_string())
         }
@@ -359,7 +360,8 @@ impl Step {
         format!("step \"{}\": {problem}", self.id)
     }
 
-    /// Whether the cluster has what the step points at, shows or selects. Jobs may be yet to come.
+    /// Checks that the cluster has everything the step points at, shows or selects. Jobs aren't checked,
+    /// since they may arrive later.
     pub(super) fn check_things(&self, world: &World) -> Result<(), String> {
         let intents = self.answers.iter().chain(&self.buttons).flat_map(|button| &button.intents);
         let shown = intents.chain(&self.intents).filter_map(|intent| match intent {

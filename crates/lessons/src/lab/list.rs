@@ -20,7 +20,7 @@ pub struct ListEntry {
     /// The file's name without `.json`.
     pub name: String,
     pub title: String,
-    /// The question that it answers.
+    /// The question that the lab answers.
     pub about: String,
     /// The title of one of the [`CHAPTERS`]. A lab without one only opens from links.
     pub chapter: Option<String>,
@@ -45,7 +45,7 @@ pub struct Glossary(pub Vec<(String, String, String)>);
 
 impl Glossary {
     /// # Errors
-    /// With the place of the first mistake.
+    /// When the JSON is invalid. The message locates the first problem.
     pub fn read(bytes: &[u8]) -> Result<Self, String> {
         serde_json::from_str(&String::from_utf8_lossy(bytes)).map(Glossary).map_err(|error| error.to_string())
     }
@@ -53,7 +53,7 @@ impl Glossary {
 
 impl LabList {
     /// # Errors
-    /// With the place of the first mistake.
+    /// When the JSON is invalid, or names an unknown chapter.
     pub fn read(bytes: &[u8]) -> Result<Self, String> {
         let list: Vec<ListEntry> =
             serde_json::from_str(&String::from_utf8_lossy(bytes)).map_err(|error| error.to_string())?;
@@ -66,10 +66,10 @@ impl LabList {
         }
     }
 
-    /// Where a lab is fetched from. Names come from host pages too, and stay within the folder.
+    /// The path to fetch a lab from. Embedding pages can supply the name, so it must not escape the folder.
     ///
     /// # Errors
-    /// When it is no plain name.
+    /// When the name is empty, too long or has special characters.
     pub fn path_of(name: &str) -> Result<String, String> {
         let base = super::base_name(name);
         if (1..=64).contains(&base.len())

@@ -10,7 +10,7 @@ const MOST_EVENTS: u64 = 600_000;
 pub(super) const MOST_EVENTS_ON_COURSE: u64 = 20_000_000;
 /// A long way is covered in larger slices, up to this size, so that it doesn't take thousands of frames.
 const LARGEST_SLICE: u64 = 40_000;
-/// Events of one slice: a few milliseconds.
+/// The number of events per slice, which takes a few milliseconds.
 pub(super) const SLICE: u64 = 3_000;
 const TOO_LONG: &str = "this step needs too many simulation events; shorten it, or use longer intervals in the scenario's \"timing\"";
 
@@ -37,7 +37,7 @@ impl Lookahead {
         }
     }
 
-    /// Goes on for a slice. `ends` is asked between moments only, where the page's clock can stop too.
+    /// Runs one slice. `ends` is only called between instants, where the page's clock can also stop.
     pub(super) fn advance(&mut self, ends: &mut dyn FnMut(&World) -> bool) -> Result<(), String> {
         let pause = self.world.steps() + self.slice.max((self.events() / 16).min(LARGEST_SLICE));
         while !self.is_done && self.world.steps() < pause {
@@ -56,7 +56,7 @@ impl Lookahead {
     }
 }
 
-/// Runs a world to a moment in one go.
+/// Runs a world to `at` without yielding.
 pub(super) fn run_to(world: &mut World, at: SimTime) -> Result<(), String> {
     match world.run_until(at, MOST_EVENTS) {
         Progress::Reached => Ok(()),

@@ -1,6 +1,7 @@
 //! Labs: short lessons that are data files.
 //!
-//! A [`Player`] goes through the steps of a [`Lab`] on a world of its own. A [`Session`] has the page's run follow it.
+//! A [`Player`] runs the steps of a [`Lab`] on its own world. A [`Session`] keeps the page's run in sync with
+//! it.
 
 mod board;
 mod challenge;

@@ -1,4 +1,5 @@
-//! Goes through a lab's steps on a world of its own, so that they don't depend on frames or on what else a visitor does.
+//! Runs a lab's steps on a separate world, so that they don't depend on frame timing or on the student's
+//! other actions.
 
 use std::sync::Arc;
 
@@ -16,7 +17,7 @@ use super::sweep::{SLIDER, Sweep};
 use super::tuning::Trial;
 use super::variable::{Facts, Variable};
 
-/// A lab at one of its steps. Errors of its methods are mistakes in the lab's file.
+/// A lab at one of its steps. An error from any method means that the lab file is wrong.
 #[derive(Clone, Debug)]
 pub struct Player {
     pub(super) lab: Arc<Lab>,
@@ -24,13 +25,13 @@ pub struct Player {
     /// The world at time 0, which is quicker to copy than to make again.
     beginning: Arc<World>,
     pub(super) index: usize,
-    /// As the step began; in a free step, as it was last looked at.
+    /// The world at the start of the step. In a free step, it is the latest copy of the page's world.
     pub(super) world: World,
-    /// On its way to the moment at which the step starts; until then the step is not set up.
+    /// Runs the world to the step's start time. The step isn't set up until this finishes.
     pub(super) approach: Option<Lookahead>,
     /// When the step's time is over.
     pub(super) deadline: SimTime,
-    /// The end of a step that runs, or the second column of a step that compares.
+    /// Computes the end of a running step, or the baseline column of a comparison step.
     pub(super) ahead: Option<Lookahead>,
     /// When the clock stops on the way there, and what the caption then says.
     pub(super) pauses: Vec<(SimTime, String)>,
@@ -38,9 +39,9 @@ pub struct Player {
     pub(super) slider: usize,
     /// The latest board, with the student's choices.
     pub(super) board: Option<Board>,
-    /// The step and the number of the last answer.
+    /// The step index and answer index of the student's last answer.
     pub(super) guess: Option<(usize, usize)>,
-    /// The current trial of a tuning, and the first.
+    /// The current and initial trials of a tuning exercise.
     pub(super) trials: Option<(Trial, Trial)>,
     /// For each step, the script that the visitor wrote for its challenge.
     pub(super) scripts: Vec<Option<Arc<str>>>,
@@ -48,14 +49,14 @@ pub struct Player {
     pub(super) outbox: Vec<Intent>,
     /// For each step, how often it was entered.
     pub(super) visits: Vec<u64>,
-    /// For each step that another resumes, its world.
+    /// The saved world of each step that another step resumes from.
     pub(super) kept: Vec<Option<Arc<World>>>,
     /// The moves that led here.
     pub(super) path: Vec<Move>,
 }
 
 impl Player {
-    /// At the first step, with the scenario's seed or this one.
+    /// Starts at the first step. `seed` overrides the scenario's seed.
     ///
     /// # Errors
     /// When the scenario or the first step can't be run.
@@ -109,7 +110,7 @@ impl Player {
         variable.value(self.facts(&self.world))
     }
 
-    /// Looks ahead for a slice, and tells whether that is done.
+    /// Runs one slice of the lookahead. Returns whether it is finished.
     ///
     /// # Errors
     /// When the step takes too long.
@@ -137,10 +138,10 @@ impl Player {
         Ok(ahead.is_done)
     }
 
-    /// Does what a control of the card asks for. One that the step doesn't have does nothing.
+    /// Handles a control on the lab card. Controls that this step doesn't have are ignored.
     ///
     /// # Errors
-    /// When the step's acts or the next step can't be carried out.
+    /// When the step's actions or the next step fail.
     pub fn press(&mut self, intent: &LabIntent) -> Result<(), String> {
         while self.approach.is_some() {
             self.prepare()?;
@@ -195,7 +196,7 @@ impl Player {
         Ok(())
     }
 
-    /// The commands of an intent; nothing if it is one for the page.
+    /// The commands for an intent, or `None` if the page handles it.
     pub(super) fn commands_of(&self, intent: &Intent) -> Result<Option<Vec<Command>>, String> {
         let situation = Situation { world: &self.world, selection: &[], playing: false, speed: 1.0 };
         Ok(match resolve(intent, &situation).map_err(|error| error.to_string())? {
@@ -217,7 +218,8 @@ impl Player {
         Ok(())
     }
 
-    /// On to the step that is named, or else to the one that this step names or that follows it.
+    /// Moves to the step `to`. The default is the first matching branch, then the step's `then`, then the
+    /// next step.
     pub(super) fn leave(&mut self, to: Option<&String>) -> Result<(), String> {
         if self.is_last() {
             return Ok(());
@@ -301,7 +303,7 @@ fn all_started(world: &World) -> bool {
         && world.counts().pending == 0
 }
 
-/// Final waits are compared with final waits: the other run goes on until its jobs have started, or ended, too.
+/// Whether the jobs of `other` have also all started, or all ended, so that both runs' wait times are final.
 fn has_come_as_far(shown: &World, other: &World) -> bool {
     if shown.is_done() { other.is_done() } else { all_started(shown) && all_started(other) }
 }

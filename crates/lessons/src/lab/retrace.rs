@@ -1,4 +1,4 @@
-//! A visitor's way through a lab as a list of moves, and how a link goes that way again.
+//! Records a student's path through a lab as a list of moves, and replays it from a link.
 
 use std::sync::Arc;
 
@@ -12,22 +12,22 @@ use switchyard_sim::{Intervention, Progress, World};
 use super::lookahead::{SLICE, run_to};
 use super::{Lab, Player, Session};
 
-/// What brings a [`Player`] on.
+/// An input that advances a [`Player`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Move {
     /// An answer, a button, a setting or "Next".
     Press(LabIntent),
-    /// The step ends without a press: its time is over, or the visitor has done what it asks for.
+    /// The step ends without a button press, because its time is up or the student did what it asks.
     EndStep,
     /// Time passes up to this moment.
     Wait(SimTime),
     Act(Intervention),
-    /// The world begins anew; the visitor went back before the step's beginning.
+    /// The world restarts, because the student rewound to before the step began.
     Restart,
 }
 
 impl Player {
-    /// Makes a move, and notes it.
+    /// Applies a move and records it.
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
         match &next {
             &Move::Press(LabIntent::Set(setting, place)) if self.step().board.is_some() => {
@@ -46,7 +46,7 @@ impl Player {
             }
             Move::Press(intent @ LabIntent::Set(setting, _)) => {
                 self.press(intent)?;
-                // A tuning decides nothing later on, so only the last choice of a setting counts.
+                // Tuning doesn't affect later steps, so keep only the last choice for each setting.
                 self.path
                     .retain(|old| !matches!(old, Move::Press(LabIntent::Set(other, _)) if other == setting));
             }
@@ -74,7 +74,7 @@ impl Player {
         Ok(())
     }
 
-    /// Takes the page's world as its own, and notes the moves that lead there.
+    /// Adopts the page's world, and records the moves that lead to it.
     pub(super) fn take_world(&mut self, page: &World) {
         let [own, all] = [&self.world, page].map(|world| visitor_acts(world, &self.source.scenario));
         let is_later =
@@ -87,16 +87,17 @@ impl Player {
     }
 }
 
-/// Makes the moves of a link, a slice at a time.
+/// Replays a link's moves, one slice at a time.
 #[derive(Debug)]
 pub struct Retrace {
     pub session: Session,
-    /// What the steps before the current one have asked of the page.
+    /// The intents that earlier steps sent to the page.
     pub earlier_intents: Vec<Intent>,
-    /// Those that are left, the next one last.
+    /// The remaining moves, in reverse order.
     moves: Vec<Move>,
     goal: Option<String>,
-    /// A link that names a step and no way gets there by "Next" and the buttons in turn, within so many presses.
+    /// Bounds the search for a step that a link names without a path. The search presses "Next" and the
+    /// buttons in turn.
     presses: usize,
 }
 
@@ -119,7 +120,7 @@ impl Retrace {
         })
     }
 
-    /// Tells whether the last step is reached and prepared.
+    /// Runs one slice. Returns whether the target step has been reached and prepared.
     pub fn advance(&mut self) -> Result<bool, String> {
         let player = &mut self.session.player;
         if is_flooded(&player.world) {

@@ -1,4 +1,5 @@
-//! A lab on the page: brings the page's run to where the player is, and takes the visitor's own acts as the lab's.
+//! Runs a lab in the page. It keeps the page's run in sync with the player, and turns the student's actions
+//! into lab moves.
 
 use std::sync::Arc;
 
@@ -17,15 +18,15 @@ use super::view::{Control, LabView};
 
 /// Steps that "Back" remembers.
 const MOST_BACK: usize = 40;
-/// An act counts early across so many steps that are only read.
+/// An action that the student takes early can skip up to this many text-only steps.
 const EARLY_STEPS: usize = 4;
 
-/// What the page is to do. It must have done so before the next [`Session::update`].
+/// An instruction that the page must carry out before the next [`Session::update`].
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// A new run, which stands at its beginning.
+    /// Loads a new run, stopped at its start.
     Start(Box<RunSource>),
-    /// As fast as it can, and stop there.
+    /// Runs to this time as fast as possible, and then stops.
     Hurry(SimTime),
     Play {
         speed: f64,
@@ -33,30 +34,30 @@ pub enum Effect {
     },
     Pause,
     Send(Intent),
-    /// Why a button did nothing.
+    /// Shows why a button had no effect.
     Notice(String),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// The page still has another run.
+    /// The page is still showing a different run.
     Starting,
-    /// The page's run is on its way to the player's.
+    /// The page's run is catching up with the player's.
     Syncing,
     Showing,
 }
 
-/// A lab that is being played. Errors of its methods are mistakes in the lab's file.
+/// A lab in progress. An error from any method means that the lab file is wrong.
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) player: Player,
     phase: Phase,
     earlier: Vec<Player>,
-    /// The visitor's acts that are not the lab's.
+    /// The student's actions that aren't part of the lab.
     stray: Vec<Intervention>,
-    /// What a press has asked of the page.
+    /// The pending effect of the last button press.
     asked: Option<Effect>,
-    /// The card that stays while the next step's figures are not known.
+    /// The card to keep showing until the next step's values are computed.
     interim: LabView,
     sweep: SweepRuns,
 }
@@ -84,10 +85,10 @@ impl Session {
         }
     }
 
-    /// The lab from its first step, with the same seed.
+    /// Restarts the lab with the same seed.
     ///
     /// # Errors
-    /// As [`Session::new`].
+    /// The same as for [`Session::new`].
     pub fn again(&self) -> Result<Self, String> {
         Player::on(self.lab(), self.player.source.clone()).map(Session::of)
     }
@@ -110,7 +111,7 @@ impl Session {
         self.player.round_seed()
     }
 
-    /// As the step began.
+    /// The player's world at the start of the step.
     pub const fn world(&self) -> &World {
         &self.player.world
     }
@@ -125,7 +126,8 @@ impl Session {
         self.player.step().run.as_ref().map(|run| (run.speed, pause.unwrap_or(self.end())))
     }
 
-    /// Goes on with the page as a link has set it up. Acts that are not the lab's were not taken from the sender either.
+    /// Continues from the page state that a link restored. Actions outside the lab stay outside it, as they
+    /// were for the sender.
     pub fn adopt(&mut self, page: &World) {
         self.phase = Phase::Showing;
         if !self.player.step().is_free() {
@@ -137,15 +139,15 @@ impl Session {
         Arc::clone(&self.player.lab)
     }
 
-    /// Whether the page shows the step.
+    /// Whether the page has caught up with the current step.
     pub fn is_ready(&self) -> bool {
         self.phase == Phase::Showing
     }
 
-    /// Does what a control of the card asks for.
+    /// Handles a control on the lab card.
     ///
     /// # Errors
-    /// When the step's acts or the next step can't be carried out.
+    /// When the step's actions or the next step fail.
     pub fn press(&mut self, intent: &LabIntent, page: &World) -> Result<(), String> {
         if self.player.approach.is_some() {
             return Ok(());
@@ -154,7 +156,7 @@ impl Session {
         let step = self.player.step();
         let button = if let LabIntent::Press(number) = intent { step.buttons.get(*number) } else { None };
         if let Some(button) = button.filter(|button| button.stay) {
-            // As if the visitor had done it: the page says why if it can't be done.
+            // Send it as the student's own action, so that the page explains any failure.
             let intents = button.intents.clone();
             self.player.outbox.extend(intents);
             return Ok(());
@@ -188,7 +190,7 @@ impl Session {
             | LabIntent::Leave => {
                 return Ok(());
             }
-            // Where the step ends is not known yet, and too far to find out within a frame.
+            // The step's end isn't known yet, and finding it would take more than a frame.
             LabIntent::Next if step.is_free() || step.run.is_some() && !self.is_ready() => {
                 self.asked = Some(Effect::Hurry(self.player.deadline));
                 return Ok(());
@@ -196,7 +198,7 @@ impl Session {
             _ => {
                 if self.is_ready() && step.is_free() {
                     next.take_world(page);
-                    // The visitor's own acts may stand in the way, which is no mistake of the file.
+                    // The student's own actions can make this fail, which isn't an error in the lab file.
                     if let Some(Err(why)) = button.map(|button| next.clone().carry_out(&button.intents)) {
                         self.asked = Some(Effect::Notice(why));
                         return Ok(());
@@ -212,7 +214,7 @@ impl Session {
         Ok(())
     }
 
-    /// Looks at the page's run, once a frame.
+    /// Checks the page's run, and returns the effects to apply. Call it once per frame.
     ///
     /// # Errors
     /// When a step can't be carried out.
@@ -243,7 +245,7 @@ impl Session {
         Ok(effects)
     }
 
-    /// The card, while the page shows `page`.
+    /// The lab card for the page's current world.
     pub fn view(&self, page: &World, playing: bool) -> LabView {
         if self.player.approach.is_some() {
             return self.interim.clone();
@@ -277,7 +279,7 @@ impl Session {
         view
     }
 
-    /// Whether the page has acts that are not the lab's, lacks some that are, or shows another moment.
+    /// Whether the page has diverged from the lab, with extra actions, missing actions or a different time.
     fn has_left(&self, page: &World) -> bool {
         let (step, world) = (self.player.step(), &self.player.world);
         // A challenge or a board doesn't depend on the page's run, so the scene is the visitor's to play with.
@@ -299,7 +301,7 @@ impl Session {
         self.is_ready() && self.player.pauses.iter().any(|(at, _)| *at == page.now())
     }
 
-    /// Where the clock stops in this step.
+    /// The time at which the clock stops in this step.
     fn end(&self) -> SimTime {
         let ahead = self.player.ahead.as_ref().filter(|_| self.player.step().run.is_some());
         ahead.map_or(self.player.deadline, |ahead| ahead.world.now())
@@ -327,7 +329,7 @@ impl Session {
         self.sync_again();
     }
 
-    /// What brings the page's run closer to the player's; nothing once they are the same.
+    /// The effects that bring the page's run closer to the player's. Empty once they match.
     fn catch_up(&mut self, page: &World) -> Vec<Effect> {
         let (world, planned) = (&self.player.world, &self.player.source.scenario.interventions);
         let missing = world
@@ -347,7 +349,7 @@ impl Session {
         due.map(|act| Effect::Send(Intent::Do(act.command.clone()))).collect()
     }
 
-    /// Ends the step when its time is over, or when the visitor has done what it asks for.
+    /// Ends the step when its time is up, or when the student has done what it asks.
     fn watch(&mut self, page: &World) -> Result<(), String> {
         let player = &self.player;
         if let Some(run) = player.step().run.as_ref().filter(|run| run.free) {
@@ -373,14 +375,14 @@ impl Session {
         Ok(())
     }
 
-    /// The page's acts that are neither the lab's nor its scenario's.
+    /// The page's actions that come from neither the lab nor its scenario.
     fn other_acts(&self, page: &World) -> Vec<Intervention> {
         let (done, planned) = (page.interventions(), &self.player.source.scenario.interventions);
         let shared = done.iter().zip(self.player.world.interventions()).take_while(|(a, b)| a == b).count();
         done[shared..].iter().filter(|act| !planned.contains(act)).cloned().collect()
     }
 
-    /// The player after the visitor's own acts, if this step asks for them or one that soon follows.
+    /// The player after the student's actions, if this step or one shortly after it asks for them.
     fn after_acts(&self, acts: &[Intervention]) -> Option<Player> {
         let step = self.player.step();
         let is_watched = step.run.is_some() && step.buttons.is_empty() && step.accepts.is_empty();

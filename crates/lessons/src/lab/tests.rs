@@ -1,4 +1,4 @@
-//! Plays the site's labs against a page of plain data: every way through them, and odd visitors.
+//! Plays the built-in labs against a mock page, covering every path and unexpected student behavior.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod challenges;
@@ -15,7 +15,7 @@ use switchyard_model::SimTime;
 use super::*;
 use crate::testing::{Page, assert_fits, board_moves, editions, lab, text_of};
 
-/// Presses every control of every step that can be reached, once for each run and guess. Answers all cards that were shown.
+/// Presses every control of every reachable step, once for each run and guess. Returns all the cards shown.
 fn explore(name: &str) -> Vec<LabView> {
     let (mut open, mut seen, mut views) =
         (vec![(Page::open(name), String::new())], BTreeSet::new(), Vec::new());
@@ -30,7 +30,7 @@ fn explore(name: &str) -> Vec<LabView> {
             view.note.is_none() && (view.is_last || view.buttons.iter().any(|button| button.leads_on)),
             "{view:?}"
         );
-        // Under these faults, the nodes and the record of jobs are meant to differ.
+        // With these faults, the nodes are expected to disagree with the job records.
         if page.playing.is_none()
             && !["partition", "durable"].contains(&base_name(name))
             && view.step != "stuck"
@@ -102,7 +102,7 @@ fn a_step_ends_at_the_same_moment_at_any_frame_rate_and_when_skipped() {
 }
 
 #[test]
-fn an_act_by_key_counts_even_early_and_a_limit_by_terminal_is_judged() {
+fn early_keyboard_actions_count_and_terminal_limit_changes_are_checked() {
     let mut page = Page::open("backfill");
     page.act(r#"{"set_backfill":false}"#);
     assert!(page.view().note.is_some());
@@ -116,7 +116,7 @@ fn an_act_by_key_counts_even_early_and_a_limit_by_terminal_is_judged() {
 }
 
 #[test]
-fn what_else_a_visitor_does_is_taken_back() {
+fn actions_outside_the_lab_are_undone() {
     let mut page = Page::open("leader-lost");
     page.press("Next").press("They pause");
     let usual = page.clone().press("Kill the leader").watch(1.0).time.world().digest();
@@ -141,7 +141,7 @@ fn what_else_a_visitor_does_is_taken_back() {
 }
 
 #[test]
-fn the_run_without_the_labs_act_is_not_the_labs() {
+fn the_baseline_does_not_count_as_the_lab_run() {
     let mut page = Page::open("backfill");
     let without = page.time.clone();
     page.act(r#"{"set_backfill":true}"#).is_at("watch").time = without;
@@ -206,7 +206,7 @@ fn documented_lab() -> String {
 }
 
 #[test]
-fn the_documentation_has_every_figure() {
+fn the_documentation_lists_every_variable() {
     let docs = text_of("docs/reference/labs.md");
     for name in Variable::names() {
         assert!(docs.contains(&format!("`{name}`")) || docs.contains(&format!("`{name} ")), "{name}");
@@ -214,7 +214,7 @@ fn the_documentation_has_every_figure() {
 }
 
 #[test]
-fn a_mistake_is_told_with_its_place_and_remedy() {
+fn errors_give_a_location_and_a_fix() {
     let play = |text: &str| {
         assert!(switchyard_engine::import::is_lab(text.as_bytes()));
         let mut player = Player::new(Arc::new(Lab::read(text.as_bytes())?), None)?;
@@ -249,7 +249,7 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
 }
 
 #[test]
-fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
+fn a_button_that_can_no_longer_work_leaves_a_free_step_unchanged() {
     let free = r#""id": "act", "run": {"speed": 1, "for": "1 min", "free": true}"#;
     let text = format!("\u{feff}{}", documented_lab().replace(r#""id": "act""#, free));
     let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();

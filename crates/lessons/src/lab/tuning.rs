@@ -1,4 +1,4 @@
-//! A goal on many jobs: the visitor sets parameters of a policy, and the scheduler's replay tells the waits.
+//! A tuning exercise: the student sets policy parameters to meet a wait time goal, which a replay checks.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use switchyard_workload::{Recipe, fleet_for};
 
 use super::variable::Unit;
 
-/// A replay runs between two frames.
+/// Keeps a replay short enough to run between two frames.
 const MOST_JOBS: u32 = 500;
 
 #[derive(Debug, Deserialize)]
@@ -20,15 +20,16 @@ pub(super) struct Tuning {
     jobs: u32,
     seed: u64,
     policy: String,
-    /// Each has a label and options, an option a label and `KEY=VALUE` parameters. The one without any is set at first.
+    /// Each setting has a label and options, and each option has a label and `KEY=VALUE` parameters. The
+    /// option without parameters is the default.
     pub settings: Vec<(String, Vec<(String, String)>)>,
     #[serde(with = "scenario_syntax::duration")]
     mean_wait_under: SimDuration,
-    /// Jobs of at least so many nodes count as large.
+    /// Jobs with at least this many nodes count as large.
     large_from_nodes: u32,
 }
 
-/// The options that are set, and what comes of them.
+/// The selected options and their results.
 #[derive(Clone, Debug)]
 pub(super) struct Trial {
     pub chosen: Vec<usize>,
@@ -93,7 +94,7 @@ impl Tuning {
         (format!("Mean wait under {}", self.mean_wait_under), trial.waits[0].is_some_and(|wait| wait < bound))
     }
 
-    /// The waits by size, now and at first.
+    /// The mean waits by job size, for the current and the initial settings.
     pub(super) fn table(&self, now: &Trial, first: &Trial) -> Vec<Vec<String>> {
         let labels = [
             "All jobs".to_owned(),

@@ -48,11 +48,11 @@ pub enum Unit {
 enum Argument {
     None,
     Job,
-    /// All accounts without one.
+    /// An optional account. The default is all accounts.
     Account,
-    /// All invariants without one.
+    /// An optional invariant. The default is all invariants.
     Invariant,
-    /// All commands without one.
+    /// An optional command. The default is all commands.
     Command,
     /// A number of nodes.
     Nodes,
@@ -183,14 +183,15 @@ impl Variable {
         rows().map(|row| row.0).collect()
     }
 
-    /// Nothing for the start of a job that hasn't started, the term while nobody leads, and the like.
+    /// The current value, or `None` if it is undefined, such as a pending job's start time or the term
+    /// without a leader.
     pub(super) fn value(&self, facts: Facts<'_>) -> Option<u64> {
         (self.read)(facts, &self.argument)
     }
 }
 
 impl Unit {
-    /// A value as it is said, rounded to what a reader keeps.
+    /// Formats a value, rounded for readability.
     pub fn words(self, value: u64) -> String {
         match self {
             Unit::Count => grouped(value),
@@ -202,7 +203,8 @@ impl Unit {
     }
 }
 
-/// Whether a command, as a scenario file spells it, begins with these words: `crash_replica`, `order set_limit job 7`.
+/// Whether a command, in scenario file syntax, starts with `words`, such as `crash_replica` or
+/// `order set_limit job 7`.
 pub(super) fn begins_with(command: &Command, words: &str) -> bool {
     let json = serde_json::to_string(command).unwrap_or_default();
     let mut spelt = json.split(|c| "{}[]\":, ".contains(c)).filter(|word| !word.is_empty());
@@ -245,7 +247,8 @@ fn started(job: &JobRecord) -> Option<SimTime> {
     (job.attempt > 0 && job.state != JobState::Pending).then_some(job.started_at)
 }
 
-/// A job that still waits counts with its wait so far, or starting nothing would look best.
+/// A job's wait in microseconds. Pending jobs count their wait so far, since starting nothing would otherwise
+/// look best.
 fn wait(facts: Facts<'_>, job: &JobRecord) -> u64 {
     let unstarted = if job.state == JobState::Pending { facts.world.now() } else { job.ended_at };
     started(job).unwrap_or(unstarted).since(job.spec.submit).as_micros()
@@ -258,14 +261,15 @@ fn mean_wait(facts: Facts<'_>, account: &str) -> Option<u64> {
     sum.checked_div(jobs)
 }
 
-/// By what runs on the nodes, whatever the control plane believes.
+/// The number of a job's attempts that are really running on nodes, regardless of what the control plane
+/// believes.
 fn copies(facts: Facts<'_>, job: &str) -> Option<u64> {
     let job = job_id(job)?;
     let parts = facts.world.agents().iter().flat_map(Agent::running);
     distinct(parts.filter(|part| part.job == job).map(|part| part.attempt.into()))
 }
 
-/// Whether the replica's log holds the job's submission, as far as its disk has written it.
+/// Whether the job's submission is in the durable part of the replica's log.
 pub(super) fn is_on_disk(replica: &Replica, job: &str) -> bool {
     let submits = |entry: &switchyard_raft::Entry| {
         let Payload::Command(data) = &entry.payload else { return false };

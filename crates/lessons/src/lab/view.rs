@@ -17,9 +17,9 @@ use super::sweep::SweepView;
 pub struct Control {
     pub text: String,
     pub intent: Intent,
-    /// The key that does the same.
+    /// The keyboard shortcut.
     pub key: Option<String>,
-    /// The one thing that is asked for; among the options of a setting, the one that is set.
+    /// Whether this is the primary button, or the selected option of a setting.
     pub is_main: bool,
     /// Whether it ends the step.
     pub leads_on: bool,
@@ -64,11 +64,11 @@ pub struct LabView {
     /// The step's id.
     pub step: String,
     pub text: String,
-    /// In small letters, below the text.
+    /// Small print below the text.
     pub hint: &'static str,
     pub answers: Vec<Control>,
     pub buttons: Vec<Control>,
-    /// The visitor's answer, and the reply to it.
+    /// The student's answer, and the reply to it.
     pub reply: Option<(String, String)>,
     /// Whether that answer was correct, if its question has a correct answer.
     pub verdict: Option<bool>,
@@ -78,10 +78,10 @@ pub struct LabView {
     pub board: Option<super::BoardView>,
     /// The buttons of an open board, which replace the playback controls.
     pub tools: Vec<Control>,
-    /// Heads of the table's columns after the first.
+    /// The table's column headings, except the first.
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,
-    /// Each with whether it is met.
+    /// Each goal, and whether it is met.
     pub goals: Vec<(String, bool)>,
     pub settings: Vec<(String, Vec<Control>)>,
     /// The script to write, which the Scheduler view shows.
@@ -104,7 +104,7 @@ pub struct LabView {
     pub frame: Option<(RackId, RackId)>,
     /// How much of the step's time has passed, from 0 to 1.
     pub progress: Option<f32>,
-    /// That the scene doesn't show the step, and the way back.
+    /// A notice that the scene has diverged from the step, and a button to return.
     pub note: Option<(&'static str, Control)>,
     pub can_go_back: bool,
     pub is_last: bool,
@@ -182,7 +182,7 @@ fn is_between_sentences(before: &str, after: &str) -> bool {
 }
 
 impl Player {
-    /// The card as the step begins, once it is prepared.
+    /// The card at the start of the step. The step must be prepared.
     pub fn view(&self) -> LabView {
         self.view_of(&self.world)
     }
@@ -301,11 +301,11 @@ impl Player {
         view.rows = tuning.table(now, first);
     }
 
-    /// Every step but the last has a button that leads on.
+    /// Ensures that every step except the last has a button to continue.
     fn add_way_on(&self, view: &mut LabView) {
         let step = self.step();
         let ways = step.buttons.iter().filter(|button| !button.stay).count();
-        // Among three or more, a gold one would give the choice away.
+        // With three or more choices, highlighting one would give away the answer.
         if let Some(first) = step.buttons.iter().position(|button| !button.stay && !self.is_exhausted(button))
         {
             view.buttons[first].is_main = (1..=2).contains(&ways) && !step.is_free();
