@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-/// So much of a link's own text is quoted in a sentence.
+/// The number of characters of a link to quote in an error.
 const QUOTED_CHARS: usize = 40;
 const CAUSE_CHARS: usize = 300;
 

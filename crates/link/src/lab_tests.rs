@@ -1,4 +1,4 @@
-//! Wherever a visitor has got to in a lab, a link leads to the same card and run.
+//! Tests that a link from any point in a lab opens the same card and run.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::LabIntent;
@@ -19,7 +19,7 @@ fn link_of(page: &Page, base: Base) -> String {
     Writer::default().write(&link).unwrap()
 }
 
-/// The receiver's page.
+/// Shares `page` as a link, checks that it opens identically, and returns the recipient's page.
 #[track_caller]
 fn sent(page: &Page, base: Base) -> Page {
     let text = link_of(page, base);
@@ -46,7 +46,7 @@ fn sent(page: &Page, base: Base) -> Page {
 }
 
 #[test]
-fn every_lab_can_be_handed_on_by_link_after_every_move() {
+fn every_lab_can_be_shared_after_every_move() {
     // Opening a link replays its run, so on one thread this would take minutes.
     std::thread::scope(|scope| {
         for name in editions() {
@@ -88,7 +88,7 @@ fn change_settings(page: &mut Page, turn: usize) {
 }
 
 #[test]
-fn a_dropped_lab_travels_in_its_link_with_acts_by_hand() {
+fn a_link_includes_an_imported_lab_and_manual_actions() {
     let base = Base::LabFile(lab("backfill"));
     let mut page = Page::open("backfill");
     sent(page.act(r#"{"set_backfill":true}"#).is_at("watch"), base.clone());

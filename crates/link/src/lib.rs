@@ -1,6 +1,7 @@
 //! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/reference/links.md` describes the format.
 //!
-//! A [`Link`] is read from text and written to it. An [`Opening`] computes its run a slice at a time, beside the one that is shown.
+//! A [`Link`] converts to and from text. An [`Opening`] computes its run one slice at a time, while the
+//! current run stays on screen.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod error;
@@ -46,21 +47,22 @@ use switchyard_model::{NodeId, SimTime};
 use switchyard_sim::{Intervention, Scenario};
 pub use write::Writer;
 
-/// The speed of a link that names none. Like all defaults here it belongs to the format, whatever the page's own becomes.
+/// The default playback speed. Like all defaults here, it is part of the link format, and doesn't follow the
+/// page's default.
 pub const SPEED: f64 = 60.0;
 
-/// What a link says. A part that is `None` is left to the lab, or to the format's default.
+/// A parsed link. A field that is `None` takes its value from the lab, or from the format's default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Link {
     pub origin: Origin,
-    /// Whether a lab has its card.
+    /// Whether a lab's card is shown.
     pub questions: bool,
-    /// The way through the lab so far, and the step to which that leads.
+    /// The moves made in the lab so far, which lead to `step`.
     pub path: Vec<Move>,
     pub step: Option<String>,
-    /// What was done beside what the scenario plans, in order of time.
+    /// The user's actions in time order, excluding the scenario's own interventions.
     pub acts: Option<Arc<[Intervention]>>,
-    /// The scene shows the run without the last act.
+    /// Whether the scene shows the baseline, which is the run without the last action.
     pub baseline: bool,
     pub moment: Moment,
     pub speed: Option<f64>,
@@ -77,16 +79,16 @@ pub struct Link {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Moment {
     pub at: Option<SimTime>,
-    /// [`Timeline::position`], where time stands between two events of one microsecond.
+    /// The [`Timeline::position`], if the run is paused between two events in the same microsecond.
     pub event: Option<u64>,
-    /// How far the run has come, where its past is shown.
+    /// The latest simulated time, if an earlier time is being shown.
     pub end: Option<SimTime>,
 }
 
 /// How the run is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Display {
-    /// `Some(None)` folds the dock.
+    /// `Some(None)` collapses the dock.
     pub tab: Option<Option<Tab>>,
     pub selection: Option<Vec<Thing>>,
     /// The node that is pulled out of its rack.
@@ -111,7 +113,8 @@ impl Display {
     pub const LANES: LaneOf = LaneOf::Node;
     pub const EVENTS: EventFilter = EventFilter::All;
 
-    /// Takes what a lab's intent chooses, unless that is chosen already. Tells whether it is such an intent.
+    /// Applies a lab's display intent, unless that setting already has a value. Returns whether it is a
+    /// display intent.
     fn fill(&mut self, intent: &Intent) -> bool {
         match *intent {
             Intent::OpenTab(tab) => self.tab = self.tab.or(Some(Some(tab))),
@@ -127,14 +130,16 @@ impl Display {
 }
 
 impl Link {
-    /// Takes the acts of the branch that is shown, those after the shown moment too. `swap` is there if that is a baseline.
+    /// Records the actions of the visible branch, including those after the current time. Pass `swap` if the
+    /// branch is a baseline.
     pub fn set_course(&mut self, time: &Timeline, scenario: &Scenario, swap: Option<&Swap>) {
         let acts =
             swap.map_or_else(|| visitor_acts(time.history().world(), scenario), |swap| swap.acts.clone());
         (self.acts, self.baseline) = (Some(acts.into()), swap.is_some());
     }
 
-    /// Takes moment, speed and the lab's step, and leaves out all that goes without saying. It comes after the other parts.
+    /// Records the time, speed and lab step, and omits default values. Call it after setting the other
+    /// fields.
     pub fn finish(&mut self, time: &Timeline, lab: Option<&Session>, speed: f64, playing: bool) {
         if let Base::Incident(_) = self.origin.base {
             *self = Link { origin: std::mem::take(&mut self.origin), ..Link::default() };
@@ -150,7 +155,7 @@ impl Link {
         let run = lab.and_then(|session| session.run(time.world().now()));
         self.speed = Some(speed).filter(|speed| speed.total_cmp(&run.map_or(SPEED, |run| run.0)).is_ne());
         self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
-        // Where a lab may choose another, the default has to be said too.
+        // Keep a default value if the lab could override it.
         let chooses = |kind: fn(&Intent) -> bool| lab.is_some_and(|lab| lab.lab().intents().any(kind));
         let Display { selection, camera, colours, lanes, events, .. } = &mut self.display;
         selection.take_if(|all| all.is_empty() && !chooses(|one| matches!(one, Intent::Select(Some(_)))));
@@ -165,7 +170,7 @@ impl Link {
         };
         (self.path, self.step) = (lab.path().to_vec(), Some(lab.step_id().to_owned()));
         if !lab.is_ready() {
-            // The page is on its way to the step.
+            // The page is still catching up with the step.
             (self.acts, self.baseline, self.moment) = (None, false, Moment::default());
             (self.speed, self.paused) = (None, None);
         } else if !self.baseline && head.interventions() == lab.world().interventions() {

@@ -1,6 +1,8 @@
-//! What a link may ask for. A file is opened on purpose and a link by one click, so these limits are tighter than those of files.
+//! Limits on what a link may request. Opening a link takes only one click, so they are tighter than the
+//! limits for files.
 //!
-//! They bound the work that can't be split over frames. Links are kept for ever: a limit may be raised, and never lowered.
+//! They bound the work that can't be split across frames. Old links must keep working, so a limit may be
+//! raised but never lowered.
 
 use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
@@ -62,7 +64,7 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
             }
             Command::Partition(_) | Command::Mute(_) => cuts += 1,
             Command::SetLimits(_) => models += 1,
-            // Answers to answers would never let the clock move.
+            // With zero latency, an endless chain of replies would stop the clock.
             Command::Weather { set, .. } => {
                 require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network with zero latency")?;
             }
@@ -73,13 +75,13 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
     require(models <= 100, "more than 100 changes to the time limit model")
 }
 
-/// The size of a generator's own fleet, which does not depend on its jobs.
+/// The node count of a generator's default cluster, which doesn't depend on its jobs.
 fn derived_nodes(generator: &str) -> Option<u32> {
     let workload = Recipe::new(generator.parse().ok()?, 1, 0).generate(None).ok()?;
     Some(fleet_for(&workload).classes.iter().map(|class| class.count).sum())
 }
 
-/// Adds its commands, and answers the number of its nodes.
+/// Checks a scenario against the limits, adds its commands to `commands`, and returns its node count.
 fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
     commands.extend(scenario.interventions.iter().map(|act| &act.command));
     let listed = scenario.jobs().listed();
@@ -102,7 +104,7 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
     let classes = || scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let nodes = classes().map(|class| u64::from(class.count)).sum::<u64>().max(widest.into());
     require(nodes <= MOST_NODES, "more than 2,048 nodes")?;
-    // Each node has a copy.
+    // Each node stores a copy of its class name.
     require(classes().all(|class| class.name.len() <= 64), "node class names longer than 64 bytes")?;
     let failures = scenario.reliability().map_or(0.0, |settings| {
         settings.failure_rate * (1.0 + settings.lemon_share * (settings.lemon_factor - 1.0))

@@ -1,4 +1,5 @@
-//! Computes a link's run a slice at a time. The page takes it over at the end, so a link that fails on the way changes nothing.
+//! Computes a link's run one slice at a time. The page only switches to it at the end, so a link that fails
+//! changes nothing.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -27,18 +28,18 @@ enum Task {
     Reach(SimTime, Option<u64>),
 }
 
-/// A link on its way to the screen.
+/// A link whose run is being computed.
 #[derive(Debug)]
 pub struct Opening {
-    /// Its display gains what the lab has chosen on the way.
+    /// The link. Its display settings are filled in with the lab's choices as the steps replay.
     pub link: Link,
     pub source: RunSource,
     pub time: Timeline,
     pub swap: Option<Swap>,
     pub session: Option<Session>,
-    /// Where "Same start again" leads.
+    /// The time that Restart returns to.
     pub start: SimTime,
-    /// Until it is done, `time` only stands in.
+    /// The replay before a late start. `time` is a placeholder until it finishes.
     late_start: Option<LateStart>,
     retrace: Option<Retrace>,
     tasks: VecDeque<Task>,
@@ -85,7 +86,7 @@ impl Opening {
         Ok(opening)
     }
 
-    /// `acts` and `at` count where the link has none.
+    /// Queues the tasks that rebuild the run. `acts` and `at` are the defaults if the link has none.
     fn plan(&mut self, acts: &[Intervention], at: SimTime) {
         let Link { moment, baseline, .. } = self.link;
         let (acts, at) = (self.link.acts.as_deref().unwrap_or(acts), moment.at.unwrap_or(at));
@@ -101,10 +102,10 @@ impl Opening {
         self.tasks.extend(rest.into_iter().flatten());
     }
 
-    /// Works for a slice, and tells whether the run is ready.
+    /// Runs one slice. Returns whether the run is ready.
     ///
     /// # Errors
-    /// When the world refuses an act, the lab has no such way, or messages flood the network.
+    /// When an action is rejected, the lab path is invalid, or messages flood the network.
     pub fn advance(&mut self) -> Result<bool, LinkError> {
         if let Some(start) = &mut self.late_start {
             if is_flooded(start.world()) {
@@ -163,7 +164,7 @@ impl Opening {
         for intent in earlier_intents.iter().chain(last.iter()).rev() {
             display.fill(intent);
         }
-        // The link has the moment, too.
+        // Drop `RunTo` as well, since the link sets the time.
         last.retain(|intent| !display.fill(intent) && !matches!(intent, Intent::RunTo(_)));
         self.plan(&visitor_acts(session.world(), &self.source.scenario), session.world().now());
         self.session = self.link.questions.then_some(session);
@@ -174,13 +175,13 @@ impl Opening {
         self.late_start.is_none()
     }
 
-    /// Ends the work where it is: the run stands still there.
+    /// Stops computing, and leaves the run paused at the time it has reached.
     pub fn stop(&mut self) {
         self.tasks.clear();
         (self.retrace, self.link.paused) = (None, Some(true));
     }
 
-    /// The share that is done, and the same in words.
+    /// The fraction completed, and a status message.
     pub fn progress(&self) -> (f64, String) {
         if let Some(start) = &self.late_start {
             return (start.progress(), "Scheduling the earlier jobs…".to_owned());
@@ -196,7 +197,7 @@ impl Opening {
         )
     }
 
-    /// The speed, whether time passes, and where a lab's step stops it.
+    /// The playback speed, whether the run is playing, and when a lab step stops it.
     pub fn playback(&self) -> (f64, bool, Option<SimTime>) {
         let run = self.session.as_ref().and_then(|session| session.run(self.time.world().now()));
         let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
@@ -204,7 +205,7 @@ impl Opening {
         (self.link.speed.or(run.map(|run| run.0)).unwrap_or(usual), !paused, run.map(|run| run.1))
     }
 
-    /// Those things of the link's selection that the run has.
+    /// The link's selected objects that exist in the run.
     pub fn selection(&self) -> Vec<Thing> {
         let things = self.link.display.selection.iter().flatten();
         things.filter_map(|thing| known(self.time.world(), *thing).ok()).collect()

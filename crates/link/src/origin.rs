@@ -1,4 +1,4 @@
-//! What a link's run is made of. Of a trace and the files beside it a link has checksums and nothing else.
+//! The inputs of a link's run. For a trace and its related files, a link contains only checksums.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use switchyard_model::{Price, SimTime};
 use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
-// The format's defaults for yards and traces. They stay when the first screen changes.
+// The link format's defaults for the sample cluster and traces. They must not change with the first screen.
 pub(super) const NODES: u32 = 32;
 const SEED: u64 = 56;
 const LEASE_SECS: u64 = 300;
@@ -24,11 +24,11 @@ const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
 
 #[derive(Clone, Debug)]
 pub enum Base {
-    /// Of so many nodes.
+    /// The sample cluster with this many nodes.
     Yard(u32),
     /// What the New cluster form describes.
     Plan(Arc<Planned>),
-    /// One of the site.
+    /// A lab on the website, by name.
     Lab(Arc<str>),
     LabFile(Arc<Lab>),
     Scenario(Arc<Scenario>),
@@ -36,7 +36,7 @@ pub enum Base {
     Incident(Ticket),
 }
 
-/// Links are compared with every frame, and a scenario may list thousands of jobs.
+/// Compares pointers first, because links are compared every frame and a scenario may list thousands of jobs.
 impl PartialEq for Base {
     fn eq(&self, other: &Base) -> bool {
         match (self, other) {
@@ -87,7 +87,7 @@ impl Default for Base {
     }
 }
 
-/// What a trace runs on; a number is the checksum of the file that says so.
+/// The cluster that a trace runs on. Variants that refer to files hold their checksum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Machines {
     /// What a scenario without a cluster gets.
@@ -97,22 +97,23 @@ pub enum Machines {
     /// The guessed cluster, with this many nodes.
     Sized(u32),
     Yard,
-    /// The nodes and the scheduler of one `slurm.conf`, without its site. Only earlier versions began such runs.
+    /// The nodes and scheduler of one `slurm.conf`, without its site. Only links from earlier versions use
+    /// this.
     SlurmConf(u32),
     /// All files that describe a cluster.
     Site(u32),
     Scenario(u32),
-    /// The "trace" is all files of a snapshot.
+    /// A snapshot's cluster. The trace checksum then covers all of the snapshot's files.
     Snapshot,
 }
 
-/// A base, and what differs from it.
+/// A base run, and the settings that override it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Origin {
     pub base: Base,
     /// See [`RunSource::instant`].
     pub instant: bool,
-    /// The sender's, for a snapshot.
+    /// The sender's clock, for a snapshot.
     pub clock: Option<BrowserClock>,
     /// The checksum of the queue manifests that a trace runs with.
     pub queues: Option<u32>,
@@ -123,7 +124,7 @@ pub struct Origin {
     pub lease_secs: Option<u64>,
     /// `Some(None)` removes the price that the base has.
     pub price: Option<Option<Price>>,
-    /// The run begins late, as the Compare tab opens it, with this limit model.
+    /// The start time of a run opened from the Compare tab. `limits` is its time limit model.
     pub from: Option<SimTime>,
     pub limits: Option<LimitModel>,
 }
@@ -170,7 +171,7 @@ fn snapshot_checksum(source: &RunSource) -> Option<u32> {
     if let JobSource::Snapshot(files) = &source.jobs { Some(joint_checksum(files)) } else { None }
 }
 
-/// The one file with this checksum, read without those beside it.
+/// The cluster described by the file with this checksum, read by itself.
 fn lone_site(files: Files<'_>, wanted: u32) -> Option<&SiteImport> {
     files.lone_sites.iter().find(|site| site.files.iter().any(|file| file.checksums.contains(wanted)))
 }
@@ -237,7 +238,7 @@ impl Origin {
         }
     }
 
-    /// The moment of a link that names none.
+    /// The time to open at if the link doesn't give one.
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
         let is_generated = match &self.base {
             Base::Plan(planned) => planned.files.trace.is_none(),
@@ -247,7 +248,8 @@ impl Origin {
         self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
     }
 
-    /// Whether the page's card is to speak of a scenario, not of the yard or a trace.
+    /// Whether the page's card should describe the run as a scenario, rather than as the sample cluster or a
+    /// trace.
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
@@ -258,7 +260,7 @@ impl Origin {
     }
 
     /// # Errors
-    /// Says which file is missing.
+    /// When a file is missing or doesn't match. The message says which.
     pub fn source(&self, files: Files<'_>) -> Result<RunSource, &'static str> {
         let mut source = match &self.base {
             &Base::Yard(nodes) => {
@@ -303,7 +305,7 @@ impl Origin {
         Ok(source.calibrated(self.calibration.clone()))
     }
 
-    /// The first origin that gives just this run. None if it came from files that others have replaced since.
+    /// The first origin that reproduces this run exactly, or `None` if its files have since been replaced.
     pub fn of(source: &RunSource, files: Files<'_>) -> Option<Origin> {
         if let Some(planned) = source.plan() {
             return Origin::varied(Base::Plan(Arc::new(planned)), source, files);

@@ -1,4 +1,4 @@
-//! Between a fragment and its keys: what mail and chat programs do to it, and compression.
+//! Splits a URL fragment into keys, repairs damage from email and chat apps, and handles compression.
 
 use std::io::Write as _;
 
@@ -10,22 +10,22 @@ use flate2::{Compression, Decompress, FlushDecompress, Status};
 use super::LinkError;
 use super::limits::{MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
 
-/// Keys with their values, in their order.
+/// Key-value pairs in their original order.
 pub(super) type Pairs = Vec<(String, String)>;
 
 pub(super) fn pairs(text: &str) -> Pairs {
     form_urlencoded::parse(text.as_bytes()).into_owned().collect()
 }
 
-/// The keys of a fragment, or of a whole address, as it may come out of a message.
+/// Parses a fragment or a whole URL, undoing the changes that email and chat apps make.
 pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
     if text.len() > MOST_CHARS {
         return Err(TOO_LONG);
     }
     let mut text = text.split_once('#').map_or(text, |(_, fragment)| fragment).to_owned();
-    // Newsletters append this without looking for a fragment.
+    // Newsletters append tracking parameters even after a fragment.
     text.truncate(text.find("?utm_").unwrap_or(text.len()));
-    // Encoded as a whole, once or twice.
+    // The whole fragment may have been percent-encoded once or twice.
     for _ in 0..2 {
         if !text.contains(['=', '&']) {
             text = pairs(&text).pop().unwrap_or_default().0;

@@ -1,4 +1,5 @@
-//! From text to a link. Unknown keys and words for the display are ignored, numbers are clamped, and the last of a repeated key counts.
+//! Parses links. Unknown keys and display values are ignored, numbers are clamped, and the last of a repeated
+//! key wins.
 
 use std::sync::Arc;
 
@@ -26,7 +27,7 @@ const CHECKSUM: &str = "eight hexadecimal digits";
 
 struct Keys {
     pairs: Pairs,
-    /// Whether any of them was asked for.
+    /// Whether any key has been recognized.
     is_known: std::cell::Cell<bool>,
 }
 
@@ -221,10 +222,11 @@ fn with_plus_signs(setting: &Setting, text: &str) -> String {
 }
 
 impl Link {
-    /// Reads a fragment, with or without the address before it. An empty one is the yard as the format's defaults have it.
+    /// Parses a fragment or a whole URL. An empty fragment means the sample cluster with the format's
+    /// defaults.
     ///
     /// # Errors
-    /// When it is malformed, of a newer format, or beyond a limit.
+    /// When the link is malformed, uses a newer format, or exceeds a limit.
     pub fn read(text: &str) -> Result<Link, LinkError> {
         let mut keys = Keys { pairs: repaired_pairs(text)?, is_known: false.into() };
         if let Some(version @ 2..) = keys.get("v", "1", |text| text.parse::<u64>().ok().filter(|v| *v > 0))? {
@@ -247,7 +249,7 @@ impl Link {
         let ticket = keys
             .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
         if let Some(ticket) = ticket {
-            // Nothing else about the run can be chosen: it is the same puzzle for everyone.
+            // Ignore other run settings, so that everyone gets the same puzzle.
             let origin = Origin { base: Base::Incident(ticket), ..Origin::default() };
             return Ok(Link {
                 origin,
@@ -261,7 +263,8 @@ impl Link {
         acts.iter_mut().for_each(|acts| acts.sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin()?;
-        // A lab's words are written for its own policy and moments.
+        // A lab's text assumes its own policy and timing, so hide the card by default if the link changes
+        // those.
         let questions = keys
             .flag("questions")?
             .unwrap_or(!has(&["policy"]) && (has(&["step", "path"]) || !has(&["t", "i"])));

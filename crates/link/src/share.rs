@@ -1,4 +1,5 @@
-//! What the Share dialog says of a link, and its report. Neither names a trace, its users, accounts or machines.
+//! The Share dialog's description of a link, and its report. Neither names a trace or its users, accounts or
+//! nodes.
 
 use switchyard_actions::words::{clock_millis, counted, day, percent, span, unit};
 use switchyard_sim::World;
@@ -6,11 +7,11 @@ use switchyard_sim::World;
 use super::values::text_of;
 use super::{Base, Machines, Origin};
 
-/// A report lists so many interventions; the link has all.
+/// The maximum number of interventions listed in a report. The link still has all of them.
 const MOST_LISTED: usize = 50;
 
 impl Origin {
-    /// What the link carries, for whoever is about to send it.
+    /// Tells the sender what the link contains.
     pub fn about(&self) -> &'static str {
         match &self.base {
             Base::Yard(_) | Base::Plan(_) if !self.base.needs_files() => {

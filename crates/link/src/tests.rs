@@ -1,4 +1,4 @@
-//! Runs through links and back, links that were kept, and what becomes of damaged ones.
+//! Tests for round trips through links, stored links, and damaged links.
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
@@ -23,7 +23,7 @@ fn kept_file(name: &str) -> String {
     text_of(&format!("tests/compatibility/files/{name}"))
 }
 
-/// As a page does that has the site's labs, and on which a trace and a `slurm.conf` were dropped.
+/// Opens a link as the page would, with the built-in labs and an imported trace and `slurm.conf`.
 pub(crate) fn open(text: &str) -> Result<Opening, LinkError> {
     let link = Link::read(text)?;
     let lab = match &link.origin.base {
@@ -75,7 +75,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_a_visitor_does_comes_back_with_its_digest_and_its_future(
+    fn user_actions_round_trip_with_the_same_digest_and_future(
         seed: u64,
         nodes in 1..9_u32,
         steps in prop::collection::vec((0..7_u8, 0..150_000_000_u64), 0..12),
@@ -113,7 +113,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_a_link_that_can_be_written_or_gets_one_short_line(
+    fn any_text_gives_a_writable_link_or_a_one_line_error(
         text in r"((v|t|i|z|path|step|sel|cam|tab|seed|nodes|lab|speed|compare|trace)=([0-9.,:e-]{0,9}|\PC{0,9}|1:heal|job:3)&){0,4}",
     ) {
         match Link::read(&text) {
@@ -124,7 +124,7 @@ proptest! {
 }
 
 #[test]
-fn time_may_stand_between_two_events_of_one_microsecond() {
+fn a_link_can_pause_between_two_events_in_one_microsecond() {
     let scenario = r#"{"version":1,"name":"a","timing":{"jitter_micros":0},"interventions":[{"at":0,"do":{"campaign":"A"}}]}"#;
     let Opening { source, mut time, .. } = open(&format!("scenario={scenario}")).unwrap();
     let mut amid = 0;
@@ -138,7 +138,7 @@ fn time_may_stand_between_two_events_of_one_microsecond() {
 }
 
 #[test]
-fn kept_links_open_with_their_digests() {
+fn stored_links_open_with_their_digests() {
     let mut count = 0;
     for file in std::fs::read_dir(format!("{ROOT}/tests/compatibility/links")).unwrap() {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
@@ -261,7 +261,7 @@ fn a_refusal_names_its_cause() {
 }
 
 #[test]
-fn a_lab_keeps_its_questions_unless_the_link_changes_what_they_speak_of() {
+fn a_lab_keeps_its_questions_unless_the_link_invalidates_them() {
     for (rest, step, secs, seed, policy) in [
         ("", Some("look"), 600, 1, "fcfs"),
         ("&seed=5", Some("look"), 600, 5, "fcfs"),
@@ -281,7 +281,7 @@ fn a_lab_keeps_its_questions_unless_the_link_changes_what_they_speak_of() {
 }
 
 #[test]
-fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
+fn links_identify_traces_by_checksum_so_a_renamed_copy_works() {
     let (file, site, files) = (trace("secret.txt"), [conf("secret.conf")], Files::default());
     let conf = SiteImport::read(&site).unwrap();
     let described = format!("&trace_conf={:08x}", checksum(&site[0].bytes));

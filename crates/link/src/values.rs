@@ -1,4 +1,5 @@
-//! How a link spells moments, acts, moves, things and the camera. Names are the JSON words of scenarios and intents.
+//! The link syntax for times, actions, lab moves, objects and the camera. Names match the JSON of scenarios
+//! and intents.
 
 use glam::Vec3;
 use serde::de::DeserializeOwned;
@@ -11,16 +12,16 @@ use switchyard_sim::Intervention;
 
 use super::{Camera, LAST_MOMENT};
 
-/// After these words comes a list, as in `partition:A.B.n7`.
+/// The keywords that are followed by a list, as in `partition:A.B.n7`.
 const LISTS: [&str; 8] = ["partition", "mute", "heal_side", "slot", "mig", "nvswitch", "nvlink", "nic"];
-/// No command is nested deeper.
+/// The maximum nesting depth of a command.
 const MOST_WORDS: usize = 4;
 
 pub(super) fn number(text: &str) -> Option<f64> {
     text.parse().ok().filter(|number: &f64| !number.is_nan())
 }
 
-/// Exact, or else the nearest that there is.
+/// Parses an integer exactly if possible. Other numbers are truncated and clamped.
 pub(super) fn whole(text: &str) -> Option<u64> {
     text.parse().ok().or_else(|| number(text).map(|number| number as u64))
 }
@@ -56,7 +57,8 @@ pub(super) fn items(text: &str) -> Vec<&str> {
     parts.filter(|part| !["", "none"].contains(part)).collect()
 }
 
-/// `order:hold:7` is `{"order":{"hold":7}}`. JSON stays as it is.
+/// Expands the short syntax, so that `order:hold:7` becomes `{"order":{"hold":7}}`. JSON is returned
+/// unchanged.
 fn to_json(text: &str) -> String {
     if text.starts_with('{') {
         return text.to_owned();
@@ -76,7 +78,7 @@ fn to_json(text: &str) -> String {
     words.iter().rev().fold(inner, |inner, word| format!("{{\"{word}\":{inner}}}"))
 }
 
-/// The short spelling of a value, if that reads back as the same; else its JSON.
+/// A value in the short syntax if that round-trips, and otherwise as JSON.
 pub(super) fn text_of(value: &impl serde::Serialize) -> String {
     shortest(serde_json::to_string(value).unwrap_or_default())
 }
@@ -86,7 +88,7 @@ fn shortest(json: String) -> String {
     if is_plain(&short) && to_json(&short) == json { short } else { json }
 }
 
-/// Whether it can stand in an address as it is, and gets through a chat program.
+/// Whether the text needs no escaping in a URL, and survives chat apps.
 pub(super) fn is_plain(text: &str) -> bool {
     text.bytes().all(|c| c.is_ascii_alphanumeric() || b"_-.,:".contains(&c))
 }
@@ -144,7 +146,8 @@ pub(super) fn move_text(one: &Move) -> String {
 /// The version of the scene's floor plan, which a camera's coordinates refer to.
 const FLOOR_PLAN: f32 = 2.0;
 
-/// The camera keeps angles, distance and target within its own, narrower bounds.
+/// Parses a camera position. The camera later clamps the angles, distance and target to its own tighter
+/// bounds.
 pub(super) fn camera(text: &str) -> Option<Camera> {
     let numbers: Option<Vec<f32>> =
         text.split(',').map(|part| Some(number(part)?.clamp(-1e3, 1e3) as f32)).collect();

@@ -1,4 +1,4 @@
-//! From a link to text: readable keys, and one compressed key for values that are long or not plain.
+//! Formats a link as readable keys, plus one compressed key for values that are long or need escaping.
 
 use switchyard_engine::what_if::Question;
 
@@ -11,7 +11,7 @@ use super::{Base, Compared, Link, LinkError, Machines};
 /// A longer value is compressed.
 const READABLE_CHARS: usize = 200;
 
-/// Writes links. While time passes only their readable part changes, so it remembers what it compressed last.
+/// Writes links. It caches the compressed part, because only the readable part changes during playback.
 #[derive(Debug, Default)]
 pub struct Writer {
     bulk: String,
@@ -129,7 +129,7 @@ impl Writer {
     /// The fragment, without `#`.
     ///
     /// # Errors
-    /// When its receiver would refuse it for a limit.
+    /// When the link exceeds a limit, so that the recipient couldn't open it.
     pub fn write(&mut self, link: &Link) -> Result<String, LinkError> {
         limits::check(link)?;
         let Parts { readable, bulk } = Parts::of(link);
@@ -141,7 +141,7 @@ impl Writer {
                 bulk.strip_prefix('&').map(|bulk| format!("&z={}", deflate(bulk))).unwrap_or_default();
             self.bulk = bulk;
         }
-        // Not last: chat programs take a final - or _ for punctuation.
+        // The compressed key must not come last, because chat apps treat a trailing - or _ as punctuation.
         let text = format!("v=1{}{readable}", self.packed);
         if text.len() > MOST_CHARS { Err(TOO_LONG) } else { Ok(text) }
     }
