@@ -169,6 +169,8 @@ impl Scenario {
     ///
     /// # Errors
     /// When it is not JSON of this version's shape; unknown keys are errors.
+    // Inlining leaves the large deserializer to the calling crates, which need it anyway and optimize it for size.
+    #[inline]
     pub fn from_json(text: &str) -> Result<Scenario, ScenarioError> {
         if text.trim().is_empty() {
             let problem = "the file is empty; expected a JSON object".to_owned();

@@ -40,6 +40,8 @@ const KEYS: &[&str] = &[
 
 impl Scenario {
     /// The text of a scenario file.
+    // Inlined for the same reason as `from_json`.
+    #[inline]
     pub fn to_json(&self) -> String {
         let object = |value| match value {
             Ok(Value::Object(map)) => map,
