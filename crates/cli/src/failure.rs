@@ -35,6 +35,11 @@ pub(crate) enum Failure {
     TooEarly { given: String, first: String },
     #[error(transparent)]
     Table(#[from] TableError),
+    #[error(
+        "{task} needs the `{feature}` feature, which this build leaves out; \
+         run `cargo install --locked --path crates/cli` in the repository to install all features"
+    )]
+    MissingFeature { task: &'static str, feature: &'static str },
     /// A usage error.
     #[error("{0}")]
     Question(String),
@@ -104,6 +109,7 @@ impl Failure {
             | Failure::OnlyFiles { .. }
             | Failure::NoJob { .. }
             | Failure::NoDates
+            | Failure::MissingFeature { .. }
             | Failure::Question(_)
             | Failure::TooEarly { .. } => Exit::Usage,
         }

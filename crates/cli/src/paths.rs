@@ -7,6 +7,7 @@ use switchyard_inputs::options::InputArgs;
 
 use crate::failure::{Failure, refuse};
 use crate::options::settings::SettingArgs;
+use crate::picture;
 
 /// The files that this call writes, each with its option.
 static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
@@ -73,7 +74,10 @@ fn check_ending(option: &'static str, path: &Path) -> Result<(), Failure> {
     let is_one_of = |endings: &[&str]| endings.contains(&ending.as_str());
     let what = if is_one_of(&["gz", "bz2", "xz", "zst", "zip", "7z"]) {
         "uncompressed files"
-    } else if ["--curves", "--gantt"].contains(&option) && !is_one_of(&["svg", "png"]) {
+    } else if ["--curves", "--gantt"].contains(&option) {
+        if is_one_of(&["svg", "png"]) {
+            return picture::check_format(path);
+        }
         ".svg or .png files"
     } else {
         return Ok(());

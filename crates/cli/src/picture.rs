@@ -2,14 +2,15 @@
 
 use std::path::Path;
 
-use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg;
-
 use crate::failure::Failure;
 use crate::{output, show};
 
 /// As PNG, with two pixels for each of the drawing's, so that it is sharp on paper and on fine screens.
+#[cfg(feature = "png")]
 fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
+    use resvg::tiny_skia::{Pixmap, Transform};
+    use resvg::usvg;
+
     const SCALE: u8 = 2;
     let mut options = usvg::Options::default();
     let fonts = options.fontdb_mut();
@@ -25,13 +26,28 @@ fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     Ok(pixels.encode_png()?)
 }
 
-/// Writes it as the file is named: `.png`, or else SVG.
+fn is_png(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("png"))
+}
+
+/// Fails if this build can't write the file's format. Commands call it before they start their work.
+pub(crate) fn check_format(path: &Path) -> Result<(), Failure> {
+    if is_png(path) && !cfg!(feature = "png") {
+        return Err(Failure::MissingFeature { task: "writing PNG instead of SVG", feature: "png" });
+    }
+    Ok(())
+}
+
+/// Writes a PNG if the file name ends in `.png`, and an SVG otherwise.
 pub(crate) fn write(path: &Path, svg: &str) -> Result<(), Failure> {
-    let as_png = path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("png"));
+    check_format(path)?;
     // XML has no control characters.
     let svg = show::visible(svg);
-    let drawn = if as_png { png(&svg) } else { Ok(svg.into_bytes()) };
-    let failed = |source| Failure::Write { path: path.to_owned(), source };
-    let bytes = drawn.map_err(|error| failed(std::io::Error::other(error.to_string())))?;
-    output::replace(path, bytes)
+    #[cfg(feature = "png")]
+    if is_png(path) {
+        let failed = |source| Failure::Write { path: path.to_owned(), source };
+        let bytes = png(&svg).map_err(|error| failed(std::io::Error::other(error.to_string())))?;
+        return output::replace(path, bytes);
+    }
+    output::replace(path, svg.into_bytes())
 }

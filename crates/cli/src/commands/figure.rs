@@ -43,6 +43,7 @@ pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
         return refuse!("--output can't be a .{} file; use .svg or .png", extension.to_string_lossy());
     }
     paths::check(&[&args.article], &[("--output", file)])?;
+    file.map_or(Ok(()), picture::check_format)?;
     let figures = chosen(args)?;
     if figures.len() > 1 && folder.is_none() {
         let ids: Vec<_> = figures.iter().map(|(id, _)| id.as_str()).collect();

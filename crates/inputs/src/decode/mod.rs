@@ -3,9 +3,11 @@
 //! zstd is decompressed as a stream. Parquet, xlsx and JSON records become CSV, so that one set of rules finds the
 //! columns and units of every table.
 
+#[cfg(feature = "parquet")]
 mod arrow_schema;
 mod cell;
 mod grid;
+#[cfg(feature = "parquet")]
 mod parquet_file;
 mod records;
 mod unpack;
@@ -23,6 +25,11 @@ type Input = Box<dyn BufRead>;
 
 /// Why a table can't be converted, as the rest of a sentence that starts with the file's name.
 type Problem = String;
+
+/// Only the command can be built without Parquet, so this says how to reinstall it.
+#[cfg(not(feature = "parquet"))]
+const NO_PARQUET: &str = "reading Parquet needs the `parquet` feature, which this build leaves out; save the table \
+    as CSV, or run `cargo install --locked --path crates/cli` in the repository to install all features";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Table {
@@ -66,7 +73,10 @@ pub(crate) fn as_text(path: &Path, input: Input, session: &mut Session) -> Resul
     let converted = match table {
         Table::Workbook if !workbook::is_workbook(&bytes) => return Ok(Box::new(Cursor::new(bytes))),
         Table::Workbook => workbook::to_csv(&bytes),
+        #[cfg(feature = "parquet")]
         Table::Parquet => parquet_file::to_csv(bytes),
+        #[cfg(not(feature = "parquet"))]
+        Table::Parquet => Err(NO_PARQUET.to_owned()),
         Table::Records => records::to_csv(&bytes),
     };
     let (csv, note) = converted.map_err(|problem| Error::invalid(path, &problem))?;

@@ -1,4 +1,4 @@
-//! `switchyard mcp`: the tools of [`tools`] as a server of the Model Context Protocol, on standard input and output.
+//! Serves [`tools`] over the Model Context Protocol, on standard input and output.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
@@ -11,26 +11,12 @@ use rmcp::service::RequestContext;
 use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt};
 use switchyard_incident::Ticket;
 
-use crate::commands::incident::FolderArgs;
+use super::McpArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::incident::console::Console;
 use crate::incident::{self, tools};
 use crate::show;
-
-/// It speaks on standard input and output.
-#[derive(Debug, clap::Args)]
-pub(crate) struct McpArgs {
-    /// Incident number or ID, as in `incident show` [default: a healthy cluster]
-    pub(crate) incident: Option<String>,
-
-    /// Seed for an incident given by ID, or for the healthy cluster [default: 0]
-    #[arg(long)]
-    pub(crate) seed: Option<u64>,
-
-    #[command(flatten)]
-    pub(crate) folder: FolderArgs,
-}
 
 fn instructions() -> String {
     format!(
