@@ -1,22 +1,51 @@
 """Times the two builds that a new user starts with, each in a fresh clone."""
 
+import json
+import socket
 import tempfile
 import time
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 
-from .process import ROOT, run
+from .process import ROOT, Failed, Usage, run, run_until
 from .table import Table
 
+
+def install(clone: Path, variables: dict[str, str]) -> Usage:
+    words = ["cargo", "install", "--locked", "--path", "crates/cli", "--root", "installed"]
+    return run(words, clone, variables)
+
+
+def serve(clone: Path, variables: dict[str, str]) -> Usage:
+    with socket.create_server(("127.0.0.1", 0)) as unused:
+        port = unused.getsockname()[1]
+    words = ["cargo", "xtask", "serve", "--port", str(port)]
+    return run_until(words, clone, variables, lambda: is_served(port))
+
+
+def is_served(port: int) -> bool:
+    """Whether the app has replaced the waiting page."""
+    try:
+        with closing(HTTPConnection("127.0.0.1", port)) as connection:
+            connection.request("GET", "/.build/status")
+            status = json.load(connection.getresponse())
+    except ConnectionError:
+        return False
+    if status["state"] == "failed":
+        raise Failed(status["output"])
+    return bool(status["state"] == "ready")
+
+
 BUILDS = [
-    ("`cargo install` of the command", "install --locked --path crates/cli --root installed"),
-    # This is what `cargo xtask serve` does before it serves the page.
-    ("`cargo xtask serve`, until the page is served", "xtask build"),
+    ("`cargo install` of the command", install),
+    ("`cargo xtask serve`, until the page is served", serve),
 ]
 
 
 def cold_builds() -> Table:
     table = Table("Build", "Elapsed, min", "CPU time, min", "Largest process, MB")
-    for name, arguments in BUILDS:
+    for name, build in BUILDS:
         with tempfile.TemporaryDirectory() as folder:
             clone = Path(folder, "switchyard")
             run(["git", "clone", "--quiet", ROOT, clone])
@@ -24,7 +53,7 @@ def cold_builds() -> Table:
             # An empty wrapper turns off compiler caches such as sccache.
             cold = {"CARGO_TARGET_DIR": str(clone / "target"), "RUSTC_WRAPPER": ""}
             start = time.monotonic()
-            usage = run(["cargo", *arguments.split()], clone, cold)
+            usage = build(clone, cold)
             minutes = [f"{secs / 60:.1f}" for secs in (time.monotonic() - start, usage.cpu_secs)]
         table.add(name, [*minutes, f"{usage.megabytes:,.0f}"])
     return table

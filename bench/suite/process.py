@@ -1,12 +1,15 @@
 """Runs programs, and measures their CPU time, memory and instructions."""
 
 import os
+import resource
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import IO
@@ -60,6 +63,35 @@ def run(
             last_lines = (text + read_back(errors)).splitlines()[-20:]
             problem = f"`{shlex.join(map(str, words))}` exited with {process.returncode}."
             raise Failed("\n".join([problem, *last_lines]))
+    return usage_of(usage, text)
+
+
+def run_until(
+    words: Words, folder: Path, variables: Mapping[str, str], is_done: Callable[[], bool]
+) -> Usage:
+    """Runs a server until `is_done`, and then stops it along with its child processes."""
+    process = subprocess.Popen(
+        words,
+        cwd=folder,
+        env={**os.environ, **variables},
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        start_new_session=True,
+    )
+    try:
+        while not is_done():
+            if process.poll() is not None:
+                raise Failed(f"`{shlex.join(map(str, words))}` exited with {process.returncode}.")
+            time.sleep(0.5)
+    finally:
+        if process.returncode is None:
+            os.killpg(process.pid, signal.SIGKILL)
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    return usage_of(usage, "")
+
+
+def usage_of(usage: resource.struct_rusage, text: str) -> Usage:
     # macOS reports bytes, and Linux KiB.
     size = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
     return Usage(usage.ru_utime + usage.ru_stime, size / 1e6, text)

@@ -1,32 +1,57 @@
 //! `cargo xtask build`: the site, by cargo and wasm-bindgen.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use crate::page::{self, App};
 use crate::problem::Outcome;
-use crate::progress::compile;
-use crate::run::{cargo, command, run, step};
+use crate::progress::{Event, Progress, compile, compile_reporting};
+use crate::run::{Background, cargo, command, low_priority, run, step};
 use crate::{paths, tools};
 
-/// Builds the site and answers where it lies.
+const BINDGEN_BUILD: [&str; 6] =
+    ["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"];
+
+/// Builds the site, and returns its folder.
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
-    let profile = profile(release);
-    tools::ensure_wasm_target()?;
-    // The short step first, so that the count of the long one is all that is left.
-    compile_bindgen()?;
-    step("Compiling the app", "several minutes the first time, then about one", || {
-        compile(&mut app_build(release))
-    })?;
-    let module = paths::target().join(tools::WASM).join(profile).join("switchyard-app.wasm");
-    let app = App { folder: paths::target().join("bindgen").join(profile) };
-    step("Assembling the site", "under half a minute", || {
-        run(command(bindgen()).arg(format!("--out-dir={}", app.folder.display())).arg(&module))?;
-        bind_engine(release, &app.folder.join(page::WORKER))?;
-        page::assemble(&paths::root(), &app, &paths::site())
+    compile_with_bindgen(&mut app_build(release), &|_| {})?;
+    let app = bind_app(release)?;
+    step("Assembling the site", "a few seconds", || {
+        page::assemble(&paths::root(), &app, &paths::site())?;
+        bind_engine(release, &paths::site().join(page::WORKER))
     })?;
     println!("Built the site in {}.", paths::site().display());
     Ok(paths::site())
+}
+
+/// Compiles only what the first screen needs. [`engine_module`] compiles the rest.
+pub(crate) fn compile_page(release: bool, report: &dyn Fn(Event)) -> Outcome {
+    // Both packages stay selected, so the crates that they share get the same features in both builds.
+    compile_with_bindgen(app_build(release).arg("--bins"), report)
+}
+
+fn compile_with_bindgen(app: &mut Command, report: &dyn Fn(Event)) -> Outcome {
+    tools::ensure_wasm_target()?;
+    // Cargo locks each profile separately, so wasm-bindgen can use the cores that the app leaves idle.
+    let bindgen_build = Background::start(low_priority("cargo").args(BINDGEN_BUILD).stderr(Stdio::null()))?;
+    step("Compiling the app", "several minutes the first time, then about one", || {
+        compile_reporting(app, report)
+    })?;
+    step("Finishing wasm-bindgen", "up to a minute the first time", || {
+        report(Event::Progress(Progress::Preparing("Almost done: compiling wasm-bindgen".to_owned())));
+        // The background build is silent, so a failed one is repeated to show its errors.
+        bindgen_build.finish().or_else(|_| compile_reporting(&mut cargo(&BINDGEN_BUILD), report))
+    })
+}
+
+/// Runs wasm-bindgen on the compiled app.
+pub(crate) fn bind_app(release: bool) -> Outcome<App> {
+    let module = paths::target().join(tools::WASM).join(profile(release)).join("switchyard-app.wasm");
+    let folder = paths::target().join("bindgen").join(profile(release));
+    step("Generating the app's bindings", "under half a minute", || {
+        run(command(bindgen()).arg(format!("--out-dir={}", folder.display())).arg(module))
+    })?;
+    Ok(App { folder })
 }
 
 /// Builds the engine module, and writes `full.js` and `full_bg.wasm` to `folder`.
@@ -64,9 +89,7 @@ pub(crate) fn app_build(release: bool) -> Command {
 
 /// Compiles `xtask/bindgen`.
 pub(crate) fn compile_bindgen() -> Outcome {
-    step("Compiling wasm-bindgen", "a minute or two the first time", || {
-        compile(&mut cargo(&["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"]))
-    })
+    step("Compiling wasm-bindgen", "a minute or two the first time", || compile(&mut cargo(&BINDGEN_BUILD)))
 }
 
 /// The program that [`compile_bindgen`] makes.

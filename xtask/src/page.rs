@@ -7,7 +7,7 @@ use crate::problem::{Outcome, Problem};
 
 /// What cargo and wasm-bindgen made of the app.
 pub(crate) struct App {
-    /// The folder with `switchyard-app.js`, `switchyard-app_bg.wasm` and [`WORKER`].
+    /// The folder with `switchyard-app.js` and `switchyard-app_bg.wasm`.
     pub(crate) folder: PathBuf,
 }
 
@@ -16,11 +16,10 @@ pub(crate) const WORKER: &str = "worker";
 const BINDINGS: &str = "switchyard-app.js";
 const MODULE: &str = "switchyard-app_bg.wasm";
 
-/// Writes the site into `site`.
+/// Writes the site into `site`, except for [`WORKER`].
 pub(crate) fn assemble(root: &Path, app: &App, site: &Path) -> Outcome {
     replace_folder(site, |next| {
         fs::create_dir_all(next).map_err(|error| problem(next, &error))?;
-        copy_folder(&app.folder.join(WORKER), &next.join(WORKER))?;
         let page = read(&root.join("index.html"))?;
         let page = replace_links(&page, |link| element(root, app, next, link))?;
         write(&next.join("index.html"), page.as_bytes())

@@ -1,5 +1,6 @@
 //! Runs a cargo build and prints how far it is every few seconds, on a terminal or not.
 
+use std::fmt;
 use std::io::{BufReader, Read};
 use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
@@ -10,8 +11,46 @@ use crate::run::{spawn, wait};
 
 const INTERVAL: Duration = Duration::from_secs(5);
 
+/// What cargo is doing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Progress {
+    /// Work that has no count, such as downloading crates.
+    Preparing(String),
+    Compiling {
+        done: u32,
+        total: u32,
+        crates: String,
+    },
+}
+
+impl fmt::Display for Progress {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Preparing(text) => formatter.write_str(text),
+            Self::Compiling { done, total, crates } if crates.is_empty() => {
+                write!(formatter, "{done} of {total} done")
+            }
+            Self::Compiling { done, total, crates } => {
+                write!(formatter, "{done} of {total} done, compiling {crates}")
+            }
+        }
+    }
+}
+
+/// One line of cargo's output.
+pub(crate) enum Event {
+    Progress(Progress),
+    /// Part of a warning, an error or another message.
+    Message(String),
+}
+
 /// Cargo's progress bar becomes lines; its warnings and errors pass through.
 pub(crate) fn compile(cargo: &mut Command) -> Outcome {
+    compile_reporting(cargo, &|_| {})
+}
+
+/// Like [`compile`], but also passes each line to `report`.
+pub(crate) fn compile_reporting(cargo: &mut Command, report: &dyn Fn(Event)) -> Outcome {
     // Only the bar tells how many compilations there are.
     cargo.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "140");
     let mut child = spawn(cargo.env("CARGO_TERM_COLOR", "never").stderr(Stdio::piped()))?;
@@ -23,9 +62,15 @@ pub(crate) fn compile(cargo: &mut Command) -> Outcome {
     loop {
         match lines.recv_timeout(next.saturating_sub(start.elapsed())) {
             Ok(line) => match status(&line) {
-                Some(status) => latest = status,
+                Some(status) => {
+                    latest = status.to_string();
+                    report(Event::Progress(status));
+                }
                 None if line.trim().is_empty() || line.starts_with("   Compiling ") => {}
-                None => eprintln!("{line}"),
+                None => {
+                    eprintln!("{line}");
+                    report(Event::Message(line));
+                }
             },
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => return wait(cargo, child),
@@ -51,15 +96,19 @@ fn send_lines(output: impl Read, lines: &Sender<String>) {
 }
 
 /// What cargo is doing, if this line says so.
-fn status(line: &str) -> Option<String> {
+fn status(line: &str) -> Option<Progress> {
     let line = line.trim();
     if ["Blocking ", "Downloading ", "Downloaded ", "Fetch ["].iter().any(|word| line.starts_with(word)) {
-        return Some(line.to_owned());
+        return Some(Progress::Preparing(line.to_owned()));
     }
     let (_, counts) = line.strip_prefix("Building [")?.split_once("] ")?;
     let (done, rest) = counts.trim().split_once('/')?;
-    let (total, crates) = rest.split_once(": ").unwrap_or((rest, "nothing"));
-    Some(format!("{done} of {total} done, compiling {crates}"))
+    let (total, crates) = rest.split_once(": ").unwrap_or((rest, ""));
+    Some(Progress::Compiling {
+        done: done.parse().ok()?,
+        total: total.parse().ok()?,
+        crates: crates.to_owned(),
+    })
 }
 
 #[cfg(test)]
@@ -70,7 +119,8 @@ mod tests {
     fn the_bar_is_read_and_errors_are_kept() {
         let (sender, lines) = mpsc::channel();
         send_lines(&b"    Building [=>  ] 12/300: egui, glam  \r\x1b[Kerror: x"[..], &sender);
-        let read: Vec<_> = lines.try_iter().map(|line| status(&line).ok_or(line)).collect();
+        let read: Vec<_> =
+            lines.try_iter().map(|line| status(&line).map(|status| status.to_string()).ok_or(line)).collect();
         assert_eq!(read, [Ok("12 of 300 done, compiling egui, glam".into()), Err("error: x".into())]);
     }
 }

@@ -1,14 +1,18 @@
-//! `cargo xtask serve`: the site on this machine's own address, rebuilt when a file changes.
+//! `cargo xtask serve`: serves the site on localhost while it builds, and rebuilds it when a file changes.
 
-use std::fs::File;
-use std::path::{Path, PathBuf};
+mod http;
+mod status;
+
+use std::path::Path;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-use tiny_http::{Header, Request, Response, Server};
+use tiny_http::Server;
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{command, run};
-use crate::{build, engine, node, paths};
+use crate::run::{command, run, step};
+use crate::{build, engine, node, page, paths};
+use status::{Stage, Status};
 
 /// What the page is made from.
 const SOURCES: [&str; 8] =
@@ -16,32 +20,78 @@ const SOURCES: [&str; 8] =
 /// How often they are looked at.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Builds, then serves until it is interrupted.
+/// Serves and builds until it is interrupted.
 pub(crate) fn serve(port: u16, release: bool) -> Outcome {
-    // Before the long build, not after it.
     let server = Server::http(("127.0.0.1", port)).map_err(|error| {
         Problem::new(format!(
             "Failed to listen on port {port}: {error}. Choose another port with `cargo xtask serve --port N`."
         ))
     })?;
-    let mut built = newest(&paths::root());
-    build::build(release)?;
-    println!("\n== Serving at http://127.0.0.1:{port}/ and watching for changes. Press Ctrl+C to stop.");
-    std::thread::spawn(move || answer_all(&server, &paths::site()));
-    // Only figures and clips need the rest, so the app is served meanwhile.
-    if let Err(problem) = build_extras(release) {
-        println!("\nerror: {problem} Serving the app without light figures or clips.");
-    }
+    let url = format!("http://{}/", server.server_addr());
+    let status = Arc::new(Status::default());
+    let shared = Arc::clone(&status);
+    std::thread::spawn(move || http::answer_all(&server, &paths::site(), &shared));
+    println!("\n== Open {url} to follow the build. The app opens there when it is ready.");
     loop {
-        std::thread::sleep(PAUSE);
-        let changed = newest(&paths::root());
-        if changed != built {
-            built = changed;
-            match build::build(release).and_then(|_| build_extras(release)) {
-                Ok(()) => println!("\n== Rebuilt. Reload http://127.0.0.1:{port}/ to see the changes."),
-                Err(problem) => println!("\nerror: {problem} Still serving the previous build."),
-            }
+        let built = newest(&paths::root());
+        build_site(release, &url, &status);
+        while newest(&paths::root()) == built {
+            std::thread::sleep(PAUSE);
         }
+    }
+}
+
+fn build_site(release: bool, url: &str, status: &Status) {
+    let is_rebuild = status.is_ready();
+    if let Err(problem) = build_page(release, status) {
+        let next = if is_rebuild {
+            "Still serving the previous build."
+        } else {
+            "The build restarts when you save a source file."
+        };
+        eprintln!("\nerror: {problem} {next}");
+        status.finish(Err(problem));
+        return;
+    }
+    status.enter(Stage::Worker);
+    if is_rebuild {
+        println!("\n== Rebuilt. Reload {url} to see the changes.");
+    } else {
+        println!("\n== Serving at {url} and watching for changes. Press Ctrl+C to stop.");
+    }
+    warn(build_worker(release), "Opening files and comparing runs won't work.");
+    status.enter(Stage::Library);
+    warn(engine::build(release), "Light figures and the JavaScript library won't work.");
+    status.enter(Stage::Encoders);
+    warn(build_encoders(), "Exporting clips won't work.");
+    status.finish(Ok(()));
+    println!("\n== The build has finished. The app is at {url}");
+}
+
+fn build_page(release: bool, status: &Status) -> Outcome {
+    status.enter(Stage::Compile);
+    build::compile_page(release, &|event| status.record(event))?;
+    status.enter(Stage::Bind);
+    let app = build::bind_app(release)?;
+    status.enter(Stage::Assemble);
+    page::assemble(&paths::root(), &app, &paths::site())
+}
+
+fn build_worker(release: bool) -> Outcome {
+    step("Compiling the engine module", "about a minute the first time", || {
+        build::engine_module(release, &paths::site().join(page::WORKER))
+    })
+}
+
+/// The encoders come from npm, which nothing else here needs.
+fn build_encoders() -> Outcome {
+    node::ensure_packages()?;
+    run(command("node").arg("xtask/publish/encoders.mjs").arg(paths::site()))
+}
+
+fn warn(outcome: Outcome, consequence: &str) {
+    if let Err(problem) = outcome {
+        eprintln!("\nwarning: {problem} {consequence}");
     }
 }
 
@@ -55,86 +105,10 @@ fn newest(root: &Path) -> Option<SystemTime> {
     SOURCES.iter().map(|source| walk(&root.join(source))).max().flatten()
 }
 
-/// A thread for each request, so that a client that is slow, or leaves early, does not concern the others.
-fn answer_all(server: &Server, site: &Path) {
-    for request in server.incoming_requests() {
-        let site = site.to_owned();
-        std::thread::spawn(move || answer(request, &site));
-    }
-}
-
-fn answer(request: Request, site: &Path) -> std::io::Result<()> {
-    match file(site, request.url()) {
-        Some((path, file)) => {
-            let kind = Header::from_bytes("Content-Type", kind(&path)).ok();
-            let fresh = Header::from_bytes("Cache-Control", "no-cache").ok();
-            // To a sandboxed frame its own files are of another origin.
-            let open = Header::from_bytes("Access-Control-Allow-Origin", "*").ok();
-            let mut response = Response::from_file(file);
-            kind.into_iter().chain(fresh).chain(open).for_each(|header| response.add_header(header));
-            request.respond(response)
-        }
-        None => request.respond(Response::from_string("Not found").with_status_code(404)),
-    }
-}
-
-/// The file of the site that an address means, never one outside.
-fn file(site: &Path, url: &str) -> Option<(PathBuf, File)> {
-    let path = url.split(['?', '#']).next()?.trim_start_matches('/');
-    let is_plain = path.split('/').all(|part| !part.starts_with('.') && !part.contains(['\\', ':', '%']));
-    let path = if path.is_empty() || path.ends_with('/') {
-        site.join(path).join("index.html")
-    } else {
-        site.join(path)
-    };
-    let file = File::open(&path).ok().filter(|_| is_plain && path.is_file())?;
-    Some((path, file))
-}
-
-fn kind(path: &Path) -> &'static str {
-    match path.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js" | "mjs") => "text/javascript",
-        Some("wasm") => "application/wasm",
-        Some("svg") => "image/svg+xml",
-        Some("css") => "text/css",
-        Some("json") => "application/json",
-        Some("png") => "image/png",
-        Some("webp") => "image/webp",
-        Some("txt" | "ts" | "tsx") => "text/plain; charset=utf-8",
-        Some("ttf") => "font/ttf",
-        _ => "application/octet-stream",
-    }
-}
-
-fn build_extras(release: bool) -> Outcome {
-    engine::build(release)?;
-    // The encoders come from npm, which nothing else here needs.
-    let encoders = node::ensure_packages()
-        .and_then(|()| run(command("node").arg("xtask/publish/encoders.mjs").arg(paths::site())));
-    if let Err(problem) = encoders {
-        println!("\nwarning: {problem} Everything but exporting clips works.");
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-
-    #[test]
-    fn only_files_of_the_site_are_served() {
-        let root = paths::root();
-        let found = |url| file(&root, url).map(|(path, _)| path.strip_prefix(&root).unwrap().to_owned());
-        assert_eq!(found("/"), Some("index.html".into()));
-        assert_eq!(found("/web/page.css?v=1"), Some("web/page.css".into()));
-        for refused in
-            ["/web", "/nothing", "/../main/index.html", "/web/../index.html", "/%2e%2e/x", "/.gitignore"]
-        {
-            assert_eq!(found(refused), None, "{refused}");
-        }
-    }
 
     #[test]
     fn everything_that_the_page_includes_is_watched_here_and_by_trunk() {
@@ -144,37 +118,6 @@ mod tests {
             assert!(SOURCES.contains(&path.split('/').next().unwrap()), "{path}");
         }
         assert!(read("Trunk.toml").contains(&format!("watch = {SOURCES:?}")));
-    }
-
-    #[test]
-    fn a_client_that_stops_reading_blocks_nobody() {
-        use std::io::{Read, Write};
-        let site = std::env::temp_dir().join(format!("switchyard-serve-{}", std::process::id()));
-        std::fs::create_dir_all(&site).unwrap();
-        // More than the buffers of a socket hold.
-        File::create(site.join("index.html")).unwrap().set_len(1 << 27).unwrap();
-        let server = Server::http(("127.0.0.1", 0)).unwrap();
-        let (address, served) = (server.server_addr().to_ip().unwrap(), site.clone());
-        std::thread::spawn(move || answer_all(&server, &served));
-        let first_byte = || {
-            let mut client = std::net::TcpStream::connect(address)?;
-            client.set_read_timeout(Some(Duration::from_secs(10)))?;
-            client.write_all(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")?;
-            client.read_exact(&mut [0]).map(|()| client)
-        };
-        let clients = [first_byte(), first_byte()];
-        std::fs::remove_dir_all(site).unwrap();
-        assert!(clients.iter().all(Result::is_ok), "{clients:?}");
-    }
-
-    #[test]
-    fn a_sandboxed_frame_may_read_the_files() {
-        use std::io::Write;
-        let server = Server::http(("127.0.0.1", 0)).unwrap();
-        let mut client = std::net::TcpStream::connect(server.server_addr().to_ip().unwrap()).unwrap();
-        std::thread::spawn(move || answer_all(&server, &paths::root()));
-        client.write_all(b"GET / HTTP/1.0\r\nOrigin: null\r\n\r\n").unwrap();
-        assert!(std::io::read_to_string(client).unwrap().contains("Access-Control-Allow-Origin: *"));
     }
 
     #[test]
