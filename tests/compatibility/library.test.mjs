@@ -78,3 +78,32 @@ test('errors keep their kinds', BUILT, async () => {
   await assert.rejects(replay({ trace: { name: 'jobs.csv', contents: 'a,b\n1,2\n' } }), { kind: 'input' });
   await assert.rejects(replay({ generate: 'yard:10:1', script: 'fn priority(job) { job.nothing }' }), { kind: 'scheduler' });
 });
+
+// The tests below, and the call with predicted.csv in library.json, are from commit 913973ea.
+
+test('whatIf makes several changes at once', BUILT, async () => {
+  const { whatIf } = await library();
+  const trace = Array(6).fill({ submit: 0, runtime: 3600, nodes: 1, gpus: 8 });
+  const answer = await whatIf({ trace, nodes: 2, cpus: 8, gpus: 8, seeds: 0, changes: ['nodes=+2', 'speedup=2'] });
+  assertContains(answer, { headline: '<text>', change: '<text>', notes: [], summary: { baseline: [3600], changed: [600] } }, '');
+  for (const column of ['metric', 'low', 'high', 'is_clear']) assert.ok(column in answer.summary[0], column);
+});
+
+test('a scheduler suspends jobs, chooses nodes and sets timers', BUILT, async () => {
+  const { replay } = await library();
+  /** @type {Api.Scheduler} */
+  const scheduler = {
+    schedule(cluster) {
+      for (const name of ['now_minutes', 'nodes_of', 'preempt']) assert.notEqual(Reflect.get(cluster, name), undefined, name);
+      for (const job of cluster.running) {
+        assertContains(job, { is_running: true, qos: '', partition: '', attained_gpu_minutes: job.attained_minutes, submit_minutes: job.id - 1 }, '');
+        if (job.running_minutes >= Number(job.columns.quantum)) cluster.suspend(job);
+      }
+      for (const job of cluster.pending) if (cluster.fits(job, 0)) cluster.start(job, cluster.nodes);
+      for (const job of cluster.running) cluster.wake_in(Number(job.columns.quantum) - job.running_minutes);
+    },
+  };
+  const trace = [{ submit: 0, runtime: 300, gpus: 1, quantum: 2 }, { submit: 60, runtime: 180, gpus: 1, quantum: 2 }];
+  const { jobs } = await replay({ trace, nodes: 1, cpus: 8, gpus: 1, scheduler });
+  assert.deepEqual(jobs.map((job) => job.start_s), [0, 240, 420, 120, 360]);
+});

@@ -5,5 +5,6 @@
 #![allow(deprecated)]
 
 mod compare;
+mod grades;
 mod rust;
 mod session;

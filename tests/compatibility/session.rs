@@ -84,3 +84,5 @@ sessions!(flags_0_2 replay_0_2 now lab_comparison lessons incidents);
 sessions!(flags_082562b9 failures queues what_if);
 // Recorded from commit b441148a.
 sessions!(settings_replay settings_compare settings_sweep settings_run settings_what_if);
+// Recorded from commit 913973ea.
+sessions!(results_913973ea formats_913973ea classroom);

@@ -76,3 +76,58 @@ def test_errors_keep_their_types() -> None:
         switchyard.replay(HERE / "missing.csv")
     with pytest.raises(RuntimeError):
         switchyard.replay(generate="yard:10:1", script="fn priority(job) { job.nothing }")
+
+
+# The tests below, and the call with predicted.csv in library.json, are from commit 913973ea.
+
+
+def test_public_names_at_913973ea() -> None:
+    shown = "show plot series link save_scenario"
+    members = {
+        "Chart": "save",
+        "Cluster": f"{shown} step",
+        "ClusterView": "now_minutes nodes_of preempt suspend wake_in",
+        "Comparison": f"{shown} save_report",
+        "Forecast": "show",
+        "Job": "submit_minutes is_running attained_minutes attained_gpu_minutes qos partition",
+        "Jobs": "show",
+        "Replay": f"{shown} save_report",
+        "WhatIf": f"{shown} save_report",
+    }
+    for owner, names in members.items():
+        assert set(names.split()) <= set(dir(getattr(switchyard, owner))), owner
+    for name in ["DroppedJobsWarning", "NeverStartedWarning", "PoorFitWarning"]:
+        assert issubclass(getattr(switchyard, name), switchyard.SwitchyardWarning)
+
+
+def test_what_if_makes_several_changes_at_once() -> None:
+    trace = [{"submit": 0, "runtime": 3600, "nodes": 1, "gpus": 8}] * 6
+    changes = ["nodes=+2", "speedup=2"]
+    answer = switchyard.what_if(trace, nodes=2, cpus=8, gpus=8, seeds=0, changes=changes)
+    assert_contains(answer, {"headline": "<text>", "change": "<text>", "notes": []})
+    assert_contains(answer.summary, {"baseline": [3600], "changed": [600]})
+    assert {"metric", "low", "high", "is_clear"} <= set(answer.summary)
+
+
+def test_a_scheduler_suspends_jobs_chooses_nodes_and_sets_timers() -> None:
+    def schedule(cluster: switchyard.ClusterView) -> None:
+        for job in cluster.running:
+            if job.running_minutes >= job.columns["quantum"]:
+                cluster.suspend(job)
+        for job in cluster.pending:
+            if cluster.fits(job, 0):
+                cluster.start(job, cluster.nodes)
+        for job in cluster.running:
+            cluster.wake_in(job.quantum - job.running_minutes)
+
+    trace = {"submit": [0, 60], "runtime": [300, 180], "gpus": [1, 1], "quantum": [2, 2]}
+    scheduler = switchyard.Scheduler(schedule=schedule)
+    replay = switchyard.replay(trace, nodes=1, cpus=8, gpus=1, scheduler=scheduler)
+    assert replay.jobs["start_s"] == [0, 240, 420, 120, 360]
+
+
+def test_a_replay_keeps_its_charts_and_series() -> None:
+    trace = {"submit": [0, 10, 20], "runtime": [100, 50, 30], "cpus": [4, 8, 4]}
+    replay = switchyard.replay(trace, nodes=1, cpus=8)
+    assert_contains(replay.series, {"time_s": [0, 10, 20, 50], "pending_jobs": [0, 1, 1, 1]})
+    assert_contains(replay.plot("gantt"), {"title": "<text>", "svg": "<text>", "html": "<text>"})

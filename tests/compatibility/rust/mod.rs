@@ -52,6 +52,7 @@ macro_rules! members {
 }
 
 mod at_082562b9;
+mod at_913973ea;
 mod at_b441148a;
 mod enums;
 mod model;

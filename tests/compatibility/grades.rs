@@ -1,0 +1,15 @@
+//! The CSV of grades, which only the page exports.
+
+use switchyard_classroom::{Checker, Format, Gradebook};
+
+use super::compare::difference;
+
+#[test]
+fn a_submission_of_version_2_keeps_its_grade() {
+    let mut book = Gradebook::default();
+    book.add(Checker::default().check("hand-in-2.html", Ok(include_bytes!("files/hand-in-2.html"))));
+    let csv = book.classes()[0].export(Format::Csv, None).unwrap().csv;
+    // `difference` takes a header with spaces for plain text, which may not gain columns.
+    let [old, new] = [include_str!("files/grades-2.csv"), &csv].map(|table| table.replace(' ', "_"));
+    assert_eq!(difference(&old, &new), None);
+}
