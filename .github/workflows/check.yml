@@ -6,7 +6,17 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      release:
+        description: Run the release check
+        type: boolean
+        default: false
   workflow_dispatch:
+    inputs:
+      release:
+        description: Run the release check
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -29,6 +39,14 @@ jobs:
       - run: cargo xtask test
 
   check:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Parts that share a build share a job.
+        parts:
+          - lint
+          - rust package python${{ inputs.release && ' hosts' || '' }}
+          - browser
     runs-on: ubuntu-24.04
     # As root on Debian, xtask installs Node.js, Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
     container:
@@ -53,10 +71,12 @@ jobs:
           path: /usr/local/cargo/registry
           key: check-${{ hashFiles('Cargo.lock') }}
       - run: rustup toolchain install --no-self-update
-      - name: Run all checks
+      - if: inputs.release && matrix.parts == 'browser'
+        run: cargo install trunk --version 0.21.14 --locked --debug
+      - name: Run the check
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          cargo xtask test --all
+          cargo xtask test ${{ matrix.parts }} ${{ inputs.release && '--release' || '' }}
         env:
           # Firefox doesn't start as root if another user owns the home folder.
           HOME: /root

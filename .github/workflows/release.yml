@@ -15,6 +15,8 @@ defaults:
 jobs:
   check:
     uses: ./.github/workflows/check.yml
+    with:
+      release: true
     permissions:
       contents: read
 

@@ -21,9 +21,10 @@ def node() -> str:
 
 
 def manifest() -> Path:
-    if not (SITE / "manifest.json").exists():
+    path = SITE / "manifest.json"
+    if not path.exists() or json.loads(path.read_text()).get("quick"):
         raise Missing(f"{SITE} isn't a published site. Run `cargo xtask dist`.")
-    return SITE / "manifest.json"
+    return path
 
 
 def in_browser(tool: str, *arguments: str) -> str:

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
-import { LABS, playLab, visitQuickly } from './harness/course.mjs';
+import { LABS, labsFor, playLab, visitQuickly } from './harness/course.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -11,12 +11,12 @@ useBrowser();
 /** A column and a phone take turns, so that each lab is played once. */
 const SIZES = [{ width: 700, height: 450 }, { width: 358, height: 640 }];
 
-test('all labs can be played in a figure, and nothing has to be scrolled', async (t) => {
+test('labs can be played in a figure, and nothing has to be scrolled', async (t) => {
   const visited = await visitQuickly(t, { query: 'embed=1', settings: { viewport: SIZES[0] } });
   const problems = [];
-  for (const [place, { name }] of LABS.entries()) {
-    await visited.page.setViewportSize(SIZES[place % 2]);
-    problems.push(...(await playLab(visited, name, { isFigure: true })));
+  for (const lab of labsFor('figure')) {
+    await visited.page.setViewportSize(SIZES[LABS.indexOf(lab) % 2]);
+    problems.push(...(await playLab(visited, lab.name, { isFigure: true })));
   }
   assert.deepEqual(problems, []);
   assertNoErrors(visited);

@@ -8,13 +8,13 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { newTab, useBrowser } from './harness/browser.mjs';
 import { Host } from './harness/host.mjs';
-import { documented, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { documented, ownServer, RELEASE, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
 useBrowser();
 
-const WITH_HUGO = { skip: PUBLISHED.skip || (spawnSync('hugo', ['version']).status !== 0 && 'Hugo is not installed') };
+const WITH_HUGO = { skip: RELEASE.skip || (spawnSync('hugo', ['version']).status !== 0 && 'Hugo is not installed') };
 const [COMMANDS, POST, LAYOUT, DEFAULTS] = documented('Hugo');
 const run = promisify(execFile);
 

@@ -1,20 +1,26 @@
-// Every lab from start to end, Learn, and visitors who don't follow the steps.
+// Labs from start to end, Learn, and visitors who don't follow the steps.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
-import { LABS, playLab, visitQuickly } from './harness/course.mjs';
+import { LABS, labsFor, playLab, visitQuickly } from './harness/course.mjs';
 import { CAPTION, reach } from './harness/labs.mjs';
+import { IS_RELEASE } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-for (const [device, settings] of Object.entries({ desktop: {}, phone: { ...PHONE, deviceScaleFactor: 1 } })) {
-  test(`every lab on a ${device}, with the subject of each step in view`, async (t) => {
+for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone', { ...PHONE, deviceScaleFactor: 1 }]])) {
+  test(`labs on a ${device}, with the subject of each step in view`, async (t) => {
     const visited = await visitQuickly(t, { settings });
+    const labs = labsFor(device);
+    const others = LABS.filter((lab) => !labs.includes(lab)).map(({ name }) => name);
+    await visited.page.evaluate((names) => localStorage.setItem('switchyard-labs-done', names), others.join(' '));
+    // The expected texts go with the usual predictions, so only a lab's second run takes the opposite ones.
+    const opposite = IS_RELEASE && device === 'phone';
     const problems = [];
-    for (const { name } of LABS) problems.push(...(await playLab(visited, name, { opposite: device === 'phone' })));
+    for (const { name } of labs) problems.push(...(await playLab(visited, name, { opposite })));
     assert.deepEqual(problems, []);
     await visited.press('All labs');
     await visited.untilText(/You've finished the course/);

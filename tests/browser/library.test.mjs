@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import { CHECKOUT } from '../../xtask/publish/files.mjs';
 import { newTab, useBrowser } from './harness/browser.mjs';
 import { CLI } from './harness/first-yard.mjs';
-import { ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { npmTarball, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 
 /** @import * as Api from '../../web/engine/api.js' */
@@ -157,7 +157,7 @@ test('a browser gets the same digest, and loads the readers only for a file', BU
 
 test("the manual's examples type-check and run with the installed package", PUBLISHED, async (t) => {
   const cwd = await temporaryFolder(t);
-  const tarball = (await run(process.execPath, [join(CHECKOUT, 'xtask/publish/npm.mjs'), SITE, cwd])).stdout.trim();
+  const tarball = await npmTarball();
   await writeFile(join(cwd, 'package.json'), '{ "type": "module" }');
   // `npm run` passes the checkout's settings on in variables of this kind.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));

@@ -11,7 +11,7 @@ import { CHECKOUT, writeFolder } from '../../xtask/publish/files.mjs';
 import { MINIMAL_ZIP } from '../../xtask/publish/minimal.mjs';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus } from './harness/element.mjs';
-import { documented, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { documented, npmTarball, ownServer, RELEASE, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
@@ -24,7 +24,7 @@ const [UNZIP, PAGE, CSS, CONFIGURATION, FIGURE] = documented('Next.js');
 async function install(cwd) {
   await mkdir(join(cwd, 'node_modules'));
   for (const name of ['next', 'react', 'react-dom', 'typescript', '@types']) await symlink(join(CHECKOUT, 'node_modules', name), join(cwd, 'node_modules', name));
-  const tarball = (await run(process.execPath, [join(CHECKOUT, 'xtask/publish/npm.mjs'), SITE, cwd])).stdout.trim();
+  const tarball = await npmTarball();
   await run('tar', ['xzf', tarball], { cwd });
   await rename(join(cwd, 'package'), join(cwd, 'node_modules/switchyard-embed'));
   await symlink(join(SITE, MINIMAL_ZIP), join(cwd, MINIMAL_ZIP));
@@ -48,7 +48,7 @@ async function build(cwd) {
   await run(process.execPath, ['node_modules/next/dist/bin/next', 'build'], { cwd, env: { ...process.env, NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' } });
 }
 
-test('in a Next.js static export, on a direct load', PUBLISHED, async (t) => {
+test('in a Next.js static export, on a direct load', RELEASE, async (t) => {
   const cwd = await temporaryFolder(t);
   await install(cwd);
   await build(cwd);

@@ -8,13 +8,12 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { createServer } from 'vite';
 import { CHECKOUT, readFolder } from '../../xtask/publish/files.mjs';
 import { minimalFolder } from '../../xtask/publish/minimal.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
 import { Host } from './harness/host.mjs';
-import { documented, manifest, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { documented, manifest, npmTarball, ownServer, PUBLISHED, RELEASE, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
@@ -37,7 +36,7 @@ async function visitFolder(t, folder) {
   return { host: new Host(page, errors, new URL(address).origin), missing };
 }
 
-test('the minimal folder is linked from the examples, is under 15 MB, and runs a lab and both kinds of worker', PUBLISHED, async (t) => {
+test('the minimal folder is linked from the examples, has the size in the manifest, and runs a lab and both kinds of worker', PUBLISHED, async (t) => {
   const folder = await temporaryFolder(t);
   const examples = await newTab(t);
   await examples.goto(`${await siteAddress()}examples/`);
@@ -45,7 +44,7 @@ test('the minimal folder is linked from the examples, is under 15 MB, and runs a
   await download.saveAs(join(folder, 'download.zip'));
   await run('unzip', ['-q', 'download.zip'], { cwd: folder });
   const files = readFolder(join(folder, 'switchyard'));
-  assert.ok([...files.values()].reduce((sum, { length }) => sum + length, 0) < 15e6);
+  assert.equal([...files.values()].reduce((sum, { length }) => sum + length, 0), manifest().minimal_bytes);
   for (const name of ['embed.d.ts', 'hugo/switchyard.html', 'licenses.txt']) assert.ok(files.has(name), name);
 
   await writeFile(join(folder, 'index.html'), `<!doctype html>${documented('Plain HTML')[0]}`);
@@ -67,13 +66,9 @@ test('the minimal folder is linked from the examples, is under 15 MB, and runs a
   assert.match(await examples.locator('#failure-advice:not(:empty)').innerText(), /web server/);
 });
 
-test('a minimal folder of 15 MB fails the build', () => {
-  assert.throws(() => minimalFolder(new Map([['assets/app.wasm.gz', Buffer.alloc(15e6)]])), /must be smaller than 15000000/);
-});
-
 test('the npm package installs, type-checks, bundles and runs as its README says', PUBLISHED, async (t) => {
   const cwd = await temporaryFolder(t);
-  const tarball = (await run(process.execPath, [join(CHECKOUT, 'xtask/publish/npm.mjs'), SITE, cwd])).stdout.trim();
+  const tarball = await npmTarball();
   await writeFile(join(cwd, 'package.json'), '{ "type": "module" }');
   // `npm run` passes the checkout's settings on in variables of this kind.
   const env = { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))), npm_config_offline: 'true' };
@@ -90,7 +85,8 @@ test('the npm package installs, type-checks, bundles and runs as its README says
   for (let time = 0; time < 2; time += 1) await run('sh', ['-ec', commands.replace(/^npm install.*/, '')], { cwd, env });
   assert.deepEqual(readFolder(join(cwd, 'public/switchyard')), minimalFolder(readFolder(SITE)));
 
-  await t.test("under Vite's dev server, which answers a folder's URL with the host's page", async (t) => {
+  await t.test("under Vite's dev server, which answers a folder's URL with the host's page", RELEASE, async (t) => {
+    const { createServer } = await import('vite');
     await writeFile(join(cwd, 'index.html'), `<!doctype html><link rel="icon" href="data:,">${tags}`);
     const vite = await createServer({ root: cwd, configFile: false, logLevel: 'silent', server: { host: '127.0.0.1', port: 0, watch: null } });
     t.after(() => vite.close());

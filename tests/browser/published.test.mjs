@@ -9,12 +9,13 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { PNG } from 'pngjs';
 import { CHECKOUT, readFolder, sha256 } from '../../xtask/publish/files.mjs';
 import { textsOf } from '../../xtask/publish/licenses.mjs';
+import { PUBLISHED_LIMITS, QUICK_LIMITS } from '../../xtask/publish/limits.mjs';
 import { withoutNames } from '../../xtask/publish/names.mjs';
 import { misplacedCode, ON_DEMAND } from '../../xtask/publish/on-demand.mjs';
 import { openGraph } from '../../xtask/publish/page.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
-import { documented, manifest, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { documented, manifest, ownServer, PUBLISHED, RELEASE, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { assertNoErrors, preparedTab, Visit } from './harness/visit.mjs';
 
@@ -74,14 +75,21 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
   assertNoErrors(visited);
 });
 
-test('a first visit of 4,400,000 bytes, or with code that should load on demand, fails the check', async (t) => {
+test('a site that reaches a size limit, or has code that should load on demand, fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
   const [none, all] = [Buffer.alloc(0), Buffer.from(Object.values(ON_DEMAND).join())];
-  const cases = /** @type {const} */ ([[4_599_999, none, all, 0], [4_600_000, none, all, 1], [1, Buffer.from(ON_DEMAND.grading), all, 1], [1, none, none, 1]]);
-  for (const [brotli, app, engine, status] of cases) {
-    writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli, problems: misplacedCode(app, engine) }, files: {} }));
-    assert.equal(spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status, status);
+  const status = ({ quick = false, brotli = 1, bytes = 1, minimal = 1, app = none, engine = all }) => {
+    const first_visit = { files: [], bytes, brotli, problems: misplacedCode(app, engine) };
+    writeFileSync(path, JSON.stringify({ quick, minimal_bytes: minimal, first_visit, files: {} }));
+    return spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status;
+  };
+  for (const quick of [false, true]) {
+    for (const [key, limit] of Object.entries(quick ? QUICK_LIMITS : PUBLISHED_LIMITS)) {
+      assert.deepEqual([limit - 1, limit].map((size) => status({ quick, [key]: size })), [0, 1], `${key} of ${limit}`);
+    }
   }
+  assert.equal(status({ app: Buffer.from(ON_DEMAND.grading) }), 1);
+  assert.equal(status({ engine: none }), 1);
 });
 
 for (const isEncoded of [false, true]) {
@@ -114,7 +122,7 @@ test('the manual\'s plain HTML gives a live figure', async (t) => {
   assert.deepEqual(host.errors, []);
 });
 
-test('the download size that the poster and the READMEs state is within 1 MB of the build, with gzip', PUBLISHED, () => {
+test('the download size that the poster and the READMEs state is within 1 MB of the build, with gzip', RELEASE, () => {
   const actual = manifest().first_visit.gzip / 1e6;
   for (const name of ['web/embed.js', 'README.md', 'web/npm/README.md']) {
     const stated = Number(readFileSync(join(CHECKOUT, name), 'utf8').match(/about (\d+) MB/)?.[1]);

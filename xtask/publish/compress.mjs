@@ -1,4 +1,4 @@
-// Brotli and gzip at their best. That takes brotli half a minute for the module, so results are kept by content.
+// Compresses with brotli and gzip. At its best quality, brotli takes half a minute for the module, so results are cached by content.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,13 +6,15 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { sha256 } from './files.mjs';
 
 export const BEST_QUALITY = 11;
+export const QUICK_QUALITY = 5;
 /** 16 MB, the largest that browsers take. */
 const WINDOW_BITS = 24;
 const KEEP_MS = 14 * 24 * 3600 * 1000;
 
 export class Compressor {
-  /** @param {string} cache a folder */
-  constructor(cache) {
+  /** @param {string} cache a folder @param {number} gzipLevel */
+  constructor(cache, gzipLevel) {
+    this.gzipLevel = gzipLevel;
     this.cache = cache;
     mkdirSync(cache, { recursive: true });
     for (const name of readdirSync(cache).filter((name) => /^[0-9a-f]{64}\./.test(name))) {
@@ -23,7 +25,7 @@ export class Compressor {
 
   /** @param {Buffer} bytes */
   gzip(bytes) {
-    return this.#cached(`${sha256(bytes)}.gz`, () => gzipSync(bytes, { level: 9 }));
+    return this.#cached(`${sha256(bytes)}.${this.gzipLevel}.gz`, () => gzipSync(bytes, { level: this.gzipLevel }));
   }
 
   /** @param {Buffer} bytes @param {number} quality */

@@ -1,9 +1,10 @@
 // Packages a built site as the folder that is published. `cargo xtask dist` runs it.
+// --quick is for testing a development build: it compresses less, and selects the size limits for such a build.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { BEST_QUALITY, Compressor } from './compress.mjs';
+import { BEST_QUALITY, Compressor, QUICK_QUALITY } from './compress.mjs';
 import { bundleEncoders, encoderLicenses, ENCODERS } from './encoders.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { licenses } from './licenses.mjs';
@@ -13,19 +14,19 @@ import { addOfflineList, OFFLINE_LIST } from './offline.mjs';
 import { publishedPage } from './page.mjs';
 import { zip } from './zip.mjs';
 
-const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11]';
+const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11] [--quick]';
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
 /** A compressed copy would hide an owner's change to a lab or removal of offline.json, and copies of the fallback scripts would be a fifth of the folder. */
 const LEFT_PLAIN = /^(labs|incidents|hugo)\/|^offline\.json$|\.data\.js$/;
 
 async function main() {
-  const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' } } });
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' }, quick: { type: 'boolean' } } });
   const [site, folder] = positionals;
-  const quality = Number(values.quality ?? BEST_QUALITY);
+  const quality = Number(values.quality ?? (values.quick ? QUICK_QUALITY : BEST_QUALITY));
   if (positionals.length !== 2 || !(quality >= 0 && quality <= BEST_QUALITY)) throw new Error(`Usage: ${USAGE}`);
   if (existsSync(folder)) throw new Error(`${folder} already exists. Remove it, or choose a new folder.`);
   const address = values.url === undefined ? undefined : new URL(values.url.replace(/\/?$/, '/'));
-  const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'));
+  const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'), values.quick ? 4 : 9);
 
   const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
@@ -37,7 +38,8 @@ async function main() {
   const installed = readFolder(join(CHECKOUT, 'assets/icons/installed'), 'icons/').set('app.webmanifest', readFileSync(join(CHECKOUT, 'web/app.webmanifest')));
   for (const [name, bytes] of installed) files.set(name, bytes);
   const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
-  files.set(MINIMAL_ZIP, zip(minimalFolder(files), 'switchyard'));
+  const minimal = minimalFolder(files);
+  files.set(MINIMAL_ZIP, zip(minimal, 'switchyard'));
   files.set('examples/index.html', Buffer.from(String(files.get('examples/index.html')).replace('id="download" hidden', 'id="download"')));
 
   /** @type {import('./size.mjs').Manifest['files']} */
@@ -54,7 +56,8 @@ async function main() {
     const sum = (/** @type {'bytes' | 'gzip' | 'brotli'} */ key) => names.reduce((sum, name) => sum + (sizes[name][key] ?? sizes[name].bytes), 0);
     return { files: names, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli') };
   };
-  const manifest = { version, first_visit: { ...total(firstVisit), problems }, background: total(background), files: sizes };
+  const minimal_bytes = [...minimal.values()].reduce((sum, { length }) => sum + length, 0);
+  const manifest = { version, quick: values.quick, minimal_bytes, first_visit: { ...total(firstVisit), problems }, background: total(background), files: sizes };
   files.set('manifest.json', Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
   writeFolder(folder, files);
 }

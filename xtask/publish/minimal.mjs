@@ -6,7 +6,6 @@ import { addOfflineList } from './offline.mjs';
 /** @import { Files } from './files.mjs' */
 
 export const MINIMAL_ZIP = 'switchyard-minimal.zip';
-const LIMIT_BYTES = 15_000_000;
 const LEFT_OUT = /^(manual\/|essay\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
 const FIGURES = 'engine/figures_bg.wasm';
 /** What light figures need of the engine. */
@@ -27,13 +26,11 @@ export function minimalFolder(published) {
   const [figures, loader] = [files.get(FIGURES), files.get('engine/load.js')];
   if (figures && loader) {
     files.delete(FIGURES);
-    files.set(`${FIGURES}.gz`, gzipSync(figures, { level: 9 }));
+    files.set(`${FIGURES}.gz`, published.get(`${FIGURES}.gz`) ?? gzipSync(figures, { level: 9 }));
     // The app's workers run the same module as `full`, so figures of a link use that copy.
     const full = `../${page.match(/data-engine-module="(.*?)"/)?.[1]}`;
     files.set('engine/load.js', Buffer.from(String(loader).replace('figures_bg.wasm', '$&.gz').replace('./full_bg.wasm', full)));
   }
-  const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
-  if (bytes >= LIMIT_BYTES) throw new Error(`The minimal folder is ${bytes} bytes, but must be smaller than ${LIMIT_BYTES}.`);
   addOfflineList(files);
   return files;
 }

@@ -1,19 +1,18 @@
-// Prints what a first visit fetches and the size of the library, from the manifest. Fails if a first visit is too large,
-// or has code that should load on demand.
+// Prints what a first visit fetches and the size of the library, from the manifest. Fails if a size limit is reached,
+// or if a first visit has code that should load on demand.
 // node xtask/publish/size.mjs MANIFEST
 
 import { readFileSync } from 'node:fs';
+import { PUBLISHED_LIMITS, QUICK_LIMITS } from './limits.mjs';
 
 /**
  * @typedef {{ bytes: number, gzip?: number, brotli?: number }} Sizes
  * @typedef {Required<Sizes> & { files: string[] }} Total
- * @typedef {{ version: string, first_visit: Total & { problems: string[] }, background: Total, files: Record<string, Sizes & { sha256: string }> }} Manifest
+ * @typedef {{ version: string, quick?: boolean, minimal_bytes: number, first_visit: Total & { problems: string[] }, background: Total, files: Record<string, Sizes & { sha256: string }> }} Manifest
  */
 
-const LIMITS = /** @type {const} */ ([['brotli', 4_600_000, 'with brotli'], ['bytes', 20_000_000, 'uncompressed']]);
-
 /** @type {Manifest} */
-const { first_visit: total, background, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+const { quick, minimal_bytes, first_visit: total, background, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total, 'later, for offline use': background }, ['bytes', 'gzip', 'brotli']);
 const modules = Object.entries(files).filter(([name]) => /^engine\/.*\.wasm$/.test(name));
 if (modules.length > 0) console.table(Object.fromEntries(modules), ['bytes', 'gzip', 'brotli']);
@@ -21,8 +20,15 @@ for (const problem of total.problems) {
   console.error(problem);
   process.exitCode = 1;
 }
-for (const [key, limit, how] of LIMITS) {
-  if (total[key] < limit) continue;
-  console.error(`A first visit downloads ${total[key]} bytes ${how}, but must stay below ${limit}. Run "cargo xtask size --crates" for a breakdown.`);
+if (quick) console.log('These are the sizes of a quick build. Run "cargo xtask dist" for the published ones.');
+const limits = quick ? QUICK_LIMITS : PUBLISHED_LIMITS;
+for (const [what, size, limit] of /** @type {const} */ ([
+  ['A first visit with brotli', total.brotli, limits.brotli],
+  ['An uncompressed first visit', total.bytes, limits.bytes],
+  ['The minimal folder', minimal_bytes, limits.minimal],
+])) {
+  console.log(`${what} is ${size} bytes, and must stay below ${limit}.`);
+  if (size < limit) continue;
+  console.error(`${what} is too large. For a breakdown, run "cargo xtask build --release" and "cargo xtask size --crates".`);
   process.exitCode = 1;
 }

@@ -1,7 +1,7 @@
 //! What the command line of `cargo xtask` means.
 
 use crate::problem::{Outcome, Problem};
-use crate::test::Scope;
+use crate::test::Plan;
 
 /// The answer to `cargo xtask help`.
 pub(crate) const HELP: &str = "\
@@ -16,7 +16,9 @@ Tasks:
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
   docs                          Build the manual into dist/manual/ and check its links
   test                          Test the simulation and the engine (needs only rustup and a C compiler)
-  test --all [--skip-short]     Run all checks, or only those that `test` leaves out (needs Node.js, Python and browsers)
+  test --all [--skip-short]     Run the whole check, or only what `test` leaves out (needs Node.js, Python and browsers)
+  test --release                Run the whole check on the fully optimized site, plus installs, site builders and real hosts
+  test <PART>... [--release]    Run parts of the check: lint, rust, package, python, browser or hosts
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
@@ -28,7 +30,7 @@ Tasks:
   help                          Print this help
 
 Options:
-  --release  Optimize the WebAssembly module as for publishing (slower to build, a third of the size)
+  --release  Optimize the WebAssembly module as for publishing (slower to build, but smaller and faster)
   --port N   Port to serve on at 127.0.0.1 [default: 8080]
   --url URL  URL that the site will be published at, for link previews
   --crates   Break the size down by crate
@@ -93,7 +95,7 @@ pub(crate) enum Task {
     /// Check the house rules.
     Tidy,
     /// Run the tests and other checks.
-    Test(Scope),
+    Test(Plan),
 }
 
 /// Reads the arguments after `cargo xtask`.
@@ -102,17 +104,17 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     if task == "bench" {
         return Ok(Task::Bench { arguments: arguments.collect() });
     }
+    if task == "test" {
+        return Plan::parse(arguments).map(Task::Test);
+    }
     let mut release = false;
     let mut crates = false;
-    let (mut all, mut skip_short) = (false, false);
     let mut port = PORT;
     let mut url = None;
     let takes_release = matches!(task.as_str(), "build" | "engine" | "serve" | "check-trunk");
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--release" if takes_release => release = true,
-            "--all" if task == "test" => all = true,
-            "--skip-short" if task == "test" => skip_short = true,
             "--crates" if task == "size" => crates = true,
             "--url" if task == "dist" => url = Some(parse_url(arguments.next())?),
             "--port" if task == "serve" => port = parse_port(arguments.next())?,
@@ -137,12 +139,6 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "check-python" => Ok(Task::CheckPython),
         "check-trunk" => Ok(Task::CheckTrunk { release }),
         "tidy" => Ok(Task::Tidy),
-        "test" => match (all, skip_short) {
-            (false, false) => Ok(Task::Test(Scope::Short)),
-            (true, false) => Ok(Task::Test(Scope::All)),
-            (true, true) => Ok(Task::Test(Scope::Rest)),
-            (false, true) => Err(Problem::new("--skip-short requires --all.")),
-        },
         _ => Err(Problem::new(format!("Unknown task {task:?}."))),
     }
 }
@@ -179,9 +175,6 @@ mod tests {
     #[test]
     fn tasks_and_their_options() {
         assert_eq!(parsed("").unwrap(), Task::Help);
-        assert_eq!(parsed("test").unwrap(), Task::Test(Scope::Short));
-        assert_eq!(parsed("test --all").unwrap(), Task::Test(Scope::All));
-        assert_eq!(parsed("test --skip-short --all").unwrap(), Task::Test(Scope::Rest));
         assert_eq!(parsed("build --release").unwrap(), Task::Build { release: true });
         let url = Some("https://example.org/a".to_owned());
         assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url });
@@ -198,7 +191,9 @@ mod tests {
             ("dist --url https://example.org/#a", "#a"),
             ("bild", "bild"),
             ("test --skip-short", "requires --all"),
-            ("test --release", "--release"),
+            ("test browsers", "browsers"),
+            ("test lint --all", "--all"),
+            ("tidy --release", "--release"),
             ("serve --port", "--port"),
             ("serve --port 70000", "70000"),
             ("build --port 1", "--port"),

@@ -12,7 +12,7 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     node::ensure_packages()?;
     build::build(true)?;
     engine::build(true)?;
-    package(url)?;
+    package(url.map(|url| format!("--url={url}")).as_deref())?;
     size::size()?;
     step("Packing the npm package", "a few seconds", || {
         run(command("node").arg("xtask/publish/npm.mjs").arg(paths::site()).arg(paths::target().join("npm")))
@@ -24,19 +24,18 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     Ok(())
 }
 
-/// Replaces the site that was just built by its published form.
-pub(crate) fn package(url: Option<&str>) -> Outcome {
+/// Replaces the site that was just built by its published form. `option` is for `xtask/publish/main.mjs`.
+pub(crate) fn package(option: Option<&str>) -> Outcome {
     let site = paths::site();
     docs::build(&site.join("manual"))?;
-    package_into(&site, url)
+    package_into(&site, option)
 }
 
 /// Replaces `folder` by the published form of the built site.
-pub(crate) fn package_into(folder: &Path, url: Option<&str>) -> Outcome {
+pub(crate) fn package_into(folder: &Path, option: Option<&str>) -> Outcome {
     step("Bundling and compressing", "about a minute if the module changed", || {
         page::replace_folder(folder, |next| {
-            let url = url.map(|url| format!("--url={url}"));
-            run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(url))
+            run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(option))
         })
     })
 }

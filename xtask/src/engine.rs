@@ -5,17 +5,16 @@ use std::process::Stdio;
 
 use crate::problem::{Outcome, Problem};
 use crate::progress::compile;
-use crate::run::{Background, cargo, command, run, step};
+use crate::run::{Background, cargo, command, output_to, run, step};
 use crate::{build, page, paths, tools};
 
-/// Each module's name, and its features.
+/// Each module's name, and its features. `full` is last, so that the page's next build finds it up to date.
 const MODULES: [(&str, &str); 3] = [("figures", "figures"), ("core", "library"), ("full", "readers")];
 
 /// Builds the engine into `dist/engine/`.
 pub(crate) fn build(release: bool) -> Outcome {
     tools::ensure_wasm_target()?;
     build::compile_bindgen()?;
-    let module = paths::target().join(tools::WASM).join(profile(release)).join("switchyard_js.wasm");
     step("Compiling the JavaScript engine", "a few minutes the first time", || {
         page::replace_folder(&built(release), |next| {
             page::copy_folder(&paths::root().join("web/engine"), next)?;
@@ -24,9 +23,7 @@ pub(crate) fn build(release: bool) -> Outcome {
                 if release && name == "full" {
                     return build::engine_module(release, next);
                 }
-                let mut build =
-                    cargo(&["build", "--locked", "--package", "switchyard-js", "--features", features]);
-                compile(build.args(["--target", tools::WASM, "--profile", profile(release)]))?;
+                let module = compile_module(features, release)?;
                 let options = [format!("--out-dir={}", next.display()), format!("--out-name={name}")];
                 run(command(build::bindgen()).args(options).arg(&module))
             })
@@ -35,11 +32,28 @@ pub(crate) fn build(release: bool) -> Outcome {
     copy_into_site(release)
 }
 
-/// Builds the published engine in another process, since linking it uses only one core.
-pub(crate) fn start_build() -> Outcome<Background> {
+/// Returns the path of the module.
+fn compile_module(features: &str, release: bool) -> Outcome<PathBuf> {
+    let profile = if release { "engine-published" } else { "wasm-release" };
+    let mut build = cargo(&["build", "--locked", "--lib", "--package", "switchyard-js"]);
+    build.arg(format!("--features=switchyard-js/{features}"));
+    build.args(["--target", tools::WASM, "--profile", profile]);
+    if !release {
+        // Selecting the app, which has no library to build, gives every dependency the features that it has in the
+        // page, so none is compiled again. The price is that `core` and `figures` link the file readers too.
+        build.args(["--package", "switchyard-app", "--features=switchyard/readers"]);
+    }
+    // All three modules have the same file name, and `serve` may be reading the page's copy.
+    let folder = paths::target().join("library");
+    compile(output_to(&mut build, &folder))?;
+    Ok(folder.join(tools::WASM).join(profile).join("switchyard_js.wasm"))
+}
+
+/// Builds the engine in another process, without progress lines.
+pub(crate) fn start_build(release: bool) -> Outcome<Background> {
     let xtask =
         std::env::current_exe().map_err(|error| Problem::new(format!("Failed to find xtask: {error}.")))?;
-    Background::start(command(xtask).args(["engine", "--release"]).stdout(Stdio::null()))
+    Background::start(command(xtask).arg("engine").args(release.then_some("--release")).stdout(Stdio::null()))
 }
 
 /// Adds the engine that was last built to the site. Building the app removes it.
@@ -51,9 +65,5 @@ pub(crate) fn copy_into_site(release: bool) -> Outcome {
 }
 
 fn built(release: bool) -> PathBuf {
-    paths::target().join("bindgen").join(profile(release))
-}
-
-const fn profile(release: bool) -> &'static str {
-    if release { "engine-published" } else { "engine" }
+    paths::target().join("bindgen").join(if release { "engine-published" } else { "engine" })
 }

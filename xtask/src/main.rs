@@ -75,6 +75,6 @@ fn perform(task: &Task) -> Outcome {
         Task::CheckPython => python::lint().and_then(|()| python::test()),
         Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
         Task::Tidy => tidy::tidy(),
-        Task::Test(scope) => test::test(scope),
+        Task::Test(ref plan) => test::test(plan),
     }
 }

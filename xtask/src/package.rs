@@ -1,24 +1,37 @@
 //! `cargo xtask check-package`: the crates can be packaged, and the installed command runs outside the checkout.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::paths;
 use crate::problem::Outcome;
-use crate::run::{cargo, command, for_check, low_priority, run, step};
+use crate::run::{cargo, command, for_check, low_priority, output_to, run, step};
 
 pub(crate) fn check() -> Outcome {
+    package_crates()?;
+    step("Installing the command-line tool", "several minutes the first time", || {
+        run(&mut install())?;
+        run_outside(&paths::program(&root().join("bin"), "switchyard"))
+    })
+}
+
+/// Runs a command that is already built. `cargo install` chooses its own features, so it would compile everything again.
+pub(crate) fn check_built(program: &Path) -> Outcome {
+    package_crates()?;
+    run_outside(program)
+}
+
+fn package_crates() -> Outcome {
     // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
     step("Packaging the crates", "under a minute", || {
         run(cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"])
             .args(["--exclude", "real-hosts"]))
-    })?;
-    step("Installing the command-line tool", "several minutes the first time", || {
-        run(&mut install())?;
-        let program = paths::program(&root().join("bin"), "switchyard");
-        let replay = ["replay", "--generate", "yard:20:1", "--policy", "easy"];
-        run(command(&program).args(replay).current_dir(std::env::temp_dir()))
     })
+}
+
+fn run_outside(program: &Path) -> Outcome {
+    let replay = ["replay", "--generate", "yard:20:1", "--policy", "easy"];
+    run(command(program).args(replay).current_dir(std::env::temp_dir()))
 }
 
 fn install() -> Command {
@@ -28,11 +41,9 @@ fn install() -> Command {
     install
 }
 
-/// Reuses the dependencies that the tests compiled, without replacing the command that the browser tests are using.
+/// Leaves the command that the browser tests are using in place.
 pub(crate) fn build_unoptimized(command: &mut Command) -> &mut Command {
-    for_check(command)
-        .env("CARGO_BUILD_BUILD_DIR", paths::target())
-        .env("CARGO_TARGET_DIR", root().join("target"))
+    output_to(for_check(command), &root().join("target"))
 }
 
 fn root() -> PathBuf {

@@ -6,7 +6,7 @@ use std::{env, fs};
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, low_priority, run, step};
-use crate::{apt, package, paths};
+use crate::{apt, package, page, paths};
 
 pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 const REQUIREMENTS: &str = "crates/python/requirements-check.txt";
@@ -22,6 +22,21 @@ pub(crate) fn lint() -> Outcome {
 
 /// Installs the package as `pip install` from a git URL would, but unoptimized, and runs its tests and examples.
 pub(crate) fn test() -> Outcome {
+    test_installed(install_wheel)
+}
+
+/// Runs the same tests with a native module that is already built, laid out as in the wheel.
+pub(crate) fn test_module(module: &Path) -> Outcome {
+    test_installed(|folder| {
+        page::copy_folder(&paths::root().join("crates/python/python"), folder)?;
+        let copied = fs::copy(module, folder.join("switchyard/_native.abi3.so"));
+        copied
+            .map(drop)
+            .map_err(|error| Problem::new(format!("Failed to copy {}: {error}.", module.display())))
+    })
+}
+
+fn test_installed(install: impl FnOnce(&Path) -> Outcome) -> Outcome {
     ensure_tools()?;
     let outside = env::temp_dir().join(format!("switchyard-wheel-{}", std::process::id()));
     let result = install(&outside).and_then(|()| {
@@ -42,7 +57,7 @@ pub(crate) fn test() -> Outcome {
     result
 }
 
-fn install(folder: &Path) -> Outcome {
+fn install_wheel(folder: &Path) -> Outcome {
     step("Building and installing the wheel", "a few minutes the first time", || {
         let search = env::var_os("PATH").unwrap_or_default();
         let search = env::join_paths([programs()].into_iter().chain(env::split_paths(&search)));

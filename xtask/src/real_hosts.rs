@@ -5,7 +5,7 @@ use crate::problem::Outcome;
 use crate::run::{command, run_reading, step};
 use crate::skipped::Skipped;
 
-/// The Rust tests have built the harness. Where it can't create its hosts, it says so and is listed as skipped.
+/// The check has built the harness. Where it can't create its hosts, it says so and is listed as skipped.
 pub(crate) fn check(skipped: &mut Vec<Skipped>) -> Outcome {
     step("Faults on five real hosts", "about a minute", || {
         let mut harness = command(paths::program(&paths::target().join("debug"), "real-hosts"));

@@ -2,6 +2,7 @@
 
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, ErrorKind};
+use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
@@ -64,6 +65,14 @@ pub(crate) fn for_check(command: &mut Command) -> &mut Command {
     }
     // Both slow down the first build, and take gigabytes of disk.
     command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "false")
+}
+
+/// Makes Cargo put its final artifacts in `folder`, while it shares intermediate ones with other builds.
+pub(crate) fn output_to<'a>(command: &'a mut Command, folder: &Path) -> &'a mut Command {
+    if std::env::var_os("CARGO_BUILD_BUILD_DIR").is_none() {
+        command.env("CARGO_BUILD_BUILD_DIR", paths::target());
+    }
+    command.env("CARGO_TARGET_DIR", folder)
 }
 
 /// Runs to the end, its output for all to see.

@@ -21,9 +21,13 @@ pub(crate) fn hook() -> Outcome {
     build::engine_module(release, &Path::new(&site).join(page::WORKER))
 }
 
+pub(crate) fn is_installed() -> bool {
+    answer("trunk", &["--version"]).is_some()
+}
+
 /// Compares with the site that was just built in the same profile, so that cargo has nothing to compile for Trunk.
 pub(crate) fn check(release: bool) -> Outcome {
-    if answer("trunk", &["--version"]).is_none() {
+    if !is_installed() {
         println!("\n== Skipping the comparison with Trunk, because Trunk isn't installed.");
         return Ok(());
     }

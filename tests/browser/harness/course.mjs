@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { allowHurryingFrames } from './clock.mjs';
 import { reach, WAYS } from './labs.mjs';
+import { IS_RELEASE } from './published.mjs';
 import { defineLinesOf, visitReady } from './visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -17,6 +18,15 @@ const isRight = (answer) => answer.reply?.startsWith('Yes');
 
 /** @type {{ name: string, title: string, chapter?: string, edition?: number }[]} */
 export const LABS = read('index');
+const LAYOUTS = /** @type {const} */ (['desktop', 'phone', 'figure']);
+
+/**
+ * The labs to play in a layout. The layouts take turns, except that the release check plays every lab in each one.
+ * @param {(typeof LAYOUTS)[number]} layout
+ */
+export function labsFor(layout) {
+  return LABS.filter((_, index) => IS_RELEASE || LAYOUTS[index % LAYOUTS.length] === layout);
+}
 
 /**
  * Opens a page that never waits for the screen or for the camera to glide.

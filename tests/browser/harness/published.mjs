@@ -1,16 +1,40 @@
 // What the tests of the published folder share.
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { CHECKOUT } from '../../../xtask/publish/files.mjs';
 import { serveSite, SITE } from './server.mjs';
 
 /** @import { TestContext } from 'node:test' */
 
 /** Options of a test that an ordinary build can't pass. */
 export const PUBLISHED = { skip: !existsSync(join(SITE, 'manifest.json')) && 'needs the folder of "cargo xtask dist"' };
+
+/** Whether the site is packaged as for a release, and not as the quick build of `cargo xtask test --all`. */
+export const IS_RELEASE = !PUBLISHED.skip && !manifest().quick;
+/** Options of a test that only the release check runs. */
+export const RELEASE = { skip: !IS_RELEASE && 'runs in "cargo xtask test --release"' };
+
+/** @type {Promise<string> | undefined} */
+let tarball;
+
+/** The path of the site's npm package. Packing is slow, so all tests share one. */
+export function npmTarball() {
+  tarball ??= pack();
+  return tarball;
+}
+
+async function pack() {
+  const folder = mkdtempSync(join(tmpdir(), 'switchyard-'));
+  process.once('exit', () => rmSync(folder, { recursive: true }));
+  const { stdout } = await promisify(execFile)(process.execPath, [join(CHECKOUT, 'xtask/publish/npm.mjs'), SITE, folder]);
+  return stdout.trim();
+}
 
 /** @returns {import('../../../xtask/publish/size.mjs').Manifest} */
 export function manifest() {

@@ -10,10 +10,13 @@ use serde_json::Value;
 use super::{SHORT_CRATES, Scope, wrapper};
 use crate::paths;
 use crate::problem::Outcome;
-use crate::run::{cargo, for_check, spawn, wait};
+use crate::run::{cargo, for_check, run, spawn, step, wait};
 
 /// Includes the app's native tests.
 pub(super) const HEADLESS: &str = "--features=switchyard-app/headless";
+
+/// Includes the Python package's native module.
+pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";
 
 /// Cargo chooses the features of dependencies from the selected packages, and compiles everything again when they change.
 /// Selecting these gives the short check the features of the whole workspace. They have no library, so `--lib`
@@ -52,6 +55,32 @@ pub(super) fn compile(scope: Scope, compiled: &mut Vec<Executable>) -> Outcome {
         compiled.extend(executables.filter(|executable| scope.includes(&executable.package)));
     }
     wait(&command, child)
+}
+
+/// Builds the command and the harness for real hosts. After the Rust tests, there is nothing left to compile.
+pub(super) fn programs() -> Outcome {
+    step("Compiling the command", "several minutes without the Rust tests", || {
+        run(with_test_libraries()?.args(["--bin=switchyard", "--bin=real-hosts"]))
+    })
+}
+
+/// The command that [`programs`] builds.
+pub(super) fn switchyard() -> PathBuf {
+    paths::program(&paths::target().join("debug"), "switchyard")
+}
+
+/// Builds the Python package's native module for Linux, and returns its path.
+pub(super) fn python_module() -> Outcome<PathBuf> {
+    step("Compiling the Python module", "about a minute after the Rust tests", || {
+        run(with_test_libraries()?.args(["--lib", EXTENSION]).env("PYO3_BUILD_EXTENSION_MODULE", "1"))
+    })?;
+    Ok(paths::target().join("debug/libswitchyard_native.so"))
+}
+
+/// A build that reuses the tests' libraries. Cargo enables the features of dev-dependencies only if a test is
+/// selected, so this selects a small one.
+fn with_test_libraries() -> Outcome<Command> {
+    test_cargo(&["build", "--profile=test", "--workspace", "--test=replica"])
 }
 
 fn short_build() -> Outcome<Command> {
@@ -105,6 +134,19 @@ mod tests {
         );
         assert_eq!(parse(&test.replace("true", "false")), None);
         assert_eq!(parse(r#"{"reason":"build-finished"}"#), None);
+    }
+
+    /// A single new feature of `syn` would make the Python module compile the whole simulation again.
+    #[test]
+    fn the_python_module_changes_no_features_of_other_crates() {
+        let crates = |extra: &[&str]| {
+            let tree = ["tree", "--locked", "--workspace", "--prefix=none", "--format={p} {f}", HEADLESS];
+            let tree = answer("cargo", &[&tree, extra].concat()).unwrap();
+            let lines = tree.lines().filter(|line| !line.starts_with("switchyard-python "));
+            lines.map(|line| line.trim_end_matches(" (*)").to_owned()).collect::<BTreeSet<_>>()
+        };
+        let changed = &crates(&[]) - &crates(&[EXTENSION]);
+        assert!(changed.is_empty(), "enable PyO3's features in xtask/bindgen/Cargo.toml: {changed:?}");
     }
 
     /// A test that the short check missed wouldn't run with `--skip-short` either.

@@ -1,32 +1,50 @@
-//! Finds or installs every tool that the whole check needs, before anything is compiled.
+//! Finds or installs the tools that the selected parts of the check need.
 
-use std::path::PathBuf;
-
+use super::plan::{Part, Plan};
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, step};
-use crate::{apt, browsers, docs, node, paths, python, tools};
+use crate::{apt, browsers, docs, node, paths, python};
 
-/// Programs whose tests are skipped without them, each with its version argument and its package.
-const OPTIONAL: [(&str, &str, &str); 3] =
-    [("hugo", "version", "hugo"), ("nft", "--version", "nftables"), ("ip", "-V", "iproute2")];
+/// A program whose tests are skipped without it, its version argument, and its package.
+type Optional = (&'static str, &'static str, &'static str);
 
-/// Returns the path of Chromium, or an error that lists everything that is missing.
-pub(super) fn ensure() -> Outcome<PathBuf> {
-    let others = [git(), tools::ensure_wasm_target(), node::ensure_node(), python::ensure_python()];
-    let chromium = browsers::ensure();
-    let problems = others.iter().filter_map(|outcome| outcome.as_ref().err()).chain(chromium.as_ref().err());
-    let problems: Vec<_> = problems.map(ToString::to_string).collect();
+const SITE_BUILDERS: &[Optional] = &[("hugo", "version", "hugo")];
+const NETWORK_TOOLS: &[Optional] = &[("nft", "--version", "nftables"), ("ip", "-V", "iproute2")];
+
+/// The error lists everything that is missing.
+pub(super) fn ensure(plan: &Plan) -> Outcome {
+    let needs_node = plan.has(Part::Lint) || plan.has(Part::Browser);
+    let needs_python = plan.has(Part::Lint) || plan.has(Part::Python);
+    let outcomes = [
+        Some(git()),
+        needs_node.then(node::ensure_node),
+        needs_python.then(python::ensure_python),
+        plan.has(Part::Browser).then(|| browsers::ensure().map(drop)),
+    ];
+    let problems: Vec<_> =
+        outcomes.into_iter().flatten().filter_map(Result::err).map(|problem| problem.to_string()).collect();
     if !problems.is_empty() {
         return Err(Problem::new(format!(
-            "The whole check needs more tools. `cargo xtask test` runs without them.\n\n{}",
+            "This check needs more tools. `cargo xtask test` runs without them.\n\n{}",
             problems.join("\n\n")
         )));
     }
-    install_optional()?;
-    node::ensure_packages()?;
-    python::ensure_tools()?;
-    docs::mdbook::ensure()?;
-    chromium
+    if needs_node {
+        node::ensure_packages()?;
+    }
+    if needs_python {
+        python::ensure_tools()?;
+    }
+    if plan.has(Part::Browser) {
+        docs::mdbook::ensure()?;
+        if plan.release {
+            install_optional(SITE_BUILDERS)?;
+        }
+    }
+    if plan.has(Part::Hosts) {
+        install_optional(NETWORK_TOOLS)?;
+    }
+    Ok(())
 }
 
 pub(super) fn git() -> Outcome {
@@ -36,8 +54,9 @@ pub(super) fn git() -> Outcome {
     Err(Problem::new("Git is required. Install it, and run this in a clone of the repository."))
 }
 
-fn install_optional() -> Outcome {
-    let missing = OPTIONAL.into_iter().filter(|&(program, version, _)| answer(program, &[version]).is_none());
+fn install_optional(programs: &[Optional]) -> Outcome {
+    let missing =
+        programs.iter().copied().filter(|&(program, version, _)| answer(program, &[version]).is_none());
     let packages: Vec<_> = missing.map(|(.., package)| package).collect();
     if packages.is_empty() {
         return Ok(());

@@ -33,15 +33,15 @@ impl Results {
             let list: Vec<_> = self.failures.iter().map(ToString::to_string).collect();
             return Err(Problem::new(format!("The check failed:\n- {}", list.join("\n- "))));
         }
-        let browser = match self.browser_tests {
-            0 => String::new(),
-            count => format!(" and {count} browser tests"),
-        };
-        Ok(format!(
-            "The check passed, with {} Rust tests{browser} ({} skipped).",
-            self.rust_tests,
-            self.skipped.len()
-        ))
+        let counts = [(self.rust_tests, "Rust"), (self.browser_tests, "browser")];
+        let counts: Vec<_> = counts
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, kind)| format!("{count} {kind} tests"))
+            .collect();
+        let tests =
+            if counts.is_empty() { String::new() } else { format!(", with {}", counts.join(" and ")) };
+        Ok(format!("The check passed{tests} ({} skipped).", self.skipped.len()))
     }
 }
 

@@ -1,41 +1,45 @@
-//! Builds the site as it is published, and tests it in browsers.
+//! Builds and packages the site, and tests it in browsers.
 
-use std::path::Path;
-
+use super::compile::switchyard;
 use super::results::{Results, require_tests};
 use crate::problem::Outcome;
 use crate::run::{command, run, run_reading, step};
 use crate::skipped::Skipped;
 use crate::{browsers, build, dist, engine, node, paths, size, trunk};
 
+/// Compiles all four WebAssembly modules, and assembles the page. This needs only Rust.
+pub(super) fn compile(release: bool) -> Outcome {
+    step("Compiling the WebAssembly modules", "ten minutes or more the first time", || {
+        let engine = engine::start_build(release)?;
+        // Without the progress lines of `build`, which would bury the output of the other steps.
+        let app = || run(build::app_build(release).arg("--quiet"));
+        // In a shared profile, the engine goes first, because it ends with the module that the app's build needs too.
+        if release { app().and(engine.finish()) } else { engine.finish().and_then(|()| app()) }
+    })?;
+    build::build(release).map(drop)
+}
+
 /// Returns whether there is a site to test.
-pub(super) fn build(results: &mut Results) -> bool {
-    if !results.record(compile()) {
-        return false;
+pub(super) fn package(release: bool, results: &mut Results) -> bool {
+    if release && trunk::is_installed() {
+        results.record(trunk::check(release));
+    } else if release {
+        results.skipped.push(Skipped::new("the comparison with Trunk", "Trunk isn't installed"));
     }
-    results.record(trunk::check(true));
-    let is_packaged = results.record(engine::copy_into_site(true).and_then(|()| dist::package(None)));
+    let option = if release { None } else { Some("--quick") };
+    let is_packaged = results.record(engine::copy_into_site(release).and_then(|()| dist::package(option)));
     if is_packaged {
         results.record(size::size());
     }
     is_packaged
 }
 
-fn compile() -> Outcome {
-    step("Compiling the published modules", "twenty minutes or more the first time", || {
-        let engine = engine::start_build()?;
-        // Without the progress lines of `build`, which would bury the output of the other steps.
-        run(build::app_build(true).arg("--quiet")).and(engine.finish())
-    })?;
-    build::build(true).map(drop)
-}
-
-pub(super) fn test(chromium: &Path, results: &mut Results) {
-    // The Rust tests have built it, and unlike the installed command, its simulation is optimized.
-    let switchyard = paths::program(&paths::target().join("debug"), "switchyard");
+pub(super) fn test(results: &mut Results) {
     let outcome = step("Browser tests", "about ten minutes", || {
         let mut npm = command(node::NPM);
-        npm.args(["run", "test:browser"]).env("CHROMIUM", chromium).env("SWITCHYARD", &switchyard);
+        npm.args(["run", "test:browser"])
+            .env("CHROMIUM", browsers::ensure()?)
+            .env("SWITCHYARD", switchyard());
         run_reading(npm.env("SITE", paths::site()).env("BROWSERS", browsers::chosen()), |line| {
             results.browser_tests += passed(line).unwrap_or(0);
             results.skipped.extend(Skipped::by_node(line));
