@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { IS_RELEASE } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -11,9 +12,10 @@ useBrowser();
 const SCREENS = [[1280, 720, 1], [1920, 1080, 1], [800, 450, 1], [390, 844, 1], [800, 450, 3], [390, 844, 3]];
 /** A moment at which the yard is full and jobs wait, in simulated seconds. */
 const BUSY = 5_400;
+const THEMES = /** @type {const} */ (['dark', 'light']);
 
-for (const [width, height, density] of SCREENS) {
-  for (const colorScheme of /** @type {const} */ (['dark', 'light'])) {
+for (const [index, [width, height, density]] of SCREENS.entries()) {
+  for (const colorScheme of IS_RELEASE ? THEMES : [THEMES[index % THEMES.length]]) {
     test(`${width} x ${height} at density ${density}, ${colorScheme}`, async (t) => {
       const device = { deviceScaleFactor: density, isMobile: density === 3, hasTouch: density === 3 };
       const visited = await visitReady(t, { settings: { ...device, viewport: { width, height }, colorScheme } });

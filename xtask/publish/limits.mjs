@@ -13,4 +13,4 @@ export const PUBLISHED_LIMITS = { brotli: 4_600_000, bytes: 20_000_000, minimal:
  * Keep them as close to that build's sizes as the published limits are to the published sizes.
  * @type {Limits}
  */
-export const QUICK_LIMITS = { brotli: 6_000_000, bytes: 23_000_000, minimal: 18_000_000 };
+export const QUICK_LIMITS = { brotli: 5_110_000, bytes: 23_000_000, minimal: 15_600_000 };

@@ -11,14 +11,18 @@ export const ON_DEMAND = {
   grading: 'switchyard_classroom::',
 };
 
+/** Without link-time optimization, the page also keeps the names of destructors, and of the functions that recognize a file. */
+const HARMLESS = /drop_in_place<[\w:<, ]+|topology_yaml::is_/g;
+
 /**
  * Returns a message for each problem.
  * @param {Buffer} app the page's module, with its function names
  * @param {Buffer} engine the engine module, likewise
  */
 export function misplacedCode(app, engine) {
+  const names = app.toString('latin1').replace(HARMLESS, '');
   return Object.entries(ON_DEMAND).flatMap(([part, path]) => {
-    if (app.includes(path)) return `The page's module links ${part} (${path}). Call that code from a service in crates/worker instead.`;
+    if (names.includes(path)) return `The page's module links ${part} (${path}). Call that code from a service in crates/worker instead.`;
     return engine.includes(path) ? [] : `The engine module has no ${path}. Update xtask/publish/on-demand.mjs.`;
   });
 }

@@ -37,6 +37,14 @@ const CHROMIUM: Requirement = Requirement {
     debian_packages: &["chromium"],
 };
 
+/// Chromium without its own user interface, which costs about a second of CPU time per test.
+const HEADLESS_SHELL: Requirement = Requirement {
+    name: "Chromium's headless shell",
+    programs: &["chromium-headless-shell", "chrome-headless-shell"],
+    debian_packages: &["chromium-headless-shell"],
+    ..CHROMIUM
+};
+
 const REQUIREMENTS: [Requirement; 5] = [
     CHROMIUM,
     Requirement {
@@ -104,6 +112,22 @@ pub(crate) fn ensure() -> Outcome<PathBuf> {
     }
     let missing = missing();
     CHROMIUM.find().filter(|_| missing.is_empty()).ok_or_else(|| explain(&missing, is_ubuntu))
+}
+
+/// Installs the headless shell where that is possible. The tests are only slower without it.
+pub(crate) fn install_headless_shell() {
+    if HEADLESS_SHELL.find().is_some() || !apt::may_be_used() || apt::is_ubuntu() {
+        return;
+    }
+    let what = format!("Installing {}", HEADLESS_SHELL.name);
+    if let Err(problem) = step(&what, "under a minute", || apt::install(HEADLESS_SHELL.debian_packages)) {
+        println!("{problem} The tests will use the full browser.");
+    }
+}
+
+/// The Chromium to test in. A release is tested in the full browser.
+pub(crate) fn chromium(release: bool) -> Outcome<PathBuf> {
+    HEADLESS_SHELL.find().filter(|_| !release).map_or_else(ensure, Ok)
 }
 
 /// What the tests need for a comma-separated list of browsers.

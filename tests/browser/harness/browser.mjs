@@ -14,8 +14,12 @@ export const TIMEOUT_MS = Number(process.env.BROWSER_TIMEOUT_MS) || 120_000;
 /** @satisfies {BrowserContextOptions} */
 export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true };
 
-/** SwiftShader is for WebGL alone: the rest of the page is composed faster without it. */
-const FLAGS = ['--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--ignore-gpu-blocklist', '--disable-gpu-compositing'];
+const FLAGS = [
+  // SwiftShader is for WebGL alone: the rest of the page is composed faster without it.
+  '--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--ignore-gpu-blocklist', '--disable-gpu-compositing',
+  // Gives text the same width in the headless shell as in the full browser.
+  '--font-render-hinting=none',
+];
 const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome.exe'];
 
 /** @type {Promise<Browser> | undefined} */
@@ -41,7 +45,9 @@ function findChromium() {
  * @param {string[]} flags
  */
 export function launch(flags = []) {
-  return chromium.launch({ executablePath: findChromium(), args: [...FLAGS, ...flags] });
+  // The headless shell takes its locale from the environment, and `window.find` fails in the POSIX one.
+  const env = { ...process.env, LC_ALL: 'en_US.UTF-8' };
+  return chromium.launch({ executablePath: findChromium(), args: [...FLAGS, ...flags], env });
 }
 
 /** Call at the top of a test file. Browser and server start when they are first needed, and stop after the last test. */

@@ -100,12 +100,14 @@ export class Visit {
    * What the app says about itself, as of its last frame.
    * @returns {Promise<State>}
    */
-  state() {
-    return this.frame.evaluate(async () => {
+  async state() {
+    // Playwright transfers a string much faster than a large object.
+    const json = await this.frame.evaluate(async () => {
       // Nobody asked before: it begins to keep its state with the next frame.
       while (window.wasmBindings.switchyard_state() === '') await new Promise(requestAnimationFrame);
-      return JSON.parse(window.wasmBindings.switchyard_state());
+      return window.wasmBindings.switchyard_state();
     });
+    return JSON.parse(json);
   }
 
   /**

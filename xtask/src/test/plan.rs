@@ -39,9 +39,9 @@ impl Part {
             Self::Lint => Some("Clippy on the command without its default features"),
             Self::Package => Some("installing the command with `cargo install`"),
             Self::Python => Some("building and installing the wheel with pip"),
-            Self::Browser => {
-                Some("the fully optimized site and its size limits, Trunk, Next.js, Vite and Hugo")
-            }
+            Self::Browser => Some(
+                "the fully optimized site and its size limits, every lab in every layout, Trunk, Next.js, Vite and Hugo",
+            ),
             Self::Rust | Self::Hosts => None,
         }
     }

@@ -39,6 +39,8 @@ pub(super) fn ensure(plan: &Plan) -> Outcome {
         docs::mdbook::ensure()?;
         if plan.release {
             install_optional(SITE_BUILDERS)?;
+        } else {
+            browsers::install_headless_shell();
         }
     }
     if plan.has(Part::Hosts) {

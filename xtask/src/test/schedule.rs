@@ -50,7 +50,7 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
             results.record(outcome);
         }
         if should_run(plan.has(Part::Browser), has_programs && has_site, "all browser tests", results) {
-            site::test(results);
+            site::test(plan.release, results);
         }
         results.merge(join(background));
     });

@@ -34,11 +34,11 @@ pub(super) fn package(release: bool, results: &mut Results) -> bool {
     is_packaged
 }
 
-pub(super) fn test(results: &mut Results) {
+pub(super) fn test(release: bool, results: &mut Results) {
     let outcome = step("Browser tests", "about ten minutes", || {
         let mut npm = command(node::NPM);
         npm.args(["run", "test:browser"])
-            .env("CHROMIUM", browsers::ensure()?)
+            .env("CHROMIUM", browsers::chromium(release)?)
             .env("SWITCHYARD", switchyard());
         run_reading(npm.env("SITE", paths::site()).env("BROWSERS", browsers::chosen()), |line| {
             results.browser_tests += passed(line).unwrap_or(0);
