@@ -1,5 +1,6 @@
 //! Drives the simulation: advances it within the frame's budget, carries out intents, starts new runs.
 
+mod budget;
 mod check_cost;
 mod decide;
 mod detour;

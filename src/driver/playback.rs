@@ -7,7 +7,6 @@ use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Endpoint, Progress, World};
-use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
 use super::frame::FrameCost;
@@ -17,10 +16,8 @@ use crate::export::Studio;
 use crate::modes::Lesson;
 use crate::panels::Page;
 
-/// Events between two looks at the clock.
-const SLICE: u64 = 64;
-/// The same under Kueue, Volcano and KAI, whose evictions cause several long passes within a few events.
-const QUEUES_SLICE: u64 = 8;
+/// Events between two looks at the clock. Evictions can cause several long scheduling passes within a few events.
+const SLICE: u64 = 16;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
 /// At this speed or slower, a message takes long enough to be seen on its way.
@@ -187,7 +184,7 @@ pub(crate) fn advance(
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
     if let Some(goal) = simulation.playback.goal {
-        let (budget, began) = (cost.budget(real_secs, false, true), Instant::now());
+        let (budget, began) = (cost.budget(true), Instant::now());
         while simulation.playback.goal.is_some() && began.elapsed().as_secs_f64() < budget {
             if simulation.time.approach(goal, None) {
                 simulation.playback.goal = None;
@@ -216,17 +213,13 @@ pub(crate) fn advance(
         .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !lesson.is_active());
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
-    let is_large = has_far_racks(line.world().fleet().racks().len());
-    // Kueue, Volcano and KAI take several times as much work as the other policies, so fast playback needs more of the frame.
-    let is_fast_queue_run = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED;
-    let budget = cost.budget(real_secs, is_large || is_fast_queue_run, playback.seek.is_some());
+    let budget = cost.budget(playback.seek.is_some());
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = match playback.slow {
         Some(_) => u64::MAX,
         // A clip must be the same on a slow machine.
         None if studio.is_some() => u64::MAX,
-        None if is_fast_queue_run => QUEUES_SLICE,
         None => SLICE,
     };
     // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.

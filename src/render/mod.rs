@@ -14,6 +14,7 @@ mod webgl;
 use bevy::prelude::*;
 
 pub(crate) use self::picture::{DrawList, Picture, Zone};
+pub(crate) use self::quality::SLOW_FRAME_SECS;
 pub(crate) use self::record::{Block, Curtain, Glow, Opacity, Pen, Segment, Triangle};
 pub(crate) use self::uniforms::Materials;
 

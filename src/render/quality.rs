@@ -1,7 +1,7 @@
 //! Gives up reflections, halos and then pixel density when the graphics hardware can't keep up.
 
 /// A slower frame counts as slow. Browsers that save power draw 30 frames a second, which is still fine.
-const SLOW_SECS: f64 = 0.04;
+pub(crate) const SLOW_FRAME_SECS: f64 = 0.04;
 /// The quality steps down after this many seconds of slow frames.
 const PATIENCE_SECS: f64 = 1.0;
 /// A single long frame may be a hidden tab or a download, so it counts as no longer than this.
@@ -40,7 +40,7 @@ pub(super) struct Governor {
 impl Governor {
     /// Counts a frame that took `secs` in all, of which the app computed for `busy_secs`. Drawing less wouldn't shorten that part.
     pub(super) fn count(&mut self, secs: f64, busy_secs: f64) {
-        let is_slow = secs > SLOW_SECS && busy_secs < secs / 2.0;
+        let is_slow = secs > SLOW_FRAME_SECS && busy_secs < secs / 2.0;
         self.slow_secs = (self.slow_secs + if is_slow { secs.min(LONGEST_SECS) } else { -secs }).max(0.0);
         if self.slow_secs > PATIENCE_SECS {
             (self.quality, self.slow_secs) = (Quality::ALL[(self.quality as usize).saturating_sub(1)], 0.0);

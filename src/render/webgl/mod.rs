@@ -70,7 +70,7 @@ fn paint(
     // A still picture has no frame rate to keep up.
     let quality = pinned.unwrap_or_else(|| {
         if redraw.is_moving() && studio.is_none() {
-            governor.count(time.delta_secs_f64(), cost.computed_secs());
+            governor.count(time.delta_secs_f64(), cost.elapsed_secs());
             governor.quality
         } else {
             Quality::Full
