@@ -71,7 +71,10 @@ impl Budget {
     fn period(&self) -> f64 {
         let mut intervals = self.intervals;
         intervals.sort_by(f64::total_cmp);
-        intervals[intervals.len() / 2].clamp(MIN_PERIOD, MAX_PERIOD)
+        // The median ignores jitter, but it would take seconds to notice very slow frames.
+        let latest = self.intervals[0];
+        let period = if latest > 2.0 * SLOW_FRAME_SECS { latest } else { intervals[intervals.len() / 2] };
+        period.clamp(MIN_PERIOD, MAX_PERIOD)
     }
 }
 
@@ -97,7 +100,8 @@ mod tests {
         let (mut elapsed, mut simulated) = (0.0, 0.0);
         for _ in 0..FRAMES {
             let simulation = budget.secs() + 0.000_1;
-            let interval = ((PAGE + simulation + device.browser).max(device.gpu) * device.hz).ceil() / device.hz;
+            let interval =
+                ((PAGE + simulation + device.browser).max(device.gpu) * device.hz).ceil() / device.hz;
             budget.record(interval, PAGE, simulation);
             elapsed += interval;
             simulated += simulation;
@@ -134,12 +138,13 @@ mod tests {
     }
 
     #[test]
-    fn a_hidden_tab_and_long_scheduling_passes_do_not_change_the_budget() {
+    fn a_hidden_tab_and_long_scheduling_passes_have_no_lasting_effect() {
         let mut budget = Budget::default();
         play(&mut budget, LAPTOP);
         budget.record(1.0 / 60.0, PAGE, 0.0);
         let before = budget.secs();
         budget.record(60.0, PAGE, 0.0);
+        budget.record(1.0 / 60.0, PAGE, 0.0);
         (0..10).for_each(|_| budget.record(0.05, PAGE, 0.04));
         assert!((budget.secs() - before).abs() < 1e-6);
     }
