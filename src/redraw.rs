@@ -20,10 +20,10 @@ const SETTLES: f64 = 2.0;
 const FOLLOWS: f64 = 0.8;
 /// The camera is at rest once it has stood still for this many seconds.
 const RESTS: f64 = 0.3;
-/// Otherwise, the panels are drawn every third frame while the simulation runs, which is more often than figures can be read.
-const PANELS_EVERY: u32 = 3;
-/// But with every frame on a machine that takes this long for one, in seconds: figures must fit the scene beside them.
-const SLOW: f32 = 0.5;
+/// Otherwise, they are laid out this often while the simulation runs, in seconds. Their views don't change more often.
+const PANELS_EVERY: f64 = 0.1;
+/// While an animation keeps calling [`RedrawState::wake`], they are laid out once in this many frames.
+const WOKEN_PANELS_EVERY: u32 = 3;
 
 /// What this frame draws.
 #[derive(Resource, Default)]
@@ -34,7 +34,10 @@ pub(crate) struct RedrawState {
     panels: bool,
     /// Frames since they were.
     stale: u32,
+    /// When they were, in seconds since the start of the page.
+    laid_out: f64,
     is_woken: bool,
+    is_settled: bool,
     /// When something last changed, in seconds since the start of the page.
     changed: f64,
     /// When a hand last touched the page.
@@ -50,6 +53,11 @@ impl RedrawState {
         self.is_moving
     }
 
+    /// Whether nothing had changed for a while as of the last frame, so that every animation has ended.
+    pub(crate) const fn is_settled(&self) -> bool {
+        self.is_settled
+    }
+
     /// Something on the page has changed in this frame.
     pub(crate) fn wake(&mut self) {
         self.is_woken = true;
@@ -59,15 +67,9 @@ impl RedrawState {
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(RedrawState { picture: true, panels: true, ..default() });
     app.add_systems(Update, decide_redraw.after(AppSystems::Present));
-    let panels = |redraw: Res<RedrawState>| redraw.panels;
-    app.configure_sets(
-        PostUpdate,
-        (
-            EguiPostUpdateSet::EndPass.run_if(panels),
-            EguiPostUpdateSet::ProcessOutput.run_if(panels),
-            EguiPostUpdateSet::PostProcessOutput.run_if(panels),
-        ),
-    );
+    let sets =
+        (EguiPostUpdateSet::EndPass, EguiPostUpdateSet::ProcessOutput, EguiPostUpdateSet::PostProcessOutput);
+    app.configure_sets(PostUpdate, sets.run_if(|redraw: Res<RedrawState>| redraw.panels));
 }
 
 /// Whether there is anything new to draw.
@@ -103,24 +105,25 @@ fn decide_redraw(
     redraw.is_moving = playing || has_moved;
     // A text field has a cursor that blinks.
     let moves = sight.is_changed() || captured.keyboard;
-    if std::mem::take(&mut redraw.is_woken) || playing || moves || scene.is_changed() || redraw.touched >= now
-    {
+    let is_woken = std::mem::take(&mut redraw.is_woken);
+    if is_woken || playing || moves || scene.is_changed() || redraw.touched >= now {
         redraw.changed = now;
     }
-    redraw.picture = now - redraw.changed < SETTLES && around.0.in_sight;
+    redraw.is_settled = now - redraw.changed >= SETTLES;
+    redraw.picture = !redraw.is_settled && around.0.in_sight;
     redraw.stale += 1;
     redraw.panels = redraw.picture
         && !around.0.is_hero
         && (!playing
             || has_moved
             || now - redraw.touched < FOLLOWS
-            || redraw.stale >= PANELS_EVERY
-            || time.delta_secs() > SLOW);
+            || is_woken && redraw.stale >= WOKEN_PANELS_EVERY
+            || now - redraw.laid_out >= PANELS_EVERY);
     if let Some(studio) = studio {
         (redraw.picture, redraw.panels) = (!studio.is_waiting(), !studio.is_waiting());
     }
     if redraw.panels {
-        redraw.stale = 0;
+        (redraw.stale, redraw.laid_out) = (0, now);
     } else {
         // Nobody takes them, and there is nothing new among them.
         input.iter_mut().for_each(|mut input| input.events.clear());

@@ -15,13 +15,14 @@ use crate::export::Studio;
 use crate::hero::Hero;
 use crate::labs::Labs;
 use crate::panels::Page;
+use crate::render::SLOW_FRAME_SECS;
 use crate::scene::{CurrentScene, ReducedMotion, Selected};
 
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
 
 /// What a scene state was made of.
-#[derive(PartialEq)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) struct Source {
     steps: u64,
     now: SimTime,
@@ -34,6 +35,8 @@ pub(super) struct Source {
     messages: bool,
 }
 
+/// From this speed on, election timers restart between any two frames, so only a lease's ring still moves smoothly.
+const TIME_LAPSE: f64 = 30.0;
 /// When time runs faster than this, nobody can follow every frame.
 const FAST: f64 = 600.0;
 
@@ -42,11 +45,12 @@ pub(crate) fn is_hectic(racks: usize, pace: f64) -> bool {
     racks > 16 && pace >= FAST / 2.0
 }
 
-/// How many frames the scene is kept while time runs. Rebuilding it is expensive on a large cluster.
-fn frames_per_scene(racks: usize, pace: f64) -> u32 {
+/// How many frames the scene is kept while time runs. Rebuilding it is expensive, and animations go on without that.
+fn frames_per_scene(racks: usize, pace: f64, has_leases: bool, frame_secs: f64) -> u32 {
     match racks {
         257.. => 12,
         _ if has_far_racks(racks) || is_hectic(racks, pace) || pace > FAST => 4,
+        _ if pace >= TIME_LAPSE && !has_leases && frame_secs < SLOW_FRAME_SECS => 4,
         _ => 1,
     }
 }
@@ -62,7 +66,7 @@ pub(super) fn update_scene(
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
-    mut shown_run: Local<u64>,
+    mut shown: Local<Option<Source>>,
 ) {
     let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages());
@@ -80,7 +84,6 @@ pub(super) fn update_scene(
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
     });
-    let looks_elsewhere = (scene_builder.subject, scene_builder.staging) != (subject, staging);
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {
         steps: world.steps(),
@@ -97,13 +100,23 @@ pub(super) fn update_scene(
         return;
     }
     *frames = frames.wrapping_add(1);
-    let is_due = studio.is_some()
-        || frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
-    // A link's camera looks for its thing in the first picture of the run.
-    let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
-    if !is_due && !is_new && !looks_elsewhere && !*is_gliding && playback.playing && !messages {
+    let every = frames_per_scene(
+        world.fleet().racks().len(),
+        playback.pace,
+        !scene.0.leases.is_empty(),
+        clock.delta_secs_f64(),
+    );
+    let is_due = studio.is_some() || frames.is_multiple_of(every);
+    let before = shown.replace(source);
+    // Anything else, such as an action or a new run, shows at once.
+    let has_only_advanced = before.is_some_and(|before| {
+        before.now <= source.now && Source { steps: source.steps, now: source.now, ..before } == source
+    });
+    if has_only_advanced && !is_due && !*is_gliding && !messages {
+        scene_builder.follow_traffic(world);
         return;
     }
+    let is_new = before.map_or(0, |before| before.run) != *run;
     let mut now = scene_builder.scene(world, messages);
     *is_gliding =
         !is_new && !reduced.0 && glide(&mut now, &scene.0, 1.0 - (-GLIDE_RATE * clock.delta_secs()).exp());

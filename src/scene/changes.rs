@@ -7,8 +7,7 @@ use switchyard_view::scene_state::{Animation, Health, Role, SceneState};
 
 use super::draw_list::CachedZone;
 use super::selection::{Outline, outlines, show_outlines};
-use super::{CurrentScene, ReducedMotion};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion};
 use crate::theme::palette::MaterialId;
 
 /// Seconds for which the frame is worn.
@@ -17,7 +16,7 @@ const WORN: f32 = 1.2;
 const MOST: usize = 24;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(|reduced: Res<ReducedMotion>| reduced.0));
+    app.add_systems(Update, draw.in_set(Animating).run_if(|reduced: Res<ReducedMotion>| reduced.0));
 }
 
 #[derive(Default)]

@@ -6,11 +6,11 @@ use bevy::prelude::*;
 use switchyard_view::layout::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
 use switchyard_view::layout::measures::REPLICA;
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::scene_state::{LOG_CELLS, LogEntry, Replica, Role};
+use switchyard_view::scene_state::{LOG_CELLS, LogEntry, Replica, Role, SceneState};
 
-use super::draw_list::{CachedZone, DrawList, Frame, Pen};
-use super::{CurrentScene, ReducedMotion, approach, crown, ease_out};
-use crate::app::AppSystems;
+use super::draw_list::{CachedZone, DrawList, Frame, Pen, ZoneCache};
+use super::{Animating, CurrentScene, ReducedMotion, approach, crown, ease_out};
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
 /// How long the crown takes to come down on a new leader, in seconds.
@@ -20,14 +20,29 @@ const RING: (f32, f32) = (0.093, TIMER_RADIUS);
 const FEET: f32 = 0.03;
 
 pub(super) fn plugin(app: &mut App) {
-    // Timers and logs change far more often than the rest, so each has a zone of its own.
-    let parts = (draw_servers, draw_logs, draw_timers, draw_links).run_if(resource_changed::<CurrentScene>);
-    app.add_systems(Update, (parts, draw_crown).in_set(AppSystems::Mirror));
+    app.add_systems(Update, draw_crown.in_set(Animating));
 }
 
-fn draw_servers(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Pose, Role, bool)>>) {
-    let replicas = &scene.0.replicas;
+/// Timers and logs change far more often than the rest, so each has a zone of its own.
+#[derive(Default)]
+pub(super) struct Cache {
+    servers: ZoneCache<Vec<(Pose, Role, bool)>>,
+    logs: ZoneCache<Vec<Log>>,
+    timers: ZoneCache<Vec<(Pose, f32)>>,
+    links: ZoneCache<Vec<[Vec3; 2]>>,
+}
+
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, cache: &mut Cache) {
+    draw_servers(scene, picture, &mut cache.servers);
+    draw_logs(scene, picture, &mut cache.logs);
+    draw_timers(scene, picture, &mut cache.timers);
+    draw_links(scene, picture, &mut cache.links);
+}
+
+fn draw_servers(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<(Pose, Role, bool)>>) {
+    let replicas = &scene.replicas;
     zone.show(
+        picture,
         replicas.iter().map(|replica| (replica.pose, replica.role, replica.paused)).collect(),
         |draw_list, _| {
             for replica in replicas {
@@ -136,9 +151,9 @@ fn draw_crown(
 
 type Log = (Pose, bool, [Option<LogEntry>; LOG_CELLS]);
 
-fn draw_logs(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Log>>) {
-    let logs = scene.0.replicas.iter().map(|replica| (replica.pose, replica.role == Role::Down, replica.log));
-    zone.show(logs.collect(), |draw_list, logs| {
+fn draw_logs(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<Log>>) {
+    let logs = scene.replicas.iter().map(|replica| (replica.pose, replica.role == Role::Down, replica.log));
+    zone.show(picture, logs.collect(), |draw_list, logs| {
         for &(pose, is_down, log) in logs {
             for (cell, entry) in log.into_iter().enumerate() {
                 let middle = Frame::from(pose).moved(cell_middle(cell));
@@ -165,10 +180,11 @@ fn draw_logs(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Log>>) {
     });
 }
 
-fn draw_timers(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Pose, f32)>>) {
+fn draw_timers(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<(Pose, f32)>>) {
     let waiting =
-        scene.0.replicas.iter().filter(|replica| matches!(replica.role, Role::Follower | Role::Candidate));
+        scene.replicas.iter().filter(|replica| matches!(replica.role, Role::Follower | Role::Candidate));
     zone.show(
+        picture,
         waiting.map(|replica| (replica.pose, replica.timer.clamp(0.0, 1.0))).collect(),
         |draw_list, timers| {
             for &(pose, left) in timers {
@@ -178,8 +194,8 @@ fn draw_timers(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Pose, f32)>>)
     );
 }
 
-fn draw_links(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<[Vec3; 2]>>) {
-    zone.show(links(&scene.0), |draw_list, links| {
+fn draw_links(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<[Vec3; 2]>>) {
+    zone.show(picture, links(scene), |draw_list, links| {
         links.iter().for_each(|&[from, to]| draw_list.segment(from, to, Pen::new(MaterialId::Track, 2.2)));
     });
 }

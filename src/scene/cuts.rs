@@ -4,8 +4,7 @@ use bevy::prelude::*;
 use switchyard_view::layout::cut::{Wall, arrows, walls};
 
 use super::draw_list::{CachedZone, DrawList, Pen};
-use super::{CurrentScene, ReducedMotion, approach, ease_out};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion, approach, ease_out};
 use crate::render::Curtain;
 use crate::theme::palette::MaterialId;
 
@@ -14,7 +13,7 @@ const RISE_SECS: f32 = 0.6;
 const ARROW: f32 = 0.2;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror));
+    app.add_systems(Update, draw.in_set(Animating));
 }
 
 #[derive(PartialEq)]

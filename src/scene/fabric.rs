@@ -11,15 +11,14 @@ use switchyard_view::scene_hardware::{Condition, Network};
 use switchyard_view::scene_state::SceneState;
 
 use super::draw_list::{CachedZone, DrawList, Frame, Pen};
-use super::{CurrentScene, ReducedMotion, approach, ease_out};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion, approach, ease_out};
 use crate::theme::palette::MaterialId;
 
 const RISE_SECS: f32 = 0.6;
 const PORTS: u8 = 8;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror));
+    app.add_systems(Update, draw.in_set(Animating));
 }
 
 /// What the network is drawn from, besides the places of the racks.

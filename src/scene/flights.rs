@@ -12,8 +12,7 @@ use switchyard_view::scene_state::{Animation, SceneState};
 
 use super::draw_list::{DrawList, Frame, Pen};
 use super::queue::LanePlaces;
-use super::{CurrentScene, ReducedMotion};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion};
 use crate::hero::Hero;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
@@ -31,10 +30,7 @@ const MOST_BLOCKS: usize = 160;
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Flights>();
-    app.add_systems(
-        Update,
-        (take_off.run_if(resource_changed::<CurrentScene>), fly).chain().in_set(AppSystems::Mirror),
-    );
+    app.add_systems(Update, (take_off, fly).chain().in_set(Animating));
 }
 
 /// Blocks in the air, and the slots that wait for them.
@@ -76,6 +72,9 @@ fn take_off(
     time: Res<Time<Real>>,
     mut flights: ResMut<Flights>,
 ) {
+    if !scene.is_changed() {
+        return;
+    }
     let now = time.elapsed_secs();
     while flights.recent.front().is_some_and(|&at| now - at > 1.0) {
         flights.recent.pop_front();

@@ -3,22 +3,25 @@
 use bevy::prelude::*;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::lane::{self, Lane};
-use switchyard_view::scene_state::Signal;
+use switchyard_view::scene_state::{SceneState, Signal};
 
-use super::CurrentScene;
-use super::draw_list::{CachedZone, DrawList, Frame, Opacity, Pen};
-use crate::app::AppSystems;
+use super::draw_list::{DrawList, Frame, Opacity, Pen, ZoneCache};
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
-pub(super) fn plugin(app: &mut App) {
-    app.add_systems(
-        Update,
-        (draw_light, draw_lane).in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>),
-    );
+#[derive(Default)]
+pub(super) struct Cache {
+    light: ZoneCache<Option<Hall>>,
+    lane: ZoneCache<Option<(Lane, Signal)>>,
 }
 
-fn draw_light(scene: Res<CurrentScene>, mut zone: CachedZone<Option<Hall>>) {
-    zone.show(Hall::of(scene.0.racks.len()), |draw_list, hall| {
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, cache: &mut Cache) {
+    draw_light(scene, picture, &mut cache.light);
+    draw_lane(scene, picture, &mut cache.lane);
+}
+
+fn draw_light(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Option<Hall>>) {
+    zone.show(picture, Hall::of(scene.racks.len()), |draw_list, hall| {
         let (middle, size) = hall.map_or((Vec3::Z * 0.6, Vec2::new(7.0, 4.5)), |hall| {
             (hall.floor().pose.at, 0.85 * hall.scale * hall.floor().size.xz())
         });
@@ -26,9 +29,10 @@ fn draw_light(scene: Res<CurrentScene>, mut zone: CachedZone<Option<Hall>>) {
     });
 }
 
-fn draw_lane(scene: Res<CurrentScene>, mut zone: CachedZone<Option<(Lane, Signal)>>) {
+fn draw_lane(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Option<(Lane, Signal)>>) {
     zone.show(
-        (!scene.0.staging.hides_queue).then(|| (Lane::of(&scene.0), scene.0.signal)),
+        picture,
+        (!scene.staging.hides_queue).then(|| (Lane::of(scene), scene.signal)),
         |draw_list, shown| {
             let Some((lane, state)) = shown else { return };
             let (pen, end) = (Pen::new(MaterialId::Track, 1.8).alpha(0.8), lane::LENGTH - 0.5);

@@ -4,22 +4,18 @@ use bevy::prelude::*;
 use switchyard_view::layout::face::RELIEF;
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{face_pose, node_face};
-use switchyard_view::scene_state::{Health, Lease};
+use switchyard_view::scene_state::{Health, Lease, SceneState};
 
-use super::CurrentScene;
-use super::draw_list::{CachedZone, Frame};
-use crate::app::AppSystems;
+use super::draw_list::{Frame, ZoneCache};
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
 /// When a whole row of a hall loses power, its rings are too small to see anyway.
 const MOST: usize = 64;
 
-pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
-}
+pub(super) type Cache = ZoneCache<Vec<(Pose, f32, f32)>>;
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Pose, f32, f32)>>) {
-    let scene = &scene.0;
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
     let ring = |lease: &Lease| {
         let (node, face, rack) = node_face(scene, lease.node).filter(|(_, face, _)| !face.is_slim())?;
         let [patch, _] = face.countdown();
@@ -30,6 +26,7 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Pose, f32, f32)>>) {
             && scene.node(lease.node).is_some_and(|node| node.health == Health::Down)
     };
     zone.show(
+        picture,
         scene.leases.iter().filter(is_shown).take(MOST).filter_map(ring).collect(),
         |draw_list, rings| {
             for &(pose, radius, left) in rings {

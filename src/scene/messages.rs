@@ -11,9 +11,7 @@ use switchyard_view::layout::paths::Way;
 use switchyard_view::scene_state::{Animation, Kind, Message, SceneState, Tint};
 
 use super::draw_list::{DrawList, Frame, Pen};
-use super::{CurrentScene, ReducedMotion, ease_out};
-use crate::app::AppSystems;
-use crate::redraw::is_awake;
+use super::{Animating, CurrentScene, ReducedMotion, ease_out};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
@@ -30,8 +28,7 @@ const SHAPED: usize = 240;
 const SMALLEST_SHAPED: f32 = 0.5;
 
 pub(super) fn plugin(app: &mut App) {
-    let is_needed = is_awake.or_eager(resource_changed::<CurrentScene>);
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(is_needed));
+    app.add_systems(Update, draw.in_set(Animating));
 }
 
 /// A message that was lost at a point of its way.

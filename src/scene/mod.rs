@@ -10,6 +10,7 @@ mod cuts;
 mod draw_list;
 mod drawer;
 mod fabric;
+mod fixtures;
 mod flights;
 mod floor;
 mod leases;
@@ -33,6 +34,15 @@ use switchyard_view::scene_state::SceneState;
 pub(crate) use self::drawer::Sliding;
 pub(crate) use self::flights::Flights;
 pub(crate) use self::selection::Subjects;
+use crate::app::AppSystems;
+use crate::export::Studio;
+use crate::redraw::RedrawState;
+
+/// The systems that follow the clock, the camera or the pointer as well as the scene. They stop once the page has settled.
+///
+/// Check for changes inside such a system: a run condition would use them up even in frames that skip the set.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Animating;
 
 /// What the picture shows now; whoever drives the simulation replaces it.
 #[derive(Resource, Default)]
@@ -67,11 +77,12 @@ pub(crate) fn plugin(app: &mut App) {
         .init_resource::<Ringed>()
         .init_resource::<Selected>()
         .init_resource::<ReducedMotion>();
+    app.configure_sets(Update, Animating.in_set(AppSystems::Mirror).run_if(may_move));
     app.add_plugins((
         materials::plugin,
-        (power::plugin, leases::plugin, stall_wave::plugin, changes::plugin),
-        floor::plugin,
-        network::plugin,
+        fixtures::plugin,
+        stall_wave::plugin,
+        changes::plugin,
         flights::plugin,
         (racks::plugin, drawer::plugin, fabric::plugin),
         tiles::plugin,
@@ -80,8 +91,11 @@ pub(crate) fn plugin(app: &mut App) {
         messages::plugin,
         cuts::plugin,
         selection::plugin,
-        services::plugin,
     ));
+}
+
+fn may_move(scene: Res<CurrentScene>, redraw: Res<RedrawState>, studio: Option<Res<Studio>>) -> bool {
+    scene.is_changed() || !redraw.is_settled() || studio.is_some()
 }
 
 /// Moves a value towards a target by a step; says whether it moved.

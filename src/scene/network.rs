@@ -7,9 +7,8 @@ use switchyard_view::layout::paths::{cable, spine_plug};
 use switchyard_view::layout::racks::{PlacedRack, RackPlace, full_racks, spine_poses};
 use switchyard_view::scene_state::SceneState;
 
-use super::CurrentScene;
-use super::draw_list::{CachedZone, DrawList, Frame, Pen};
-use crate::app::AppSystems;
+use super::draw_list::{DrawList, Frame, Pen, ZoneCache};
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
 /// Ports on the front of a leaf switch.
@@ -17,13 +16,11 @@ const LEAF_PORTS: usize = 12;
 /// Ports on the front of a spine switch.
 const SPINE_PORTS: usize = 16;
 
-pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
-}
+pub(super) type Cache = ZoneCache<Shown>;
 
 /// What the picture depends on: traffic in sixteenths of each switch, and whose cables are loose.
 #[derive(PartialEq, Default)]
-struct Shown {
+pub(super) struct Shown {
     leaves: Vec<Leaf>,
     spines: Vec<u8>,
 }
@@ -61,8 +58,8 @@ impl Shown {
     }
 }
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Shown>) {
-    zone.show(Shown::of(&scene.0), switches);
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
+    zone.show(picture, Shown::of(scene), switches);
 }
 
 fn switches(draw_list: &mut DrawList, now: &Shown) {

@@ -6,24 +6,21 @@ use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{RackPlace, has_far_racks, rack_places};
 use switchyard_view::scene_state::{Feed, SceneState};
 
-use super::CurrentScene;
-use super::draw_list::{CachedZone, DrawList, Frame};
-use crate::app::AppSystems;
+use super::draw_list::{DrawList, Frame, ZoneCache};
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
 /// Height of the rail over the floor, and how thick it is.
 const HEIGHT: f32 = 0.05;
 const THICK: f32 = 0.035;
 
-pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
-}
+pub(super) type Cache = ZoneCache<(Vec<Feed>, usize)>;
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Feed>, usize)>) {
-    let shows_all = scene.0.staging.shows_cables && !has_far_racks(scene.0.racks.len());
-    let feeds = scene.0.feeds.iter().filter(|feed| shows_all || !feed.is_live).cloned().collect();
-    zone.show((feeds, scene.0.racks.len()), |draw_list, (feeds, _)| {
-        feeds.iter().for_each(|feed| rails(draw_list, &scene.0, feed));
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
+    let shows_all = scene.staging.shows_cables && !has_far_racks(scene.racks.len());
+    let feeds = scene.feeds.iter().filter(|feed| shows_all || !feed.is_live).cloned().collect();
+    zone.show(picture, (feeds, scene.racks.len()), |draw_list, (feeds, _)| {
+        feeds.iter().for_each(|feed| rails(draw_list, scene, feed));
     });
 }
 

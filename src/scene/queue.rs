@@ -9,8 +9,7 @@ use switchyard_view::layout::lane::{Block, GPU, Lane, PALLET, lane_blocks, unsub
 
 use super::draw_list::{DrawList, Frame, Opacity, Pen};
 use super::flights::fly;
-use super::{CurrentScene, Hovered, ReducedMotion, Ringed};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, Hovered, ReducedMotion, Ringed};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
@@ -22,7 +21,7 @@ const LIFT: f32 = 0.05;
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<LanePlaces>();
     // A job that starts leaves from where it stood, so flights read the places before they are renewed.
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly));
+    app.add_systems(Update, draw.in_set(Animating).after(fly));
 }
 
 /// Where each job stood on the lane when it was drawn last, as metres before the gate.
@@ -41,6 +40,7 @@ struct View {
     zone: Zone,
     drawn: Option<(Vec<Block>, Option<JobId>)>,
     unsubmitted: Vec<Block>,
+    is_at_rest: bool,
 }
 
 fn draw(
@@ -52,6 +52,9 @@ fn draw(
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
+    if view.is_at_rest && !scene.is_changed() && !hovered.is_changed() && !ringed.is_changed() {
+        return;
+    }
     let (lane, blocks) = (Lane::of(&scene.0), lane_blocks(&scene.0));
     let lifted = match hovered.0 {
         Some(Thing::Job(job)) => Some(job),
@@ -62,7 +65,8 @@ fn draw(
     let settled =
         blocks.iter().all(|block| places.of(block.job).is_some_and(|at| (at - block.along).abs() < 1e-4));
     let unsubmitted = unsubmitted_blocks(&scene.0);
-    if same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed() {
+    view.is_at_rest = same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed();
+    if view.is_at_rest {
         return;
     }
     let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs() };

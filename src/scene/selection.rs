@@ -10,7 +10,7 @@ use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::SceneState;
 
 use super::draw_list::{CachedZone, Frame, Pen};
-use super::{CurrentScene, Selected};
+use super::{Animating, CurrentScene, Selected};
 use crate::app::AppSystems;
 use crate::captions::Captions;
 use crate::theme::palette::MaterialId;
@@ -21,14 +21,13 @@ pub(crate) struct Subjects(pub(crate) Vec<Bounds>);
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Subjects>().add_systems(Update, outline_subjects.in_set(AppSystems::Present));
-    app.add_systems(
-        Update,
-        draw.in_set(AppSystems::Mirror)
-            .run_if(resource_changed::<CurrentScene>.or_eager(resource_changed::<Selected>)),
-    );
+    app.add_systems(Update, draw.in_set(Animating));
 }
 
 fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<Vec<Outline>>) {
+    if !scene.is_changed() && !selected.is_changed() {
+        return;
+    }
     // An open node and a job with its traffic stand out already.
     let hardware = &scene.0.hardware;
     let stands_out = |thing: &Thing| match *thing {

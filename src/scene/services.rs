@@ -6,10 +6,9 @@ use switchyard_view::layout::pick::Bounds;
 use switchyard_view::layout::services::{service_bounds, service_pipe, service_solids};
 use switchyard_view::scene_state::{SceneState, Service, ServiceKind, ServiceState};
 
-use super::CurrentScene;
-use super::draw_list::{CachedZone, DrawList, Frame, Pen};
+use super::draw_list::{DrawList, Frame, Pen, ZoneCache};
 
-use crate::app::AppSystems;
+use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
 /// Sides of a barrel.
@@ -17,15 +16,14 @@ const SIDES: u32 = 20;
 /// Thickness of a pipe in metres.
 const PIPE: f32 = 0.025;
 
-pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
-}
+pub(super) type Cache = ZoneCache<(Vec<Service>, Bounds)>;
 
-fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Service>, Bounds)>) {
+pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
     zone.show(
-        (scene.0.services.clone(), service_bounds(&scene.0, ServiceKind::Storage)),
+        picture,
+        (scene.services.clone(), service_bounds(scene, ServiceKind::Storage)),
         |draw_list, (services, _)| {
-            services.iter().for_each(|service| draw_service(draw_list, &scene.0, service));
+            services.iter().for_each(|service| draw_service(draw_list, scene, service));
         },
     );
 }

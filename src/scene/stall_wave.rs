@@ -7,8 +7,7 @@ use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{node_face, placed_racks};
 use switchyard_view::scene_state::{Node, Phase, SceneState};
 
-use super::{CurrentScene, ReducedMotion};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion};
 use crate::captions::Jumping;
 use crate::driver::Simulation;
 use crate::redraw::RedrawState;
@@ -20,7 +19,7 @@ const LONGEST_SECS: f32 = 3.0;
 const AROUND_OPEN_NODE: f32 = 9.0;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<StallWave>().add_systems(Update, spread.in_set(AppSystems::Mirror));
+    app.init_resource::<StallWave>().add_systems(Update, spread.in_set(Animating));
 }
 
 #[derive(Resource, Default, PartialEq)]

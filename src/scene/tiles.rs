@@ -7,10 +7,9 @@ use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{PlacedRack, RackDetail, placed_racks};
 use switchyard_view::scene_state::{Health, Node, Run, Slot};
 
-use super::CurrentScene;
 use super::draw_list::{DrawList, Frame, Opacity};
 use super::stall_wave::{StallWave, before_stall, spread};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene};
 use crate::camera::Sight;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
@@ -19,10 +18,7 @@ use crate::theme::palette::MaterialId;
 const TOGETHER: usize = 16;
 
 pub(super) fn plugin(app: &mut App) {
-    let has_changed = resource_changed::<CurrentScene>
-        .or_eager(resource_changed::<Sight>)
-        .or_eager(resource_changed::<StallWave>);
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(spread).run_if(has_changed));
+    app.add_systems(Update, draw.in_set(Animating).after(spread));
 }
 
 /// Some neighboring racks as they were last drawn.
@@ -44,6 +40,9 @@ fn draw(
     mut picture: ResMut<Picture>,
     mut groups: Local<Vec<Group>>,
 ) {
+    if !scene.is_changed() && !sight.is_changed() && !wave.is_changed() {
+        return;
+    }
     let racks = placed_racks(&scene.0);
     let count = racks.len().div_ceil(TOGETHER);
     let kept = groups.len().min(count);

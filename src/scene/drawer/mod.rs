@@ -12,8 +12,7 @@ use switchyard_view::scene_hardware::{Condition, Instance, OpenNode};
 use switchyard_view::scene_state::{Health, Node, SceneState};
 
 use super::draw_list::{CachedZone, DrawList, Frame};
-use super::{CurrentScene, ReducedMotion, approach};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, ReducedMotion, approach};
 use crate::driver::Simulation;
 use crate::theme::palette::MaterialId;
 
@@ -25,7 +24,7 @@ const FANS: u8 = 5;
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Sliding>();
-    app.add_systems(Update, (slide, draw, draw_beads).chain().in_set(AppSystems::Mirror));
+    app.add_systems(Update, (slide, draw, draw_beads).chain().in_set(Animating));
 }
 
 /// The drawer that is out, or on its way.

@@ -21,8 +21,7 @@ use super::draw_list::{DrawList, Frame};
 use super::drawer::{Sliding, slide};
 use super::flights::{Flights, fly};
 use super::stall_wave::{StallWave, before_stall, spread};
-use super::{CurrentScene, Hovered, ReducedMotion, approach, ease_out};
-use crate::app::AppSystems;
+use super::{Animating, CurrentScene, Hovered, ReducedMotion, approach, ease_out};
 use crate::camera::Sight;
 use crate::driver::{Simulation, is_hectic};
 use crate::render::{Picture, Zone};
@@ -39,7 +38,7 @@ const CLOSE: (f32, f32) = (260.0, 230.0);
 
 pub(super) fn plugin(app: &mut App) {
     // A slot must not show a job while its block is still in the air.
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly).after(slide).after(spread));
+    app.add_systems(Update, draw.in_set(Animating).after(fly).after(slide).after(spread));
 }
 
 /// A rack as it was drawn last.
@@ -48,6 +47,8 @@ struct RackView {
     zone: Zone,
     drawn: Option<Drawn>,
     nodes: Vec<NodeView>,
+    /// Whether every animation has ended, and no job is on its way here.
+    is_at_rest: bool,
 }
 
 /// What a rack is drawn from.
@@ -162,6 +163,9 @@ fn draw(
         bright: reduced.0 || time.elapsed_secs().fract() < BRIGHT,
     };
     let may_differ = before.replace(around) != Some(around) || scene.is_changed() || wave.is_changed();
+    if !may_differ && !sight.is_changed() && views.values().all(|view| view.is_at_rest) {
+        return;
+    }
     let mut gone = std::mem::take(&mut *views);
     for placed in
         placed_racks(&scene.0).into_iter().filter(|placed| placed.detail(&sight) == RackDetail::Hardware)
@@ -172,8 +176,8 @@ fn draw(
         let placed = PlacedRack { rack: earlier.as_ref().unwrap_or(placed.rack), ..placed };
         let mut view = gone.remove(&placed.rack.id).unwrap_or_default();
         let was_close = view.drawn.as_ref().map(|drawn| drawn.is_close);
-        let moves =
-            view.step(placed.rack, &flights, if was_close.is_none() { f32::INFINITY } else { seconds });
+        let moves = (may_differ || !view.is_at_rest)
+            && view.step(placed.rack, &flights, if was_close.is_none() { f32::INFINITY } else { seconds });
         let is_close = sight.pixels_per_meter(placed.place.pose.at) * placed.place.pose.scale
             > if was_close == Some(true) { CLOSE.1 } else { CLOSE.0 };
         if moves || may_differ || was_close != Some(is_close) {
@@ -212,6 +216,8 @@ impl RackView {
                 moved |= view.step(slot, flights.awaited(node.id, i as u8), seconds);
             }
         }
+        let is_awaiting = self.nodes.iter().flat_map(|node| &node.slots).any(|slot| slot.awaits.is_some());
+        self.is_at_rest = !moved && !is_awaiting && seconds > 0.0;
         moved
     }
 

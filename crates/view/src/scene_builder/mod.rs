@@ -152,7 +152,8 @@ impl SceneBuilder {
         self.racks = Glow::default();
     }
 
-    fn follow_traffic(&mut self, world: &World) {
+    /// Updates those lights in a frame that builds no scene, because they show the traffic per frame.
+    pub fn follow_traffic(&mut self, world: &World) {
         let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
         let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
         self.racks.follow(world.fleet().racks().iter().map(rack), FULL_RACK);
