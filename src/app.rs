@@ -55,7 +55,7 @@ pub(crate) enum BeforeSimulate {
 #[derive(Resource, PartialEq)]
 pub(crate) struct InSight(pub(crate) bool);
 
-/// The whole app. It needs a [`Browser`](crate::browser::Browser), a window, and Bevy's time and input plugins.
+/// The whole app. It needs a [`Browser`](crate::browser::Browser) and a window.
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InSight(true));
     app.configure_sets(
@@ -100,7 +100,7 @@ pub(crate) fn plugin(app: &mut App) {
             .chain()
             .in_set(AppSystems::Input),
     );
-    app.add_plugins((modes::plugin, intents::plugin));
+    app.add_plugins((crate::runtime::plugin, crate::idle::plugin, modes::plugin, intents::plugin));
     app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));

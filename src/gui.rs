@@ -2,13 +2,21 @@
 
 use bevy::camera::RenderTargetInfo;
 use bevy::prelude::*;
-use bevy_egui::EguiPlugin;
+use bevy::window::WindowEvent;
 pub(crate) use bevy_egui::{
     EguiContext, EguiContexts, EguiInput, EguiOutput, EguiPostUpdateSet, EguiPrimaryContextPass,
 };
+use bevy_egui::{EguiGlobalSettings, EguiInputSet, EguiPlugin};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(EguiPlugin::default());
+    // The only context is the window's, winit reports no pinch gestures in a browser, and the shell handles dropped files.
+    let input = &mut app.world_mut().resource_mut::<EguiGlobalSettings>().into_inner().input_system_settings;
+    input.run_write_non_window_pointer_moved_messages_system = false;
+    input.run_write_non_window_touch_messages_system = false;
+    input.run_write_pinch_gesture_messages_system = false;
+    input.run_write_file_dnd_messages_system = false;
+    app.configure_sets(PreUpdate, EguiInputSet::FocusContext.run_if(on_message::<WindowEvent>));
     app.add_systems(PreStartup, spawn_camera);
     app.add_systems(First, fit_camera);
 }

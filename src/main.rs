@@ -35,6 +35,7 @@ mod modules {
     pub(crate) mod gui;
     pub(crate) mod hero;
     pub(crate) mod host;
+    pub(crate) mod idle;
     pub(crate) mod input;
     pub(crate) mod intents;
     pub(crate) mod labs;
@@ -47,6 +48,7 @@ mod modules {
     pub(crate) mod redraw;
     pub(crate) mod render;
     pub(crate) mod replay_check;
+    pub(crate) mod runtime;
     pub(crate) mod scene;
     pub(crate) mod script;
     #[cfg(not(target_arch = "wasm32"))]

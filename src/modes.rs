@@ -1,8 +1,6 @@
 //! The app's modes, as Bevy states. They are independent: a link can open during a lab, for example.
 
 use bevy::prelude::*;
-use bevy::state::app::StatesPlugin;
-use bevy::state::state::FreelyMutableState;
 
 /// What guides the visitor through the run. Set by `labs`.
 #[derive(States, Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -52,27 +50,31 @@ pub(crate) enum NewClusterForm {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_plugins(StatesPlugin);
-    app.init_state::<Lesson>()
-        .init_state::<Presenting>()
-        .init_state::<Forecasting>()
-        .init_state::<LinkState>()
-        .init_state::<NewClusterForm>();
+    // `init_state` would add 16 systems for each state, mostly for state-scoped entities, and run them in every frame.
+    app.init_resource::<State<Lesson>>()
+        .init_resource::<State<Presenting>>()
+        .init_resource::<State<Forecasting>>()
+        .init_resource::<State<LinkState>>()
+        .init_resource::<State<NewClusterForm>>();
 }
 
 pub(crate) trait SwitchState {
     /// Enters `next`, unless it is the current state, before the systems that are ordered after this one.
     ///
-    /// `NextState` alone would wait for the next frame, but scripts and host pages read the result in this one.
-    fn switch_to<S: FreelyMutableState>(&mut self, next: S);
+    /// It runs `OnExit` and `OnEnter`. There is no `NextState`, because scripts and host pages read the result in this frame.
+    fn switch_to<S: States>(&mut self, next: S);
 }
 
 impl SwitchState for Commands<'_, '_> {
-    fn switch_to<S: FreelyMutableState>(&mut self, next: S) {
+    fn switch_to<S: States>(&mut self, next: S) {
         self.queue(move |world: &mut World| {
-            if *world.resource::<State<S>>() != next {
-                world.resource_mut::<NextState<S>>().set(next);
-                world.run_schedule(StateTransition);
+            let mut state = world.resource_mut::<State<S>>();
+            if *state != next {
+                let previous = state.get().clone();
+                *state = State::new(next.clone());
+                // These fail only if the transition has no systems.
+                world.try_run_schedule(OnExit(previous)).ok();
+                world.try_run_schedule(OnEnter(next)).ok();
             }
         });
     }

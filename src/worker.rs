@@ -6,6 +6,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_worker::{Service, json, parse};
 
 use crate::browser::{Browser, WorkerPort};
+use crate::idle::request_frames;
 
 /// Dropping it stops the work and frees its memory.
 pub(crate) struct Worker<S> {
@@ -20,11 +21,13 @@ impl<S: Service> Worker<S> {
     }
 
     pub(crate) fn send(&self, request: &S::Request) {
+        request_frames();
         self.port.send(&json(request), &[]);
     }
 
     /// Sends a request with the bytes of its files.
     pub(crate) fn send_with_files(&self, mut request: S::Request) {
+        request_frames();
         let files: Vec<_> = S::files_in(&mut request).into_iter().map(|file| file.clone()).collect();
         self.port.send(&json(&request), &files);
     }

@@ -5,6 +5,8 @@ use std::cell::RefCell;
 use egui::accesskit::{Action, ActionData, ActionRequest, NodeId, TreeId};
 use egui::{Event, Key, Modifiers};
 
+use crate::idle::request_frames;
+
 thread_local! {
     static EVENTS: RefCell<Vec<Event>> = const { RefCell::new(Vec::new()) };
     /// The keys and heights of the blocks of HTML that the browser has measured.
@@ -15,6 +17,7 @@ thread_local! {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
 pub fn switchyard_control(action: &str, id: &str, value: &str) {
+    request_frames();
     let target_node = NodeId(id.parse().unwrap_or(0));
     let request = |action, data| {
         Event::AccessKitActionRequest(ActionRequest { action, target_tree: TreeId::ROOT, target_node, data })

@@ -23,6 +23,7 @@ use super::new_run::{self, Start};
 use super::reading::Reading;
 use super::{Notice, Simulation};
 use crate::browser::{Browser, Command};
+use crate::idle::request_frames;
 use crate::intents::IntentMessage;
 use crate::labs::DroppedLab;
 use crate::redraw::RedrawState;
@@ -40,11 +41,13 @@ thread_local! {
 
 /// Takes a file that is small enough for the app's memory.
 pub(crate) fn offer_file(name: &str, bytes: Vec<u8>) {
+    request_frames();
     OFFERED.with_borrow_mut(|offered| offered.push(InputFile::unexamined(name, bytes.into())));
 }
 
 /// Takes a file that the shell stores under this number.
 pub(crate) fn offer_stored(name: &str, size: u64, id: u32) {
+    request_frames();
     let id = Arc::new(id);
     STORED.with_borrow_mut(|stored| stored.push(Arc::clone(&id)));
     OFFERED.with_borrow_mut(|offered| offered.push(InputFile::stored(name, size, id)));

@@ -16,6 +16,7 @@ use switchyard_view::page::PageState;
 use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
 use crate::driver::{Retake, Simulation};
+use crate::idle::request_frames;
 use crate::intents::reactions::MovedOn;
 use crate::panels::Page;
 use crate::redraw::RedrawState;
@@ -103,6 +104,7 @@ pub(crate) fn is_waiting(studio: Option<Res<Studio>>) -> bool {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
 pub fn switchyard_studio(json: &str) {
+    request_frames();
     let request = serde_json::from_str(json);
     debug_assert!(request.is_ok(), "{json}");
     INBOX.with_borrow_mut(|inbox| inbox.extend(request));

@@ -14,6 +14,7 @@ pub(crate) use current::{fragment, is_private, share_plan, share_round};
 pub(crate) use open::Opener;
 
 use crate::app::{AppSystems, BeforeSimulate};
+use crate::idle::request_frames;
 use crate::modes::LinkState;
 
 thread_local! {
@@ -49,12 +50,14 @@ pub fn switchyard_link() -> String {
 /// Begins to open a link. Returns what is wrong with it, or nothing.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
+    request_frames();
     open::Request::read(fragment, open::Source::App).map(|request| INBOX.set(Some(request))).err()
 }
 
 /// The same for a link that is already in the address bar; for `web/shell/history.mjs`.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_navigate(fragment: &str, is_same_run: bool) -> Option<String> {
+    request_frames();
     let source = if is_same_run { open::Source::SameRun } else { open::Source::History };
     open::Request::read(fragment, source).map(|request| INBOX.set(Some(request))).err()
 }

@@ -3,6 +3,7 @@
 
 mod fake_browser;
 mod history;
+mod idle;
 mod intents;
 mod links_and_files;
 mod modes;
@@ -12,9 +13,8 @@ mod scripts;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bevy::input::InputPlugin;
 use bevy::prelude::*;
-use bevy::time::{TimePlugin, TimeUpdateStrategy};
+use bevy::time::TimeUpdateStrategy;
 use bevy_window::WindowPlugin;
 use serde_json::Value;
 use switchyard_actions::intent::Intent;
@@ -48,7 +48,7 @@ impl TestApp {
     fn in_browser(browser: FakeBrowser) -> Self {
         let browser = Arc::new(browser);
         let mut app = App::new();
-        app.add_plugins((TimePlugin, InputPlugin, WindowPlugin::default()));
+        app.add_plugins(WindowPlugin::default());
         app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
         app.insert_resource(Browser(browser.clone()));
         app.add_plugins(crate::app::plugin);

@@ -17,6 +17,7 @@ use switchyard_view::import::{FileRow, ImportView};
 
 use crate::app::{AppSystems, InputSource};
 use crate::driver::{Notice, Simulation};
+use crate::idle::{REQUESTED_FRAMES, request_frames};
 use crate::intents::IntentMessage;
 use crate::scene::Selected;
 
@@ -29,7 +30,7 @@ thread_local! {
 }
 
 /// The state is kept for so many frames after somebody asked for it: writing it down costs.
-const FRAMES_WATCHED: u32 = 30;
+const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
 
 /// Keys that other plugins add to the state.
 #[derive(Resource, Default)]
@@ -48,6 +49,7 @@ impl StateExtras {
 /// nothing.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_act(intent: &str) -> Option<String> {
+    request_frames();
     match serde_json::from_str(intent) {
         Ok(intent) => {
             INTENTS.with_borrow_mut(|intents| intents.push(intent));
@@ -60,18 +62,21 @@ pub fn switchyard_act(intent: &str) -> Option<String> {
 /// Lets time stop at this moment, in microseconds since the start.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_stop_at(micros: f64) {
+    request_frames();
     STOP_AT.set(Some(micros));
 }
 
 /// Lets time pass as fast as the machine can until this moment, in microseconds since the start.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_seek(micros: f64) {
+    request_frames();
     SEEK.set(Some(micros));
 }
 
 /// The state as JSON, as of the last frame; empty if nobody has asked for it lately: then it is there with the next frame.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_state() -> String {
+    request_frames();
     WATCHED.set(FRAMES_WATCHED);
     STATE.with_borrow(String::clone)
 }

@@ -38,16 +38,16 @@ pub(super) fn plugin(app: &mut App) {
 }
 
 fn renew(
-    mut wait_secs: Local<f32>,
+    mut due_secs: Local<f32>,
     mut scenario: Local<(Option<u64>, String)>,
     simulation: Res<Simulation>,
     time: Res<Time<Real>>,
 ) {
-    *wait_secs -= time.delta_secs();
-    if *wait_secs > 0.0 {
+    let now = time.elapsed_secs();
+    if now < *due_secs {
         return;
     }
-    *wait_secs = EVERY_SECS;
+    *due_secs = now + EVERY_SECS;
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
     // Once per run, because a site with an initial state can be large.

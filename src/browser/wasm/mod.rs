@@ -8,12 +8,11 @@ mod worker;
 use std::sync::Arc;
 
 use bevy::a11y::AccessibilityPlugin;
-use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
-use bevy::input::InputPlugin;
+use bevy::app::{MainSchedulePlugin, PanicHandlerPlugin};
 use bevy::log::Level;
 use bevy::prelude::*;
-use bevy::time::TimePlugin;
-use bevy::window::WindowResolution;
+use bevy::reflect::{TypeRegistry, TypeRegistryArc};
+use bevy::window::{ExitCondition, WindowResolution};
 use bevy::winit::{WinitPlugin, WinitSettings};
 use switchyard_engine::run_source::RunSource;
 use switchyard_panels::system_text::TextImage;
@@ -27,14 +26,22 @@ use super::{Browser, Command, Download, Platform, Timeout, WorkerPort};
 pub(crate) fn run() {
     let warnings = WASMLayerConfigBuilder::new().set_max_level(Level::WARN).build();
     tracing_wasm::set_as_global_default_with_config(warnings);
-    let mut app = App::new();
+    // `App::new` would link reflection for every primitive type.
+    let mut app = App::empty();
+    app.world_mut().insert_resource(AppTypeRegistry(TypeRegistryArc {
+        internal: Arc::new(TypeRegistry::empty().into()),
+    }));
+    app.add_message::<AppExit>();
     // Only the plugins that the page needs: Bevy's renderer and assets are most of its size.
     app.add_plugins((
+        MainSchedulePlugin,
         PanicHandlerPlugin,
-        TaskPoolPlugin::default(),
-        TimePlugin,
-        InputPlugin,
-        WindowPlugin { primary_window: Some(window()), ..default() },
+        WindowPlugin {
+            primary_window: Some(window()),
+            exit_condition: ExitCondition::DontExit,
+            close_when_requested: false,
+            ..default()
+        },
         AccessibilityPlugin,
         WinitPlugin::default(),
     ));

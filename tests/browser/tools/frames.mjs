@@ -7,7 +7,7 @@ import { timeFrames } from '../harness/clock.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-/** How long each speed is measured. A paused page does the same in every frame, so it needs less time. */
+/** How long each speed is measured. A paused page repeats itself ten times a second, so it needs less time. */
 const PLAYING_MS = 10_000;
 const PAUSED_MS = 3000;
 /** @type {(nodes: number, keys?: string) => typeof dropped} */
