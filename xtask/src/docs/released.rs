@@ -13,7 +13,9 @@ pub(super) fn dead(released: &str, book: &str, pages: &BTreeMap<String, String>)
     let mut lines = Vec::new();
     for mut words in released.lines().filter(|line| !line.starts_with('#')).map(str::split_whitespace) {
         let Some(page) = words.next() else { continue };
-        let moved = redirects.get(page).unwrap_or(&page);
+        // Like a link, a redirect is relative to the page's folder.
+        let name = page.rsplit('/').next().unwrap_or(page);
+        let moved = redirects.get(page).unwrap_or(&name);
         for fragment in [String::new()].into_iter().chain(words.map(|anchor| format!("#{anchor}"))) {
             let old = format!("{page}{fragment}");
             let new = redirects.get(old.as_str()).map_or(format!("{moved}{fragment}"), |&new| new.to_owned());
@@ -35,7 +37,7 @@ mod tests {
         let pages = pages.map(|(name, page)| (name.to_owned(), page.to_owned())).into();
         let book = "\"/a.html\" = \"x/a.html\"\n\"/a.html#moved\" = \"y/b.html#new\"";
         assert_eq!(
-            dead("# comment\na.html kept moved lost\nc.html", book, &pages),
+            dead("# comment\na.html kept moved lost\ny/b.html new\nc.html", book, &pages),
             [
                 "a.html#lost was released, but x/a.html#lost doesn't match any heading; add a redirect to book.toml",
                 "c.html was released, but c.html does not exist; add a redirect to book.toml",
