@@ -1,6 +1,6 @@
 //! Which NICs and uplinks the collectives of a job cross.
 
-use switchyard_model::{NodeId, SharedSort};
+use switchyard_model::NodeId;
 
 use crate::Collective;
 use crate::links::{FLOW, Link, Network};
@@ -127,14 +127,14 @@ impl Network<'_> {
     /// domain has no GPU on the receiver's leaf.
     fn route_all_to_all(&self, group: &[Rank], job: &[Rank], loads: &mut Vec<(Link, u64)>) {
         let mut all: Vec<u32> = group.iter().map(|rank| self.leaf(rank)).collect();
-        all.shared_sort();
+        all.sort_unstable();
         let gpus_on =
             |&leaf: &u32| all.partition_point(|&own| own <= leaf) - all.partition_point(|&own| own < leaf);
         let mut leaves = Vec::new();
         for domain in by_domain(group) {
             leaves.clear();
             leaves.extend(domain.iter().map(|rank| self.leaf(rank)));
-            leaves.shared_sort();
+            leaves.sort_unstable();
             leaves.dedup();
             let far = group.len() - leaves.iter().map(gpus_on).sum::<usize>();
             let load = FLOW * far as u64 / (group.len() - domain.len()).max(1) as u64;

@@ -198,7 +198,8 @@ impl CompactPlacement {
 
 impl From<&Placement> for CompactPlacement {
     fn from(placement: &Placement) -> CompactPlacement {
-        let mut stretches: Vec<Stretch> = Vec::new();
+        // Most placements are one stretch, and boxing a vector with spare capacity reallocates it.
+        let mut stretches: Vec<Stretch> = Vec::with_capacity(1);
         for &share in &placement.0 {
             if let Some(Stretch { first, nodes }) = stretches.last_mut()
                 && (NodeShare { node: NodeId(first.node.0 + *nodes), ..*first }) == share

@@ -47,8 +47,10 @@ pub trait SharedSort<T> {
 
 impl<T> SharedSort<T> for [T] {
     fn shared_sort_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        let swaps = sorting_swaps(self.len(), &|one, other| compare(&self[one], &self[other]));
-        apply_swaps(self, &swaps);
+        if self.len() > 1 {
+            let swaps = sorting_swaps(self.len(), &|one, other| compare(&self[one], &self[other]));
+            apply_swaps(self, &swaps);
+        }
     }
 }
 

@@ -46,7 +46,7 @@ pub(super) fn steps(runs: &[PastRun], downtime: &[Downtime]) -> Vec<Step> {
     events.extend(of_downtime.map(SimTime::as_micros).zip(3 * runs.len()..));
     events.sort();
 
-    let (mut steps, mut now) = (Vec::<Step>::new(), Step::default());
+    let (mut steps, mut now) = (Vec::<Step>::with_capacity(events.len()), Step::default());
     for (micros, event) in events {
         match (runs.get(event / 3), event % 3) {
             (Some(_), 0) => now.pending += 1,

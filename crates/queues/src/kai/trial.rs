@@ -1,6 +1,6 @@
 //! A trial: evict some pods tentatively, place the asking job and the victims in the usual order, and judge the result.
 
-use switchyard_model::{JobId, SharedSort};
+use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
@@ -224,7 +224,7 @@ fn usable_nodes(search: &Search, victims: &[&Victim]) -> Vec<u32> {
     let mut nodes = Vec::with_capacity(search.nodes.len() + victims.len());
     nodes.extend_from_slice(&search.nodes);
     nodes.extend(victims.iter().map(|victim| victim.binding.node));
-    nodes.shared_sort();
+    nodes.sort_unstable();
     nodes.dedup();
     nodes
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{DomainSpan, GpuSet, NodeId, Resources, Shape, SharedSort, SimDuration, SimTime};
+use switchyard_model::{DomainSpan, GpuSet, NodeId, Resources, Shape, SimDuration, SimTime};
 
 use super::{ByNode, Slot, planned_length};
 use crate::Pending;
@@ -191,7 +191,7 @@ impl<'a> Search<'a> {
         let most = |profile: &Profile| u64::from(parts_on(shape, &profile.most()));
         let nodes = self.nodes().map(|(node, profile)| (self.ready_of(node), most(profile)));
         let mut nodes: Vec<(SimTime, u64)> = nodes.filter(|(ready, _)| *ready < SimTime::MAX).collect();
-        nodes.shared_sort();
+        nodes.sort_unstable();
         let mut sum = 0;
         let enough = nodes.iter().find(|(_, most)| {
             sum += most;

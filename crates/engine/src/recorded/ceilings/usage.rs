@@ -10,6 +10,7 @@ use super::{Capped, Scope};
 const SCHEDULING_DELAY: SimDuration = SimDuration::from_secs(120);
 /// Rounded timestamps can make consecutive jobs overlap for a moment, which doesn't count as a peak.
 const ROUNDING: SimDuration = SimDuration::from_secs(2);
+const CACHED_NAMES: usize = 1024;
 
 /// Indexed by [`Capped`].
 pub(super) type Amounts = [u64; Capped::ALL.len()];
@@ -47,16 +48,27 @@ impl<'a> Grouping<'a> {
         within: Option<Scope>,
     ) -> Self {
         let (mut numbers, mut names) = (BTreeMap::new(), Vec::new());
+        // Searching the map for every job would take longer than everything else here.
+        let mut cached = [0; CACHED_NAMES];
         let number = |job: &&'a JobSpec| {
-            let name = [within, per].map(|scope| scope.map_or("", |scope| scope.of(job))).into();
-            *numbers.entry(name).or_insert_with(|| {
-                names.push(name);
-                names.len() - 1
-            })
+            let name = (within.map(|scope| scope.of(job)), per.map(|scope| scope.of(job)));
+            let number = &mut cached[name.1.map_or(0, cache_slot)];
+            if names.get(*number) != Some(&name) {
+                *number = *numbers.entry(name).or_insert_with(|| {
+                    names.push(name);
+                    names.len() - 1
+                });
+            }
+            *number
         };
         let group_of: Vec<usize> = specs.iter().map(number).collect();
+        let names = names.iter().map(|(outer, own)| (outer.unwrap_or(""), own.unwrap_or(""))).collect();
         Grouping { names, usage: timeline.usage(&group_of), group_of }
     }
+}
+
+fn cache_slot(name: &str) -> usize {
+    name.bytes().fold(0, |slot, byte| (31 * slot + usize::from(byte)) % CACHED_NAMES)
 }
 
 #[derive(Clone, Copy, Default)]
@@ -79,10 +91,10 @@ fn request(job: &JobSpec) -> Amounts {
 impl Timeline {
     pub(super) fn of(runs: &[(&JobSpec, SimTime, SimTime)]) -> Timeline {
         let mut events = Vec::with_capacity(2 * runs.len());
-        for (job, (_, start, end)) in runs.iter().enumerate().filter(|(_, (_, start, end))| start < end) {
-            events.extend([(start.as_micros(), runs.len() + job), (end.as_micros(), job)]);
-        }
-        events.sort();
+        let lasting = || runs.iter().enumerate().filter(|(_, (_, start, end))| start < end);
+        events.extend(lasting().map(|(job, (_, _, end))| (end.as_micros(), job)));
+        events.extend(lasting().map(|(job, (_, start, _))| (start.as_micros(), runs.len() + job)));
+        events.sort_by_key(|&(micros, _)| micros);
         Timeline { events, requests: runs.iter().map(|(job, ..)| request(job)).collect() }
     }
 
@@ -108,13 +120,13 @@ impl Timeline {
                 (group.changed_at, group.before) = (now, group.held);
             }
             group.ended.take_if(|(at, _)| now.since(*at) > SCHEDULING_DELAY);
-            let amounts = group.held.iter_mut().zip(self.requests[job]);
+            let own = &self.requests[job];
             if event < jobs {
-                amounts.for_each(|(held, own)| *held -= own);
+                (0..own.len()).for_each(|resource| group.held[resource] -= own[resource]);
                 usage.before_end[job] = group.before;
                 group.ended.get_or_insert((now, job));
             } else {
-                amounts.for_each(|(held, own)| *held += own);
+                (0..own.len()).for_each(|resource| group.held[resource] += own[resource]);
                 usage.handovers.extend(group.ended.take().map(|(_, ended)| (ended, job)));
             }
         }
@@ -140,5 +152,8 @@ impl Timeline {
 }
 
 fn raise(peak: &mut Amounts, amounts: &Amounts) {
-    peak.iter_mut().zip(amounts).for_each(|(peak, amount)| *peak = (*peak).max(*amount));
+    // This crate is optimized for size, which makes `zip` much slower than indexing.
+    for resource in 0..peak.len() {
+        peak[resource] = peak[resource].max(amounts[resource]);
+    }
 }
