@@ -112,7 +112,7 @@ pub(super) fn update_scene(
     let has_only_advanced = before.is_some_and(|before| {
         before.now <= source.now && Source { steps: source.steps, now: source.now, ..before } == source
     });
-    if has_only_advanced && !is_due && !*is_gliding && !messages {
+    if playback.playing && has_only_advanced && !is_due && !*is_gliding && !messages {
         scene_builder.follow_traffic(world);
         return;
     }
