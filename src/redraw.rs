@@ -14,15 +14,15 @@ use crate::intents::reactions::Interacted;
 use crate::scene::CurrentScene;
 use crate::web::guest::CurrentSurroundings;
 
-/// After the last change everything is drawn for so long, in seconds: what fades or glides has come to an end then.
+/// Drawing continues for this many seconds after the last change, so that every animation can finish.
 const SETTLES: f64 = 2.0;
-/// After the last touch the panels are drawn with every frame for so long, in seconds.
+/// The panels are laid out in every frame for this many seconds after the last input.
 const FOLLOWS: f64 = 0.8;
 /// The camera is at rest once it has stood still for this many seconds.
 const RESTS: f64 = 0.3;
-/// Otherwise, they are laid out this often while the simulation runs, in seconds. Their views don't change more often.
+/// Seconds between panel layouts during playback without input. Their views don't change more often.
 const PANELS_EVERY: f64 = 0.1;
-/// While an animation keeps calling [`RedrawState::wake`], they are laid out once in this many frames.
+/// While an animation keeps calling [`RedrawState::wake`], the panels are laid out once in this many frames.
 const WOKEN_PANELS_EVERY: u32 = 3;
 
 /// What this frame draws.
@@ -30,17 +30,17 @@ const WOKEN_PANELS_EVERY: u32 = 3;
 pub(crate) struct RedrawState {
     /// The whole picture, scene and panels.
     picture: bool,
-    /// The panels are laid out anew.
+    /// Whether the panels are laid out again.
     panels: bool,
-    /// Frames since they were.
+    /// Frames since the last layout.
     stale: u32,
-    /// When they were, in seconds since the start of the page.
+    /// The time of the last layout, in seconds since the start of the page.
     laid_out: f64,
     is_woken: bool,
     is_settled: bool,
     /// When something last changed, in seconds since the start of the page.
     changed: f64,
-    /// When a hand last touched the page.
+    /// The time of the last input.
     touched: f64,
     /// When the camera or the replicas last moved.
     moved: f64,

@@ -7,7 +7,6 @@ use switchyard_view::layout::services::{service_bounds, service_pipe, service_so
 use switchyard_view::scene_state::{SceneState, Service, ServiceKind, ServiceState};
 
 use super::draw_list::{DrawList, Frame, Pen, ZoneCache};
-
 use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 

@@ -29,7 +29,7 @@ thread_local! {
     static WATCHED: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The state is kept for so many frames after somebody asked for it: writing it down costs.
+/// Serializing the state is expensive, so it stops this many frames after the last request.
 const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
 
 /// Keys that other plugins add to the state.

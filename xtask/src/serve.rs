@@ -17,7 +17,7 @@ use status::{Stage, Status};
 /// What the page is made from.
 const SOURCES: [&str; 8] =
     ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web", "assets", "traces"];
-/// How often they are looked at.
+/// How often the sources are checked for changes.
 const PAUSE: Duration = Duration::from_secs(1);
 
 /// Serves and builds until it is interrupted.
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_busy_port_is_told_with_the_way_out() {
+    fn the_error_for_a_busy_port_suggests_the_port_option() {
         let taken = std::net::TcpListener::bind(("127.0.0.1", 0)).unwrap();
         let port = taken.local_addr().unwrap().port();
         let said = serve(port, false).unwrap_err().to_string();
