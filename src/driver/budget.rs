@@ -71,8 +71,9 @@ impl Budget {
     fn period(&self) -> f64 {
         let mut intervals = self.intervals;
         intervals.sort_by(f64::total_cmp);
-        // The median ignores jitter, but it would take seconds to notice very slow frames.
-        let latest = self.intervals[0];
+        // The median ignores jitter, but it would take seconds to notice very slow frames. Two in a row are enough,
+        // whereas a single one may be a hidden tab.
+        let latest = self.intervals[0].min(self.intervals[1]);
         let period = if latest > 2.0 * SLOW_FRAME_SECS { latest } else { intervals[intervals.len() / 2] };
         period.clamp(MIN_PERIOD, MAX_PERIOD)
     }
@@ -144,6 +145,7 @@ mod tests {
         budget.record(1.0 / 60.0, PAGE, 0.0);
         let before = budget.secs();
         budget.record(60.0, PAGE, 0.0);
+        assert!((budget.secs() - before).abs() < 1e-6);
         budget.record(1.0 / 60.0, PAGE, 0.0);
         (0..10).for_each(|_| budget.record(0.05, PAGE, 0.04));
         assert!((budget.secs() - before).abs() < 1e-6);
