@@ -10,7 +10,7 @@ export const PUBLISHED_LIMITS = { brotli: 4_600_000, bytes: 20_000_000, minimal:
 
 /**
  * `cargo xtask test --all` enforces these on its quick build, which has no link-time optimization and is compressed less.
- * Keep them as close to that build's sizes as the published limits are to the published sizes.
+ * They are a few percent above that build's sizes, so that growth is noticed before it reaches the published limits.
  * @type {Limits}
  */
-export const QUICK_LIMITS = { brotli: 5_110_000, bytes: 23_000_000, minimal: 15_600_000 };
+export const QUICK_LIMITS = { brotli: 5_000_000, bytes: 20_000_000, minimal: 14_000_000 };
