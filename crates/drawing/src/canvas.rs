@@ -114,7 +114,8 @@ pub struct Canvas {
     pub overhang: f64,
     /// The font size of labels other than ticks.
     pub font: f64,
-    pub(crate) measure: Measure,
+    /// Measures labels. A painter that has the real fonts replaces the estimate.
+    pub measure: Measure,
     shapes: Vec<Shape>,
     labels: Vec<Shape>,
     taken: Vec<Rect>,

@@ -11,7 +11,7 @@ pub struct Point {
 
 impl Point {
     /// An arc around this point that runs clockwise from the top, for this fraction of a turn.
-    pub(crate) fn arc(self, radius: f64, fraction: f64) -> Vec<Point> {
+    pub fn arc(self, radius: f64, fraction: f64) -> Vec<Point> {
         let angles = (0..=36).map(|step| std::f64::consts::TAU * fraction * f64::from(step) / 36.0);
         angles
             .map(|angle| point(self.x + radius * libm::sin(angle), self.y - radius * libm::cos(angle)))

@@ -1,7 +1,7 @@
 //! Charts and diagrams as plain shapes, so that the page, reports and figures share one layout.
 //!
 //! Draw a [`LineChart`], a [`Gantt`] chart or a [`raft::Diagram`] on a [`Canvas`], add any annotations, and pass the canvas to
-//! a painter: [`svg`], or `screen` with the `egui` feature.
+//! a painter: [`svg`], or the one for egui in `switchyard-panels`.
 //!
 //! ```
 //! use switchyard_drawing::{Axis, Color, Line, LineChart, Plot, svg};
@@ -17,14 +17,14 @@
 mod axis;
 mod canvas;
 mod color;
+#[cfg(feature = "emath")]
+mod conversions;
 mod gantt;
 mod geometry;
 mod legend;
 mod line_chart;
 mod plot;
 pub mod raft;
-#[cfg(feature = "egui")]
-pub mod screen;
 mod shape;
 pub mod svg;
 
@@ -36,4 +36,4 @@ pub use geometry::{Point, Rect, point, text_width};
 pub use legend::{Swatch, legend};
 pub use line_chart::{Area, Dots, Line, LineChart, steps};
 pub use plot::Plot;
-pub use shape::{Dash, Shape};
+pub use shape::{Anchor, Dash, Geometry, Shape, Span, outline};

@@ -11,8 +11,10 @@ pub enum Dash {
     Dotted,
 }
 
+/// Which part of a text is at its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Anchor {
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Anchor {
     Start,
     Middle,
     End,
@@ -20,14 +22,17 @@ pub(crate) enum Anchor {
 
 /// A run of text in one style.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Span {
-    pub(crate) text: String,
-    pub(crate) color: Color,
-    pub(crate) is_bold: bool,
+#[allow(missing_docs, reason = "the names say it")]
+pub struct Span {
+    pub text: String,
+    pub color: Color,
+    pub is_bold: bool,
 }
 
+/// The form of a shape. A number next to a rectangle or a point is a radius.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Geometry {
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Geometry {
     Rect(Rect, f64),
     /// A rectangle that glides when its position changes.
     Tile(Rect, f64),
@@ -53,10 +58,14 @@ pub(crate) enum Geometry {
 pub struct Shape {
     /// Identifies the shape from one frame to the next. It only has to be unique in a live figure.
     pub key: String,
-    pub(crate) geometry: Geometry,
-    pub(crate) fill: Option<(Color, f64)>,
-    pub(crate) stroke: Option<(Color, f64, f64)>,
-    pub(crate) dash: Dash,
+    /// Its form and position.
+    pub geometry: Geometry,
+    /// The color and opacity of its inside.
+    pub fill: Option<(Color, f64)>,
+    /// The color, width and opacity of its outline.
+    pub stroke: Option<(Color, f64, f64)>,
+    /// The pattern of its outline.
+    pub dash: Dash,
     pub(crate) tags: String,
 }
 
@@ -97,7 +106,7 @@ impl Shape {
 }
 
 /// The closed outline of a [`Geometry::Band`].
-pub(crate) fn outline(pairs: &[[Point; 2]]) -> Vec<Point> {
+pub fn outline(pairs: &[[Point; 2]]) -> Vec<Point> {
     let upper = pairs.iter().map(|[upper, _]| *upper);
     upper.clone().chain(pairs.iter().rev().map(|[_, lower]| *lower)).chain(upper.take(1)).collect()
 }

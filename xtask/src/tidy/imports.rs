@@ -59,8 +59,7 @@ const NEVER: &str = "cli";
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
 
 /// The crates that may use one of those anyway.
-const EXEMPT: [(&str, &str); 4] =
-    [("drawing", "egui"), ("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
+const EXEMPT: [(&str, &str); 3] = [("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if file.path == "ARCHITECTURE.md" {

@@ -1,11 +1,13 @@
 //! Paints the charts and diagrams of `switchyard-drawing` in the page's fonts and colors.
 
+mod screen;
+
 use egui::{Color32, FontFamily, Rect, Ui};
-use switchyard_drawing::screen::{self, Fonts};
 use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::fonts::{MEDIUM, STRONG};
 use crate::ui_colours::{UiColours, ink_on};
+use screen::Fonts;
 
 fn fonts() -> Fonts {
     Fonts { plain: FontFamily::Name(MEDIUM.into()), bold: FontFamily::Name(STRONG.into()) }

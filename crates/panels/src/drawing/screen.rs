@@ -1,17 +1,14 @@
 //! Paints a drawing with egui.
 
 use egui::epaint::{CircleShape, QuadraticBezierShape};
-use egui::{Color32, FontFamily, FontId, Mesh, Painter, Pos2, Stroke, StrokeKind, pos2, vec2};
-
-use crate::shape::{Geometry, outline};
-use crate::{Canvas, Color, Dash, Point, Rect, Shape, point};
+use egui::{Color32, FontFamily, FontId, Mesh, Painter, Pos2, Stroke, StrokeKind, vec2};
+use switchyard_drawing::{Canvas, Color, Dash, Geometry, Point, Shape, outline};
 
 /// The font families for labels.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names say it")]
-pub struct Fonts {
-    pub plain: FontFamily,
-    pub bold: FontFamily,
+pub(super) struct Fonts {
+    pub(super) plain: FontFamily,
+    pub(super) bold: FontFamily,
 }
 
 impl Fonts {
@@ -21,7 +18,7 @@ impl Fonts {
 }
 
 /// A canvas that covers `rect` and measures its labels with the real fonts.
-pub fn canvas(painter: &Painter, rect: egui::Rect, fonts: Fonts) -> Canvas {
+pub(super) fn canvas(painter: &Painter, rect: egui::Rect, fonts: Fonts) -> Canvas {
     let (mut canvas, painter) = (Canvas::new(rect.into(), 1.0), painter.clone());
     canvas.measure = Box::new(move |text, size, is_bold| {
         painter.layout_no_wrap(text.to_owned(), fonts.id(size, is_bold), Color32::PLACEHOLDER).size().x.into()
@@ -30,7 +27,7 @@ pub fn canvas(painter: &Painter, rect: egui::Rect, fonts: Fonts) -> Canvas {
 }
 
 /// Paints everything on the canvas. `palette` gives the value of each color.
-pub fn paint(painter: &Painter, canvas: Canvas, fonts: &Fonts, palette: &dyn Fn(Color) -> Color32) {
+pub(super) fn paint(painter: &Painter, canvas: Canvas, fonts: &Fonts, palette: &dyn Fn(Color) -> Color32) {
     for shape in canvas.finish() {
         paint_shape(painter, shape, fonts, palette);
     }
@@ -126,31 +123,4 @@ fn band(pairs: &[[Point; 2]], color: Color32) -> Mesh {
         }
     }
     mesh
-}
-
-impl From<Point> for Pos2 {
-    fn from(at: Point) -> Pos2 {
-        pos2(at.x as f32, at.y as f32)
-    }
-}
-
-impl From<Pos2> for Point {
-    fn from(at: Pos2) -> Point {
-        point(at.x.into(), at.y.into())
-    }
-}
-
-impl From<Rect> for egui::Rect {
-    fn from(rect: Rect) -> egui::Rect {
-        egui::Rect::from_min_size(
-            point(rect.left, rect.top).into(),
-            vec2(rect.width as f32, rect.height as f32),
-        )
-    }
-}
-
-impl From<egui::Rect> for Rect {
-    fn from(rect: egui::Rect) -> Rect {
-        Rect::new(rect.left().into(), rect.top().into(), rect.width().into(), rect.height().into())
-    }
 }
