@@ -1,13 +1,13 @@
 //! `cargo xtask serve`: serves the site on localhost while it builds, and rebuilds it when a file changes.
 
+mod connection;
 mod http;
 mod status;
 
+use std::net::TcpListener;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
-
-use tiny_http::Server;
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run, step};
@@ -22,12 +22,12 @@ const PAUSE: Duration = Duration::from_secs(1);
 
 /// Serves and builds until it is interrupted.
 pub(crate) fn serve(port: u16, release: bool) -> Outcome {
-    let server = Server::http(("127.0.0.1", port)).map_err(|error| {
+    let server = TcpListener::bind(("127.0.0.1", port)).map_err(|error| {
         Problem::new(format!(
             "Failed to listen on port {port}: {error}. Choose another port with `cargo xtask serve --port N`."
         ))
     })?;
-    let url = format!("http://{}/", server.server_addr());
+    let url = format!("http://127.0.0.1:{}/", server.local_addr().map_or(port, |address| address.port()));
     let status = Arc::new(Status::default());
     let shared = Arc::clone(&status);
     std::thread::spawn(move || http::answer_all(&server, &paths::site(), &shared));
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn the_error_for_a_busy_port_suggests_the_port_option() {
-        let taken = std::net::TcpListener::bind(("127.0.0.1", 0)).unwrap();
+        let taken = TcpListener::bind(("127.0.0.1", 0)).unwrap();
         let port = taken.local_addr().unwrap().port();
         let said = serve(port, false).unwrap_err().to_string();
         assert!(said.contains(&port.to_string()) && said.contains("--port"), "{said}");

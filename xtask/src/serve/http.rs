@@ -1,10 +1,9 @@
 //! Answers requests with the site's files, or with the waiting page until the app has been built.
 
-use std::fs::File;
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 
-use tiny_http::{Header, Request, Response, ResponseBox, Server};
-
+use super::connection::{Response, respond};
 use super::status::{Stage, Status};
 use crate::{page, paths};
 
@@ -19,19 +18,19 @@ const FOLDERS: [(&str, &str); 4] = [
 ];
 const WAITING_PAGE: &str = include_str!("../../../web/building/index.html");
 
-/// Each request gets a thread, so that one that is slow or waits for the build doesn't hold up the others.
-pub(super) fn answer_all(server: &Server, site: &Path, status: &Status) {
+/// Each connection gets a thread, so that one that is slow or waits for the build doesn't hold up the others.
+pub(super) fn answer_all(server: &TcpListener, site: &Path, status: &Status) {
     std::thread::scope(|scope| {
-        for request in server.incoming_requests() {
-            scope.spawn(|| answer(request, site, status));
+        for stream in server.incoming().flatten() {
+            scope.spawn(|| respond(stream, |url| answer(url, site, status)));
         }
     });
 }
 
-fn answer(request: Request, site: &Path, status: &Status) -> std::io::Result<()> {
-    let path = path_of(request.url());
+fn answer(url: &str, site: &Path, status: &Status) -> Response {
+    let path = path_of(url);
     let mut response = match path.strip_prefix(PREFIX) {
-        Some("status") => text_response(status.to_json().to_string(), "application/json"),
+        Some("status") => Response::ok("application/json", status.to_json().to_string()),
         Some(path) => file_response(
             FOLDERS
                 .iter()
@@ -39,17 +38,17 @@ fn answer(request: Request, site: &Path, status: &Status) -> std::io::Result<()>
         ),
         None if status.is_ready() => file_response(status.when_built(stage_of(path), || file(site, path))),
         None => {
-            let mut response = text_response(WAITING_PAGE.to_owned(), "text/html; charset=utf-8");
-            set_header(&mut response, "Retry-After", "5");
-            response.with_status_code(503)
+            let mut response = Response::ok("text/html; charset=utf-8", WAITING_PAGE);
+            response.headers.push(("Retry-After", "5"));
+            Response { status: "503 Service Unavailable", ..response }
         }
     };
-    set_header(&mut response, "Cache-Control", "no-cache");
+    response.headers.push(("Cache-Control", "no-cache"));
     // A sandboxed frame loads the site from another origin. Other origins have no need for the compiler's output.
     if !path.starts_with(PREFIX) {
-        set_header(&mut response, "Access-Control-Allow-Origin", "*");
+        response.headers.push(("Access-Control-Allow-Origin", "*"));
     }
-    request.respond(response)
+    response
 }
 
 fn path_of(url: &str) -> &str {
@@ -66,29 +65,15 @@ fn stage_of(path: &str) -> Stage {
     }
 }
 
-fn text_response(text: String, content_type: &str) -> ResponseBox {
-    let mut response = Response::from_data(text).boxed();
-    set_header(&mut response, "Content-Type", content_type);
-    response
-}
-
-fn file_response(found: Option<(PathBuf, File)>) -> ResponseBox {
-    let Some((path, file)) = found else {
-        return Response::from_string("Not found").with_status_code(404).boxed();
-    };
-    let mut response = Response::from_file(file).boxed();
-    set_header(&mut response, "Content-Type", kind(&path));
-    response
-}
-
-fn set_header(response: &mut ResponseBox, name: &str, value: &str) {
-    if let Ok(header) = Header::from_bytes(name, value) {
-        response.add_header(header);
+fn file_response(found: Option<(PathBuf, Vec<u8>)>) -> Response {
+    match found {
+        Some((path, bytes)) => Response::ok(kind(&path), bytes),
+        None => Response { status: "404 Not Found", ..Response::ok("text/plain", "Not found") },
     }
 }
 
-/// Opens a file in `folder`, and never one outside it.
-fn file(folder: &Path, path: &str) -> Option<(PathBuf, File)> {
+/// Reads a file in `folder`, and never one outside it.
+fn file(folder: &Path, path: &str) -> Option<(PathBuf, Vec<u8>)> {
     let is_plain = !path.starts_with('/')
         && path.split('/').all(|part| !part.starts_with('.') && !part.contains(['\\', ':', '%']));
     let path = if path.is_empty() || path.ends_with('/') {
@@ -96,8 +81,8 @@ fn file(folder: &Path, path: &str) -> Option<(PathBuf, File)> {
     } else {
         folder.join(path)
     };
-    let file = File::open(&path).ok().filter(|_| is_plain && path.is_file())?;
-    Some((path, file))
+    let bytes = is_plain.then(|| std::fs::read(&path))?.ok()?;
+    Some((path, bytes))
 }
 
 fn kind(path: &Path) -> &'static str {
@@ -126,8 +111,8 @@ mod tests {
     use super::*;
 
     fn start(site: PathBuf, stage: Stage) -> SocketAddr {
-        let server = Server::http(("127.0.0.1", 0)).unwrap();
-        let address = server.server_addr().to_ip().unwrap();
+        let server = TcpListener::bind(("127.0.0.1", 0)).unwrap();
+        let address = server.local_addr().unwrap();
         let status = Status::default();
         status.enter(stage);
         std::thread::spawn(move || answer_all(&server, &site, &status));
@@ -201,7 +186,7 @@ mod tests {
         let site = std::env::temp_dir().join(format!("switchyard-serve-{}", std::process::id()));
         std::fs::create_dir_all(&site).unwrap();
         // More than the buffers of a socket hold.
-        File::create(site.join("index.html")).unwrap().set_len(1 << 27).unwrap();
+        std::fs::File::create(site.join("index.html")).unwrap().set_len(1 << 27).unwrap();
         let address = start(site.clone(), Stage::Worker);
         let first_byte = || {
             let mut client = TcpStream::connect(address)?;
@@ -212,6 +197,18 @@ mod tests {
         let clients = [first_byte(), first_byte()];
         std::fs::remove_dir_all(site).unwrap();
         assert!(clients.iter().all(Result::is_ok), "{clients:?}");
+    }
+
+    #[test]
+    fn idle_connections_block_no_others() {
+        let address = start(paths::root(), Stage::Worker);
+        let mut clients = [(); 24].map(|()| TcpStream::connect(address).unwrap());
+        for client in clients.iter_mut().rev() {
+            client.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
+            client.write_all(b"HEAD / HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
+            let response = std::io::read_to_string(client).unwrap();
+            assert!(response.starts_with("HTTP/1.0 200") && response.ends_with("\r\n\r\n"), "{response}");
+        }
     }
 
     #[test]
