@@ -117,8 +117,13 @@ fn touch(
     captured: Res<InputCapture>,
     mut screen: Screen,
     touches: Res<Touches>,
+    mut input: MessageReader<TouchInput>,
     mut held: Local<bool>,
 ) {
+    // A finger that rests keeps the delta of its last move.
+    if input.read().count() == 0 {
+        return;
+    }
     let fingers: Vec<_> = touches.iter().collect();
     if fingers.is_empty() {
         *held = false;

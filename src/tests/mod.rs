@@ -9,6 +9,7 @@ mod links_and_files;
 mod modes;
 mod random_actions;
 mod scripts;
+mod touch;
 
 use std::sync::Arc;
 use std::time::Duration;
