@@ -5,6 +5,7 @@ use proptest::prelude::*;
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_engine::compare::Subject;
+use switchyard_engine::import::Import;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::{Checksums, InputFile, checksum};
 use switchyard_inputs::slurm_conf::SiteImport;
@@ -34,7 +35,20 @@ pub(crate) fn open(text: &str) -> Result<Opening, LinkError> {
         _ => None,
     };
     let (traces, site) = ([trace("copy.txt")], [SiteImport::read(&[conf("copy.conf")]).unwrap()]);
-    let files = Files { lab: lab.as_ref(), traces: &traces, lone_sites: &site, ..Files::default() };
+    // A cluster can only be guessed from a trace that has been read.
+    let import = matches!(link.origin.base, Base::Trace(_, Machines::Guessed)).then(|| {
+        let mut import = Import::default();
+        import.add(traces.to_vec());
+        import.read_at_once();
+        import
+    });
+    let files = Files {
+        lab: lab.as_ref(),
+        traces: &traces,
+        lone_sites: &site,
+        import: import.as_ref(),
+        ..Files::default()
+    };
     let source = link.origin.source(files).map_err(str::to_owned)?;
     let source = if source.is_loaded() { source } else { source.prepared()? };
     let mut opening = Opening::new(link, source, files)?;
