@@ -12,6 +12,7 @@ use crate::browser::Browser;
 use crate::driver::{Notice, Simulation};
 use crate::hero::Hero;
 use crate::redraw::RedrawState;
+use crate::situation::{Observed, observe};
 use crate::web::StateExtras;
 use crate::worker::Worker;
 
@@ -119,10 +120,14 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Baseline>().add_message::<BaselineMessage>();
+    app.init_resource::<Baseline>().init_resource::<Observed>().add_message::<BaselineMessage>();
     app.add_systems(
         Update,
-        follow.after(AppSystems::Simulate).before(AppSystems::Mirror).run_if(not(resource_exists::<Hero>)),
+        (follow, observe)
+            .chain()
+            .after(AppSystems::Simulate)
+            .before(AppSystems::Mirror)
+            .run_if(not(resource_exists::<Hero>)),
     );
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }

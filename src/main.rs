@@ -51,6 +51,7 @@ mod modules {
     pub(crate) mod runtime;
     pub(crate) mod scene;
     pub(crate) mod script;
+    pub(crate) mod situation;
     #[cfg(not(target_arch = "wasm32"))]
     mod tests;
     pub(crate) mod text;

@@ -12,6 +12,7 @@ use crate::export::Studio;
 use crate::gui::{EguiInput, EguiPostUpdateSet};
 use crate::intents::reactions::Interacted;
 use crate::scene::CurrentScene;
+use crate::situation::Observed;
 use crate::web::guest::CurrentSurroundings;
 
 /// Drawing continues for this many seconds after the last change, so that every animation can finish.
@@ -85,7 +86,7 @@ fn decide_redraw(
     mut input: Query<&mut EguiInput>,
     (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
     (scene, studio): (Res<CurrentScene>, Option<Res<Studio>>),
-    simulation: Res<Simulation>,
+    (simulation, observed): (Res<Simulation>, Res<Observed>),
     mut redraw: ResMut<RedrawState>,
 ) {
     let now = time.elapsed_secs_f64();
@@ -106,7 +107,7 @@ fn decide_redraw(
     // A text field has a cursor that blinks.
     let moves = sight.is_changed() || captured.keyboard;
     let is_woken = std::mem::take(&mut redraw.is_woken);
-    if is_woken || playing || moves || scene.is_changed() || redraw.touched >= now {
+    if is_woken || observed.is_changed() || playing || moves || scene.is_changed() || redraw.touched >= now {
         redraw.changed = now;
     }
     redraw.is_settled = now - redraw.changed >= SETTLES;
@@ -116,6 +117,7 @@ fn decide_redraw(
         && !around.0.is_hero
         && (!playing
             || has_moved
+            || observed.is_changed()
             || now - redraw.touched < FOLLOWS
             || is_woken && redraw.stale >= WOKEN_PANELS_EVERY
             || now - redraw.laid_out >= PANELS_EVERY);

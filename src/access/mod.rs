@@ -18,6 +18,7 @@ use crate::camera::FreeRect;
 use crate::driver::Simulation;
 use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
 use crate::intents::reactions::Interacted;
+use crate::situation::Observed;
 
 /// Without input the tree is built once in this many seconds.
 const EVERY_SECS: f64 = 1.0;
@@ -83,6 +84,7 @@ fn prepare(
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
     window: Single<&Window>,
+    observed: Res<Observed>,
     (simulation, free, browser): (Res<Simulation>, Res<FreeRect>, Res<Browser>),
     time: Res<Time<Real>>,
     mut mirrored: ResMut<Mirrored>,
@@ -98,16 +100,22 @@ fn publish(
         return;
     }
     let mut regions = regions(ctx, &update);
-    regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
+    regions.push(scene(
+        &simulation,
+        &observed,
+        free,
+        ctx.memory(|memory| memory.top_modal_layer().is_some()),
+    ));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
     browser.run(Command::ShowControls(&controls.to_string()));
 }
 
-fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {
+fn scene(simulation: &Simulation, observed: &Observed, free: Rect, behind_dialog: bool) -> Item {
     let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let mut scene = Item::new(0, "region", "Scene", rect);
-    let lines = describe_scene(simulation.world());
+    let lines =
+        observed.situation.as_ref().map(|now| describe_scene(simulation.world(), now)).unwrap_or_default();
     scene.children = lines.iter().zip(1..).map(|(line, id)| Item::new(id, "paragraph", line, rect)).collect();
     scene.attributes.extend(behind_dialog.then(|| ("inert", String::new())));
     scene

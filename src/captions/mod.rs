@@ -1,4 +1,4 @@
-//! Chooses the one caption that the page shows, by the wall clock.
+//! Chooses the one caption that the page shows.
 
 mod draw;
 mod explain;
@@ -12,10 +12,8 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Anchor, Caption, Context, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed,
-    story,
+    Anchor, Caption, Focus, Narrator, Offer, Shot, Topic, headline, inside_node, ringed,
 };
-use switchyard_view::cost::Cost;
 use switchyard_view::embed::Controls;
 
 pub(crate) use self::draw::Drawn;
@@ -36,21 +34,16 @@ use crate::present::Presenter;
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Ringed, Selected};
 use crate::script::Scripting;
+use crate::situation::{EVERY, Observed};
 
-/// The world is looked at this often, in seconds.
-const EVERY: f64 = 0.1;
 /// A longer time between two frames was not spent reading: the tab was hidden.
 const LONGEST_FRAME: f64 = 1.0;
-
-/// The time, the position in the run, and the baseline that a story was made of.
-type StoryInputs = (SimTime, u64, Option<(SimTime, bool)>);
 
 #[derive(Resource, Default)]
 pub(crate) struct Captions {
     narrator: Narrator,
-    /// The caption for the world as it is, even while the narrator holds an older one or something else has the band.
+    /// The caption for the world as it is, even while something else has the band.
     story: Caption,
-    told_of: Option<StoryInputs>,
     /// The reply to the visitor's last request, and for how many more seconds it is shown.
     notice: Option<(Caption, f64)>,
     /// A selection takes the band until the visitor acts; then the consequence matters more.
@@ -73,11 +66,7 @@ impl Captions {
     /// Whether an action has brought up a view that stays until the visitor leaves it.
     pub(crate) fn holds_view(&self) -> bool {
         let Caption { topic, focus, .. } = self.shown();
-        topic.is_timed() && (focus.shows_gap || focus.shot != Shot::Cluster)
-    }
-
-    pub(crate) const fn cost(&self) -> Option<&Cost> {
-        self.story.cost.as_ref()
+        topic.follows_run() && (focus.shows_gap || focus.shot != Shot::Cluster)
     }
 }
 
@@ -93,6 +82,7 @@ struct Position {
     now: SimTime,
     interventions: usize,
     is_placeholder: bool,
+    has_leader: bool,
 }
 
 pub(crate) fn plugin(app: &mut App) {
@@ -128,6 +118,7 @@ fn notice_interruptions(
         now: world.now(),
         interventions: world.interventions().len(),
         is_placeholder: simulation.is_placeholder,
+        has_leader: world.leader().is_some(),
     };
     let before = before.replace(now).unwrap_or(now);
     let hurries = playback.seek.is_some() && now.now != before.now;
@@ -139,7 +130,10 @@ fn notice_interruptions(
     } else if acted {
         captions.is_selection_newer = false;
     }
-    if acted || selects || dismisses {
+    // A refusal may have been about the missing leader, or about the moment that was shown.
+    let is_outdated =
+        captions.story.topic.follows_run() && (now.has_leader != before.has_leader || now.now < before.now);
+    if acted || selects || dismisses || is_outdated {
         captions.notice = None;
     }
     let looks_away = looked_away.read().count() > 0;
@@ -155,7 +149,8 @@ fn notice_interruptions(
 }
 
 fn narrate(
-    (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
+    (mut simulation, observed): (ResMut<Simulation>, Res<Observed>),
+    (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
     (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
     following: NonSend<Following>,
@@ -165,8 +160,7 @@ fn narrate(
     mut spoken: MessageWriter<Announce>,
 ) {
     let now = time.elapsed_secs_f64();
-    let is_first = captions.story.title.is_empty() && captions.story.body.is_empty();
-    if now - *last < EVERY && !captions.is_interrupted && !is_first {
+    if now - *last < EVERY && !captions.is_interrupted && !observed.is_changed() {
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
@@ -176,20 +170,9 @@ fn narrate(
 
     let captions = &mut *captions;
     let headline = headline(world, controls, window.width() < MIDDLE);
-    // Summing up a long run takes a while, so the story is told again only when something has changed.
-    let source = (
-        world.now(),
-        simulation.time().position(),
-        baseline.view().map(|view| (view.difference.at, view.swapped)),
-    );
-    if captions.told_of.replace(source) != Some(source)
-        || captions.is_interrupted
-        || captions.story.topic == Topic::Headline
-    {
-        captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
-    }
-    let hovering = browser.is_caption_hovered();
-    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !hovering) {
+    captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
+    let is_selected = browser.is_caption_hovered();
+    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {
         *left -= wall_secs;
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
@@ -219,7 +202,7 @@ fn narrate(
         .unwrap_or_else(|| {
             if page.0.captions() { captions.story.clone() } else { without_words(&captions.story, headline) }
         });
-    if wanted.topic.is_timed() {
+    if wanted.topic.follows_run() {
         wanted.focus.shows_gap &= !captions.has_looked_away;
         if captions.has_looked_away || orbit.is_pinned() {
             wanted.focus.shot = Shot::Cluster;
@@ -240,45 +223,34 @@ fn narrate(
     }
 
     let before = captions.shown().clone();
-    // Only the consequences of an action wait their turn. What the visitor asked for comes and goes at once.
-
-    let changes_hands =
-        before.topic != wanted.topic && (before.topic.is_requested() || wanted.topic.is_requested());
     let is_of_script = [before.topic, wanted.topic].contains(&Topic::Script) && before.title != wanted.title;
-    let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands || is_of_script;
-    let is_new = captions.narrator.update(wanted, Reader { playing, hovering, interrupts }, wall_secs);
+    let interrupts = std::mem::take(&mut captions.is_interrupted) || is_of_script;
+    let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
     let caption = captions.shown();
-    // Screen readers are told the others where they arise.
-    let is_story = page.0.captions() && !caption.topic.is_requested() && caption.topic != Topic::Headline;
+    simulation.playback.is_held = is_selected && caption.topic.follows_run();
+    if is_new {
+        simulation.playback.make_time_to_read(caption.lifetime);
+    }
+    let is_story = page.0.captions() && caption.topic.is_announced();
     if is_new && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
-    if *caption != before || rings_changed {
+    if (*caption != before || rings_changed) && !observed.is_changed() {
         redraw.wake();
     }
 }
 
 /// With captions turned off, the scene still turns to the subject of the story.
 fn without_words(story: &Caption, headline: Caption) -> Caption {
-    let Focus { shot, shows_gap, secs, .. } = story.focus;
+    let Focus { shot, shows_gap, spotlight, secs, .. } = story.focus;
     Caption {
         topic: story.topic,
         offers: story.offers.clone(),
         lab: story.lab,
-        focus: Focus { shot, shows_gap, secs, ..Focus::default() },
+        lifetime: story.lifetime,
+        focus: Focus { shot, shows_gap, spotlight, secs, ..Focus::default() },
         ..headline
     }
-}
-
-/// A dropped scenario speaks for itself until something happens in it, and again at its end.
-fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption> {
-    let (world, scenario) = (simulation.world(), &simulation.source.scenario);
-    let of_the_file = simulation
-        .is_scenario_file
-        .then(|| switchyard_view::captions::scenario_caption(scenario, world))
-        .flatten();
-    let context = Context { scenario, baseline: baseline.view(), previous: simulation.previous.as_ref() };
-    of_the_file.or_else(|| story(world, context))
 }
 
 /// While a step plays, the whole scene is worth watching, so nothing is outlined.

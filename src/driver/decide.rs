@@ -11,7 +11,6 @@ use switchyard_actions::words::clock;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::hall::Hall;
 
 use super::new_run::{self, Start};
 use super::playback::run_to;
@@ -167,7 +166,7 @@ fn carry_out(
             }
             simulation.playback.resume_normally();
             let now = clock(simulation.world().now());
-            notices.write(Notice(format!("Your last action was undone. The run is back at {now}.")));
+            notices.write(Notice(format!("Your last action was undone. The run went back to {now}.")));
         }
         Intent::CloseImport => simulation.intake.close(),
         Intent::RunImported { .. } if !simulation.intake.import.is_on_offer() => {
@@ -197,7 +196,7 @@ fn carry_out(
             if let Some(action) = action {
                 act(simulation, action, notices);
             }
-            let may_depose = matches!(
+            let may_elect = matches!(
                 intent,
                 Intent::KillLeader
                     | Intent::Kill(_)
@@ -207,20 +206,12 @@ fn carry_out(
                     | Intent::PartitionNetwork
                     | Intent::PartitionDuringWrite
                     | Intent::Heal
+                    | Intent::Restart(Thing::Replica(_))
             );
-            let is_slowed = may_depose && simulation.slow_down();
+            let is_slowed = may_elect && simulation.slow_down();
             let is_main_action =
                 matches!(intent, Intent::KillNode | Intent::PartitionNetwork | Intent::PartitionDuringWrite);
-            // At the speed of the hall, any other fault would be over within a second.
-            let is_too_fast = speed > Playback::default().speed
-                && matches!(
-                    intent,
-                    Intent::Kill(_) | Intent::KillOrRestartSelected | Intent::Do(Command::Inject(_))
-                );
-            if !is_slowed
-                && (is_main_action
-                    || is_too_fast && Hall::of(simulation.world().fleet().racks().len()).is_some())
-            {
+            if !is_slowed && is_main_action {
                 simulation.playback.pace_the_lease(simulation.time.world());
             }
         }

@@ -7,6 +7,7 @@ use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Endpoint, Progress, World};
+use switchyard_view::captions::{FASTEST_NARRATED, LEAST_SECS};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
 use super::frame::FrameCost;
@@ -32,6 +33,8 @@ const TOO_MUCH: &str =
     "This run was paused to avoid running out of memory. Heal the network, or start another run.";
 /// The wait for a lease to expire takes this long on the wall clock: long enough to read why, and no longer.
 const LEASE_SECS: f64 = 8.0;
+/// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
+const READING_SECS: f64 = LEAST_SECS + 1.0;
 
 /// How time passes.
 #[derive(Clone, Debug)]
@@ -58,6 +61,10 @@ pub(crate) struct Playback {
     slow: Option<SlowMotion>,
     /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
     pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
+    /// The highest speed while a new caption is being read, and the seconds that are left for that.
+    reading: Option<(f64, f64)>,
+    /// While text in the caption is selected, the run plays in real time, so that the text stays true and in place.
+    pub(crate) is_held: bool,
     /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
     /// What is left of a microsecond from the last frame.
@@ -80,6 +87,8 @@ impl Default for Playback {
             goal: None,
             slow: None,
             lease_wait: None,
+            reading: None,
+            is_held: false,
             pace: FIRST_SPEED,
             carry: 0.0,
             searching_since: None,
@@ -96,6 +105,13 @@ impl Playback {
     /// The requested speed, from now on.
     pub(crate) fn set_speed(&mut self, speed: f64) {
         (self.speed, self.pace, self.slow, self.lease_wait) = (speed, speed, None, None);
+        self.reading = None;
+    }
+
+    /// Slows down enough for a new caption to be read, if it is expected to stay true for only `lifetime`.
+    pub(crate) fn make_time_to_read(&mut self, lifetime: Option<SimDuration>) {
+        let lifetime = lifetime.filter(|_| self.speed <= FASTEST_NARRATED);
+        self.reading = lifetime.map(|time| ((time.as_secs_f64() / READING_SECS).max(1.0), READING_SECS));
     }
 
     /// Has time pass as fast as it can up to a moment, and stop there if `paused`.
@@ -123,17 +139,15 @@ impl Playback {
         self.slow = if self.speed > 1.0 { SlowMotion::with_pre_votes(world) } else { None };
     }
 
-    /// Fast-forwards, or slows down, through the requeue and the restart if the last action has broken or cut off nodes.
+    /// Fast-forwards, or slows down, to the requeue if the last action has killed or cut off nodes.
     pub(super) fn pace_the_lease(&mut self, world: &World) {
         let silences_nodes = world.interventions().last().is_some_and(|last| match &last.command {
             Command::Partition(side) => side.iter().any(|host| !matches!(host, Endpoint::Replica(_))),
-            Command::Inject(fault) => fault.part().is_some(),
             command => matches!(command, Command::CrashNode(_)),
         });
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
-        let restart = world.reliability().map_or(SimDuration::ZERO, |reliability| reliability.restart);
-        let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50) + restart;
+        let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
         self.lease_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
     }
 
@@ -161,6 +175,13 @@ impl Playback {
         } else {
             self.lease_wait.take_if(|(wait, _)| !wait.contains(&now));
             (self.slow, self.pace) = (None, self.lease_wait.as_ref().map_or(self.speed, |(_, speed)| *speed));
+            if let Some((highest, secs)) = self.reading {
+                self.pace = self.pace.min(highest);
+                self.reading = (secs > wall_secs).then_some((highest, secs - wall_secs));
+            }
+            if self.is_held {
+                self.pace = self.pace.min(1.0);
+            }
             let micros = wall_secs.min(FRAME_MAX_SECS) * self.pace * 1e6 + self.carry;
             self.carry = micros.fract();
             self.seek.unwrap_or(now + SimDuration::from_micros(micros as u64))

@@ -5,7 +5,6 @@ use switchyard_actions::intent::{Colouring, Tab};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
 use switchyard_engine::scenario_file;
-use switchyard_model::{Price, SimTime};
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
@@ -28,14 +27,11 @@ use super::inference::DayOutlook;
 use super::{Page, Terminal};
 use crate::baseline::Baseline;
 use crate::browser::Browser;
-use crate::captions::Captions;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
 use crate::labs::Labs;
 use crate::scene::{CurrentScene, Selected};
-
-/// Views that cost something are made at most this often, in seconds.
-const EVERY: f64 = 0.1;
+use crate::situation::{EVERY, Observed};
 
 /// What the page shows now.
 #[derive(Resource, Default)]
@@ -44,25 +40,15 @@ pub(crate) struct Shown {
     made: Option<Made>,
 }
 
-/// What the costly views were made of.
+/// What the costly views were made of, besides the situation.
 #[derive(Clone, PartialEq)]
 struct Made {
-    run: u64,
-    /// The moment of the baseline, and whether the scene shows it.
-    baseline: Option<(SimTime, bool)>,
-    /// Of the world, and of its forecast.
-    steps: (u64, u64),
-    /// What was done to the world: that counts while time stands still, too.
-    interventions: usize,
-    /// Which course of events is shown.
-    branch: usize,
+    forecast_steps: u64,
     page: PageState,
     selected: Vec<Thing>,
     colours: Colouring,
     /// Changes in the terminal.
     typed: u32,
-    price: Option<Price>,
-    shows_gap: bool,
     at: f64,
 }
 
@@ -74,28 +60,25 @@ pub(super) fn refresh(
     (time, browser): (Res<Time<Real>>, Res<Browser>),
     (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
-    (now_tab, captions, outlook): (Res<crate::now::Now>, Res<Captions>, NonSend<DayOutlook>),
+    (now_tab, observed, outlook): (Res<crate::now::Now>, Res<Observed>, NonSend<DayOutlook>),
     mut shown: ResMut<Shown>,
 ) {
+    let Observed { situation: Some(situation), story } = &*observed else { return };
     let world = simulation.world();
     let open = page.0.open_tab();
     let now = Made {
-        run: simulation.run,
-        baseline: baseline.view().map(|view| (view.difference.at, view.swapped)),
-        steps: (world.steps(), forecast.0),
-        interventions: world.interventions().len(),
-        branch: simulation.time().history().current(),
+        forecast_steps: forecast.0,
         page: page.0,
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
-        price: world.price(),
-        shows_gap: captions.shown().focus.shows_gap,
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {
-        let asked = Made { steps: made.steps, baseline: made.baseline, at: made.at, ..now.clone() } != *made;
-        asked || ((made.steps, made.baseline) != (now.steps, now.baseline) && now.at - made.at >= EVERY)
+        let asked = Made { forecast_steps: made.forecast_steps, at: made.at, ..now.clone() } != *made;
+        asked
+            || observed.is_changed()
+            || made.forecast_steps != now.forecast_steps && now.at - made.at >= EVERY
     });
     let playback = &simulation.playback;
     // A pause in slow motion keeps that speed on show, and with it the milliseconds.
@@ -114,14 +97,18 @@ pub(super) fn refresh(
             let accounts = simulation.scene_builder.accounts();
             let inspector = InspectorView::of_selection(world, accounts, &selected.0);
             let subject = Subject { open: page.0.open_node, thing: selected.thing() };
-            let subjects = &captions.story().focus.subjects;
+            let mut subjects =
+                story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
             let in_caption =
-                subjects.iter().find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+                subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
             let before = view.take().and_then(|view| view.tab);
             *view = Some(PageView {
                 state: page.0,
                 bar: ActionBarView::of(world, pace),
-                metrics: MetricsView::of(world, baseline.view()),
+                metrics: MetricsView {
+                    cost: story.as_ref().and_then(|story| story.cost.clone()),
+                    ..MetricsView::of(world, situation)
+                },
                 baseline: baseline.view().cloned(),
                 baseline_progress: None,
                 ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
@@ -169,10 +156,9 @@ pub(super) fn refresh(
                     }
                     view
                 }),
-                gap: now
-                    .shows_gap
-                    .then(|| BackfillGap::of(world, &|job| simulation.scene_builder.colour_of(world, job)))
-                    .flatten(),
+                gap: situation.gap.as_ref().and_then(|gap| {
+                    BackfillGap::of(world, gap, &|job| simulation.scene_builder.colour_of(world, job))
+                }),
                 inspector,
                 cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
                 import,
@@ -192,10 +178,7 @@ pub(super) fn refresh(
     }
     view.bar.can_check = simulation.source.has_recorded_waits();
     view.baseline_progress = baseline.progress();
-    view.metrics.lab = captions.story().lab.filter(|_| labs.view().is_none());
-    if view.metrics.cost.as_ref() != captions.cost() {
-        view.metrics.cost = captions.cost().cloned();
-    }
+    view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
     if view.lab.as_ref() != labs.view() {
         view.lab = labs.view().cloned();
     }

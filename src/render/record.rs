@@ -69,7 +69,9 @@ impl Block {
 
     #[cfg(test)]
     pub(super) fn is_lit_tile(&self) -> bool {
-        (MaterialId::Run(0).index()..MaterialId::Block(0).index()).contains(&self.look[0].into())
+        let groups =
+            [(MaterialId::Run(0), MaterialId::Block(0)), (MaterialId::Dimmed(0), MaterialId::Term(0))];
+        groups.iter().any(|(first, next)| (first.index()..next.index()).contains(&self.look[0].into()))
     }
 
     /// The same, with this share of its brightness gone at its foot.

@@ -21,6 +21,8 @@ use crate::theme::palette::MaterialId;
 const FLIGHT: f32 = 0.62;
 const APART: f32 = 0.045;
 const ALL_LEAVE: f32 = 0.28;
+/// The job in the spotlight takes this many times as long.
+const SLOWER: f32 = 3.5;
 /// Seconds for which it is told who flies where.
 const TOLD: f32 = 1.8;
 /// Starts per second above which nothing flies.
@@ -61,6 +63,7 @@ struct Block {
     goal: (NodeId, u8),
     colour: u8,
     begin: f32,
+    secs: f32,
     /// Whether it is the first of its job, which leaves a trail.
     leads: bool,
 }
@@ -81,6 +84,11 @@ fn take_off(
     }
     for animation in &scene.0.animations {
         let Animation::Started { job, colour, slots } = animation else { continue };
+        let is_spotlit = scene.0.staging.spotlight == Some(*job);
+        if is_spotlit {
+            *flights = Flights::default();
+        }
+        let slower = if is_spotlit { SLOWER } else { 1.0 };
         flights.recent.push_back(now);
         if reduced.0
             || hero.is_some() && !flights.blocks.is_empty()
@@ -92,7 +100,7 @@ fn take_off(
         }
         let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(&scene.0, *job, slots)));
         flights.tag = label.map(|label| (label, now + TOLD));
-        let from = Lane::of(&scene.0).pose(places.of(*job).unwrap_or(-0.3));
+        let from = Lane::of(&scene.0).pose(places.last_of(*job).unwrap_or(-0.3));
         for (i, &(node, slot)) in slots.iter().enumerate() {
             let Some(to) = slot_pose(&scene.0, node, slot) else { continue };
             let start = from.world(Vec3::Y * 0.15);
@@ -101,7 +109,8 @@ fn take_off(
                 to,
                 goal: (node, slot),
                 colour: *colour,
-                begin: now + i as f32 * APART.min(ALL_LEAVE / slots.len() as f32),
+                secs: slower * FLIGHT,
+                begin: now + slower * i as f32 * APART.min(ALL_LEAVE / slots.len() as f32),
                 leads: i == 0,
             });
             flights.awaited.insert((node, slot), *colour);
@@ -135,7 +144,7 @@ pub(super) fn fly(
     }
     let Flights { blocks, awaited, .. } = &mut *flights;
     blocks.retain(|block| {
-        let lands = now - block.begin >= FLIGHT;
+        let lands = now - block.begin >= block.secs;
         if lands {
             awaited.remove(&block.goal);
         }
@@ -143,7 +152,7 @@ pub(super) fn fly(
     });
     let mut draw_list = DrawList::default();
     for block in flights.blocks.iter().filter(|block| now >= block.begin) {
-        let t = ((now - block.begin) / FLIGHT).clamp(0.0, 1.0);
+        let t = ((now - block.begin) / block.secs).clamp(0.0, 1.0);
         let t = t * t * (3.0 - 2.0 * t);
         let at = block.way.at(t);
         let frame = Frame::from(Pose { at, scale: 0.75.lerp(1.1 * block.to.scale, t), ..block.to });

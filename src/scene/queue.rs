@@ -26,12 +26,21 @@ pub(super) fn plugin(app: &mut App) {
 
 /// Where each job stood on the lane when it was drawn last, as metres before the gate.
 #[derive(Resource, Default)]
-pub(super) struct LanePlaces(BTreeMap<JobId, f32>);
+pub(super) struct LanePlaces {
+    now: BTreeMap<JobId, f32>,
+    /// The places just before a job last left the lane.
+    earlier: BTreeMap<JobId, f32>,
+}
 
 impl LanePlaces {
     /// Where a job stood, if it was drawn.
-    pub(super) fn of(&self, job: JobId) -> Option<f32> {
-        self.0.get(&job).copied()
+    fn of(&self, job: JobId) -> Option<f32> {
+        self.now.get(&job).copied()
+    }
+
+    /// The same, even if it has just left.
+    pub(super) fn last_of(&self, job: JobId) -> Option<f32> {
+        self.of(job).or(self.earlier.get(&job).copied())
     }
 }
 
@@ -91,7 +100,10 @@ fn draw(
         draw_list.outline(&frame, block.size, Pen::new(MaterialId::Mark(block.colour), 2.0).dashed(0.08));
     }
     view.unsubmitted = unsubmitted;
-    places.0 = now;
+    let before = std::mem::replace(&mut places.now, now);
+    if before.keys().any(|job| places.of(*job).is_none()) {
+        places.earlier = before;
+    }
     picture.print(&mut view.zone, &draw_list);
     view.drawn = Some((blocks, lifted));
 }

@@ -10,6 +10,7 @@ mod modes;
 mod random_actions;
 mod scripts;
 mod touch;
+mod truth;
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -28,8 +28,7 @@ const ARRIVAL: u32 = 2 * FRAMES_PER_SEC;
 struct Visitor {
     app: TestApp,
     caption: Caption,
-    /// The frames of play for which that caption has been worded as it is.
-    age: u32,
+    /// The topic of each frame since the last press.
     topics: Vec<Topic>,
 }
 
@@ -40,7 +39,7 @@ impl Visitor {
         let world = app.app.world_mut();
         world.query::<&mut Window>().single_mut(world).unwrap().resolution.set(size.x, size.y);
         app.act([Intent::Play]);
-        Visitor { app, caption: Caption::default(), age: 0, topics: Vec::new() }
+        Visitor { app, caption: Caption::default(), topics: Vec::new() }
     }
 
     fn resource<T: Resource>(&self) -> &T {
@@ -49,25 +48,15 @@ impl Visitor {
 
     fn press(&mut self, intent: Intent) {
         self.app.act([intent]);
-        (self.caption, self.age) = (self.resource::<Captions>().shown().clone(), 0);
+        self.caption = self.resource::<Captions>().shown().clone();
         self.topics = vec![self.caption.topic];
     }
 
     fn watch(&mut self, frames: u32) {
         for _ in 0..frames {
             self.app.frame();
-            self.age += 1;
-            let shown = self.resource::<Captions>().shown().clone();
-            if shown.wording() != self.caption.wording() {
-                assert!(
-                    !self.caption.topic.is_timed() || self.age >= 4 * FRAMES_PER_SEC,
-                    "{:?} lasted {} frames",
-                    self.caption.text(),
-                    self.age
-                );
-                self.topics.push(shown.topic);
-                (self.caption, self.age) = (shown, 0);
-            }
+            self.caption = self.resource::<Captions>().shown().clone();
+            self.topics.push(self.caption.topic);
         }
     }
 
@@ -99,7 +88,7 @@ impl Visitor {
                 "{thing:?} after {command:?}"
             );
         }
-        assert!(self.resource::<Captions>().cost().is_some(), "{:?}", self.caption);
+        assert!(self.resource::<Captions>().story().cost.is_some(), "{:?}", self.caption);
     }
 
     /// Counts the tiles that reach the renderer. A job works if it is running on all of its GPUs.
@@ -122,7 +111,6 @@ impl Visitor {
             world.now()
         );
         self.app.act([Intent::Play]);
-        self.caption = Caption::default();
     }
 }
 
@@ -175,7 +163,9 @@ fn an_election_has_three_beats_and_healing_two() {
         (Intent::KillLeader, &election),
     ] {
         visitor.press(intent);
-        visitor.watch(12 * FRAMES_PER_SEC);
-        assert_eq!(visitor.topics, beats);
+        visitor.watch(14 * FRAMES_PER_SEC);
+        let shown: Vec<_> = visitor.topics.chunk_by(PartialEq::eq).collect();
+        assert!(shown.iter().all(|frames| frames.len() >= 4 * FRAMES_PER_SEC as usize), "{shown:?}");
+        assert_eq!(shown.iter().map(|frames| frames[0]).collect::<Vec<_>>(), beats);
     }
 }

@@ -30,6 +30,8 @@ macro_rules! materials {
             Block(u8),
             /// Outlines and marks in a job's color.
             Mark(u8),
+            /// A working GPU, while another job has the spotlight.
+            Dimmed(u8),
             Term(u8),
         }
 
@@ -47,7 +49,8 @@ macro_rules! materials {
                     Self::Run(color) => of_job(0, color),
                     Self::Block(color) => of_job(1, color),
                     Self::Mark(color) => of_job(2, color),
-                    Self::Term(term) => of_job(3, term),
+                    Self::Dimmed(color) => of_job(3, color),
+                    Self::Term(term) => of_job(4, term),
                 }
             }
         }
@@ -109,7 +112,7 @@ materials! {
     Pool: Flat, 0x2F_4678, 0xFF_FFFF;
 }
 
-pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 3 * ACCOUNTS + TERMS;
+pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 4 * ACCOUNTS + TERMS;
 
 impl MaterialId {
     pub(crate) fn of_term(term: u64) -> Self {
@@ -158,7 +161,8 @@ pub(crate) fn table(
     let jobs = [Finish::Tile, Finish::Job, Finish::Flat]
         .into_iter()
         .flat_map(move |finish| job_colors.map(|color| (finish, color)));
-    plain.chain(jobs).chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
+    let dimmed = job_colors.map(|color| (Finish::Flat, 0.3 * color));
+    plain.chain(jobs).chain(dimmed).chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
 }
 
 fn rgb(hex: u32) -> Vec3 {

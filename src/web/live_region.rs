@@ -12,7 +12,7 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
-use crate::captions::Jumping;
+use crate::captions::{Captions, Jumping};
 use crate::driver::{Notice, Simulation};
 use crate::hero::Hero;
 use crate::intents::reactions::{Confirmation, TimeJump};
@@ -39,6 +39,7 @@ fn tell(
     (simulation, page, baseline, lesson): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<State<Lesson>>),
     (time, to_goal, browser): (Res<Time<Real>>, Res<Jumping>, Res<Browser>),
     (mut jumps, mut confirmations): (MessageReader<TimeJump>, MessageReader<Confirmation>),
+    captions: Res<Captions>,
     mut notices: MessageReader<Notice>,
     mut announced: MessageReader<Announce>,
 ) {
@@ -77,6 +78,11 @@ fn tell(
     {
         *compared = Some(view.since);
         announcer.offer(Topic::Baseline, &view.sentence, now);
+    }
+    // A slide is announced while the run is still on its way there.
+    if !page.0.projector {
+        let caption = captions.shown();
+        announcer.revise_caption(|| caption.topic.is_announced().then(|| caption.text()));
     }
     if let Some(text) = announcer.take(now) {
         browser.run(Command::Announce(&text));

@@ -37,7 +37,7 @@ test('every action shows its cost and can be undone', async (t) => {
 
     assert.equal((await visited.runTo(START + 240)).requeued, 0);
     await visited.untilNote(/^Job 7 is waiting for n13$/);
-    await visited.untilText(/Lost work: 2\.1 GPU-hours.*\n.*\nGPU utilization: 88% \(224 working, 32 stuck\)/, 'Metrics');
+    await visited.untilText(/Lost work: 7\.\d GPU-hours.*\n.*\nGPU utilization: 88% \(224 working, 32 stuck\)/, 'Metrics');
 
     assert.equal((await visited.runTo(START + 360)).requeued, 1);
     const { captions } = await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. Job 7 lost [\d.]+ GPU-hours and is back in the queue\.$/);
@@ -101,13 +101,14 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Backfill: the queue grows beyond that of the baseline', async () => {
     await visited.pauseAt(START);
     await visited.press('Backfill');
+    await visited.runTo(START + 1);
     await visited.untilCaption(/^Backfill is off, so jobs start strictly in order\./);
     const { pending } = await visited.runTo(END);
     assert.ok(pending > untouched.pending);
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
     await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
-    await visited.untilText(new RegExp(`Extra wait time: [\\d.]+ hours.*\nPending jobs: ${pending}, baseline ${untouched.pending}\n`), 'Metrics');
+    await visited.untilText(new RegExp(`Extra wait time: [\\d.]+ hours.*\nPending jobs: ${pending}, untouched ${untouched.pending}\n`), 'Metrics');
     await assertUndone(START);
   });
   assertNoErrors(visited);

@@ -70,6 +70,8 @@ fn strip_ui(ui: &Ui, mut rect: Rect, gap: &BackfillGap, palette: Palette) -> Vec
     let reserved_width = (0.24 * rect.width()).max(96.0);
     let (reserved, color) =
         (take_right(&mut rect, reserved_width).shrink2(vec2(0.0, 1.5)), colors.job(palette, gap.color));
+    let reserved = reserved
+        .with_max_y(rect.top() + rect.height() * gap.reserved_rows as f32 / gap.rows.len() as f32 - 1.5);
     painter.rect(reserved, 4.0, color.gamma_multiply(0.16), Stroke::new(2.5, color), StrokeKind::Inside);
     let mut title = egui::text::LayoutJob::simple(
         gap.title.clone(),
@@ -102,14 +104,14 @@ fn strip_ui(ui: &Ui, mut rect: Rect, gap: &BackfillGap, palette: Palette) -> Vec
         );
     }
     let mut places = Vec::new();
-    for row in &gap.rows {
+    for (index, row) in gap.rows.iter().enumerate() {
         let mut lane = take_top(&mut rect, time.height() / gap.rows.len() as f32).shrink2(vec2(0.0, 1.5));
         let (first, names) = (places.len(), take_left(&mut lane, names_width));
         places.extend(row.nodes.iter().map(|(node, name, job)| GapPlace {
             node: *node,
             name: name.clone(),
             fill: job.map_or(colors.raised, |job| colors.job(palette, job)),
-            line: color,
+            line: if index < gap.reserved_rows { color } else { colors.muted },
             row: names.left_center(),
         }));
         paint_names(painter, names, &places[first..], colors);
@@ -162,10 +164,8 @@ fn paint_row(painter: &Painter, mut lane: Rect, row: &GapRow, palette: Palette, 
             (color, ink_on(color))
         };
         painter.rect(rect, 3.0, fill, Stroke::new(1.5, color), StrokeKind::Inside);
-        let (long, short) = (
-            format!("{} {}", bar.name, bar.detail),
-            format!("{} {}", bar.name, bar.detail.split(" (").next().unwrap_or_default()),
-        );
+        let (long, short) =
+            (format!("{} {}{}", bar.name, bar.detail, bar.aside), format!("{} {}", bar.name, bar.detail));
         // A short bar has its label next to it.
         if bar.share < 0.3 {
             let room = take_left(&mut lane, (0.7 * whole.width()).min(270.0));

@@ -154,12 +154,17 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
             .as_ref()
             .map_or(0.0, |short| 4.0 + text_width(ui, &format!("vs. {short}"), medium_font(12.0)));
     let size = (size * (room / text_width(ui, &metric.value, medium_font(size))).clamp(0.6, 1.0)).floor();
-    let value = paint_number(ui, rect, &metric.label, &metric.value, size, colors.text);
+    let noted = metric.note.as_ref().map(|note| format!("{} (+{note})", metric.label));
+    let label = noted.as_ref().filter(|label| text_width(ui, label, medium_font(14.0)) <= rect.width());
+    let value = paint_number(ui, rect, label.unwrap_or(&metric.label), &metric.value, size, colors.text);
     let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
     if let Some((long, short)) = baseline.as_ref().zip(metric.baseline.as_ref()) {
-        let fits = value.right() + 4.0 + text_width(ui, long, medium_font(12.0)) <= rect.right();
+        let fits = value.right() + 16.0 + text_width(ui, long, medium_font(12.0)) <= rect.right();
         let baseline = if fits { long.clone() } else { format!("vs. {short}") };
-        let at = pos2(rect.right(), value.bottom() - 0.19 * size);
+        // In a narrow cell, the right edge is closer to the next metric than to this one.
+        let beside = value.right() + 6.0 + text_width(ui, &baseline, medium_font(12.0));
+        let at =
+            pos2(if rect.width() < NARROW { beside } else { rect.right() }, value.bottom() - 0.19 * size);
         let text = painter.text(
             at,
             Align2::RIGHT_BOTTOM,
@@ -183,7 +188,7 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     let spoken = || {
         format!(
             "{}: {}{}{}",
-            metric.label,
+            noted.as_ref().unwrap_or(&metric.label),
             metric.value,
             metric
                 .split
@@ -203,9 +208,8 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     let at = value.right_bottom() + vec2(8.0, -0.17 * size);
     let font = medium_font(if size >= LARGE { 16.0 } else { 13.0 });
     // Dollars that don't fit after the unit go on a second line.
-    let fits = at.x + text_width(ui, &cost.unit, font.clone()) <= rect.right() + 8.0;
-    let unit = if fits { cost.unit.clone() } else { cost.unit.replace(" (", "\n(") };
-    ui.painter().text(at, Align2::LEFT_BOTTOM, unit, font, color);
+    let unit = ui.painter().layout(cost.unit.clone(), font, color, (rect.right() + 8.0 - at.x).max(80.0));
+    ui.painter().galley(at - vec2(0.0, unit.size().y), unit, color);
     if value.bottom() + 15.0 <= rect.bottom() {
         let font = FontId::proportional(if size >= LARGE { 13.0 } else { 12.0 });
         let detail =

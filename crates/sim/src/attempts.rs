@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use imbl::{OrdMap, OrdSet, Vector};
-use switchyard_model::{JobId, JobSpec, Placement, SharedSort, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Placement, SharedSort, SimDuration, SimTime};
 
 /// One attempt to run a job, from its start to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +24,15 @@ pub struct Attempt {
     pub lost: Option<Arc<Placement>>,
 }
 
+/// An attempt that ended because it lost its process on `node`.
+#[derive(Clone, Debug)]
+pub(crate) struct LostAttempt {
+    pub(crate) node: NodeId,
+    /// The indexes of the attempt, and of the job's next one.
+    pub(crate) index: usize,
+    pub(crate) next: Option<usize>,
+}
+
 /// All attempts, in order of start time. Clones share the attempts that can no longer change.
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
@@ -32,6 +41,8 @@ pub struct Attempts {
     running: OrdMap<JobId, usize>,
     /// The duration of the longest finished attempt.
     longest: SimDuration,
+    /// By job and attempt number.
+    lost: OrdMap<(JobId, u32), LostAttempt>,
 }
 
 impl Attempts {
@@ -83,7 +94,22 @@ impl Attempts {
         later.into_iter().flatten().filter(move |attempt| attempt.job == job)
     }
 
+    pub(crate) fn lost(&self) -> impl Iterator<Item = &LostAttempt> {
+        self.lost.values()
+    }
+
+    /// Notes that the job's current attempt is about to end because of `node`.
+    pub(crate) fn lose(&mut self, job: JobId, number: u32, node: NodeId) {
+        let lost = self.running.get(&job).map(|&index| LostAttempt { node, index, next: None });
+        self.lost.extend(lost.map(|lost| ((job, number), lost)));
+    }
+
     pub(crate) fn begin(&mut self, job: JobId, number: u32, from: SimTime, backfilled: bool) {
+        if number > 1
+            && let Some(lost) = self.lost.get_mut(&(job, number - 1))
+        {
+            lost.next = Some(self.all.len());
+        }
         self.running.insert(job, self.all.len());
         self.all.push_back(Attempt { job, number, from, until: None, backfilled, lost: None });
     }

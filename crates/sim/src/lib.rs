@@ -105,6 +105,6 @@ pub use switchyard_scheduler::metrics::{CutOff, Goodput, OutcomeCounts, Resource
 pub use timing::Timing;
 pub use wire::MessageKind;
 pub use world::{
-    LateStart, NodeFailure, Progress, ProgressStrip, Stall, StallCause, Stretch, StretchKind, StuckUnits,
-    World,
+    Interruption, LateStart, NodeFailure, Progress, ProgressStrip, Stall, StallCause, Stretch, StretchKind,
+    StuckUnits, World,
 };

@@ -9,7 +9,9 @@ use switchyard_raft::{Membership, PeerId};
 use switchyard_scheduler::metrics::ResourceTime;
 
 use crate::attempts::{Attempts, PendingQueue};
-use crate::cluster_state::{Applied, ClusterState, Entry, NodeReason, NodeState, Op, Order, replica_of};
+use crate::cluster_state::{
+    Applied, Cause, ClusterState, Entry, NodeReason, NodeState, Op, Order, replica_of,
+};
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::queue_log::QueueLog;
@@ -246,13 +248,25 @@ impl Recorder {
                 }
                 Some(Event::JobPlaced { job: *job, attempt: *attempt, backfilled: *backfilled })
             }
-            Entry::Finish { job, outcome, at, .. } => {
+            Entry::Finish { job, attempt, outcome, at } => {
+                let state = &self.cluster_state;
+                // The entry of a job that can't be requeued doesn't name the node that it lost.
+                let is_up = |node: &NodeId| state.node(*node).is_some_and(|node| node.state == NodeState::Up);
+                if *outcome == Outcome::NodeFail
+                    && let Some(node) =
+                        state.job(*job).and_then(|job| job.placement.nodes().min_by_key(is_up))
+                {
+                    self.attempts.lose(*job, *attempt, node);
+                }
                 self.attempts.end(*job, *at, None);
                 self.counts.running -= 1;
                 self.counts.finished += u32::from(self.usage_totals.is_training(*job));
                 Some(Event::JobFinished { job: *job, outcome: *outcome })
             }
             Entry::Requeue { job, attempt, cause, at } => {
+                if let Cause::Lost { node, .. } = cause {
+                    self.attempts.lose(*job, *attempt, *node);
+                }
                 if let Some(record) = self.cluster_state.job(*job) {
                     self.attempts.end(*job, *at, Some(&record.placement));
                     self.pending_queue.join(&record.spec);

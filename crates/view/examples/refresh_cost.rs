@@ -24,6 +24,7 @@ use switchyard_view::metrics::MetricsView;
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::situation::{Context, Situation};
 use switchyard_view::tape::TapeView;
 
 /// Rows on screen.
@@ -69,7 +70,9 @@ fn measure(world: World) {
     });
     let pace = switchyard_actions::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
     time("action bar", || drop(black_box(ActionBarView::of(&world, pace))));
-    time("metrics", || drop(black_box(MetricsView::of(&world, None))));
+    let scenario = switchyard_sim::Scenario::yard(1);
+    let situation = || Situation::of(&world, Context::of(&scenario, None));
+    time("metrics", || drop(black_box(MetricsView::of(&world, &situation()))));
     let mut scene_builder = SceneBuilder::new(world.jobs());
     time("stage, each frame", || drop(black_box(scene_builder.scene(&world, false))));
     let timeline = Timeline::new(world);

@@ -57,12 +57,23 @@ impl Announcer {
     pub fn offer(&mut self, topic: Topic, text: &str, now: f64) {
         self.told.retain(|(_, at)| now - at < REMEMBERED);
         let pattern = without_digits(text);
-        if text.is_empty() || (topic >= Topic::Safety && self.told.iter().any(|(told, _)| *told == pattern)) {
+        if text.is_empty()
+            || (matches!(topic, Topic::Safety | Topic::Trouble)
+                && self.told.iter().any(|(told, _)| *told == pattern))
+        {
             return;
         }
         match self.waiting.iter_mut().find(|waiting| waiting.topic == topic) {
             Some(waiting) => text.clone_into(&mut waiting.text),
             None => self.waiting.push(Waiting { topic, text: text.to_owned(), since: now }),
+        }
+    }
+
+    /// Brings a caption that is waiting its turn up to date, or withdraws it if it has left the screen.
+    pub fn revise_caption(&mut self, text: impl FnOnce() -> Option<String>) {
+        if let Some(place) = self.waiting.iter().position(|waiting| waiting.topic == Topic::Caption) {
+            let waiting = self.waiting.remove(place);
+            self.waiting.extend(text().map(|text| Waiting { text, ..waiting }));
         }
     }
 

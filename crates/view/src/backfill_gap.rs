@@ -2,20 +2,32 @@
 //!
 //! Like the scheduler, this assumes that every running job uses its whole time limit.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use switchyard_actions::words::{counted, deadline, minute, node_name};
+use switchyard_actions::words::{counted, deadline, minute, node_name, unit};
 use switchyard_model::{JobId, NodeId, Resources, Shape, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::{Reason, Reservation};
 use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
 use crate::captions::whole_minutes;
+use crate::inference::running_jobs;
 
 /// Beyond this many rows, those that become free at the most similar times are merged.
 const MOST_ROWS: usize = 4;
 /// Smaller differences in time come from launching and reporting, not from the schedule.
 const TOLERANCE: SimDuration = SimDuration::from_secs(30);
 
+#[derive(Clone, Debug)]
+pub struct Gap {
+    pub(crate) reservation: Reservation,
+    /// The backfilled job that the caption follows.
+    pub(crate) filler: Option<JobId>,
+    /// Whether that job uses other idle GPUs, instead of the gap that ends at the reservation.
+    pub(crate) is_beside: bool,
+}
+
+/// A [`Gap`] as the strip below the scene shows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BackfillGap {
     /// The color of the first pending job, and two lines about its start.
@@ -25,6 +37,8 @@ pub struct BackfillGap {
     /// Evenly spaced times, from now to that start.
     pub times: [String; 4],
     pub rows: Vec<GapRow>,
+    /// How many of the rows are reserved. One more may follow, for a job that runs beside the reservation.
+    pub reserved_rows: usize,
 }
 
 /// Some of the reserved nodes.
@@ -45,8 +59,9 @@ pub struct GapBar {
     /// How much of the time until the start it takes.
     pub share: f32,
     pub name: String,
-    /// What follows the name where there is room.
+    /// What follows the name where there is room, and what follows that where there is more.
     pub detail: String,
+    pub aside: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -181,8 +196,8 @@ fn has_skipped(world: &World, job: &JobRecord, first: JobId) -> bool {
     world.passed(job.spec.id, job.attempt).is_some_and(|overtaken| overtaken.job == first)
 }
 
-/// The reserved nodes in a few groups, from the last to become free to the first. Also returns the newest job in the gap.
-fn groups<'a>(world: &'a World, reservation: &Reservation) -> (Vec<Group<'a>>, Option<&'a JobRecord>) {
+/// The reserved nodes by the last job that has to leave them, from the last to become free to the first.
+fn groups<'a>(world: &'a World, reservation: &Reservation) -> Vec<Group<'a>> {
     let mut by_job: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for node in &reservation.nodes {
         let last = jobs_on(world, *node)
@@ -194,18 +209,13 @@ fn groups<'a>(world: &'a World, reservation: &Reservation) -> (Vec<Group<'a>>, O
             .or_default()
             .push((*node, last));
     }
-    let mut groups: Vec<_> =
-        by_job.into_iter().rev().map(|((free_at, _), nodes)| Group { nodes, free_at }).collect();
-    let newest = groups
-        .iter()
-        .flat_map(Group::jobs)
-        .filter(|job| has_skipped(world, job, reservation.job))
-        .max_by_key(|job| job.started_at);
-    // Idle nodes and that job are what the strip is about, so they keep rows of their own.
-    let is_plain = |group: &Group<'_>| {
-        group.nodes[0].1.is_some_and(|job| newest.is_none_or(|newest| newest.spec.id != job.spec.id))
-    };
-    while groups.len() > MOST_ROWS {
+    by_job.into_iter().rev().map(|((free_at, _), nodes)| Group { nodes, free_at }).collect()
+}
+
+/// Merges groups until they fit. Idle nodes and the filler are what the strip is about, so they keep rows of their own.
+fn merged<'a>(mut groups: Vec<Group<'a>>, gap: &Gap) -> Vec<Group<'a>> {
+    let is_plain = |group: &Group<'_>| group.nodes[0].1.is_some_and(|job| Some(job.spec.id) != gap.filler);
+    while groups.len() > MOST_ROWS - usize::from(gap.is_beside) {
         let pairs =
             (1..groups.len()).filter(|index| is_plain(&groups[index - 1]) && is_plain(&groups[*index]));
         let Some(index) = pairs.min_by_key(|index| groups[index - 1].free_at.since(groups[*index].free_at))
@@ -215,32 +225,52 @@ fn groups<'a>(world: &'a World, reservation: &Reservation) -> (Vec<Group<'a>>, O
         let merged = groups.remove(index);
         groups[index - 1].nodes.extend(merged.nodes);
     }
-    (groups, newest)
+    groups
 }
 
-/// The job that was last backfilled into the gap, and the reservation that it has to end before.
-pub(crate) fn last_backfilled(world: &World) -> Option<(&JobRecord, Reservation)> {
-    let reservation = first_reservation(world).filter(|reservation| reservation.at > world.now())?;
-    Some((groups(world, &reservation).1?, reservation))
+impl Gap {
+    /// `None` unless the first pending job is waiting for running jobs to end. The filler is the first job to skip it `since` then.
+    pub fn of(world: &World, since: SimTime) -> Option<Self> {
+        let is_pending =
+            |job| world.cluster_state().job(job).is_some_and(|job| job.state == JobState::Pending);
+        let reservation =
+            first_reservation(world).filter(|first| first.at > world.now() && is_pending(first.job))?;
+        let in_gap: Vec<JobId> =
+            groups(world, &reservation).iter().flat_map(Group::jobs).map(|job| job.spec.id).collect();
+        let filler = running_jobs(world)
+            .filter(|job| job.started_at >= since && has_skipped(world, job, reservation.job))
+            .min_by_key(|job| {
+                (!in_gap.contains(&job.spec.id), job.started_at, Reverse(job.placement.total().gpus))
+            })
+            .map(|job| job.spec.id);
+        Some(Gap { filler, is_beside: filler.is_some_and(|job| !in_gap.contains(&job)), reservation })
+    }
 }
 
 impl BackfillGap {
-    /// `None` unless the first pending job is waiting for running jobs to end.
-    pub fn of(world: &World, color_of: &dyn Fn(&JobRecord) -> u8) -> Option<Self> {
-        let now = world.now();
-        let reservation = first_reservation(world).filter(|reservation| reservation.at > now)?;
+    pub fn of(world: &World, gap: &Gap, color_of: &dyn Fn(&JobRecord) -> u8) -> Option<Self> {
+        let (now, reservation) = (world.now(), &gap.reservation);
         let (first, length) = (world.names().job_phrase(reservation.job), reservation.at.since(now));
-        let (groups, _) = groups(world, &reservation);
+        let groups = merged(groups(world, reservation), gap);
         let time = |third: u64| match third {
             0 => format!("Now, {}", minute(now, now)),
             _ => deadline(now + SimDuration::from_micros(length.as_micros().saturating_mul(third) / 3), now),
         };
         let mut rows: Vec<_> =
-            groups.iter().map(|group| GapRow::of(world, &reservation, group, color_of)).collect();
+            groups.iter().map(|group| GapRow::of(world, reservation, group, color_of)).collect();
+        let reserved_rows = rows.len();
+        if let Some(job) = gap.filler.filter(|_| gap.is_beside).and_then(|job| world.cluster_state().job(job))
+        {
+            let nodes = job.placement.nodes().map(|node| (node, Some(job))).collect();
+            let row = GapRow::of(world, reservation, &Group { nodes, free_at: latest_end(job) }, color_of);
+            let bar =
+                row.bar.map(|bar| GapBar { detail: format!("fits on idle {}s", unit(world.fleet())), ..bar });
+            rows.push(GapRow { bar, ..row });
+        }
         if let [GapRow { bar: Some(bar @ GapBar { kind: BarKind::Running, .. }), spare: None, .. }] =
             &mut rows[..]
         {
-            bar.detail.push_str(" (no gap to fill yet)");
+            bar.aside = " (no gap to fill yet)".to_owned();
         }
         Some(BackfillGap {
             color: color_of(world.cluster_state().job(reservation.job)?),
@@ -252,13 +282,14 @@ impl BackfillGap {
             ),
             times: [0, 1, 2, 3].map(time),
             rows,
+            reserved_rows,
         })
     }
 
     /// For screen readers.
     pub fn description(&self) -> String {
         let rows = self.rows.iter().map(|row| {
-            let bar = row.bar.as_ref().map(|bar| format!("{} {}", bar.name, bar.detail));
+            let bar = row.bar.as_ref().map(|bar| format!("{} {}{}", bar.name, bar.detail, bar.aside));
             let parts: Vec<String> =
                 bar.into_iter().chain(row.spare.as_ref().map(|time| format!("idle for {time}"))).collect();
             format!(" {}: {}.", counted(row.nodes.len() as u64, "node"), parts.join(", then "))
@@ -284,22 +315,21 @@ impl GapRow {
             share: share(end),
             name: world.names().job_title(job.spec.id),
             detail,
+            aside: match kind {
+                BarKind::Running => String::new(),
+                _ => format!(" ({} limit)", whole_minutes(job.spec.limit)),
+            },
         };
-        let limit = |job: &JobRecord| format!("({} limit)", whole_minutes(job.spec.limit));
         let bar = match group.jobs()[..] {
             [] => candidate(world, reservation, group).map(|job| {
                 end = now + job.spec.limit;
-                bar(job, BarKind::WouldFit, end, format!("would fit {}", limit(job)))
+                bar(job, BarKind::WouldFit, end, "would fit".to_owned())
             }),
             [job] if has_skipped(world, job, reservation.job) => Some(bar(
                 job,
                 BarKind::Backfilled,
                 end,
-                format!(
-                    "{} {}",
-                    if world.setting().backfill { "fits in the gap" } else { "was backfilled" },
-                    limit(job)
-                ),
+                if world.setting().backfill { "fits in the gap" } else { "was backfilled" }.to_owned(),
             )),
             [job] => Some(bar(job, BarKind::Running, end, format!("may run until {}", deadline(end, now)))),
             ref jobs => Some(GapBar {
@@ -308,6 +338,7 @@ impl GapRow {
                 share: share(end),
                 name: counted(jobs.len() as u64, "job"),
                 detail: format!("end by {}", deadline(end, now)),
+                aside: String::new(),
             }),
         };
         GapRow {

@@ -214,9 +214,13 @@ impl ChartsView {
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
         let charts = vec![
-            chart("Pending jobs", "Jobs that have been submitted and are not running.", "", 0, &|point| {
-                point.waiting.into()
-            }),
+            chart(
+                "Pending jobs",
+                "Jobs that have been accepted and are waiting to start.",
+                "",
+                0,
+                &|point| point.pending.into(),
+            ),
             chart(
                 "Total wait time",
                 "Time spent pending since your last change, summed over all jobs.",

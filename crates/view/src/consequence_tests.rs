@@ -10,19 +10,24 @@ use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Scenario, World};
 
-use crate::backfill_gap::{BackfillGap, BarKind};
-use crate::captions::{Caption, Context, story};
+use crate::backfill_gap::{BackfillGap, BarKind, Gap};
+use crate::captions::{Caption, story};
 use crate::log_conflict::LogConflict;
 use crate::metrics::MetricsView;
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::{Role, Run, SceneState};
+use crate::situation::{self, Context};
 
 fn scene(world: &World) -> SceneState {
     SceneBuilder::for_world(world).scene(world, false)
 }
 
 fn caption(world: &World, baseline: Option<&BaselineView>) -> Caption {
-    story(world, Context { scenario: &Scenario::yard(56), baseline, previous: None }).unwrap()
+    story(world, Context::of(&Scenario::yard(56), baseline)).unwrap()
+}
+
+fn metrics(world: &World, baseline: Option<&BaselineView>) -> MetricsView {
+    MetricsView::of(world, &situation::Situation::of(world, Context::of(&Scenario::yard(56), baseline)))
 }
 
 fn yard(seed: u64, secs: u64) -> World {
@@ -47,9 +52,10 @@ fn a_dead_node_stalls_its_whole_job_and_no_other() {
     assert_eq!(lit.collect::<Vec<_>>(), [0, 0, 0, 0, 8]);
     // The lease of five minutes began with the node's last heartbeat.
     assert!((110..=122).contains(&shown.lease(NodeId(1)).unwrap().secs));
-    let metric = MetricsView::of(&world, None).utilization;
+    let metric = metrics(&world, None).utilization;
     assert_eq!((&*metric.value, metric.split.unwrap().join(", ")), ("20%", "8 working, 32 stuck".to_owned()));
-    assert_eq!(caption(&world, None).cost.unwrap().value, "1.6");
+    // 32 GPUs for 13 minutes.
+    assert_eq!(caption(&world, None).cost.unwrap().value, "6.9");
 
     let during = world.now();
     pass(&mut world, 180);
@@ -58,9 +64,9 @@ fn a_dead_node_stalls_its_whole_job_and_no_other() {
 }
 
 #[test]
-fn the_cost_of_a_kill_leaves_out_what_the_job_lost_before() {
+fn lost_work_adds_up_over_the_run() {
     let mut world = world(3, vec![job(1, "a", 0, 9_000, 1)], 3_600);
-    for (node, hours) in [(0, "8.0"), (1, "2.0")] {
+    for (node, hours) in [(0, "8.0"), (1, "10.0")] {
         world.apply(Command::CrashNode(NodeId(node))).unwrap();
         pass(&mut world, 900);
         assert_eq!(caption(&world, None).cost.unwrap().value, hours);
@@ -112,7 +118,7 @@ fn gap(has_backfill: bool) -> BackfillGap {
         world.apply(Command::SetBackfill(false)).unwrap();
     }
     pass(&mut world, 40);
-    BackfillGap::of(&world, &|_| 0).unwrap()
+    BackfillGap::of(&world, &Gap::of(&world, world.began()).unwrap(), &|_| 0).unwrap()
 }
 
 #[test]
@@ -141,7 +147,7 @@ fn whenever_damage_looks_like_a_gain_the_caption_has_a_reason() {
             [&mut with, &mut without].into_iter().for_each(|world| pass(world, 900));
             let difference = Arc::new(Difference::of(&with, &without, start.now()));
             let view = BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false);
-            let shown = MetricsView::of(&with, Some(&view)).utilization;
+            let shown = metrics(&with, Some(&view)).utilization;
             let looks_better = with.busy_units() > without.busy_units()
                 && shown.baseline != Some(shown.value)
                 || with.counts().pending < without.counts().pending;
@@ -155,4 +161,18 @@ fn whenever_damage_looks_like_a_gain_the_caption_has_a_reason() {
         }
     }
     assert!(reversals >= 4, "{reversals}");
+}
+
+#[test]
+fn a_job_that_skips_the_queue_beside_the_reservation_gets_a_row_of_its_own() {
+    // Job 2 waits for three of the four nodes, so job 3 can have the fourth for as long as it likes.
+    let mut world =
+        world(4, vec![job(1, "a", 0, 1_200, 3), job(2, "a", 30, 600, 3), job(3, "b", 40, 9_000, 1)], 20);
+    for on in [false, true] {
+        world.apply(Command::SetBackfill(on)).unwrap();
+        pass(&mut world, 40);
+    }
+    insta::assert_snapshot!(caption(&world, None).text(), @"Job 3 skips the queue because it fits on idle GPUs. The reservation doesn't need them, so job 2 isn't delayed.");
+    let strip = BackfillGap::of(&world, &Gap::of(&world, world.began()).unwrap(), &|_| 0).unwrap();
+    assert_eq!((strip.rows.len(), strip.reserved_rows), (2, 1));
 }

@@ -11,7 +11,7 @@ use switchyard_model::{JobId, NodeId};
 use switchyard_sim::faults::{Fault, FaultKind};
 use switchyard_sim::{Command, Scenario, World};
 
-use crate::captions::{Caption, Context, story};
+use crate::captions::{Caption, story};
 use crate::cards::Cards;
 use crate::inspector::{DETAIL_CHARS, InspectorView};
 use crate::layout::drawer::Drawer;
@@ -20,6 +20,7 @@ use crate::layout::sight::Sight;
 use crate::layout::{hardware_labels, home};
 use crate::scene_builder::{SceneBuilder, Subject};
 use crate::scene_state::SceneState;
+use crate::situation::Context;
 
 const FIRST: NodeId = NodeId(0);
 const JOB: Thing = Thing::Job(JobId(1));
@@ -52,7 +53,7 @@ fn inspect(world: &World, thing: Thing) -> InspectorView {
 fn break_part((scenario, world): &mut (Scenario, World), kind: FaultKind, part: Part) -> Caption {
     world.apply(Command::Inject(Fault::on_part(kind, part))).unwrap();
     pass(world, 10);
-    story(world, Context { scenario, baseline: None, previous: None }).unwrap()
+    story(world, Context::of(scenario, None)).unwrap()
 }
 
 #[test]

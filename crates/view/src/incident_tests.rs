@@ -12,12 +12,13 @@ use switchyard_link::{Link, Origin, Writer, report};
 use switchyard_sim::Command;
 
 use crate::automation::AutomationView;
-use crate::captions::{Context, headline, story};
+use crate::captions::{headline, story};
 use crate::embed::Controls;
 use crate::export::Export;
 use crate::inspector::InspectorView;
 use crate::menu::MenuView;
 use crate::scene_builder::SceneBuilder;
+use crate::situation::Context;
 
 #[test]
 fn before_the_answer_no_view_link_or_file_names_the_fault() {
@@ -47,7 +48,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
                     export.command()
                 )
             ),
-            story(&world, Context { scenario: &source.scenario, baseline: None, previous: None })
+            story(&world, Context::of(&source.scenario, None))
                 .unwrap_or_else(|| headline(&world, Controls::Full, false))
                 .text(),
             source.scenario.to_json(),

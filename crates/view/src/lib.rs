@@ -50,6 +50,7 @@ pub mod scene_hardware;
 pub mod scene_state;
 pub mod script;
 mod services;
+pub mod situation;
 pub mod slow_motion;
 pub mod staging;
 mod status;

@@ -1,23 +1,15 @@
-//! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
+//! The metrics beside the scene: pending jobs and utilization, each with a sparkline and its value in the untouched cluster.
 
-use switchyard_actions::baseline::{BaselineView, Point};
-use switchyard_actions::selection::nodes_down;
-use switchyard_actions::words::{grouped, span, unit};
+use switchyard_actions::baseline::Load;
+use switchyard_actions::words::{grouped, minute, span, unit};
 use switchyard_drawing::{Area, Color, Dots, Line, LineChart, steps};
-use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
 use crate::captions::LabLink;
 use crate::cost::Cost;
 use crate::layout::hall::Hall;
-
-/// After an action, sparklines show this much of the past.
-const WINDOW: SimDuration = SimDuration::from_secs(600);
-/// In a long run samples are far apart, so the window grows until it has this many.
-const LEAST_POINTS: usize = 12;
-/// Before an action, they show at most this many of the latest samples.
-const MOST_POINTS: usize = 180;
+use crate::situation::{Reference, Situation};
 
 /// Curves hold their value until the next point. Both coordinates go from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -54,6 +46,8 @@ impl Sparkline {
 pub struct Metric {
     pub label: String,
     pub value: String,
+    /// What the value leaves out, such as `5 not accepted`.
+    pub note: Option<String>,
     /// The value in the other run.
     pub baseline: Option<String>,
     /// Its definition.
@@ -76,7 +70,7 @@ pub struct MetricsView {
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
-    /// The word for the other run: "baseline", or "your run" while the scene shows the baseline.
+    /// The word for the other run: "untouched", "baseline" or "your run".
     pub other: &'static str,
     pub running: String,
     /// Jobs that failed or ran out of time.
@@ -107,40 +101,22 @@ impl Quantity {
 type Series = Vec<(SimTime, [f64; 3])>;
 
 impl MetricsView {
-    pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
+    pub fn of(world: &World, now: &Situation) -> Self {
         let (unit, all) = (unit(world.fleet()), world.units());
         let percent = |units: u32| 100.0 * f64::from(units) / f64::from(all.max(1));
-        let values = |pending: u32, working, stuck| [f64::from(pending), percent(working), percent(stuck)];
-        let (shown, other): (Series, Series) = if let Some(view) = baseline {
-            let series = |curve: &[Point]| {
-                recent(curve)
-                    .iter()
-                    .map(|point| (point.at, values(point.waiting, point.working, point.stuck)))
-                    .collect()
-            };
-            let [shown, other] = view.courses();
-            (series(&shown.curve), series(&other.curve))
-        } else {
-            let (begin, now) = (axis_begin(world.environment()), world.figures());
-            let samples = world.samples().iter().rev().take(MOST_POINTS).filter(|sample| sample.at >= begin);
-            let mut series: Series = [&now]
-                .into_iter()
-                .chain(samples)
-                .map(|sample| {
-                    let stuck = world.stuck_at(sample.at);
-                    (sample.at, values(sample.pending, sample.busy.saturating_sub(stuck.busy), stuck.all))
-                })
-                .collect();
-            series.reverse();
-            (series, Vec::new())
+        let series = |loads: &[Load]| -> Series {
+            loads
+                .iter()
+                .map(|one| (one.at, [one.pending.into(), percent(one.working), percent(one.stuck)]))
+                .collect()
         };
-        let count = |percent: f64, state| {
-            format!("{} {state}", grouped((percent * f64::from(all) / 100.0).round() as u64))
-        };
-        let split = shown
-            .last()
-            .filter(|(_, [.., stuck])| *stuck > 0.0)
-            .map(|(_, [_, working, stuck])| [count(*working, "working"), count(*stuck, "stuck")]);
+        let comparison = now.comparison.as_ref();
+        let compared = comparison.map_or(&[][..], |comparison| &comparison.history);
+        let first = compared.partition_point(|load| load.at <= now.history[0].at).saturating_sub(1);
+        let (shown, other) = (series(&now.history), series(&compared[first..]));
+        let count = |count: u32, state| format!("{} {state}", grouped(count.into()));
+        let split = (now.load.stuck > 0)
+            .then(|| [count(now.load.working, "working"), count(now.load.stuck, "stuck")]);
         let metric = |quantity: Quantity, label: String, about: String| {
             let latest =
                 |series: &Series| series.last().map(|(_, values)| quantity.format(values[quantity as usize]));
@@ -148,18 +124,25 @@ impl MetricsView {
                 label,
                 about,
                 value: latest(&shown).unwrap_or_default(),
+                note: (quantity == Quantity::Pending && now.unaccepted > 0)
+                    .then(|| count(now.unaccepted as u32, "not accepted")),
                 baseline: latest(&other),
                 split: split.clone().filter(|_| quantity == Quantity::Utilization),
                 sparkline: sparkline(&shown, &other, quantity),
             }
         };
         let outcomes = world.ledger().jobs;
-        let swapped = baseline.is_some_and(|view| view.swapped);
+        let (name, legend) = match comparison.map(|one| (one.reference, &one.baseline.label)) {
+            Some((Reference::VisitorsRun, label)) => ("your run", format!("Your run: same jobs, {label}")),
+            Some((Reference::Baseline, label)) => ("baseline", format!("Baseline: same jobs, {label}")),
+            _ => ("untouched", "Same jobs, without your actions".to_owned()),
+        };
         MetricsView {
             pending: metric(
                 Quantity::Pending,
                 "Pending jobs".to_owned(),
-                "Jobs that have been submitted and are waiting to start.".to_owned(),
+                "Jobs that are waiting to start. A new job counts once the control plane has accepted it."
+                    .to_owned(),
             ),
             utilization: metric(
                 Quantity::Utilization,
@@ -171,13 +154,14 @@ impl MetricsView {
             ),
             cost: None,
             lab: None,
-            model_replicas: crate::inference::headline_number(world),
+            model_replicas: crate::inference::headline_number(&now.services),
             down: Hall::of(world.fleet().racks().len())
-                .map(|_| (nodes_down(world).count() as u64, world.fleet().nodes().len() as u64)),
-            legend: baseline.map(|view| {
-                format!("{}: same jobs, {}", if swapped { "Your run" } else { "Baseline" }, view.label)
+                .map(|_| (now.nodes.down.len() as u64, world.fleet().nodes().len() as u64)),
+            legend: comparison.map(|comparison| match comparison.is_behind {
+                true => format!("{legend}, as of {}", minute(comparison.baseline.difference.at, world.now())),
+                false => legend,
             }),
-            other: if swapped { "your run" } else { "baseline" },
+            other: name,
             running: grouped(world.counts().running.into()),
             failed: outcomes.failed + outcomes.timed_out,
             invariants: crate::invariants::holding(world),
@@ -190,12 +174,6 @@ impl MetricsView {
 pub(crate) fn whole_percent(percent: f64) -> String {
     let rounded = if percent > 0.0 && percent < 100.0 { percent.round().clamp(1.0, 99.0) } else { percent };
     format!("{rounded:.0}%")
-}
-
-fn recent(curve: &[Point]) -> &[Point] {
-    let Some(now) = curve.last() else { return curve };
-    let in_window = curve.partition_point(|point| now.at.since(point.at) > WINDOW);
-    &curve[in_window.min(curve.len().saturating_sub(LEAST_POINTS))..]
 }
 
 /// A comparison fits its axis to both runs, so that a small difference is visible. A single run starts at zero.
@@ -243,8 +221,8 @@ fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_actions::baseline::Difference;
-    use switchyard_actions::testing::{job, pass, world};
+    use switchyard_actions::baseline::{BaselineView, Difference};
+    use switchyard_actions::testing::{job, pass, scenario, world};
     use switchyard_model::NodeId;
     use switchyard_sim::Command;
 
@@ -260,9 +238,10 @@ mod tests {
         pass(&mut with, 120);
         pass(&mut without, 120);
         let difference = Difference::of(&with, &without, since).into();
+        let baseline = BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false);
         let view = MetricsView::of(
             &with,
-            Some(&BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false)),
+            &Situation::of(&with, crate::situation::Context::of(&scenario(), Some(&baseline))),
         );
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));

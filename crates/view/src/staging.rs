@@ -36,6 +36,7 @@ pub struct Staging {
     /// The nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
     pub pinned_job: Option<JobId>,
+    pub spotlight: Option<JobId>,
     /// Whether one thing fills the picture.
     pub is_close_up: bool,
 }
@@ -86,6 +87,7 @@ impl Staging {
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
             pinned_job: focus.pinned_job,
+            spotlight: focus.spotlight.filter(|_| focus.shows_gap),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
         }
     }

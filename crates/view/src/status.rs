@@ -1,22 +1,18 @@
 //! The state of the cluster in a sentence or two: whether jobs can start, and whether running jobs continue.
 
-use switchyard_actions::quorum::{Quorum, electable, reaches};
+use switchyard_actions::quorum::{Quorum, reaches};
 use switchyard_actions::words::{counted, moment, span};
-use switchyard_model::{ReplicaId, SimTime};
 use switchyard_sim::{Endpoint, Sabotage, World};
+
+use crate::situation::{Nodes, Situation};
 
 pub(crate) const KEEP_SERVING: &str = "Model replicas keep serving.";
 
 /// What becomes of waiting and of running jobs as things stand.
-pub(crate) fn status(world: &World) -> String {
-    let quorum = Quorum::of(world);
-    let leaders = match quorum {
-        Quorum::Led(leader) => vec![leader],
-        _ => electable(world),
-    };
-    let nodes = Nodes::of(world, &leaders);
-    let mut sentences = vec![starts(world, quorum, &nodes)];
-    sentences.extend(running_jobs(world, &nodes));
+pub(crate) fn status(world: &World, now: &Situation) -> String {
+    let (quorum, nodes) = (now.control.quorum, &now.nodes);
+    let mut sentences = vec![starts(world, quorum, nodes)];
+    sentences.extend(running_jobs(world, nodes));
     if nodes.fenced > 0 {
         sentences.push(format!(
             "The lease has expired on {}, so no jobs can run there.",
@@ -24,7 +20,7 @@ pub(crate) fn status(world: &World) -> String {
         ));
     }
     sentences.extend(nodes.has_model_replicas.then(|| KEEP_SERVING.to_owned()));
-    if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
+    if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &now.control.deciders) {
         sentences.push("The login host is cut off, so no jobs can be submitted.".to_owned());
     } else if switchyard_actions::fault_display::storage_looks_read_only(world) {
         sentences.push("The state directory is read-only, so new jobs are rejected.".to_owned());
@@ -33,64 +29,15 @@ pub(crate) fn status(world: &World) -> String {
 }
 
 /// What will happen to the running jobs while no leader can be elected.
-pub(crate) fn running_jobs_now(world: &World) -> Option<String> {
-    let nodes = Nodes::of(world, &electable(world));
+pub(crate) fn running_jobs_now(world: &World, nodes: &Nodes) -> Option<String> {
     let lease = span(world.timing().lease());
     let stopped =
         || (nodes.fenced > 0).then(|| format!("Nodes stop their jobs after {lease} without a leader."));
-    let jobs = running_jobs(world, &nodes).or_else(stopped);
+    let jobs = running_jobs(world, nodes).or_else(stopped);
     match jobs {
         _ if !nodes.has_model_replicas => jobs,
         Some(jobs) => Some(format!("{jobs} {KEEP_SERVING}")),
         None => Some(KEEP_SERVING.to_owned()),
-    }
-}
-
-/// While there is no quorum: whether leases have expired, and no node runs a job anymore.
-pub(crate) fn have_all_jobs_stopped(world: &World) -> bool {
-    let nodes = Nodes::of(world, &electable(world));
-    nodes.fenced > 0 && nodes.expiring == 0
-}
-
-/// The nodes with power, by whether they can renew their leases.
-#[derive(Default)]
-struct Nodes {
-    connected: u64,
-    /// Connected nodes that take no new jobs.
-    drained: u64,
-    disconnected: u64,
-    /// Disconnected nodes that still run jobs, and when the last of their leases ends.
-    expiring: u64,
-    last_lease: Option<SimTime>,
-    /// Disconnected nodes whose lease has ended.
-    fenced: u64,
-    /// Whether any disconnected node runs a model replica.
-    has_model_replicas: bool,
-}
-
-impl Nodes {
-    fn of(world: &World, leaders: &[ReplicaId]) -> Self {
-        let mut nodes = Nodes::default();
-        for (node, agent) in
-            world.fleet().nodes().iter().zip(world.agents()).filter(|(_, agent)| agent.is_up())
-        {
-            let host = Endpoint::Node(node.id);
-            if !world.is_paused(host) && reaches(world, host, leaders) {
-                nodes.connected += 1;
-                nodes.drained +=
-                    u64::from(world.cluster_state().node(node.id).is_some_and(|record| record.drained));
-                continue;
-            }
-            nodes.disconnected += 1;
-            nodes.has_model_replicas |= agent.running().any(|part| world.is_model_replica(part.job));
-            if agent.running().any(|part| !world.is_model_replica(part.job)) {
-                nodes.expiring += 1;
-                nodes.last_lease = nodes.last_lease.max(agent.lease_until());
-            } else if agent.is_fenced() {
-                nodes.fenced += 1;
-            }
-        }
-        nodes
     }
 }
 
@@ -109,7 +56,7 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
         format!("Leader {leader} can't reach any nodes, so no jobs can start.")
     } else if nodes.drained == nodes.connected {
         "Every reachable node is drained, so no jobs can start.".to_owned()
-    } else if nodes.disconnected > 0 {
+    } else if nodes.cut_off.len() + nodes.down.len() > 0 {
         format!(
             "Leader {leader} can start jobs only on the {} it can reach.",
             counted(nodes.connected, "node")
@@ -140,11 +87,15 @@ fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_model::NodeId;
+    use switchyard_model::{NodeId, ReplicaId};
     use switchyard_sim::{Command, DiskFault};
 
     use super::*;
-    use switchyard_actions::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, scenario, world};
+
+    fn status(world: &World) -> String {
+        super::status(world, &Situation::of(world, crate::situation::Context::of(&scenario(), None)))
+    }
 
     /// Four nodes with a long job each, and the replicas with the leader first.
     fn busy() -> (World, [ReplicaId; 5]) {

@@ -143,8 +143,14 @@ impl NodeFace<'_> {
         draw_list.border(&self.frame, &tile.shrunk(Vec2::splat(0.004)), LINE, pen);
     }
 
+    fn material(&self, run: Run) -> MaterialId {
+        let is_dimmed =
+            self.rack.spotlight.is_some_and(|job| job != run.job) && self.node.kept_for().is_none();
+        if is_dimmed { MaterialId::Dimmed(run.colour) } else { MaterialId::Run(run.colour) }
+    }
+
     fn busy(&self, draw_list: &mut DrawList, tile: &Patch, run: Run, fins: u8) {
-        let (frame, material) = (&self.frame, MaterialId::Run(run.colour));
+        let (frame, material) = (&self.frame, self.material(run));
         let depth = RELIEF + if self.rack.lifted == Some(run.job) { LIFT } else { 0.0 };
         if !run.is_lit() {
             return marks::paused(draw_list, frame, tile, run.colour);
@@ -184,7 +190,7 @@ impl NodeFace<'_> {
     fn glow(&self, draw_list: &mut DrawList) {
         let Some(run) = self.view.slots.iter().find_map(|slot| slot.run) else { return };
         let lit = self.view.slots.iter().map(|slot| slot.level).sum::<f32>() / self.view.slots.len() as f32;
-        let (panel, material) = (self.face.panel(), MaterialId::Run(run.colour));
+        let (panel, material) = (self.face.panel(), self.material(run));
         draw_list.halos.push(self.frame.out_of(&panel, RELIEF + 0.02).glow(
             0.74 * panel.size,
             0.4 * panel.size.y,

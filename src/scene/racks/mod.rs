@@ -63,6 +63,7 @@ struct Drawn {
     is_apart: bool,
     /// Whether reservations are the subject, and so get wider frames.
     shows_gap: bool,
+    spotlight: Option<JobId>,
     /// In a close-up, a cone of the usual size would hide the GPUs.
     has_small_cones: bool,
     /// The node whose bay is empty, because its drawer is out.
@@ -99,6 +100,7 @@ impl Drawn {
             instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
             is_apart: rack.is_apart(),
             shows_gap: scene.staging.shows_gap,
+            spotlight: scene.staging.spotlight,
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),
             lifted: around.lifted.filter(|job| runs_here(rack, *job)),

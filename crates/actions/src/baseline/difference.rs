@@ -7,6 +7,7 @@ use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_sim::operations::Tally;
 use switchyard_sim::{JobState, Sample, World};
 
+use super::Load;
 use super::waits::{Wait, submissions, waits};
 
 /// A curve has at most this many points, and one for now.
@@ -29,6 +30,8 @@ pub struct Difference {
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
+    /// The latest samples of the run without any of the visitor's actions. Empty unless a [`Replayer`](super::Replayer) made this.
+    pub untouched: Vec<Load>,
 }
 
 /// How one of the two courses stands.
@@ -66,7 +69,8 @@ pub struct Course {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     pub at: SimTime,
-    pub waiting: u32,
+    /// Unlike [`Course::waiting`], this leaves out jobs that the control plane hasn't accepted.
+    pub pending: u32,
     pub running: u32,
     pub busy: u32,
     /// The GPUs that do useful work, and those that stalled jobs hold.
@@ -90,6 +94,7 @@ impl Difference {
             jobs,
             with: with.course(&without, jobs),
             without: without.course(&with, jobs),
+            untouched: Vec::new(),
         }
     }
 }
@@ -132,14 +137,13 @@ impl<'a> Side<'a> {
         }
     }
 
-    fn point(&self, &Sample { at, running, busy, .. }: &Sample) -> Point {
-        let waiting = self.waits.iter().filter(|wait| wait.lasts_at(at)).count() as u32;
+    fn point(&self, &Sample { at, pending, running, busy, .. }: &Sample) -> Point {
         let waited =
             self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
         let stuck = self.world.stuck_at(at);
         Point {
             at,
-            waiting,
+            pending,
             running,
             busy,
             working: busy.saturating_sub(stuck.busy),
@@ -183,7 +187,7 @@ impl<'a> Side<'a> {
             (record.attempt > 0 && record.state != JobState::Pending).then_some((job, record.started_at))
         });
         Course {
-            waiting: now.waiting,
+            waiting: self.waits.iter().filter(|wait| wait.lasts_at(now.at)).count() as u32,
             running: now.running,
             idle: world.units().saturating_sub(mean_busy.round() as u32),
             mean_wait: SimDuration::from_micros(now.waited.as_micros() / u64::from(jobs.max(1))),

@@ -4,6 +4,7 @@
 //! [`Difference`] has their figures, for the page and for `switchyard run --baseline`; [`BaselineView`] words them.
 
 mod difference;
+mod load;
 mod replayer;
 mod swap;
 mod tally;
@@ -11,6 +12,7 @@ mod view;
 mod waits;
 
 pub use difference::{Course, Difference, Point};
+pub use load::Load;
 pub use replayer::{Replayer, Reply, Request};
 pub use swap::{Swap, undo};
 use switchyard_model::SharedSort;

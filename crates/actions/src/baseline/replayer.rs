@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Progress, World};
 
-use super::{Difference, split_last_act};
+use super::{Difference, Load, split_last_act};
 
 /// Events for one request: some tenths of a second, so that progress shows and a newer request soon has its turn.
 const SLICE: u64 = 400_000;
 /// Copies of the world that are kept beside its start.
-const CHECKPOINTS: usize = 8;
+const CHECKPOINTS: usize = 10;
 
 /// Asks what the last act has changed by some moment.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -83,12 +83,15 @@ impl Replayer {
         if let (fork, Progress::OutOfBudget) = self.reach(earlier, since) {
             return progress(fork.now());
         }
-        match (self.reach(acts, *at), self.reach(earlier, *at)) {
-            ((with, Progress::Reached), (without, Progress::Reached)) => {
-                Reply::Done(Box::new(Difference::of(&with, &without, since)))
-            }
-            ((with, _), (without, _)) => progress(with.now().min(without.now())),
+        let runs = [acts, earlier, &[]].map(|acts| self.reach(acts, *at));
+        if let Some(behind) =
+            runs.iter().filter(|run| run.1 != Progress::Reached).map(|run| run.0.now()).min()
+        {
+            return progress(behind);
         }
+        let [(with, _), (without, _), (untouched, _)] = runs;
+        let untouched = Load::recent(&untouched, Load::COMPARED);
+        Reply::Done(Box::new(Difference { untouched, ..Difference::of(&with, &without, since) }))
     }
 
     fn reach(&mut self, acts: &[Intervention], at: SimTime) -> (World, Progress) {

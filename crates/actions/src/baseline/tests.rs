@@ -41,7 +41,11 @@ fn waits_count_from_the_act_and_include_those_that_still_last() {
     insta::assert_snapshot!(seen.sentence, @"Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min.");
     insta::assert_snapshot!(seen.winners, @"So far, job 3 waited 8 min longer, and no job waited less.");
     assert_eq!(seen.started_there.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(3)]);
-    insta::assert_snapshot!(view(&mut replayer, &shown, true).headline, @"1 job is pending. Without backfill, it would be 2.");
+    let swapped = view(&mut replayer, &shown, true);
+    assert_eq!(
+        (swapped.courses().map(|course| course.waiting), &*swapped.label),
+        ([1, 2], "without backfill")
+    );
 }
 
 #[test]
@@ -100,7 +104,7 @@ fn the_first_yard_answers_within_twenty_minutes() {
     shown.apply(Command::SetBackfill(false)).unwrap();
     pass(&mut shown, 1_200);
     let seen = view(&mut replayer, &shown, false);
-    insta::assert_snapshot!(seen.headline, @"20 jobs are pending. With backfill, it would be 4.");
+    assert_eq!(seen.courses().map(|course| course.waiting), [20, 4]);
     assert!(seen.sentence.ends_with("12 min instead of 6 min."), "{}", seen.sentence);
 }
 

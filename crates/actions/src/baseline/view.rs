@@ -31,7 +31,6 @@ pub struct BaselineView {
     pub swapped: bool,
     /// The moment of the act.
     pub since: SimTime,
-    pub headline: String,
     /// Named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
     pub rows: Vec<Row>,
     /// Who gains and who loses.
@@ -130,13 +129,7 @@ impl BaselineView {
                 grouped(course.failed)
             }));
         }
-        let headline = if shown.waiting == other.waiting {
-            format!("{}, the same as {label}.", wait(shown.waiting))
-        } else {
-            format!("{}. {}, it would be {}.", wait(shown.waiting), capitalised(&label), rows[0].other)
-        };
         BaselineView {
-            headline,
             winners: winners(shown, other, job_names),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
             started_there: other.started.clone(),
@@ -151,13 +144,17 @@ impl BaselineView {
 
     /// The table with the page's labels.
     pub fn page_rows(&self) -> Vec<Row> {
-        let label = |name: &str| match name {
-            "jobs wait" => "Pending jobs".to_owned(),
-            "jobs run" => "Running jobs".to_owned(),
-            "mean wait" => "Mean wait since the change".to_owned(),
-            other => capitalised(other),
+        let is_accepted =
+            |course: &Course| course.curve.last().is_none_or(|now| now.pending >= course.waiting);
+        let waiting = if self.courses().into_iter().all(is_accepted) {
+            "Pending jobs"
+        } else {
+            "Pending or not accepted"
         };
-        self.rows.iter().map(|row| Row { name: label(&row.name), ..row.clone() }).collect()
+        let labels = [Some(waiting), Some("Running jobs"), None, Some("Mean wait since the change")];
+        let rows = self.rows.iter().zip(labels.into_iter().chain(std::iter::repeat(None)));
+        rows.map(|(row, label)| Row { name: capitalised(label.unwrap_or(&row.name)), ..row.clone() })
+            .collect()
     }
 
     /// For `switchyard_state()` and `switchyard run --baseline --json`.

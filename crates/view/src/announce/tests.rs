@@ -5,6 +5,7 @@ use switchyard_actions::testing::{job, pass, world};
 use switchyard_sim::Command;
 
 use super::*;
+use crate::situation::{Context, Situation};
 
 fn listen(announcer: &mut Announcer, secs: std::ops::Range<u32>) -> Vec<String> {
     secs.filter_map(|now| announcer.take(now.into())).collect()
@@ -53,7 +54,8 @@ fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
     let leader = world.leader().unwrap().0.id();
     world.apply(Command::CrashReplica(leader)).unwrap();
     assert_eq!(topics(seen, &world), [Topic::Leader, Topic::Act]);
-    let [racks, control, _] = describe_scene(&world);
+    let now = Situation::of(&world, Context::of(&switchyard_actions::testing::scenario(), None));
+    let [racks, control, _] = describe_scene(&world, &now);
     insta::assert_snapshot!(racks, @"The cluster has 2 racks and 4 nodes. Jobs are using 16 of 32 GPUs.");
     assert!(control.ends_with(&format!("There is no leader. Not running: {}.", leader.letter())));
     let seen = Seen::of(&world);

@@ -4,7 +4,7 @@ use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
+use switchyard_model::{JobId, NodeId, RackId, ReplicaId, SimDuration};
 
 use crate::cost::Cost;
 use crate::inspector::InspectorView;
@@ -39,10 +39,14 @@ pub enum Topic {
     /// A node is dead or cut off, and the leader is waiting for its lease to expire.
     Waiting,
     Requeued,
+    Reloading,
     Restarted,
+    Backfilled(JobId),
     Setting,
     Compared,
     Change,
+    /// The last action itself.
+    Done,
     /// What the visitor's scheduler script does, or why it failed.
     Script,
     /// A service has fewer model replicas ready than it needs.
@@ -55,8 +59,13 @@ impl Topic {
         matches!(self, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection)
     }
 
-    /// Whether the caption follows the run, and has to stay until it can have been read.
-    pub const fn is_timed(self) -> bool {
+    /// Whether screen readers are told the caption when it appears. They are told the others where those arise.
+    pub const fn is_announced(self) -> bool {
+        !self.is_requested() && !matches!(self, Topic::Headline | Topic::Done)
+    }
+
+    /// Whether the caption follows the run.
+    pub const fn follows_run(self) -> bool {
         !self.is_requested() && !matches!(self, Topic::Headline | Topic::Script)
     }
 }
@@ -150,6 +159,8 @@ pub struct Focus {
     pub shows_gap: bool,
     /// A pending job that stays in view, however far back in the queue it is.
     pub pinned_job: Option<JobId>,
+    /// A job that flies into its gap slowly, while the jobs outside the reservation are dimmed.
+    pub spotlight: Option<JobId>,
     /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
     pub secs: Option<f64>,
 }
@@ -183,6 +194,8 @@ pub struct Caption {
     /// Why a live number has moved the unexpected way. The narrator shows it in place of the supporting line.
     pub reversal: Option<String>,
     pub lab: Option<LabLink>,
+    /// How long it is expected to stay true, if playback should leave time to read it.
+    pub lifetime: Option<SimDuration>,
 }
 
 impl Caption {
@@ -246,11 +259,6 @@ impl Caption {
     /// All its words.
     pub fn text(&self) -> String {
         format!("{} {}", self.title, self.body).trim().to_owned()
-    }
-
-    /// Its words without the numbers, which may change while it is being read.
-    pub fn wording(&self) -> String {
-        self.text().replace(|letter: char| !letter.is_alphabetic(), "")
     }
 
     /// How long it takes to read: a second to notice it, then 240 words a minute.

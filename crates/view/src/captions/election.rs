@@ -1,44 +1,25 @@
 //! Captions about the replicas: an election in three beats, the two sides of a partition, and a lost quorum.
 
-use switchyard_actions::quorum::{Quorum, electable, reaches};
+use switchyard_actions::quorum::Quorum;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, listed};
-use switchyard_model::{ReplicaId, SimDuration, SimTime};
+use switchyard_model::ReplicaId;
 use switchyard_raft::{Role, Status};
-use switchyard_sim::{Command, Endpoint, Event, Replica, World, replica_of};
+use switchyard_sim::{Endpoint, Replica, World, replica_of};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
 use super::logs;
 use crate::cost::{Cost, CostChart};
-use crate::tape::leader_changes;
+use crate::situation::{Outage, Situation, majority};
+use crate::status::running_jobs_now;
 
 /// How long the camera stays with a new leader, in seconds.
 const RESULT_SECS: f64 = 5.0;
-
-/// An election that ends more than this many timeouts after an action is not counted as its consequence.
-const ELECTION_TIMEOUTS: u64 = 10;
-
-/// The votes that a leader needs, and how many there are.
-pub(crate) fn majority(world: &World) -> (usize, usize) {
-    let voters = world.voters().count();
-    (voters / 2 + 1, voters)
-}
 
 /// `Replicas D and E`. A bare "A" would read as an article.
 pub(super) fn letters(replicas: &[ReplicaId]) -> String {
     let letters: Vec<String> = replicas.iter().map(|id| id.letter().to_string()).collect();
     format!("{} {}", if replicas.len() == 1 { "Replica" } else { "Replicas" }, listed(&letters))
-}
-
-/// The replicas that are running but can't reach any of `deciders`.
-fn minority(world: &World, deciders: &[ReplicaId]) -> Vec<ReplicaId> {
-    let up = world.voters().filter(|replica| replica.is_up()).map(Replica::id);
-    up.filter(|id| !reaches(world, Endpoint::Replica(*id), deciders)).collect()
-}
-
-/// Nothing for a replica that is down.
-pub(crate) fn status_of(world: &World, id: ReplicaId) -> Option<Status> {
-    Some(world.replicas().get(id.index())?.raft()?.status())
 }
 
 /// Frames the control plane with the votes that `candidate` has, and an arrow from each replica that gave one.
@@ -70,68 +51,40 @@ pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
     }
 }
 
-/// Whether a candidate has begun a term that has no entry yet. A pre-vote begins none.
-pub(crate) fn has_new_term(world: &World) -> bool {
-    let mut cores = electable(world).into_iter().filter_map(|id| world.replicas().get(id.index())?.raft());
-    cores.any(|core| core.log().term_at(core.log().last_index()) < Some(core.term()))
+pub(super) fn no_heartbeats(world: &World, now: &Situation) -> Caption {
+    let title = match world.leader() {
+        _ if majority(world).1 == 1 => "The only replica is about to elect itself.",
+        None if now.control.cut_off.is_empty() => "There is no leader, so the heartbeats have stopped.",
+        _ => "The majority side hears no heartbeats from a leader.",
+    };
+    let body = "Each ring is an election timer, counting down from a random timeout.";
+    Caption::new(Topic::Electing, title, body)
+        .pointing(control_plane(world, Vec::new()))
+        .costing(Some(outage(world, now)))
 }
 
-/// The first two beats of an election. Their wording stays the same throughout, so that it can be read.
-pub(super) fn under_way(world: &World) -> Caption {
-    let (side, (needed, voters)) = (electable(world), majority(world));
-    let cost = Some(outage(world, outage_began(world), None));
-    if !has_new_term(world) {
-        let title = match minority(world, &side).is_empty() {
-            _ if voters == 1 => "The only replica is about to elect itself.",
-            true => "There is no leader, so the heartbeats have stopped.",
-            false => "The majority side hears no heartbeats from a leader.",
-        };
-        let body = "Each ring is an election timer, counting down from a random timeout.";
-        return Caption::new(Topic::Electing, title, body)
-            .pointing(control_plane(world, Vec::new()))
-            .costing(cost);
-    }
-    let candidates =
-        side.iter().filter_map(|id| status_of(world, *id)).filter(|status| status.role == Role::Candidate);
+pub(super) fn voting(world: &World, now: &Situation) -> Caption {
+    let (needed, voters) = majority(world);
+    let candidates = now.control.candidates.iter().filter(|status| status.role == Role::Candidate);
+    let label =
+        |rival: &Status| Note::at(Thing::Replica(replica_of(rival.id)), Tone::Plain, "Also a candidate");
     let focus = match candidates.clone().max_by_key(|status| (status.term, status.granted.len())) {
         Some(leading) => {
-            let rivals = candidates.filter(|status| status.id != leading.id);
-            tally(
-                world,
-                &leading,
-                rivals
-                    .map(|rival| {
-                        Note::at(Thing::Replica(replica_of(rival.id)), Tone::Plain, "Also a candidate")
-                    })
-                    .collect(),
-            )
+            tally(world, leading, candidates.filter(|one| one.id != leading.id).map(label).collect())
         }
         None => control_plane(world, Vec::new()),
     };
     let body = format!("It needs {needed} of the {voters} votes, including its own.");
     Caption::new(Topic::Voting, "A replica has timed out and is requesting votes.", body)
         .pointing(focus)
-        .costing(cost)
+        .costing(Some(outage(world, now)))
 }
 
-/// When `leader` was elected, if it won the first election after `since` and that came soon enough to be a consequence.
-fn elected_at(world: &World, leader: ReplicaId, since: SimTime) -> Option<SimTime> {
-    let recent = world.landmarks().iter().rev().take_while(|record| record.at >= since);
-    let elections = recent.filter_map(|record| match record.event {
-        Event::LeaderElected { replica, .. } => Some((replica, record.at)),
-        _ => None,
-    });
-    let soon = since
-        + SimDuration::from_micros(ELECTION_TIMEOUTS * world.timing().election_timeout_max().as_micros());
-    elections.last().filter(|(replica, at)| *replica == leader && *at <= soon).map(|(_, at)| at)
-}
-
-/// How the control plane came through a killed replica or a partition at `since`.
-pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Option<Caption> {
+pub(super) fn elected(world: &World, now: &Situation, leader: ReplicaId) -> Caption {
     let (needed, voters) = majority(world);
-    let (letter, apart) = (leader.letter(), minority(world, &[leader]));
-    let Some(elected) = elected_at(world, leader, since) else { return unaffected(world, leader, &apart) };
-    let cost = outage(world, since, Some((elected, leader)));
+    let (letter, apart, cost) = (leader.letter(), &now.control.cut_off, outage(world, now));
+    let if_unharmed =
+        |text| if now.damage.victims.is_empty() && now.nodes.cut_off.is_empty() { text } else { "" };
     let pause = format!("{} {}", cost.value, cost.unit);
     let (title, body) = if apart.is_empty() {
         let elsewhere = if switchyard_actions::kubernetes::is_in_force(world) {
@@ -141,22 +94,24 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
-            format!("Scheduling paused for {pause}, but running jobs continued. {elsewhere}"),
+            format!(
+                "Scheduling paused for {pause}{}. {elsewhere}",
+                if_unharmed(", but running jobs continued")
+            ),
         )
     } else {
         (
-            format!("The majority elected {letter}. {} can't commit.", letters(&apart)),
+            format!("The majority elected {letter}. {} can't commit.", letters(apart)),
             format!(
-                "Committing an entry takes {needed} of the {voters} replicas. Running jobs aren't affected."
+                "Committing an entry takes {needed} of the {voters} replicas.{}",
+                if_unharmed(" Running jobs aren't affected.")
             ),
         )
     };
     let notes = apart.is_empty().then(|| Note::at(Thing::Replica(leader), Tone::Good, "New leader"));
-    Some(
-        Caption::new(Topic::Elected, title, body)
-            .pointing(result(world, notes.into_iter().collect()))
-            .costing(Some(cost)),
-    )
+    Caption::new(Topic::Elected, title, body)
+        .pointing(result(world, Vec::from_iter(notes)))
+        .costing(Some(cost))
 }
 
 /// The camera stays with the logs as long as they are partitioned, and otherwise returns to the cluster.
@@ -165,30 +120,12 @@ fn result(world: &World, notes: Vec<Note>) -> Focus {
     Focus { secs: (focus.shot != Shot::Logs).then_some(RESULT_SECS), ..focus }
 }
 
-/// When the current outage began.
-fn outage_began(world: &World) -> SimTime {
-    let left =
-        leader_changes(world).last().filter(|(_, term)| term.is_none()).map_or(world.now(), |(at, _)| at);
-    // A leader that is cut off takes a while to notice, and commits nothing meanwhile.
-    let notices = world.timing().election_timeout_max();
-    let cause = world.interventions().iter().rfind(|one| {
-        one.at <= left
-            && left.since(one.at) <= notices
-            && matches!(one.command, Command::Partition(_) | Command::Mute(_) | Command::CrashReplica(_))
-    });
-    cause.map_or(left, |one| one.at)
-}
-
-/// The time without commits from `since` until now, or until the election that ended it.
-fn outage(world: &World, since: SimTime, end: Option<(SimTime, ReplicaId)>) -> Cost {
-    let (value, unit) = match end.map_or(world.now(), |(at, _)| at).since(since).as_secs_f64() {
+fn outage(world: &World, now: &Situation) -> Cost {
+    let Outage { from, until: end, before } = now.control.outage;
+    let (value, unit) = match end.unwrap_or(world.now()).since(from).as_secs_f64() {
         secs if secs < 100.0 => (format!("{secs:.1}"), "seconds"),
         secs => (grouped((secs / 60.0).round() as u64), "minutes"),
     };
-    let before = world.landmarks().iter().rev().find_map(|record| match record.event {
-        Event::LeaderElected { replica, .. } if record.at <= since => Some(replica.letter()),
-        _ => None,
-    });
     Cost {
         label: "Time unable to commit",
         value,
@@ -196,38 +133,42 @@ fn outage(world: &World, since: SimTime, end: Option<(SimTime, ReplicaId)>) -> C
         detail: if end.is_some() { "Until a new leader was elected" } else { "So far" }.to_owned(),
         about: "How long the cluster went without a working leader. No job can start without one.",
         tone: if end.is_some() { Tone::Plain } else { Tone::Bad },
-        chart: Some(CostChart::Outage { before, after: end.map(|(_, leader)| leader.letter()) }),
+        chart: Some(CostChart::Outage {
+            before: before.map(ReplicaId::letter),
+            after: now.control.leader().map(ReplicaId::letter),
+        }),
     }
 }
 
-fn pronouns(replicas: &[ReplicaId]) -> (&'static str, &'static str) {
-    if replicas.len() == 1 { ("it", "is") } else { ("they", "are") }
-}
-
-/// The leader kept its quorum, although followers are down or cut off.
-fn unaffected(world: &World, leader: ReplicaId, apart: &[ReplicaId]) -> Option<Caption> {
-    let (needed, voters) = majority(world);
-    let dead: Vec<ReplicaId> = world.voters().filter(|replica| !replica.is_up()).map(Replica::id).collect();
-    let (missing, state) = if apart.is_empty() { (&dead[..], "down") } else { (apart, "cut off") };
-    missing.first()?;
-    let title = format!("{} {} {state}, but scheduling continues.", letters(missing), pronouns(missing).1);
+pub(super) fn quorum_kept(world: &World, now: &Situation, leader: ReplicaId) -> Caption {
+    let ((needed, voters), dead, apart) = (majority(world), &now.control.down, &now.control.cut_off);
+    let (missing, state) = if apart.is_empty() { (dead, "down") } else { (apart, "cut off") };
+    let outcome = if now.nodes.connected > 0 { "scheduling continues" } else { "the leader has a quorum" };
+    let title = format!(
+        "{} {} {state}, but {outcome}.",
+        letters(missing),
+        if missing.len() == 1 { "is" } else { "are" }
+    );
     let reached = voters - dead.len() - apart.len();
     let body = format!(
         "Leader {} can still reach {reached} of {voters} replicas, and Raft needs only {needed}.",
         leader.letter()
     );
     let cost = Cost {
-        detail: "The leader kept its quorum".to_owned(),
-        chart: None,
+        label: "Replicas in contact",
+        value: reached.to_string(),
+        unit: format!("of {voters}"),
+        detail: format!("A quorum takes {needed}"),
+        about: "The leader and the replicas that it can reach. It can commit as long as they are a majority.",
         tone: Tone::Plain,
-        ..outage(world, world.now(), None)
+        chart: None,
     };
-    Some(Caption::new(Topic::Change, title, body).pointing(result(world, Vec::new())).costing(Some(cost)))
+    Caption::new(Topic::Change, title, body).pointing(result(world, Vec::new())).costing(Some(cost))
 }
 
-pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
+pub(super) fn no_quorum(world: &World, now: &Situation) -> Option<Caption> {
     let (needed, voters) = majority(world);
-    let why = match quorum {
+    let why = match now.control.quorum {
         Quorum::Led(_) | Quorum::Electing => return None,
         _ if voters == 1 => "The only replica isn't working.".to_owned(),
         Quorum::Split => format!("Raft needs {needed} of {voters} replicas, and no side has that many."),
@@ -238,9 +179,9 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
             format!("Raft needs {needed} of {voters} replicas, and only {working} can vote.")
         }
     };
-    let body = format!("{why} {}", crate::status::running_jobs_now(world).unwrap_or_default());
+    let body = format!("{why} {}", running_jobs_now(world, &now.nodes).unwrap_or_default());
     let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };
-    let title = if crate::status::have_all_jobs_stopped(world) {
+    let title = if now.nodes.fenced > 0 && now.nodes.expiring == 0 {
         match world.services() {
             Some(_) => "There is no quorum, so all training has stopped.",
             None => "There is no quorum, so all jobs have stopped.",
@@ -248,6 +189,6 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     } else {
         "There is no quorum, so no new job can start."
     };
-    let cost = Some(outage(world, outage_began(world), None));
+    let cost = Some(outage(world, now));
     Some(Caption::new(Topic::NoQuorum, title, body.trim_end()).pointing(focus).costing(cost))
 }

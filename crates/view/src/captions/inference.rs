@@ -1,30 +1,20 @@
 //! The caption while a service has fewer model replicas ready than it needs.
 
-use std::collections::BTreeMap;
-
 use switchyard_actions::intent::Intent;
 use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, counted_are, grouped, span};
-use switchyard_model::{NodeId, SimDuration, SimTime, with_cost};
+use switchyard_model::{SimDuration, SimTime, with_cost};
 use switchyard_queues::Kind;
-use switchyard_sim::World;
+use switchyard_sim::{Command, World};
 
 use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
 use super::nodes::highest;
 use crate::inference::{Status, day_of, scale_up_early};
 
-/// The first model replicas need a leader and a scheduling pass, which is not worth a caption.
-const BOOT: SimTime = SimTime::from_secs(60);
-
-/// About the service that is missing the most GPUs.
-pub(super) fn shortfall(world: &World) -> Option<Caption> {
-    let all = Status::of_all(world);
-    let short = all.iter().filter(|status| status.ready < status.needed && world.now() >= BOOT);
-    let status =
-        short.max_by_key(|status| (status.needed - status.ready) * u64::from(status.service.gpus))?;
+pub(super) fn shortfall(world: &World, services: usize, status: &Status) -> Caption {
     let subject =
-        if all.len() > 1 { format!("The service {}", status.service.name) } else { "Inference".to_owned() };
+        if services > 1 { format!("The service {}", status.service.name) } else { "Inference".to_owned() };
     let ready = match status.ready {
         0 => "none are".to_owned(),
         1 => "only 1 is".to_owned(),
@@ -34,11 +24,11 @@ pub(super) fn shortfall(world: &World) -> Option<Caption> {
     let (body, offer) = why(world, status);
     let caption =
         Caption { offers: offer.into_iter().collect(), ..Caption::new(Topic::Inference, title, body) };
-    Some(caption.pointing(Focus { notes: notes(world, status), ..Focus::default() }))
+    caption.pointing(Focus { notes: notes(world, status), ..Focus::default() })
 }
 
-fn why(world: &World, status: &Status<'_>) -> (String, Option<Offer>) {
-    let service = status.service;
+fn why(world: &World, status: &Status) -> (String, Option<Offer>) {
+    let service = &status.service;
     if status.ready >= service.max.into() {
         return (
             format!("The service is limited to {}.", counted(service.max.into(), "model replica")),
@@ -75,7 +65,7 @@ fn why(world: &World, status: &Status<'_>) -> (String, Option<Offer>) {
 }
 
 /// What it costs to submit each of today's new model replicas this much earlier.
-fn extra_gpu_hours(world: &World, status: &Status<'_>, earlier: SimDuration) -> f64 {
+fn extra_gpu_hours(world: &World, status: &Status, earlier: SimDuration) -> f64 {
     let (day, replicas) = (day_of(world), world.services().map_or(&[][..], |plan| plan.replicas()));
     let of_service = replicas.iter().filter(|replica| replica.service == status.index);
     let submits =
@@ -87,12 +77,13 @@ fn extra_gpu_hours(world: &World, status: &Status<'_>, earlier: SimDuration) -> 
 /// How to make the scheduler evict training, if it can't. Unlike the command's advice, it names the page's controls.
 fn advice(world: &World) -> Option<(String, Option<Offer>)> {
     let (policy, switch) = (world.policy(), SwitchView::of(world));
+    let reclaims = matches!(switch.intent, Intent::Do(Command::SetReclaim(_)));
     match policy.discipline.queue_kind() {
-        Some(_) if switch.name == "Reclaim" && !switch.on => {
+        Some(_) if reclaims && !switch.on => {
             let body = "Reclaim is off, so the service waits for training jobs to finish.";
             Some((body.to_owned(), switch.asked.is_none().then(|| Offer::main(switch.act, switch.intent))))
         }
-        Some(_) if switch.name == "Reclaim" => None,
+        Some(_) if reclaims => None,
         Some(Kind::Kai) => None,
         None if policy.preempt.is_some() => None,
         _ => {
@@ -113,7 +104,7 @@ impl Focus {
     }
 }
 
-fn notes(world: &World, status: &Status<'_>) -> Vec<Note> {
+fn notes(world: &World, status: &Status) -> Vec<Note> {
     let groups = [
         (&status.serving_nodes, "serving"),
         (&status.loading_nodes, "loading"),
@@ -127,17 +118,4 @@ fn notes(world: &World, status: &Status<'_>) -> Vec<Note> {
         );
     }
     notes
-}
-
-/// How many model replicas were running on these nodes when each was killed.
-pub(super) fn replicas_on(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> u64 {
-    let (attempts, first) = (world.attempts(), kills.values().min().copied().unwrap_or_default());
-    let was_hit = |place: &usize| {
-        let attempt = attempts.get(*place).filter(|attempt| world.is_model_replica(attempt.job))?;
-        let placement = attempt.lost.as_deref().unwrap_or(&world.cluster_state().job(attempt.job)?.placement);
-        let was_running =
-            |at: &&SimTime| attempt.from <= **at && attempt.until.is_none_or(|until| until >= **at);
-        placement.nodes().filter_map(|node| kills.get(&node)).find(was_running)
-    };
-    attempts.since(first).iter().filter_map(was_hit).count() as u64
 }

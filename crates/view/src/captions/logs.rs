@@ -1,7 +1,7 @@
 //! Captions about a log entry that a partition stranded, and about its replacement.
 
 use switchyard_actions::words::counted;
-use switchyard_model::{ReplicaId, SimTime};
+use switchyard_model::ReplicaId;
 use switchyard_sim::World;
 
 use super::caption::{Anchor, Caption, Focus, Note, Shot, Tone, Topic};
@@ -27,23 +27,25 @@ pub(super) fn stranded_note(world: &World) -> Option<Note> {
     note(world, &conflict, Tone::Bad, text)
 }
 
-/// What has become of the stranded entry since the network healed at `at`.
-pub(crate) fn healed(world: &World, leader: ReplicaId, at: SimTime) -> Option<Caption> {
-    let (leader, logs) = (leader.letter(), |notes| Focus { shot: Shot::Logs, ..control_plane(world, notes) });
-    if let Some(LogConflict { index, .. }) = LogConflict::stranded(world) {
-        let title = format!("The network has healed, but the logs differ at entry {index}.");
-        let body = format!("Leader {leader} has the newer term, so its log wins.");
-        return Some(Caption::new(Topic::Healing, title, body).pointing(logs(Vec::new())));
-    }
-    let conflict = LogConflict::replaced(world, at)?;
+fn focus(world: &World, notes: Vec<Note>) -> Focus {
+    Focus { shot: Shot::Logs, ..control_plane(world, notes) }
+}
+
+pub(super) fn differ(world: &World, leader: ReplicaId, conflict: &LogConflict) -> Caption {
+    let title = format!("The network has healed, but the logs differ at entry {}.", conflict.index);
+    let body = format!("Leader {} has the newer term, so its log wins.", leader.letter());
+    Caption::new(Topic::Healing, title, body).pointing(focus(world, Vec::new()))
+}
+
+pub(crate) fn replaced(world: &World, conflict: &LogConflict) -> Caption {
     let title =
         format!("{} replaced entry {} with the leader's.", letters(&conflict.holders), conflict.index);
     let caption =
         Caption::new(Topic::Replaced, title, "The old entry was never committed, so nothing depended on it.");
     if LogConflict::just_replaced(world).is_none() {
-        return Some(caption);
+        return caption;
     }
     let note =
-        note(world, &conflict, Tone::Good, format!("This replaced the entry from term {}.", conflict.term));
-    Some(caption.pointing(logs(note.into_iter().collect())))
+        note(world, conflict, Tone::Good, format!("This replaced the entry from term {}.", conflict.term));
+    caption.pointing(focus(world, Vec::from_iter(note)))
 }

@@ -1,7 +1,6 @@
 //! The caption at the top of the page, and what it points at in the scene.
 //!
-//! [`story`] words the consequences of the last action from the state of the world alone. The [`Narrator`] keeps each caption on
-//! screen long enough to be read, however fast the simulation runs.
+//! [`describe`] puts the leading fact of the [situation](crate::situation) into words.
 
 mod anchor;
 mod caption;
@@ -16,7 +15,7 @@ mod nodes;
 mod offers;
 mod parts;
 mod queues;
-mod repairs;
+mod recovery;
 mod reversal;
 mod scenario;
 mod scheduling;
@@ -26,11 +25,11 @@ mod tests;
 
 pub use anchor::{anchor_bounds, scenery_bounds, subject_bounds};
 pub use caption::{Anchor, Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic};
-pub(crate) use election::{control_plane, has_new_term, majority, status_of, tally};
+pub(crate) use election::{control_plane, tally};
 pub use headline::{headline, inside_node};
-pub(crate) use logs::healed;
+pub(crate) use logs::replaced;
 pub(crate) use losses::{has_checkpoints, hours, hours_unit, whole_minutes};
-pub use narrator::{LEAST_SECS, Narrator, Reader};
+pub use narrator::{FASTEST_NARRATED, LEAST_SECS, Narrator};
 pub use scenario::scenario_caption;
 pub use scheduling::ringed;
-pub use story::{Context, covers, story};
+pub use story::{covers, describe, story};

@@ -1,63 +1,42 @@
-//! Keeps each caption on screen until it can have been read, however fast the simulation runs.
+//! Times what surrounds the caption: how long the scene points at its subject, and when an aside appears.
+//!
+//! The narrator never holds a sentence back. Playback slows down instead, so that there is time to read.
 
-use super::caption::{Caption, Focus, Topic};
+use super::caption::{Caption, Focus};
 
-/// A caption stays at least this long, in seconds.
+/// The time that it takes to read a caption, in seconds.
 pub const LEAST_SECS: f64 = 4.0;
-
-/// What the reader is doing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Reader {
-    /// Whether the simulation is playing. While it is paused, the caption always describes the moment on screen.
-    pub playing: bool,
-    /// Whether the pointer rests on the caption.
-    pub hovering: bool,
-    /// Whether they have just acted or jumped in time, and so expect a new caption at once.
-    pub interrupts: bool,
-}
+/// A visitor who asks for a higher speed wants to get ahead, and not to read about each failure.
+pub const FASTEST_NARRATED: f64 = 600.0;
 
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     shown: Caption,
-    /// How long its topic and its wording have been on screen.
-    topic_secs: f64,
-    wording_secs: f64,
+    /// For how many seconds of play its topic has been on screen.
+    secs: f64,
+    /// The aside in place of the supporting line, and the value of `secs` when that was decided.
+    aside: (Option<String>, f64),
 }
 
 impl Narrator {
-    /// Offers the caption that fits the world `wall_secs` after the last call. Returns whether a new topic began.
-    pub fn update(&mut self, mut wanted: Caption, reader: Reader, wall_secs: f64) -> bool {
-        if reader.playing {
-            self.topic_secs += wall_secs;
-            self.wording_secs += wall_secs;
+    /// Shows a caption, `played_secs` of play after the last one. Returns whether a new topic began, as it does whenever the visitor
+    /// `interrupts`.
+    pub fn update(&mut self, caption: Caption, interrupts: bool, played_secs: Option<f64>) -> bool {
+        let is_new = interrupts || caption.topic != self.shown.topic;
+        let (secs, aside) = (self.secs + played_secs.unwrap_or(0.0), std::mem::take(&mut self.aside));
+        *self = if is_new {
+            Narrator { shown: caption, ..Self::default() }
+        } else {
+            Narrator { shown: caption, secs, aside }
+        };
+        // An aside is in the past tense, so it can stay until it has been read. After a seek during a pause, it appears at once.
+        if self.secs - self.aside.1 >= LEAST_SECS || played_secs.is_none() && self.secs == 0.0 {
+            self.aside = (self.shown.reversal.clone(), self.secs);
         }
-        let is_new = reader.interrupts || wanted.topic != self.shown.topic;
-        // The explanation waits until the body has been read, unless the visitor came here by seeking during a pause.
-        let played_secs = if is_new { 0.0 } else { self.topic_secs };
-        if let Some(reversal) = wanted
-            .reversal
-            .as_ref()
-            .filter(|_| played_secs >= LEAST_SECS || !reader.playing && played_secs == 0.0)
-        {
-            reversal.clone_into(&mut wanted.body);
+        if let Some(aside) = &self.aside.0 {
+            self.shown.body.clone_from(aside);
         }
-        let is_reworded = is_new || wanted.topic.is_timed() && wanted.wording() != self.shown.wording();
-        let is_read = self.wording_secs >= LEAST_SECS && !reader.hovering;
-        let may_go = is_read || reader.interrupts || !reader.playing || self.shown.topic == Topic::Headline;
-        if is_new && !may_go {
-            return false;
-        }
-        if is_new {
-            self.topic_secs = 0.0;
-        }
-        if is_reworded && may_go {
-            self.wording_secs = 0.0;
-        } else if is_reworded {
-            (wanted.title, wanted.body) =
-                (std::mem::take(&mut self.shown.title), std::mem::take(&mut self.shown.body));
-        }
-        self.shown = wanted;
-        if self.shown.focus.secs.is_some_and(|secs| self.topic_secs >= secs) {
+        if self.shown.focus.secs.is_some_and(|secs| self.secs >= secs) {
             self.shown.focus = Focus::default();
         }
         is_new

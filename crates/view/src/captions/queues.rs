@@ -2,8 +2,8 @@
 
 use switchyard_actions::events::evictions::{who_evicted, why_evicted};
 use switchyard_actions::thing::Thing;
-use switchyard_model::SimTime;
-use switchyard_queues::Action;
+use switchyard_model::JobId;
+use switchyard_queues::Cause;
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::World;
 
@@ -21,24 +21,15 @@ pub(super) fn reclaim_set(on: bool) -> Caption {
     Caption::new(Topic::Setting, title, body)
 }
 
-/// The most recent eviction, if it was decided after `since`.
-pub(super) fn last_eviction(world: &World, since: SimTime) -> Option<Caption> {
-    let mut decisions = world.queue_decisions().iter().rev().take_while(|(at, _)| *at >= since);
-    let (victim, by, cause) = decisions.find_map(|(_, decision)| match &decision.action {
-        Action::Evict(pods, cause) => Some((pods.first()?.job, decision.job, *cause)),
-        _ => None,
-    })?;
+pub(super) fn evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> Caption {
     let title = format!("{}.", who_evicted(world, victim, by));
-    Some(Caption::new(Topic::Setting, title, why_evicted(world, victim, by, cause)))
+    Caption::new(Topic::Change, title, why_evicted(world, victim, by, cause))
 }
 
-pub(super) fn looping(world: &World) -> Option<Caption> {
-    let jobs = world.eviction_loop()?;
+pub(super) fn looping(world: &World, jobs: &[JobId]) -> Caption {
     let body =
         "A real scheduler would keep going. The simulation pauses the loop until a job arrives or finishes.";
     let things = jobs.iter().copied().map(Thing::Job).collect();
-    Some(
-        Caption::new(Topic::Change, EvictionLoop::sentence_with(jobs, world.names()), body)
-            .pointing(Focus::briefly(things, Vec::new())),
-    )
+    Caption::new(Topic::Change, EvictionLoop::sentence_with(jobs, world.names()), body)
+        .pointing(Focus::briefly(things, Vec::new()))
 }

@@ -1,53 +1,56 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
-use switchyard_actions::baseline::{BaselineView, Point};
+use switchyard_actions::baseline::Point;
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
-use switchyard_actions::words::{capitalised, counted, grouped, unit};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{capitalised, counted, counted_are, grouped, minute, unit};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::World;
 
-use super::caption::{Caption, Focus, Offer, Tone, Topic};
-use super::losses::{hours, hours_unit};
-use crate::backfill_gap::last_backfilled;
+use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
+use super::losses::{hours, hours_unit, whole_minutes};
+use crate::backfill_gap::Gap;
 use crate::cost::{Cost, CostChart};
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
+use crate::situation::{Comparison, LEAST_HOURS, Situation};
 
-/// A smaller difference in total wait time is the jitter of messages, not another schedule.
-const LEAST_HOURS: f64 = 0.05;
-
-/// Backfill was just turned on or off. The time strip shows the gap that it fills.
-pub(super) fn backfill(world: &World, on: bool, baseline: Option<&BaselineView>) -> Caption {
-    let skips = || {
-        let (job, reservation) = on.then(|| last_backfilled(world))??;
-        let title = format!(
-            "{} skips the queue because it fits in a gap of {}.",
-            world.names().job_title(job.spec.id),
-            super::whole_minutes(reservation.at.since(job.started_at))
-        );
-        let body = format!(
-            "Its time limit is {}, so it ends before the reservation, and {} isn't delayed.",
-            super::whole_minutes(job.spec.limit),
-            world.names().job_phrase(reservation.job)
-        );
-        Some(Caption::new(Topic::Compared, title, body))
+pub(super) fn backfilled(world: &World, now: &Situation, job: JobId) -> Option<Caption> {
+    let Gap { reservation, is_beside, .. } = now.gap.as_ref()?;
+    let (record, names) = (world.cluster_state().job(job)?, world.names());
+    let (name, gap) = (names.job_title(job), reservation.at.since(record.started_at));
+    let title = match is_beside {
+        true => format!("{name} skips the queue because it fits on idle {}s.", unit(world.fleet())),
+        false => format!("{name} skips the queue because it fits in a gap of {}.", whole_minutes(gap)),
     };
-    let caption = skips().or_else(|| compared(world, baseline?)).unwrap_or_else(|| backfill_set(world, on));
-    let cost = if on { work_gained(world, baseline) } else { wait_added(baseline) };
-    caption.pointing(Focus { shows_gap: true, ..Focus::default() }).costing(Some(cost))
+    let why = match *is_beside && record.spec.limit > gap {
+        true => "The reservation doesn't need them, so".to_owned(),
+        false => format!(
+            "Its time limit is {}, so it ends before the reservation, and",
+            whole_minutes(record.spec.limit)
+        ),
+    };
+    let body = format!("{why} {} isn't delayed.", names.job_phrase(reservation.job));
+    let first = format!("{} is first in the queue", names.job_title(reservation.job));
+    let notes = vec![
+        Note::at(Thing::Job(job), Tone::Good, format!("{name} skipped the queue")),
+        Note::at(Thing::Job(reservation.job), Tone::Plain, first),
+    ];
+    let focus = Focus { subjects: vec![Thing::Job(job)], notes, spotlight: Some(job), ..Focus::default() };
+    Some(Caption::new(Topic::Backfilled(job), title, body).pointing(focus))
 }
 
 /// The same moments in the run and in its baseline, from the action on.
-fn pairs(view: Option<&BaselineView>) -> impl Iterator<Item = (&Point, &Point)> {
-    view.into_iter().flat_map(|view| {
+fn pairs(view: Option<&Comparison>) -> impl Iterator<Item = (&Point, &Point)> {
+    view.into_iter().flat_map(|Comparison { baseline: view, .. }| {
         let [shown, other] = view.courses();
         shown.curve.iter().zip(&other.curve).filter(|(point, _)| point.at >= view.since)
     })
 }
 
-fn work_gained(world: &World, view: Option<&BaselineView>) -> Cost {
+pub(super) fn work_gained(world: &World, view: Option<&Comparison>) -> Cost {
     let mut values: Vec<_> = pairs(view)
         .map(|(shown, other)| (shown.at, (shown.worked_secs as f64 - other.worked_secs as f64) / 3_600.0))
         .collect();
@@ -69,8 +72,8 @@ fn work_gained(world: &World, view: Option<&BaselineView>) -> Cost {
     }
 }
 
-fn wait_added(view: Option<&BaselineView>) -> Cost {
-    let extra = view.map_or(0.0, extra_wait);
+pub(super) fn wait_added(view: Option<&Comparison>) -> Cost {
+    let extra = view.map_or(0.0, Comparison::extra_wait);
     let is_saved = 60.0 * extra <= -0.5;
     let sign = if is_saved { -1.0 } else { 1.0 };
     let values: Vec<_> = pairs(view)
@@ -85,7 +88,7 @@ fn wait_added(view: Option<&BaselineView>) -> Cost {
     };
     Cost {
         label: if is_saved { "Wait time saved" } else { "Extra wait time" },
-        unit: if value == "1" { "minute" } else { unit }.to_owned(),
+        unit: if (0.5..1.5).contains(&(60.0 * extra.abs())) { "minute" } else { unit }.to_owned(),
         value,
         detail: "Summed over all jobs".to_owned(),
         about: "The total time that jobs have spent pending since your change, compared with the baseline.",
@@ -94,7 +97,7 @@ fn wait_added(view: Option<&BaselineView>) -> Cost {
     }
 }
 
-fn backfill_set(world: &World, on: bool) -> Caption {
+pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
     let (title, body) = if on {
         (
             "Backfill is on, so small jobs can skip ahead.",
@@ -113,7 +116,7 @@ fn backfill_set(world: &World, on: bool) -> Caption {
 }
 
 pub(super) fn policy_set(world: &World, name: &str) -> Caption {
-    if kubernetes::scheduler_wanted(world) != "Kubernetes" {
+    if !kubernetes::is_in_force(world) || world.policy().discipline.queue_kind().is_some() {
         let meaning = switchyard_actions::policy::PolicyView::of(world).meaning;
         return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
     }
@@ -137,27 +140,32 @@ pub(super) fn script_set() -> Caption {
     Caption { offers, ..Caption::new(Topic::Setting, "Your script now schedules the cluster.", body) }
 }
 
-/// Hours that jobs have spent pending since the action: here, minus in the other run.
-fn extra_wait(view: &BaselineView) -> f64 {
-    let [shown, other] =
-        view.courses().map(|course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64()));
-    (shown - other) / 3_600.0
+/// `20 jobs are pending. With backfill, it would be 4.`
+pub(super) fn pending(now: &Situation) -> Option<String> {
+    let Comparison { baseline, is_behind, .. } = now.comparison.as_ref()?;
+    let ([shown, other], label) = (baseline.courses().map(|course| course.curve.last()), &baseline.label);
+    let (jobs, instead) = (counted_are(now.load.pending.into(), "job"), grouped(other?.pending.into()));
+    Some(if *is_behind {
+        let (at, jobs) = (minute(shown?.at, now.load.at), counted(shown?.pending.into(), "job"));
+        format!("At {at}, the queue had {jobs}, compared with {instead} {label}.")
+    } else if now.load.pending == other?.pending {
+        format!("{jobs} pending, the same as {label}.")
+    } else {
+        format!("{jobs} pending. {}, it would be {instead}.", capitalised(label))
+    })
 }
 
-/// The difference that the last action has made, once there is one. Failed jobs matter more than pending ones: a broken GPU
+/// The difference that the last action has made. Failed jobs matter more than pending ones: a broken GPU
 /// keeps the queue short by killing whatever lands on it.
-pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
+pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
+    let view = &now.comparison.as_ref()?.baseline;
     let [shown, other] = view.courses();
-    let extra = extra_wait(view);
-    if shown.failed == other.failed && extra.abs() < LEAST_HOURS {
-        return None;
-    }
     let unit = unit(world.fleet());
     let mut sentences = Vec::new();
     let title = if shown.failed == other.failed {
-        view.headline.clone()
+        pending(now)?
     } else {
-        sentences.push(view.headline.clone());
+        sentences.push(pending(now)?);
         let failed = counted(shown.failed, "job");
         format!("{failed} failed. {}, it would be {}.", capitalised(&view.label), grouped(other.failed))
     };
@@ -178,10 +186,13 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };
 
-    Some(
-        Caption::new(Topic::Compared, title, sentences.join(" "))
-            .costing(Some(if shown.failed == other.failed { wait_added(Some(view)) } else { failures })),
-    )
+    Some(Caption::new(Topic::Compared, title, sentences.join(" ")).costing(Some(
+        if shown.failed == other.failed {
+            stranded(world).unwrap_or_else(|| wait_added(now.comparison.as_ref()))
+        } else {
+            failures
+        },
+    )))
 }
 
 /// What partially scheduled jobs have held idle under Kubernetes.

@@ -1,36 +1,18 @@
-//! Words the consequences of the last action, from the state of the world.
+//! Puts the leading fact of a [`Situation`] into words, and adds the buttons that go with it.
 
-use std::collections::BTreeMap;
-
-use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_actions::events::sentence;
-use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
-use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
 use switchyard_engine::scenario_file::attribute;
-use switchyard_model::{CollectTree, NodeId, ReplicaId, SimDuration, SimTime};
-use switchyard_sim::faults::Phase;
-use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
+use switchyard_sim::{Cause, Command, Endpoint, Event, World};
 
-use super::caption::{Caption, Focus, LabLink, Offer, Shot, Topic};
-use super::{election, inference, logs, nodes, offers, parts, queues, repairs, reversal, scheduling};
+use super::caption::{Caption, LabLink, Offer, Shot, Topic};
+use super::{
+    election, inference, logs, losses, nodes, offers, parts, queues, recovery, reversal, scheduling,
+};
+use crate::situation::{Context, Fact, Situation, Trouble};
 use crate::status::status;
-use crate::summary::RunSummary;
-
-/// For this long after an action, its consequences matter more than a service that is short of model replicas.
-const ACTION_LASTS: SimDuration = SimDuration::from_secs(1_800);
-
-/// What a caption needs to know besides the world.
-#[derive(Clone, Copy, Debug)]
-pub struct Context<'a> {
-    /// Tells the visitor's actions from those that the run had planned.
-    pub scenario: &'a Scenario,
-    pub baseline: Option<&'a BaselineView>,
-    /// The result of the run that this one repeats.
-    pub previous: Option<&'a RunSummary>,
-}
 
 /// Whether captions report this event, so that a screen reader needn't announce it separately.
 pub const fn covers(event: &Event) -> bool {
@@ -46,66 +28,123 @@ pub const fn covers(event: &Event) -> bool {
     )
 }
 
-/// The caption for the world as it is now. There is none until something has been done, a service is short or jobs evict each other in a loop, nor while an incident hides its fault.
+/// The same as [`describe`], for a caller that has no other use for the situation.
 pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
-    if world.has_hidden_faults() {
-        return None;
+    describe(world, &Situation::of(world, context), context)
+}
+
+/// The caption of a situation, if anything has happened in it.
+pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<Caption> {
+    let fact = now.lead.as_ref()?;
+    let mut caption = word(world, now, fact, context).or_else(|| word(world, now, &Fact::Done, context))?;
+    caption.lifetime = fact.lifetime(world);
+    match (fact, now.action.last()) {
+        (Fact::ShowsBaseline | Fact::Finished(_), _) => return Some(caption),
+        (Fact::RunsTwice { .. } | Fact::Violated(_), _) => {
+            caption.offers.push(Offer::new("Show invariants", Intent::OpenTab(Tab::Invariants)));
+        }
+        (Fact::Shortfall(_), _) | (_, None) => {}
+        (_, Some(action)) => follow_action(&mut caption, world, now, &action.command),
     }
-    let action = split_last_act(world.interventions()).1;
-    if let Some(baseline) = context.baseline.filter(|view| view.swapped) {
-        let caption = Caption::new(
-            Topic::Baseline,
-            "This is the baseline: the run without your last change.",
-            &baseline.headline,
-        );
-        return Some(Caption {
-            offers: vec![Offer::main("Back to your run", Intent::SwapBaseline)],
-            ..caption
-        });
-    }
-    let is_visitors =
-        action.last().is_some_and(|last| visitor_acts(world, context.scenario).last() == Some(last));
-    let violation = violation(world);
-    let is_latest = |summary: &RunSummary| {
-        violation.is_none() && (!is_visitors || action.iter().all(|one| one.at <= summary.end))
-    };
-    if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
-        return Some(summary.caption(context.previous));
-    }
-    let is_settled = action.last().is_none_or(|last| world.now().since(last.at) >= ACTION_LASTS);
-    let shortfall = || {
-        (is_settled && matches!(Quorum::of(world), Quorum::Led(_)))
-            .then(|| inference::shortfall(world))
-            .flatten()
-    };
-    let mut caption = violation
-        .or_else(|| queues::looping(world))
-        .or_else(shortfall)
-        .or_else(|| consequence(world, action, context))?;
-    caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
+    // During a shortfall, the number of model replicas leads the metrics.
+    let lost = || losses::lost_work(world, &now.damage).filter(|_| caption.topic != Topic::Inference);
+    caption.cost = caption.cost.or_else(lost).or_else(|| scheduling::stranded(world));
+
     let has_main = caption.offers.iter().any(|offer| offer.is_main);
-    let repair = offers::repair(world, action);
+    let repair = offers::repair(world, &now.action);
     caption.offers.extend(repair.map(|offer| Offer { is_main: offer.is_main && !has_main, ..offer }));
     if is_partitioned(world) && matches!(&caption.offers[..], [only] if only.intent != Intent::Heal) {
         caption.offers.push(Offer::new("Heal", Intent::Heal));
     }
-    if let Some(last) =
-        action.last().filter(|_| !matches!(caption.topic, Topic::Violation | Topic::Inference))
+    if matches!(now.action.last().map(|last| &last.command), Some(Command::Partition(_)))
+        && caption.offers.len() < 2
     {
-        let is_beat = matches!(caption.topic, Topic::Electing | Topic::Voting);
-        caption.reversal = context
-            .baseline
-            .filter(|view| !is_beat && view.since == last.at)
-            .and_then(|view| reversal::explain(&last.command, view, world.units()));
-        caption.lab = lab_for(&last.command);
-        if matches!(last.command, Command::Partition(_)) && caption.offers.len() < 2 {
-            caption.offers.push(Offer::new("Draw your own", Intent::TakePen(Some(CutDirection::Both))));
-        }
+        caption.offers.push(Offer::new("Draw your own", Intent::TakePen(Some(CutDirection::Both))));
     }
-    if is_visitors {
+    if now.is_visitors {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
     }
     Some(caption)
+}
+
+fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Option<Caption> {
+    let done = |body: String| {
+        let last = now.action.last()?;
+        let mut done = sentence(world, &Event::Intervened(last.command.clone()));
+        attribute(&mut done, context.scenario, last.at.as_secs_f64());
+        Some(Caption::of_text(Topic::Done, &format!("{done} {body}")))
+    };
+    Some(match fact {
+        Fact::ShowsBaseline => {
+            let title = "This is the baseline: the run without your last change.";
+            let offers = vec![Offer::main("Back to your run", Intent::SwapBaseline)];
+            Caption { offers, ..Caption::new(Topic::Baseline, title, scheduling::pending(now)?) }
+        }
+        Fact::Finished(summary) => summary.caption(context.previous),
+        Fact::RunsTwice { job, old, new } => nodes::runs_twice(world, *job, *old, *new),
+        Fact::Violated(violation) => {
+            let seen = capitalised(violation.seen.trim_end_matches('.'));
+            Caption::new(
+                Topic::Violation,
+                format!("{}.", violation.invariant.violation()),
+                format!("{seen}."),
+            )
+        }
+        Fact::NoQuorum => election::no_quorum(world, now)?,
+        Fact::NoHeartbeats => election::no_heartbeats(world, now),
+        Fact::Voting => election::voting(world, now),
+        Fact::Elected(leader) => election::elected(world, now, *leader),
+        Fact::QuorumKept(leader) => election::quorum_kept(world, now, *leader),
+        Fact::LogsDiffer(leader, conflict) => logs::differ(world, *leader, conflict),
+        Fact::EntryReplaced(conflict) => logs::replaced(world, conflict),
+        Fact::Nodes(Trouble::Down) => nodes::down(world, now)?,
+        Fact::Nodes(Trouble::CutOff) => nodes::cut_off(world, now)?,
+        Fact::Recovering(_, victims, trouble) => recovery::recovering(world, now, victims, *trouble)?,
+        Fact::Aborted(part, victims) => parts::aborted(world, *part, victims)?,
+        Fact::Slowed(part, job, traffic) => parts::slowed(world, *part, *job, traffic)?,
+        Fact::Active(fault) => parts::active(world, fault)?,
+        Fact::Backfill(on) => scheduling::backfill_set(world, *on),
+        Fact::Backfilled(job) => scheduling::backfilled(world, now, *job)?,
+        Fact::Reclaim(on) => queues::reclaim_set(*on),
+        Fact::Policy(name) => scheduling::policy_set(world, name),
+        Fact::Script => scheduling::script_set(),
+        Fact::Evicted { victim, by, cause } => queues::evicted(world, *victim, *by, *cause),
+        Fact::EvictionLoop(jobs) => queues::looping(world, jobs),
+        Fact::Shortfall(status) => inference::shortfall(world, now.services.len(), status),
+        Fact::Compared => scheduling::compared(world, now)?,
+        Fact::RepairedLate => {
+            let jobs = match now.damage.jobs {
+                1 => world.names().job_phrase(now.damage.victims.first()?.job),
+                jobs => counted(jobs as u64, "job"),
+            };
+            let lost = losses::gpu_hours(world, now.damage.hours_by(world.now()));
+            done(format!("That doesn't bring back the {lost} that {jobs} lost."))?
+        }
+        Fact::Done => done(status(world, now))?,
+    })
+}
+
+/// Even while the caption is about a missing leader, the scene shows what the visitor did last.
+fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: &Command) {
+    let comparison = now.comparison.as_ref();
+    match action {
+        Command::SetBackfill(on) if !matches!(now.lead, Some(Fact::Recovering(..))) => {
+            (caption.focus.shot, caption.focus.shows_gap) = (Shot::Cluster, true);
+            if now.has_leader() {
+                let cost = if *on {
+                    scheduling::work_gained(world, comparison)
+                } else {
+                    scheduling::wait_added(comparison)
+                };
+                caption.cost = Some(cost);
+            }
+        }
+        Command::Partition(side) if side.iter().any(|host| !matches!(host, Endpoint::Node(_))) => {}
+        Command::CrashNode(_) | Command::Partition(_) => caption.focus.shot = Shot::Cluster,
+        _ => {}
+    }
+    caption.reversal = comparison.filter(|_| now.has_leader()).and_then(|one| reversal::explain(action, one));
+    caption.lab = lab_for(action);
 }
 
 fn lab_for(action: &Command) -> Option<LabLink> {
@@ -126,126 +165,4 @@ fn lab_for(action: &Command) -> Option<LabLink> {
         _ => return None,
     };
     Some(LabLink { name, title, question })
-}
-
-fn violation(world: &World) -> Option<Caption> {
-    let latest = world.violations().last()?;
-    let runs_twice = world.violations().iter().any(|violation| violation.invariant == Invariant::RunsOnce);
-    let caption = runs_twice.then(|| nodes::runs_twice(world)).flatten().unwrap_or_else(|| {
-        let seen = capitalised(latest.seen.trim_end_matches('.'));
-        Caption::new(Topic::Violation, format!("{}.", latest.invariant.violation()), format!("{seen}."))
-    });
-    Some(Caption { offers: vec![Offer::new("Show invariants", Intent::OpenTab(Tab::Invariants))], ..caption })
-}
-
-fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> Option<Caption> {
-    let last = action.last()?;
-    let of_the_action = match Quorum::of(world) {
-        Quorum::Led(_) if let Command::SetBackfill(on) = last.command => {
-            return Some(scheduling::backfill(world, on, context.baseline));
-        }
-        Quorum::Led(leader) => specific(world, action, leader),
-        // Every run begins with an election, which no action caused.
-        Quorum::Electing if last.at == world.began() => None,
-        Quorum::Electing => Some(election::under_way(world)),
-        lost => election::no_quorum(world, lost),
-    };
-    let is_about_nodes = match &last.command {
-        Command::Partition(side) => side.iter().all(|host| matches!(host, Endpoint::Node(_))),
-        command => matches!(command, Command::CrashNode(_) | Command::SetBackfill(_)),
-    };
-    // Even while the caption is about a missing leader, the camera shows what the visitor just did.
-    let of_the_action = of_the_action.map(|mut caption| {
-        if is_about_nodes {
-            caption.focus.shot = Shot::Cluster;
-            caption.focus.shows_gap = matches!(last.command, Command::SetBackfill(_));
-        }
-        caption
-    });
-    let compared = context.baseline.and_then(|view| scheduling::compared(world, view));
-    Some(match (of_the_action, compared) {
-        (Some(caption), Some(compared)) if caption.topic == Topic::Setting => {
-            let is_about_failures = context
-                .baseline
-                .is_some_and(|view| view.difference.with.failed != view.difference.without.failed);
-            Caption {
-                cost: scheduling::stranded(world).filter(|_| !is_about_failures).or(compared.cost),
-                ..compared
-            }
-        }
-        (Some(caption), _) => caption,
-        (None, compared) => {
-            let mut done = sentence(world, &Event::Intervened(last.command.clone()));
-            attribute(&mut done, context.scenario, last.at.as_secs_f64());
-            match (repairs::losses(world, action), compared) {
-                (Some((lost, cost)), _) => {
-                    Caption::of_text(Topic::Change, &format!("{done} {lost}")).costing(Some(cost))
-                }
-                (None, Some(compared)) => Caption { body: format!("{done} {}", compared.body), ..compared },
-                (None, None) => Caption::of_text(Topic::Change, &format!("{done} {}", status(world))),
-            }
-        }
-    })
-}
-
-/// For the kinds of action that have a story of their own, while `leader` has a quorum.
-fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option<Caption> {
-    let Intervention { at, command } = action.last()?;
-    match command {
-        Command::CrashNode(_) => nodes::killed(world, &recent_kills(world, *at)),
-        Command::FailFeed(feed) => {
-            let mut dark = nodes::dead_nodes(world);
-            dark.retain(|node| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed));
-            nodes::killed(world, &dark.into_iter().map(|node| (node, *at)).collect_tree())
-        }
-        Command::Partition(side) | Command::Mute(side)
-            if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
-                && side.len() <= world.voters().count() / 2 =>
-        {
-            election::outcome(world, leader, *at)
-        }
-        Command::CrashReplica(_) => election::outcome(world, leader, *at),
-        Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
-            let cut_off = nodes::cut_off_nodes(world, &[leader]);
-            nodes::cut_off(world, &cut_off, *at).or_else(|| election::outcome(world, leader, *at))
-        }
-        Command::Heal => {
-            logs::healed(world, leader, *at).filter(|_| repairs::losses(world, action).is_none())
-        }
-        Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
-        Command::SetScript(_) => Some(scheduling::script_set()),
-        Command::SetReclaim(on) => {
-            queues::last_eviction(world, *at).or_else(|| Some(queues::reclaim_set(*on)))
-        }
-        Command::SetQueues(_) | Command::Submit { .. } | Command::SubmitJob(_) => {
-            queues::last_eviction(world, *at)
-        }
-        Command::Inject(fault) if fault.part().is_some() => parts::broken(world, fault, *at),
-        _ => from_catalog(world, command),
-    }
-}
-
-/// The nodes that were killed at `at` and are still down. Those that were killed shortly before belong to the same story,
-/// because their jobs were still stuck.
-fn recent_kills(world: &World, at: SimTime) -> BTreeMap<NodeId, SimTime> {
-    let (dead, lease) = (nodes::dead_nodes(world), world.timing().lease());
-    let recent = world.interventions().iter().filter(|one| at.since(one.at) < lease);
-    let kills = recent.filter_map(|one| match one.command {
-        Command::CrashNode(node) if dead.contains(&node) => Some((node, one.at)),
-        _ => None,
-    });
-    kills.collect_tree()
-}
-
-/// The caption in the catalog entry of the fault that this command starts.
-fn from_catalog(world: &World, command: &Command) -> Option<Caption> {
-    let (fault, _) = command.fault().filter(|(_, phase)| *phase == Phase::Begin)?;
-    let (entry, backlog) = (fault.kind.entry(), counted(world.accounting_queue() as u64, "record"));
-    let [title, body] = entry.caption?.map(|text| {
-        fault_display::text(world.fleet(), world.names(), &fault, &text.replace("{backlog}", &backlog))
-    });
-    // Like a setting, a silent fault gives way to the comparison with the baseline once that shows a difference.
-    let topic = if entry.announced { Topic::Change } else { Topic::Setting };
-    let things = fault_display::thing_of(&fault).into_iter().collect();
-    Some(Caption::new(topic, title, body).pointing(Focus::briefly(things, Vec::new())))
 }

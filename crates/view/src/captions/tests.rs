@@ -21,10 +21,11 @@ use crate::layout::details::{outlines, pick_detail};
 use crate::layout::home::home;
 use crate::layout::sight::Sight;
 use crate::scene_builder::SceneBuilder;
+use crate::situation::Context;
 use crate::slow_motion::SlowMotion;
 
 fn told_beside(world: &World, baseline: Option<&BaselineView>) -> Caption {
-    story(world, Context { scenario: &scenario(), baseline, previous: None }).unwrap()
+    story(world, Context::of(&scenario(), baseline)).unwrap()
 }
 
 fn told(world: &World) -> Caption {
@@ -69,7 +70,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     insta::assert_snapshot!(stuck.title, @"Node n2 is down, and all 24 GPUs of job 2 are stuck.");
     assert!(stuck.body.contains("waits 20 s for its lease"), "{}", stuck.body);
     assert_eq!(labels(&stuck), ["Restart node", "Undo"]);
-    assert_eq!(stuck.cost.unwrap().value, "0.0");
+    assert_eq!(stuck.cost.unwrap().value, "11.9");
 
     pass(&mut world, 60);
     let requeued = told(&world);
@@ -85,7 +86,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
 }
 
 #[test]
-fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
+fn the_caption_counts_every_dead_node() {
     let mut world = full();
     world.apply(Command::CrashNode(NodeId(2))).unwrap();
     pass(&mut world, 12);
@@ -95,10 +96,10 @@ fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
     insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and all 8 GPUs of job 1 are stuck.");
     pass(&mut world, 60);
     // 32 GPUs for half an hour.
-    insta::assert_snapshot!(told(&world).body, @"The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
+    assert_eq!(told(&world).cost.unwrap().value, "16.0");
 
     world.apply(Command::CrashNode(NodeId(3))).unwrap();
-    assert!(told(&world).title.starts_with("Node n4 is down"), "a later kill is a story of its own");
+    assert!(told(&world).title.starts_with("3 nodes are down"));
 }
 
 #[test]
@@ -157,7 +158,7 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
 fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     let mut world = world(1, vec![job(1, "a", 900, 60, 1)], 30);
     press(&mut world, &Intent::KillNode);
-    insta::assert_snapshot!(told(&world).title, @"Node n1 is down, but no job lost any work.");
+    insta::assert_snapshot!(told(&world).title, @"Node n1 is down, so 8 GPUs are out of service.");
     let now = Situation { world: &world, selection: &[], playing: true, speed: 60.0 };
     assert_eq!(
         resolve(&Intent::KillNode, &now),
@@ -274,6 +275,9 @@ fn backfill_is_compared_once_it_makes_a_difference() {
         world(4, vec![job(1, "a", 10, 3_600, 3), job(2, "a", 20, 600, 4), job(3, "a", 120, 1_800, 1)], 60);
     let mut with = without.clone();
     press(&mut with, &Intent::ToggleBackfill);
+    assert_eq!(told(&with).topic, Topic::Done, "the change isn't committed yet");
+    pass(&mut with, 1);
+    pass(&mut without, 1);
     assert_eq!(told_beside(&with, Some(&baseline(&with, &without))).topic, Topic::Setting);
     pass(&mut with, 780);
     pass(&mut without, 780);
@@ -297,19 +301,11 @@ fn failed_jobs_are_the_headline_when_they_differ() {
 }
 
 #[test]
-fn a_caption_stays_four_seconds_and_holds_while_it_is_hovered() {
-    let caption = |topic| Caption::new(topic, "", "");
-    let playing = Reader { playing: true, ..Reader::default() };
-    let mut narrator = Narrator::default();
-    assert!(narrator.update(caption(Topic::Waiting), playing, 0.0), "the headline gives way at once");
-    assert!(!narrator.update(caption(Topic::Requeued), playing, 3.9));
-    assert!(!narrator.update(caption(Topic::Requeued), Reader { hovering: true, ..playing }, 60.0));
-    assert!(narrator.update(caption(Topic::Requeued), playing, 0.1));
-    assert!(narrator.update(caption(Topic::Electing), Reader { interrupts: true, ..playing }, 0.1));
-    assert!(
-        narrator.update(caption(Topic::Elected), Reader::default(), 0.1),
-        "a paused page describes what it shows"
-    );
+fn a_finished_story_gives_way_to_what_is_still_broken() {
+    let mut world = full();
+    press(&mut world, &Intent::KillNode);
+    pass(&mut world, 3_600);
+    insta::assert_snapshot!(told(&world).title, @"Node n2 is down, so 8 GPUs are out of service.");
 }
 
 #[test]
@@ -317,11 +313,11 @@ fn the_scene_returns_to_normal_but_the_caption_stays() {
     let mut world = full();
     press(&mut world, &Intent::KillNode);
     pass(&mut world, 60);
-    let (mut narrator, playing) = (Narrator::default(), Reader { playing: true, ..Reader::default() });
-    narrator.update(told(&world), playing, 0.0);
-    narrator.update(told(&world), Reader::default(), 100.0);
+    let mut narrator = Narrator::default();
+    narrator.update(told(&world), false, Some(0.0));
+    narrator.update(told(&world), false, None);
     assert!(!narrator.shown().focus.subjects.is_empty());
-    narrator.update(told(&world), playing, 100.0);
+    narrator.update(told(&world), false, Some(100.0));
     assert_eq!((narrator.shown().topic, &narrator.shown().focus), (Topic::Requeued, &Focus::default()));
 }
 

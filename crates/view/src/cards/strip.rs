@@ -37,7 +37,10 @@ impl StripCard {
         let name = world.names().job_title(job);
         let (strip, now) = (world.progress_strip(job)?, world.now());
         let has_checkpoints = strip.checkpoints > 0 || has_checkpoints(world);
-        let lost = strip.lost.as_hours_f64();
+        let restarts = strip.stretches.iter().filter(|stretch| stretch.kind == StretchKind::Restart);
+        let restart_secs: f64 =
+            restarts.map(|stretch| stretch.until.min(now).since(stretch.from).as_secs_f64()).sum();
+        let lost = strip.lost.as_hours_f64() + f64::from(strip.units) * restart_secs / 3_600.0;
         let start = strip.stretches.iter().find(|stretch| stretch.kind != StretchKind::Pending)?.from;
         if !has_checkpoints && lost <= 0.0 {
             return None;
@@ -61,12 +64,13 @@ impl StripCard {
             };
             Segment { kind: stretch.kind, from: place(stretch.from), to: place(stretch.until), label }
         });
+        let is_stuck = world.interruptions().any(|one| one.job == job && one.ended.is_none());
         let title = if lost > 0.0 {
             format!(
                 "{name} lost {} {} in {}",
                 hours(lost),
                 hours_unit(world, lost),
-                counted(strip.interruptions.max(1).into(), "interruption")
+                counted((strip.interruptions + u32::from(is_stuck)).max(1).into(), "interruption")
             )
         } else {
             format!("{name} has written {}", counted(strip.checkpoints.into(), "checkpoint"))

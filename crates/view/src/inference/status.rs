@@ -12,9 +12,9 @@ use crate::cost::Cost;
 
 /// The counts are of model replicas.
 #[derive(Clone, Debug)]
-pub(crate) struct Status<'a> {
+pub(crate) struct Status {
     pub index: usize,
-    pub service: &'a Service,
+    pub service: Service,
     pub needed: u64,
     pub ready: u64,
     pub pending: u64,
@@ -28,9 +28,9 @@ pub(crate) struct Status<'a> {
     pub evicting_nodes: BTreeSet<NodeId>,
 }
 
-impl<'a> Status<'a> {
+impl Status {
     /// Empty in a run without services.
-    pub(crate) fn of_all(world: &'a World) -> Vec<Self> {
+    pub(crate) fn of_all(world: &World) -> Vec<Self> {
         let Some(plan) = world.services() else { return Vec::new() };
         let has_grace = world.policy().discipline.queue_kind().is_some();
         let (now, grace) = (world.now(), if has_grace { world.queues().grace() } else { SimDuration::ZERO });
@@ -38,7 +38,7 @@ impl<'a> Status<'a> {
         for (index, planned) in plan.services().iter().enumerate() {
             all.push(Status {
                 index,
-                service: &planned.service,
+                service: planned.service.clone(),
                 needed: value_at(&planned.demand, now).0.div_ceil(WHOLE_REPLICA),
                 ready: 0,
                 pending: 0,
@@ -85,8 +85,8 @@ pub(crate) fn running_jobs(world: &World) -> impl Iterator<Item = &JobRecord> {
 }
 
 /// "Model replicas ready", over all services.
-pub(crate) fn headline_number(world: &World) -> Option<Cost> {
-    let all = Some(Status::of_all(world)).filter(|all| !all.is_empty())?;
+pub(crate) fn headline_number(all: &[Status]) -> Option<Cost> {
+    all.first()?;
     let (ready, needed) = all.iter().fold((0, 0), |sum, one| (sum.0 + one.ready, sum.1 + one.needed));
     let is_short = all.iter().any(|status| status.ready < status.needed);
     Some(Cost {

@@ -15,12 +15,13 @@ use switchyard_workload::demand::Demand;
 
 use super::*;
 use crate::announce::Seen;
-use crate::captions::{Caption, Context, story};
+use crate::captions::{Caption, story};
 use crate::inspector::InspectorView;
 use crate::ledger::LedgerView;
 use crate::queues::QueuesView;
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::Phase;
+use crate::situation::Context;
 use crate::summary::RunSummary;
 
 /// Demand steps from 1 to 3 nodes at 00:10, and back at 00:40.
@@ -49,7 +50,7 @@ fn whole_day(scenario: &Scenario, world: &World) -> InferenceView {
 }
 
 fn caption(scenario: &Scenario, world: &World) -> Option<Caption> {
-    story(world, Context { scenario, baseline: None, previous: None })
+    story(world, Context::of(scenario, None))
 }
 
 fn node_of(world: &World, job: JobId) -> NodeId {
@@ -114,7 +115,7 @@ fn the_caption_offers_to_scale_up_early_and_that_serves_all_demand() {
     let queues = QueuesView::of(&world, SceneBuilder::for_world(&world).accounts()).unwrap();
     let eviction = format!("{:?}", queues.explanations(None)[0]);
     assert!(eviction.contains("for model replica chat-") && !eviction.contains("ob 5"), "{eviction}");
-    let number = headline_number(&world).unwrap();
+    let number = headline_number(&Status::of_all(&world)).unwrap();
     assert_eq!((&*number.value, &*number.unit), ("1", "of 3 needed"));
 
     let (scenario, world) = shared("kai", &format!("{late},early=15min"), 1_500);
@@ -148,10 +149,11 @@ fn the_scene_tells_serving_loading_and_evicting_apart() {
 fn a_killed_model_replica_shows_in_the_chart_and_loses_no_work() {
     let (scenario, mut world) = shared("kai", CHAT, 120);
     world.apply(Command::CrashNode(node_of(&world, FIRST_REPLICA))).unwrap();
+    assert!(caption(&scenario, &world).unwrap().title.ends_with("and 1 model replica stopped."));
     pass(&mut world, 100);
     let killed = caption(&scenario, &world).unwrap();
-    assert!(killed.title.ends_with("is down, so inference lost 1 model replica."), "{}", killed.title);
-    assert_eq!(killed.cost.unwrap().label, "Lost capacity");
+    assert!(killed.title.ends_with("is down, so 8 GPUs are out of service."), "{}", killed.title);
+    assert_eq!(killed.cost.unwrap().label, "Unavailable");
     let stretches = whole_day(&scenario, &world).chart(0).unwrap().stretches;
     let ready_at = |secs| {
         stretches.iter().find(|stretch| stretch.during.to > SimTime::from_secs(secs)).unwrap().ready as u32

@@ -13,6 +13,8 @@ use crate::scene_state::{Health, Role, SceneState};
 const SIZES: [f32; 8] = [10.0, 12.0, 13.0, 15.0, 18.0, 22.0, 28.0, 36.0];
 /// A log index is left out rather than drawn smaller than this.
 const SMALLEST_INDEX: f32 = 12.0;
+/// The width of a digit, relative to its font size.
+const DIGIT: f32 = 0.55;
 /// From this width on, in pixels, a log cell also names its term.
 const WIDE_CELL: f32 = 37.0;
 
@@ -93,12 +95,12 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                 continue;
             };
             let ink = if entry.committed && replica.role != Role::Down { Ink::Dark } else { Ink::Light };
-            let short = if index < 100 { index.to_string() } else { format!("{:02}", index % 100) };
-            if width >= WIDE_CELL {
-                let text = if index < 10_000 { index.to_string() } else { short };
+            let text = index.to_string();
+            let needed = DIGIT * SMALLEST_INDEX * text.len().max(2) as f32;
+            if width >= WIDE_CELL.max(needed) {
                 all.extend(Inscription::new(
                     at - Vec2::Y * 0.17 * width,
-                    width * (1.5 / text.len() as f32).min(0.53),
+                    (width * (1.5 / text.len() as f32).min(0.53)).max(SMALLEST_INDEX),
                     text,
                     ink,
                 ));
@@ -108,10 +110,9 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                     format!("term {}", entry.term),
                     ink,
                 ));
-            } else if width >= 1.75 * SMALLEST_INDEX && (100..1_000).contains(&index) {
-                all.extend(Inscription::new(at, (0.56 * width).max(SMALLEST_INDEX), index.to_string(), ink));
-            } else if width >= 1.1 * SMALLEST_INDEX {
-                all.extend(Inscription::new(at, (0.68 * width).max(SMALLEST_INDEX), short, ink));
+            } else if width >= needed {
+                let size = (0.8 * width / needed).max(1.0) * SMALLEST_INDEX;
+                all.extend(Inscription::new(at, size, text, ink));
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The slides of an election, told from the side of the replica that is going to win it.
 
-use switchyard_actions::quorum::{Quorum, electable};
+use switchyard_actions::quorum::Quorum;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, listed};
 use switchyard_model::{ReplicaId, SimDuration};
@@ -8,7 +8,8 @@ use switchyard_raft::Role;
 use switchyard_sim::{Command, Replica, World, replica_of};
 
 use super::{Ahead, Slide, heal};
-use crate::captions::{Focus, Note, Tone, control_plane, majority, status_of, tally};
+use crate::captions::{Focus, Note, Tone, control_plane, tally};
+use crate::situation::{ControlPlane, majority, status_of};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
 const AFTERMATH: SimDuration = SimDuration::from_secs(10);
@@ -21,9 +22,8 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
     }
     let winner = winner(world)?;
     let (letter, (needed, voters)) = (winner.letter(), majority(world));
-    let side = electable(world);
-    let up = world.voters().filter(|replica| replica.is_up()).map(Replica::id);
-    let apart: Vec<String> = up.filter(|id| !side.contains(id)).map(|id| id.letter().to_string()).collect();
+    let ControlPlane { deciders: side, cut_off, .. } = ControlPlane::of(world);
+    let apart: Vec<String> = cut_off.iter().map(|id| id.letter().to_string()).collect();
     let slide = |world: &World, phase, sentence, focus| {
         let term = side.iter().filter_map(|id| Some(status_of(world, *id)?.term)).max();
         let subject = if apart.is_empty() { "Raft leader election" } else { "Network partition" };

@@ -6,8 +6,9 @@ use switchyard_model::SimDuration;
 use switchyard_sim::{Command, World};
 
 use super::{Ahead, Slide};
-use crate::captions::{Focus, Shot, control_plane, healed, status_of};
+use crate::captions::{Focus, Shot, control_plane, replaced};
 use crate::log_conflict::LogConflict;
+use crate::situation::status_of;
 
 const SUBJECT: &str = "Network partition";
 /// Separates the healing from the slide before it, so that going back shows the partition again.
@@ -40,7 +41,8 @@ pub(super) fn slides(mut ahead: Ahead, minority: &[String]) -> Option<[Slide; 2]
     };
     while is_behind(ahead.next_instant()?) {}
     let world = &ahead.world;
-    let notes = healed(world, leader, at).map(|caption| caption.focus.notes).unwrap_or_default();
+    let notes =
+        LogConflict::replaced(world, at).map(|entry| replaced(world, &entry).focus.notes).unwrap_or_default();
     let verb = if minority.len() == 1 { "follows" } else { "follow" };
     let sentence = format!("{} {verb} {}, whose log {repair}.", listed(minority), leader.letter());
     Some([heal, Slide::new(world, "Heal", SUBJECT, sentence, Focus { notes, ..logs(world) })])

@@ -30,8 +30,7 @@ pub(super) fn slides(world: &World, scenario: &Scenario) -> Option<Vec<Slide>> {
             Topic::Waiting if is_halfway => ("Lease", format!("{wait} {}.", span(lease))),
             topic if topic == last.topic => continue,
             Topic::Requeued => ("Requeue", caption.body.clone()),
-            Topic::Restarted if last.topic == Topic::Waiting => ("Restart", caption.body.clone()),
-            Topic::Restarted => ("Restart", caption.title.clone()),
+            Topic::Reloading | Topic::Restarted => ("Restart", caption.title.clone()),
             Topic::Violation => ("Violation", caption.title.clone()),
             _ => break,
         };
@@ -45,7 +44,7 @@ pub(super) fn slides(world: &World, scenario: &Scenario) -> Option<Vec<Slide>> {
             ));
         }
         slides.push(Slide::new(world, phase, subject, sentence, caption.focus.clone()));
-        if matches!(caption.topic, Topic::Restarted | Topic::Violation) {
+        if matches!(caption.topic, Topic::Reloading | Topic::Restarted | Topic::Violation) {
             break;
         }
         last = caption;

@@ -16,7 +16,8 @@ use switchyard_sim::{Command, Progress, Scenario, World};
 
 pub use self::backfill::{Placed, Schedule, ScheduledJob};
 pub use self::quorums::ReplicaRow;
-use crate::captions::{Caption, Context, Focus, Topic, story};
+use crate::captions::{Caption, Focus, Topic, story};
+use crate::situation::Context;
 
 /// Looking ahead happens within one frame, so it gives up after this many events: about an hour on 32 nodes.
 const MOST_EVENTS: u64 = 200_000;
@@ -167,5 +168,5 @@ impl Ahead {
 }
 
 fn story_of(world: &World, scenario: &Scenario) -> Option<Caption> {
-    story(world, Context { scenario, baseline: None, previous: None })
+    story(world, Context::of(scenario, None))
 }

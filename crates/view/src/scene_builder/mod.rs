@@ -22,7 +22,6 @@ use switchyard_scheduler::Reservation;
 use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
 
 use crate::backfill_gap::first_reservation;
-use crate::captions::has_new_term;
 use crate::glow::Glow;
 use crate::job_colors::JobColours;
 use crate::layout::control::line_up;
@@ -32,6 +31,7 @@ use crate::scene_state::{
     SceneState, ServiceState, Signal, Slot, Tint, Waiting,
 };
 use crate::services::services;
+use crate::situation::{has_new_term, unaccepted};
 use crate::staging::Staging;
 
 /// Jobs that stand in the lane; the rest is told as a number.
@@ -51,6 +51,7 @@ pub struct SceneBuilder {
     job_colours: JobColours,
     traffic: traffic::TrafficCache,
     events_seen: u64,
+    spotlight_seen: Option<JobId>,
     losses_seen: u64,
     racks: Glow,
 }
@@ -295,18 +296,9 @@ impl SceneBuilder {
         scene.scores = scores(world, &scene.queue);
     }
 
-    /// A healthy cluster accepts a job within milliseconds, so only those that have waited a second are shown.
     fn unsubmitted(&self, world: &World) -> Vec<Waiting> {
-        let waiting = |op: &switchyard_sim::Op| {
-            let switchyard_sim::Op::Submit(spec) = op else { return None };
-            if world.now().since(spec.submit).as_secs_f64() < 1.0
-                || world.cluster_state().job(spec.id).is_some()
-            {
-                return None;
-            }
-            Some(footprint::waiting(world, spec, self.accounts().color_of(spec)))
-        };
-        world.login().asked().take(QUEUE_SHOWN).filter_map(waiting).collect()
+        let jobs = unaccepted(world).take(QUEUE_SHOWN);
+        jobs.map(|job| footprint::waiting(world, job, self.accounts().color_of(job))).collect()
     }
 
     fn messages(&self, world: &World) -> Vec<Message> {
@@ -353,7 +345,13 @@ impl SceneBuilder {
             Event::JobPlaced { job, .. } => world.cluster_state().job(job),
             _ => None,
         });
-        let placed: Vec<_> = placed.take(ANIMATIONS_SHOWN + 1).collect();
+        let is_new =
+            std::mem::replace(&mut self.spotlight_seen, self.staging.spotlight) != self.staging.spotlight;
+        let placed: Vec<_> = match self.staging.spotlight {
+            // The caption names a job just after it has started, so that start is shown again, and no other.
+            Some(job) => world.cluster_state().job(job).filter(|_| is_new).into_iter().collect(),
+            None => placed.take(ANIMATIONS_SHOWN + 1).collect(),
+        };
         if placed.len() > ANIMATIONS_SHOWN {
             return Vec::new();
         }

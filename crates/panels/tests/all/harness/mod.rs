@@ -15,7 +15,7 @@ use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
-use switchyard_view::captions::{Caption, Context, headline, story};
+use switchyard_view::captions::{Caption, headline, story};
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::embed::{Controls, Surroundings};
@@ -24,6 +24,7 @@ use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::situation::{Context, Situation};
 use switchyard_view::tape::TapeView;
 
 /// A desktop, a low window and a phone.
@@ -110,15 +111,19 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         (Tab::Automation, _) => TabView::Automation(AutomationView::of(world, baseline)),
         _ => TabView::of(tab, time, &accounts, &state, &Session::default(), inspector.as_ref(), None),
     };
-    let story = story(world, Context { scenario: &Scenario::yard(5), baseline, previous: None });
+    let story = story(world, Context::of(&Scenario::yard(5), baseline));
+    let now = Situation::of(world, Context::of(&Scenario::yard(5), baseline));
     let cost = story.as_ref().and_then(|story| story.cost.clone());
     let caption = inspector.as_ref().map(|view| Caption::of_selection(view, None)).or(story);
     let view = PageView {
-        gap: switchyard_view::backfill_gap::BackfillGap::of(world, &|_| 0),
+        gap: now
+            .gap
+            .as_ref()
+            .and_then(|gap| switchyard_view::backfill_gap::BackfillGap::of(world, gap, &|_| 0)),
         cards: Cards::default(),
         state,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
-        metrics: MetricsView { cost, ..MetricsView::of(world, baseline) },
+        metrics: MetricsView { cost, ..MetricsView::of(world, &now) },
         tape: TapeView::of(time),
         lab: None,
         diagram: None,

@@ -1,0 +1,88 @@
+//! The facts that a caption can state.
+
+use std::sync::Arc;
+
+use switchyard_fabric::{Part, Traffic};
+use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
+use switchyard_sim::faults::Fault;
+use switchyard_sim::{Violation, World};
+
+use super::{NEWS_LASTS, Stage, Victim};
+use crate::inference::Status;
+use crate::log_conflict::LogConflict;
+use crate::summary::RunSummary;
+
+#[derive(Clone, Debug)]
+pub(crate) enum Fact {
+    ShowsBaseline,
+    Finished(Box<RunSummary>),
+    RunsTwice {
+        job: JobId,
+        old: NodeId,
+        new: NodeId,
+    },
+    Violated(Violation),
+
+    NoQuorum,
+    NoHeartbeats,
+    Voting,
+    Elected(ReplicaId),
+    /// This leader has a quorum, although other replicas are down or cut off.
+    QuorumKept(ReplicaId),
+    LogsDiffer(ReplicaId, LogConflict),
+    EntryReplaced(LogConflict),
+
+    /// Nodes are in trouble, but no job is recovering from that.
+    Nodes(Trouble),
+    /// These jobs are all at the same stage. The trouble is what interrupted the first of them, if it persists.
+    Recovering(Stage, Vec<Victim>, Option<Trouble>),
+    Aborted(Part, Vec<Victim>),
+    Slowed(Part, JobId, Box<Traffic>),
+    Active(Fault),
+
+    Backfill(bool),
+    /// The job is running in the gap.
+    Backfilled(JobId),
+    Reclaim(bool),
+    Policy(Arc<str>),
+    Script,
+    Evicted {
+        victim: JobId,
+        by: JobId,
+        cause: switchyard_queues::Cause,
+    },
+    EvictionLoop(Vec<JobId>),
+    /// A service has fewer model replicas ready than it needs.
+    Shortfall(Box<Status>),
+
+    /// The last action has made a difference to the queue.
+    Compared,
+    /// The last action repaired a fault after jobs had lost work.
+    RepairedLate,
+    /// The last action has no other consequence to report.
+    Done,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Trouble {
+    Down,
+    CutOff,
+}
+
+impl Fact {
+    /// How long it can be expected to hold, if playback should leave time to read it. Elections have their own slow motion.
+    pub(crate) fn lifetime(&self, world: &World) -> Option<SimDuration> {
+        match self {
+            Fact::Recovering(Stage::Stuck, ..) | Fact::Nodes(Trouble::CutOff) | Fact::NoQuorum => {
+                Some(world.timing().lease())
+            }
+            Fact::Recovering(Stage::Reloading, ..) => Some(world.reliability()?.restart),
+            // The next scheduling pass may end these.
+            Fact::Recovering(Stage::Requeued, ..) | Fact::Backfilled(_) => Some(SimDuration::from_secs(25)),
+            Fact::Recovering(..) | Fact::Elected(_) | Fact::Aborted(..) | Fact::RepairedLate => {
+                Some(NEWS_LASTS)
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! Chooses the fact that matters most. The last action only decides which true fact comes first.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use switchyard_actions::quorum::Quorum;
+use switchyard_fabric::{Health, Part};
+use switchyard_model::{CollectTree, JobId, NodeId, Rate, ReplicaId, SimDuration, SimTime};
+use switchyard_queues::Action;
+use switchyard_sim::faults::Phase;
+use switchyard_sim::{Agent, Command, Endpoint, Intervention, Op, World};
+
+use super::{Comparison, Context, Fact, NEWS_LASTS, Situation, Stage, Trouble, Victim, has_new_term};
+use crate::captions::FASTEST_NARRATED;
+use crate::log_conflict::LogConflict;
+use crate::summary::RunSummary;
+
+/// The first model replicas need a leader and a scheduling pass, which is not worth a caption.
+const BOOT: SimTime = SimTime::from_secs(60);
+/// An aborted job is back in the queue within this time. One that is requeued later has another reason.
+const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
+/// For this long after backfill is turned on, single jobs are followed. Then its overall effect matters more.
+const BACKFILL_SHOWN: SimDuration = SimDuration::from_secs(600);
+
+pub(super) fn choose(world: &World, now: &Situation, context: Context<'_>) -> Option<Fact> {
+    // The caption would give an incident away.
+    if world.has_hidden_faults() {
+        return None;
+    }
+    if context.baseline.is_some_and(|view| view.swapped) {
+        return Some(Fact::ShowsBaseline);
+    }
+    if let Some(latest) = world.violations().last() {
+        return runs_twice(world).or_else(|| Some(Fact::Violated(latest.clone())));
+    }
+    let action = now.action.last();
+    let is_latest =
+        |summary: &RunSummary| !now.is_visitors || action.is_none_or(|last| last.at <= summary.end);
+    if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
+        return Some(Fact::Finished(summary.into()));
+    }
+    let leader = match now.control.quorum {
+        Quorum::Led(leader) => leader,
+        // Every run begins with an election.
+        Quorum::Electing if now.control.outage.before.is_none() => return action.map(|_| Fact::Done),
+        Quorum::Electing if has_new_term(world) && !now.control.candidates.is_empty() => {
+            return Some(Fact::Voting);
+        }
+        Quorum::Electing => return Some(Fact::NoHeartbeats),
+        _ => return Some(Fact::NoQuorum),
+    };
+    if let Some(jobs) = world.eviction_loop() {
+        return Some(Fact::EvictionLoop(jobs.to_vec()));
+    }
+    let facts = Candidates { world, now, leader };
+    let is_news = |action: &&Intervention| {
+        let mut failures =
+            now.damage.victims.iter().filter_map(|victim| world.node_failure(victim.lost_node));
+        world.now().since(action.at) < NEWS_LASTS && failures.all(|failure| failure.since <= action.at)
+    };
+    match action.filter(is_news) {
+        Some(action) => facts.consequence(action).or_else(|| facts.setting(action)),
+        None => (facts.recovery(SimTime::ZERO).filter(|_| context.speed <= FASTEST_NARRATED))
+            .or_else(|| facts.shortfall())
+            .or_else(|| facts.setting(action?))
+            .or_else(|| facts.standing_fault().filter(|_| action.is_some())),
+    }
+    .or(action.map(|_| Fact::Done))
+}
+
+/// Finds the facts of each kind, while `leader` has a quorum.
+struct Candidates<'a> {
+    world: &'a World,
+    now: &'a Situation,
+    leader: ReplicaId,
+}
+
+impl Candidates<'_> {
+    fn consequence(&self, &Intervention { at, ref command }: &Intervention) -> Option<Fact> {
+        match command {
+            Command::CrashNode(_) | Command::FailFeed(_) => self.nodes(Trouble::Down, at),
+            Command::CrashReplica(_) => self.election(at),
+            Command::Partition(side) | Command::Mute(side)
+                if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
+                    && self.now.nodes.connected > 0 =>
+            {
+                self.election(at)
+            }
+            Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
+                self.nodes(Trouble::CutOff, at).or_else(|| self.election(at))
+            }
+            Command::Heal => (LogConflict::stranded(self.world)
+                .map(|entry| Fact::LogsDiffer(self.leader, entry)))
+            .or_else(|| LogConflict::just_replaced(self.world).map(Fact::EntryReplaced))
+            .or_else(|| self.after_repair(at))
+            .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
+            Command::RestartNode(_) | Command::RestartReplica(_) => self.after_repair(at),
+            Command::Inject(fault) => self.aborted(fault.part()?, at),
+            Command::SetBackfill(true) if self.world.now().since(at) < BACKFILL_SHOWN => {
+                self.now.gap.as_ref()?.filler.map(Fact::Backfilled)
+            }
+            Command::SetReclaim(true)
+            | Command::SetQueues(_)
+            | Command::Submit { .. }
+            | Command::SubmitJob(_) => self.compared().or_else(|| self.eviction(at)),
+            _ => None,
+        }
+    }
+
+    /// What stays true of an action for as long as it is in effect.
+    fn setting(&self, action: &Intervention) -> Option<Fact> {
+        let is_setting = |op: &Op| matches!(op, Op::SetBackfill(_) | Op::SetReclaim(_) | Op::SetPolicy(_));
+        let setting = match &action.command {
+            Command::SetBackfill(on) => Some(Fact::Backfill(*on)),
+            Command::SetReclaim(on) => Some(Fact::Reclaim(*on)),
+            Command::SetPolicy(name) => Some(Fact::Policy(name.clone())),
+            Command::SetScript(_) => Some(Fact::Script),
+            Command::Partition(_) | Command::Mute(_) | Command::Heal => return None,
+            command => match command.fault() {
+                Some((fault, Phase::Begin)) if fault.is_active(self.world) => {
+                    let (entry, part) = (fault.kind.entry(), fault.part());
+                    // Like a setting, a silent fault gives way to the comparison once that shows a difference.
+                    let compared = self.compared().filter(|_| !entry.announced && part.is_none());
+                    let active = (entry.caption.is_some() || part.is_some()).then_some(Fact::Active(fault));
+                    return part.and_then(|part| self.slowed(part)).or(compared).or(active);
+                }
+                Some(_) => return None,
+                None => None,
+            },
+        };
+        // A setting takes effect only when it is committed.
+        self.compared().or(setting.filter(|_| !self.world.login().asked().any(is_setting)))
+    }
+
+    fn compared(&self) -> Option<Fact> {
+        self.now.comparison.as_ref().is_some_and(Comparison::shows_a_difference).then_some(Fact::Compared)
+    }
+
+    fn standing_fault(&self) -> Option<Fact> {
+        let nodes =
+            [Trouble::CutOff, Trouble::Down].into_iter().find(|one| !self.now.nodes.with(*one).is_empty());
+        let other = self.now.faults.iter().rfind(|fault| fault.kind.entry().caption.is_some());
+        nodes.map(Fact::Nodes).or_else(|| self.election(SimTime::MAX)).or(other.cloned().map(Fact::Active))
+    }
+
+    fn election(&self, since: SimTime) -> Option<Fact> {
+        let control = &self.now.control;
+        if control.outage.until > Some(since) && control.outage.before.is_some() {
+            return Some(Fact::Elected(self.leader));
+        }
+        (control.down.len() + control.cut_off.len() > 0).then_some(Fact::QuorumKept(self.leader))
+    }
+
+    fn nodes(&self, trouble: Trouble, since: SimTime) -> Option<Fact> {
+        let nodes = &self.now.nodes;
+        let has_leases = trouble == Trouble::CutOff && nodes.fenced < nodes.cut_off.len() as u64;
+        let recovery = self.recovery(since).filter(|_| !has_leases);
+        recovery.or(Some(Fact::Nodes(trouble))).filter(|_| !nodes.with(trouble).is_empty())
+    }
+
+    /// The jobs at the most urgent stage, leaving out those that had recovered before `since`.
+    fn recovery(&self, since: SimTime) -> Option<Fact> {
+        let victims =
+            self.now.damage.victims.iter().filter(|one| one.stage < Stage::Resumed || one.since >= since);
+        let stage = victims.clone().map(|victim| victim.stage).min()?;
+        let victims: Vec<Victim> = victims.filter(|victim| victim.stage == stage).cloned().collect();
+        let is_cause = |trouble: &Trouble| self.now.nodes.with(*trouble).contains(&victims[0].lost_node);
+        let trouble = [Trouble::Down, Trouble::CutOff].into_iter().find(is_cause);
+        Some(Fact::Recovering(stage, victims, trouble))
+    }
+
+    fn after_repair(&self, since: SimTime) -> Option<Fact> {
+        self.recovery(since).map(|fact| match fact {
+            Fact::Recovering(Stage::Stuck, _, Some(_)) | Fact::Recovering(Stage::Reloading, ..) => fact,
+            _ => Fact::RepairedLate,
+        })
+    }
+
+    fn aborted(&self, part: Part, at: SimTime) -> Option<Fact> {
+        let fabric = self.world.fabric().filter(|fabric| fabric.health(part) == Health::Failed)?;
+        let is_link = matches!(part, Part::Nic(..) | Part::Leaf(_));
+        let mut nodes = BTreeSet::from_iter(fabric.nodes_of(part));
+        nodes.retain(|node| {
+            let is_silent = self.now.nodes.down.contains(node) || self.now.nodes.cut_off.contains(node);
+            !is_silent && (!is_link || !fabric.unusable(*node).is_empty())
+        });
+        let victims = self.now.damage.victims.iter().filter(|victim| {
+            nodes.contains(&victim.lost_node)
+                && victim.requeued.is_some_and(|end| (at..=at + ABORT_REPORTED).contains(&end))
+        });
+        let victims: Vec<Victim> = victims.cloned().collect();
+        (!victims.is_empty()).then_some(Fact::Aborted(part, victims))
+    }
+
+    /// The largest job that waits for this part.
+    fn slowed(&self, part: Part) -> Option<Fact> {
+        let (fabric, running) = (self.world.fabric()?, self.world.agents().iter().flat_map(Agent::running));
+        let slow: BTreeSet<JobId> =
+            running.map(|part| part.job).filter(|job| fabric.rate(*job) < Rate::NOMINAL).collect_tree();
+        let waiting = slow.into_iter().filter_map(|job| Some((job, fabric.traffic(job)?)));
+        let (job, traffic) = waiting
+            .filter(|(_, traffic)| traffic.bottleneck.as_ref().is_some_and(|found| found.part == Some(part)))
+            .max_by_key(|(_, traffic)| traffic.gpus)?;
+        Some(Fact::Slowed(part, job, traffic.into()))
+    }
+
+    /// The first eviction since an action, so that later ones don't keep replacing the sentence.
+    fn eviction(&self, since: SimTime) -> Option<Fact> {
+        let decisions = self.world.queue_decisions().iter().rev().take_while(|(at, _)| *at >= since);
+        let evictions = decisions.filter_map(|(_, decision)| match &decision.action {
+            Action::Evict(pods, cause) => {
+                Some(Fact::Evicted { victim: pods.first()?.job, by: decision.job, cause: *cause })
+            }
+            _ => None,
+        });
+        evictions.last()
+    }
+
+    /// The service that is missing the most GPUs.
+    fn shortfall(&self) -> Option<Fact> {
+        let short = self.now.services.iter().filter(|one| one.ready < one.needed && self.world.now() >= BOOT);
+        let status = short.max_by_key(|one| (one.needed - one.ready) * u64::from(one.service.gpus))?;
+        Some(Fact::Shortfall(status.clone().into()))
+    }
+}
+
+fn runs_twice(world: &World) -> Option<Fact> {
+    let (mut seen, agents) = (BTreeMap::new(), (0..).map(NodeId).zip(world.agents()));
+    agents.flat_map(|(node, agent)| agent.running().map(move |part| (node, part))).find_map(|(node, part)| {
+        let this = (part.attempt, node);
+        let other = *seen.entry(part.job).or_insert(this);
+        let fact = Fact::RunsTwice { job: part.job, old: this.min(other).1, new: this.max(other).1 };
+        (other.0 != this.0 && !world.is_model_replica(part.job)).then_some(fact)
+    })
+}

@@ -1,0 +1,116 @@
+//! What is true of the run at one instant, as typed values.
+//!
+//! The page derives one [`Situation`] per update. The caption, its callouts, the backfill strip, the metrics and the screen reader
+//! all read it, so they can't disagree. It remembers nothing, so it is the same however the run got here.
+
+mod comparison;
+mod control;
+mod damage;
+mod fact;
+mod lead;
+mod nodes;
+
+use switchyard_actions::baseline::{BaselineView, Load, split_last_act, visitor_acts};
+use switchyard_actions::fault_display;
+use switchyard_model::{JobSpec, SimDuration};
+use switchyard_sim::faults::Fault;
+use switchyard_sim::{Command, Intervention, Op, Scenario, World};
+
+pub(crate) use self::comparison::{Comparison, LEAST_HOURS, Reference, Reversal};
+pub(crate) use self::control::{ControlPlane, Outage, has_new_term, majority, status_of};
+pub(crate) use self::damage::{Damage, Stage, Victim};
+pub(crate) use self::fact::{Fact, Trouble};
+pub(crate) use self::nodes::Nodes;
+use crate::backfill_gap::Gap;
+use crate::inference::Status;
+use crate::summary::RunSummary;
+
+/// An action or a job's recovery is news for this long.
+const NEWS_LASTS: SimDuration = SimDuration::from_secs(1_800);
+/// Without a comparison, the live charts show this many samples.
+const SAMPLES: usize = 180;
+
+/// What the situation depends on besides the world.
+#[derive(Clone, Copy, Debug)]
+pub struct Context<'a> {
+    /// Tells the visitor's actions from those that the run had planned.
+    pub scenario: &'a Scenario,
+    pub baseline: Option<&'a BaselineView>,
+    /// The result of the run that this one repeats.
+    pub previous: Option<&'a RunSummary>,
+    /// The requested speed, in simulated seconds per second.
+    pub speed: f64,
+    /// A lab's text refers to the baseline, so its charts compare with that.
+    pub is_lab: bool,
+}
+
+impl<'a> Context<'a> {
+    pub const fn of(scenario: &'a Scenario, baseline: Option<&'a BaselineView>) -> Self {
+        Context { scenario, baseline, previous: None, speed: 1.0, is_lab: false }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Situation {
+    pub(crate) control: ControlPlane,
+    pub(crate) nodes: Nodes,
+    /// The other active faults, oldest first.
+    pub(crate) faults: Vec<Fault>,
+    pub(crate) damage: Damage,
+    pub(crate) services: Vec<Status>,
+    /// The gap before the first pending job starts, while backfill is the subject.
+    pub gap: Option<Gap>,
+    /// Recent samples, ending with `load`.
+    pub(crate) history: Vec<Load>,
+    pub(crate) load: Load,
+    /// How many submitted jobs the control plane hasn't accepted.
+    pub(crate) unaccepted: usize,
+    pub(crate) comparison: Option<Comparison>,
+    /// The commands of the last action, and whether the visitor gave them.
+    pub(crate) action: Vec<Intervention>,
+    pub(crate) is_visitors: bool,
+    /// The fact that matters most. A run in which nothing has happened has none.
+    pub(crate) lead: Option<Fact>,
+}
+
+impl Situation {
+    pub fn of(world: &World, context: Context<'_>) -> Self {
+        let (action, by_visitor) =
+            (split_last_act(world.interventions()).1, visitor_acts(world, context.scenario));
+        let (control, comparison) = (ControlPlane::of(world), Comparison::of(world, context, &by_visitor));
+        let history = Load::recent(world, if comparison.is_some() { Load::COMPARED } else { SAMPLES });
+        let backfill = action.last().filter(|last| matches!(last.command, Command::SetBackfill(_)));
+        let nodes = Nodes::of(world, &control.deciders);
+        let mut situation = Situation {
+            control,
+            faults: fault_display::shown(world).cloned().collect(),
+            damage: Damage::of(world, &nodes),
+            nodes,
+            services: Status::of_all(world),
+            gap: backfill.and_then(|action| Gap::of(world, action.at)),
+            load: history[history.len() - 1],
+            history,
+            unaccepted: unaccepted(world).count(),
+            comparison,
+            action: action.to_vec(),
+            is_visitors: !action.is_empty() && action.last() == by_visitor.last(),
+            lead: None,
+        };
+        situation.lead = lead::choose(world, &situation, context);
+        situation
+    }
+
+    pub fn has_leader(&self) -> bool {
+        self.control.leader().is_some()
+    }
+}
+
+/// The jobs that the login host keeps trying to submit. A healthy cluster accepts one within milliseconds, so only those that have
+/// waited a second count.
+pub(crate) fn unaccepted(world: &World) -> impl Iterator<Item = &JobSpec> {
+    let submitted =
+        world.login().asked().filter_map(|op| if let Op::Submit(job) = op { Some(&**job) } else { None });
+    submitted.filter(|job| {
+        world.now().since(job.submit).as_secs_f64() >= 1.0 && world.cluster_state().job(job.id).is_none()
+    })
+}

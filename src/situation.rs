@@ -1,0 +1,67 @@
+//! Derives the situation from the world. The caption, the panels and the screen reader follow it in the same frame.
+
+use bevy::prelude::*;
+use switchyard_model::{Price, SimTime};
+use switchyard_view::captions::{Caption, describe, scenario_caption};
+use switchyard_view::situation::{Context, Situation};
+
+use crate::baseline::Baseline;
+use crate::driver::Simulation;
+use crate::modes::Lesson;
+
+/// While the run plays, the situation is derived this often, in seconds.
+pub(crate) const EVERY: f64 = 0.1;
+
+/// The latest situation, and its caption if anything has happened. A hero shows no text, so it has neither.
+#[derive(Resource, Default)]
+pub(crate) struct Observed {
+    pub(crate) situation: Option<Situation>,
+    pub(crate) story: Option<Caption>,
+}
+
+/// What a situation was derived from.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Inputs {
+    /// The time and position of the run, and the time of its baseline. Only a change in these can wait for the next update.
+    progress: (SimTime, u64, Option<SimTime>),
+    run: u64,
+    branch: usize,
+    interventions: usize,
+    leaders_term: Option<u64>,
+    is_swapped: Option<bool>,
+    is_lab: bool,
+    price: Option<Price>,
+}
+
+pub(crate) fn observe(
+    (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
+    time: Res<Time<Real>>,
+    mut last: Local<Option<(Inputs, f64)>>,
+    mut observed: ResMut<Observed>,
+) {
+    let (world, playback, baseline) = (simulation.world(), &simulation.playback, baseline.view());
+    let inputs = Inputs {
+        progress: (world.now(), simulation.time().position(), baseline.map(|view| view.difference.at)),
+        run: simulation.run,
+        branch: simulation.time().history().current(),
+        interventions: world.interventions().len(),
+        leaders_term: world.leader().map(|(_, term)| term),
+        is_swapped: baseline.map(|view| view.swapped),
+        is_lab: lesson.is_active(),
+        price: world.price(),
+    };
+    if let Some((before, at)) = *last {
+        let can_wait = (playback.playing || playback.goal.is_some()) && time.elapsed_secs_f64() - at < EVERY;
+        if before == inputs || can_wait && before == (Inputs { progress: before.progress, ..inputs }) {
+            return;
+        }
+    }
+    *last = Some((inputs, time.elapsed_secs_f64()));
+    let (scenario, previous) = (&simulation.source.scenario, simulation.previous.as_ref());
+    let context = Context { scenario, baseline, previous, speed: playback.speed, is_lab: inputs.is_lab };
+    let situation = Situation::of(world, context);
+    // A dropped scenario speaks for itself until something happens in it, and again at its end.
+    let of_the_file = simulation.is_scenario_file.then(|| scenario_caption(scenario, world)).flatten();
+    observed.story = of_the_file.or_else(|| describe(world, &situation, context));
+    observed.situation = Some(situation);
+}

@@ -1,0 +1,441 @@
+//! Reads the page's sentences and numbers as a visitor would, and judges each claim.
+
+use std::collections::BTreeSet;
+
+use switchyard_actions::thing::Thing;
+use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
+use switchyard_raft::Role;
+use switchyard_sim::{Command, Endpoint, Event, JobRecord, JobState, Op, World};
+use switchyard_view::backfill_gap::BarKind;
+use switchyard_view::captions::{Anchor, Topic};
+
+use super::oracle::Oracle;
+
+/// A clause in lowercase, and whether it is true, given the words in place of each `*`. Both "is" and "are" are written "be".
+type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
+
+const CONTROL_PLANE: &[Claim] = &[
+    ("there be no leader", |o, _| o.world.leader().is_none()),
+    ("the heartbeats have stopped", |o, _| o.world.leader().is_none()),
+    ("the majority side hears no heartbeats from a leader", |o, _| o.has_quorum() && o.leader().is_none()),
+    ("a replica has timed out and be requesting votes", |o, _| o.leader().is_none() && !votes(o).is_empty()),
+    ("it needs 3 of the 5 votes, including its own", |o, _| o.world.voters().count() == 5),
+    ("* of 3 votes needed", |o, w| votes(o).contains(&count(w[0]))),
+    ("also a candidate", |o, _| votes(o).len() > 1),
+    ("replica * won 3 of 5 votes and be the new leader", leads),
+    ("the majority elected *", leads),
+    ("new leader", |o, _| {
+        o.caption.focus.notes[0].anchor == Anchor::Thing(Thing::Replica(o.leader().unwrap()))
+    }),
+    ("scheduling paused for *", |o, _| o.leader().is_some()),
+    ("running jobs continued", |o, _| o.stuck().is_empty()),
+    ("running jobs aren't affected", |o, _| o.stuck().is_empty() && o.cut_off().is_empty()),
+    ("replica* can't commit", |o, w| replicas(w[0]).iter().all(|id| o.peers(*id) < 3)),
+    ("replica* be down", |o, w| {
+        replicas(w[0])
+            .into_iter()
+            .eq((0..5).map(ReplicaId).filter(|id| !o.world.replicas()[id.index()].is_up()))
+    }),
+    ("replica* be cut off", |o, w| {
+        let apart = o.replicas_up().filter(|id| !o.reaches(*id, Endpoint::Replica(o.leader().unwrap())));
+        apart.eq(replicas(w[0]))
+    }),
+    ("scheduling continues", |o, _| {
+        o.leader().is_some() && o.cut_off().len() + o.down().len() < o.world.agents().len()
+    }),
+    ("the leader has a quorum", |o, _| o.leader().is_some()),
+    ("leader * can still reach * of 5 replicas", |o, w| {
+        leads(o, w) && o.peers(o.leader().unwrap()) == count(w[1])
+    }),
+    ("leader * can start jobs only on the * it can reach", |o, w| {
+        leads(o, w) && o.world.agents().len() - o.down().len() - o.cut_off().len() == count(w[1])
+    }),
+    ("leader * be scheduling * normally", |o, w| leads(o, w) && o.cut_off().is_empty()),
+    ("leader * has the newer term", leads),
+    ("raft needs *3*", |o, _| o.world.voters().count() == 5),
+    ("committing an entry takes 3 of the 5 replicas", |o, _| o.world.voters().count() == 5),
+    ("there be no quorum", |o, _| !o.has_quorum()),
+    ("no new job can start", |o, _| o.leader().is_none()),
+    ("only * can vote", |o, w| o.replicas_up().count() == count(w[0])),
+    ("all * ha* stopped", |o, _| training_nodes(o).is_empty()),
+    ("the network has healed", |o, _| o.world.network().partitions().is_empty()),
+    ("the logs differ at entry *", |o, w| terms(o, w[0]).into_iter().collect::<BTreeSet<_>>().len() > 1),
+    ("replica* replaced entry * with the leader's", |o, w| {
+        let replaced = |id: &ReplicaId| o.world.replicas()[id.index()].last_overwrite().unwrap().index;
+        replicas(w[0]).iter().all(|id| replaced(id) == count(w[1]) as u64)
+    }),
+    ("this replaced the entry from term *", |o, w| {
+        o.world
+            .replicas()
+            .iter()
+            .any(|one| one.last_overwrite().is_some_and(|old| old.term == count(w[0]) as u64))
+    }),
+    ("this version of entry * reached only *", |o, w| {
+        terms(o, w[0]).chunk_by(PartialEq::eq).any(|same| same.len() == count(w[1]))
+    }),
+    ("it isn't committed", |o, _| {
+        let mut cores = o.world.replicas().iter().filter_map(|replica| replica.raft());
+        cores.any(|core| core.status().commit < core.log().last_index())
+    }),
+];
+
+const NODES: &[Claim] = &[
+    ("* be down", |o, w| names(o, w[0], &o.down())),
+    ("* be cut off*", |o, w| names(o, w[0], &o.cut_off())),
+    ("* cut off", |o, w| names(o, w[0], &o.cut_off())),
+    ("* killed at *", |o, w| {
+        let mut actions = o.world.interventions().iter();
+        actions.any(|one| one.command == Command::CrashNode(node(o, w[0])) && is_at(w[1], one.at))
+    }),
+    ("* failed at *", |o, w| is_at(w[1], o.world.node_failure(node(o, w[0])).unwrap().since)),
+    ("* jobs keep running", |o, _| {
+        let is_affected = |job: &&JobRecord| job.placement.nodes().any(|node| o.cut_off().contains(&node));
+        !o.cut_off().is_disjoint(&training_nodes(o)) && !o.stuck().iter().any(is_affected)
+    }),
+    ("* lost * lease* and stopped * jobs", |o, w| {
+        names(o, w[0], &o.cut_off()) && o.cut_off().is_disjoint(&training_nodes(o))
+    }),
+    ("jobs on * will stop by *", |o, w| training_nodes(o).intersection(&o.cut_off()).count() == count(w[0])),
+    ("the lease has expired on *", |o, w| {
+        o.nodes(|_, agent| agent.is_fenced()).intersection(&o.cut_off()).count() == count(w[0])
+    }),
+    ("the scheduler waits * for * lease to expire", is_lease),
+    ("nodes stop their jobs after * without a leader", is_lease),
+    ("if * can't reach the leader for *, *", |o, w| is_lease(o, &w[1..])),
+    ("* gpus be out of service", |o, w| 8 * o.down().len() == count(w[0])),
+    ("nvswitch * on * failed", has_fault),
+    ("nic * on * be slow", has_fault),
+    ("job * takes * per step", |o, w| {
+        o.world.fabric().unwrap().rate(job(o, w[0]).spec.id) < switchyard_model::Rate::NOMINAL
+    }),
+];
+
+const VICTIMS: &[Claim] = &[
+    ("all * gpus of * be stuck", |o, w| {
+        let gpus: u32 = o.stuck().iter().map(|job| job.placement.total().gpus).sum();
+        gpus as usize == count(w[0]) && are_jobs(w[1], &o.stuck())
+    }),
+    ("* be stuck", |o, w| are_jobs(w[0], &o.stuck())),
+    ("job * be waiting for *", |o, w| {
+        let own = job(o, w[0]).placement.nodes();
+        names(o, w[1], &own.filter(|node| !o.world.agents()[node.index()].is_up()).collect())
+    }),
+    ("* ha* to start over", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
+    ("* roll* back to * last checkpoint*", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
+    ("* lost * gpu-hours* and be back in the queue", |o, w| {
+        are_victims(o, w[0], |job| job.state == JobState::Pending) && have_lost(o, w[0], w[1])
+    }),
+    ("* have to redo their unsaved work", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
+    ("* be restarting", |o, w| are_victims(o, w[0], |job| o.is_reloading(job))),
+    ("* be reloading *", |o, w| are_victims(o, w[0], |job| o.is_reloading(job))),
+    ("* replaced n*", |o, w| {
+        let (new, old) = (node(o, w[0]), node(o, w[1]));
+        o.jobs(JobState::Running).filter(|job| o.is_reloading(job)).any(|job| {
+            let before = o.attempt(job.spec.id, job.attempt - 1).unwrap().lost.as_ref().unwrap();
+            [(before, old), (before, new), (&job.placement.clone().into(), new)]
+                .map(|(placement, node)| placement.share_of(node).is_some())
+                == [true, false, true]
+        })
+    }),
+    ("that keeps * gpus from working until *", |o, w| {
+        let jobs = o.jobs(JobState::Running).filter(|job| o.is_reloading(job));
+        jobs.map(|job| job.placement.total().gpus).sum::<u32>() as usize == count(w[0])
+    }),
+    ("* restarted from scratch*", |o, w| are_victims(o, w[0], |job| job.attempt > 1 && !o.is_reloading(job))),
+    ("* resumed *", |o, w| are_victims(o, w[0], |job| job.attempt > 1 && !o.is_reloading(job))),
+    ("job * restarted*", |o, w| {
+        let job = job(o, w[0]);
+        job.state == JobState::Running && !o.world.stalls().any(|stall| stall.job == job.spec.id)
+    }),
+    ("* aborted", |o, w| are_victims(o, w[0], |_| true)),
+    ("* lost * gpu-hours*", |o, w| have_lost(o, w[0], w[1])),
+    ("that doesn't bring back the * gpu-hours* that * lost", |o, w| is_about(w[0], total_loss(o))),
+    ("job * requeued at *", |o, w| {
+        is_at(w[1], o.attempt(job(o, w[0]).spec.id, job(o, w[0]).attempt).unwrap().until.unwrap())
+    }),
+    ("* reserved for job *, which needs *", |o, w| {
+        let reservation = o.world.plan().unwrap().head_reservation().unwrap();
+        reservation.job == job(o, w[1]).spec.id && needs(o, &w[1..])
+    }),
+    ("* node* idle", |o, w| {
+        o.nodes(|_, agent| agent.is_up() && agent.running().count() == 0).len() >= count(w[0])
+    }),
+    ("job * needs *", needs),
+];
+
+const SCHEDULING: &[Claim] = &[
+    ("backfill be *", |o, w| o.world.setting().backfill == (w[0] == "on")),
+    ("small jobs can skip ahead", |o, _| o.world.setting().backfill),
+    ("jobs start strictly in order", |o, _| !o.world.setting().backfill),
+    ("reclaim be *", |o, w| reclaims(o) == (w[0] == "on")),
+    ("teams can take their quota back", |o, _| reclaims(o)),
+    ("borrowed gpus stay borrowed", |o, _| !reclaims(o)),
+    ("job * skip* the queue*", |o, w| {
+        let mut bars = o.page.gap.iter().flat_map(|gap| &gap.rows).filter_map(|row| row.bar.as_ref());
+        let job = job(o, w[0]);
+        job.backfilled
+            && job.state == JobState::Running
+            && bars.any(|bar| bar.kind == BarKind::Backfilled && count(&bar.name) == count(w[0]))
+    }),
+    ("its time limit be *", |o, w| {
+        (job(o, &o.caption.title).spec.limit.as_secs_f64() - secs(w[0])).abs() <= 30.0
+    }),
+    ("job * isn't delayed", |o, w| job(o, w[0]).state == JobState::Pending),
+    ("job * be first in the queue", |o, w| {
+        o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
+    }),
+    ("* be pending, the same as *", |o, w| {
+        pending(o.world) == count(w[0]) && pending(o.baseline.unwrap()) == count(w[0])
+    }),
+    ("* job* be pending", |o, w| pending(o.world) == count(w[0])),
+    ("*, it would be *", |o, w| pending(o.baseline.unwrap()) == count(w[1])),
+    ("inference needs *", |o, w| count(&o.page.metrics.model_replicas.as_ref().unwrap().unit) == count(w[0])),
+    ("* be ready", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
+    ("* node* serving", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
+    ("* node* loading", |o, w| replicas_ready(o, |ready| ready > o.world.now()) == count(w[0])),
+    ("* node* evicting", |o, w| {
+        let is_evicted =
+            |job: &&JobRecord| o.world.cluster_state().preemption(job.spec.id, job.attempt).is_some();
+        o.jobs(JobState::Running).filter(is_evicted).map(|job| job.placement.0.len()).sum::<usize>()
+            >= count(w[0])
+    }),
+    ("* model replica* be pending", |o, w| {
+        o.jobs(JobState::Pending).filter(|job| o.world.is_model_replica(job.spec.id)).count() == count(w[0])
+    }),
+    ("* model replica* stopped", |o, w| {
+        let running = o.jobs(JobState::Running).filter(|job| o.world.is_model_replica(job.spec.id));
+        running.count() - replicas_ready(o, |_| true) == count(w[0])
+    }),
+];
+
+/// Clauses that can't go out of date, because they report a past event or a constant. The view's tests check their numbers.
+const SETTLED: &[&str] = &[
+    "you *",
+    "at *:*",
+    "on average, * sat idle instead of *",
+    "* evicted *",
+    "* (xid 45) *",
+    "*the model takes *",
+    "starting that early costs about * a day",
+];
+
+pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
+    let caption = oracle.caption;
+    if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
+        let notes = caption.focus.notes.iter().map(|note| (&note.text, false));
+        for (text, may_explain) in [(&caption.title, false), (&caption.body, true)].into_iter().chain(notes) {
+            clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
+        }
+    }
+    numbers(oracle)
+}
+
+/// Only a supporting line may say something without a check, and only if it has no number.
+fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), String> {
+    if SETTLED.iter().any(|pattern| captures(pattern, clause).is_some()) {
+        return Ok(());
+    }
+    let mut claims = [CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
+    match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
+        Some(true) => Ok(()),
+        Some(false) => Err(format!("false: {clause:?}")),
+        None if may_explain && !clause.contains(char::is_numeric) => Ok(()),
+        None => Err(format!("there is no check for {clause:?}")),
+    }
+}
+
+fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
+    let (world, metrics) = (oracle.world, &oracle.page.metrics);
+    let percent = |world| {
+        100.0 * f64::from(Oracle { world, ..*oracle }.working_gpus()) / f64::from(oracle.world.units())
+    };
+    let same =
+        |name: &str, shown: &str, real: f64, rounding: f64| match (number(shown) - real).abs() <= rounding {
+            true => Ok(()),
+            false => Err(format!("{name} reads {shown}, but is {real}")),
+        };
+    same("pending", &metrics.pending.value, pending(world) as f64, 0.0)?;
+    // An almost empty or almost full cluster is rounded away from 0% and 100%.
+    same("utilization", &metrics.utilization.value, percent(world), 0.999)?;
+    if let Some((jobs, gpus)) = metrics.pending.baseline.as_ref().zip(metrics.utilization.baseline.as_ref()) {
+        same("untouched pending", jobs, pending(oracle.untouched.unwrap()) as f64, 0.0)?;
+        same("untouched utilization", gpus, percent(oracle.untouched.unwrap()), 0.999)?;
+    }
+    if let Some([working, _]) = &metrics.utilization.split {
+        same("working", working, oracle.working_gpus().into(), 0.0)?;
+    }
+    if let Some((down, _)) = metrics.down {
+        same("nodes down", &down.to_string(), oracle.down().len() as f64, 0.0)?;
+    }
+    if let Some(note) = &metrics.pending.note {
+        let is_waiting = |op: &&Op| {
+            matches!(op, Op::Submit(job) if world.cluster_state().job(job.id).is_none()
+                && world.now().since(job.submit).as_secs_f64() >= 1.0)
+        };
+        same("not accepted", note, world.login().asked().filter(is_waiting).count() as f64, 0.0)?;
+    }
+    match &metrics.cost {
+        Some(cost) if cost.label == "Lost work" && !is_about(&cost.value, total_loss(oracle)) => {
+            Err(format!("lost work reads {}, but is {:?}", cost.value, oracle.losses()))
+        }
+        Some(cost) if cost.label == "Unavailable" => {
+            same(cost.label, &cost.value, 8.0 * (oracle.down().len() + oracle.cut_off().len()) as f64, 0.0)
+        }
+        _ => Ok(()),
+    }
+}
+
+fn clauses(text: &str) -> Vec<String> {
+    let mut text = text.to_lowercase().replace('\n', " ").replace(" is ", " be ").replace(" are ", " be ");
+    for separator in [". ", ", and ", ", so ", ", but "] {
+        text = text.replace(separator, "|");
+    }
+    text.trim_end_matches('.').split_terminator('|').map(str::to_owned).collect()
+}
+
+/// The parts of `text` in place of each `*`, if it fits the pattern.
+fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
+    let Some((literal, pattern)) = pattern.split_once('*') else { return (pattern == text).then(Vec::new) };
+    let text = text.strip_prefix(literal)?;
+    let mut splits = (0..=text.len()).filter_map(|end| text.split_at_checked(end));
+    splits.find_map(|(words, rest)| Some([vec![words], captures(pattern, rest)?].concat()))
+}
+
+/// The first number in `text`, or zero.
+fn number(text: &str) -> f64 {
+    let text = text.replace(',', "").replace("both", "2");
+    text.split(|letter: char| !letter.is_numeric() && letter != '.')
+        .find_map(|word| word.parse().ok())
+        .unwrap_or(0.0)
+}
+
+fn count(text: &str) -> usize {
+    number(text) as usize
+}
+
+/// Reads a duration such as `1 h 30 min`.
+fn secs(text: &str) -> f64 {
+    let words: Vec<_> = text.split(' ').collect();
+    let units = [("s", 1.0), ("min", 60.0), ("h", 3_600.0), ("d", 86_400.0)];
+    words
+        .chunks(2)
+        .map(|pair| number(pair[0]) * units.iter().find(|unit| pair[1].starts_with(unit.0)).unwrap().1)
+        .sum()
+}
+
+fn is_at(text: &str, at: SimTime) -> bool {
+    let minutes = at.as_micros() / 60_000_000;
+    text.contains(&format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60))
+}
+
+fn is_about(text: &str, hours: f64) -> bool {
+    (number(text) - hours).abs() <= if hours < 99.9 { 0.051 } else { 0.51 }
+}
+
+fn is_lease(oracle: &Oracle<'_>, words: &[&str]) -> bool {
+    secs(words[0]) as u64 * 1_000_000 == oracle.world.timing().lease_micros
+}
+
+fn replicas(letters: &str) -> Vec<ReplicaId> {
+    let words = letters.split([' ', ',']).filter(|word| word.len() == 1);
+    words.filter_map(|word| Some(ReplicaId("abcde".find(word)?.try_into().unwrap()))).collect()
+}
+
+fn leads(oracle: &Oracle<'_>, words: &[&str]) -> bool {
+    oracle.leader() == Some(replicas(words[0])[0])
+}
+
+/// How many votes each candidate has.
+fn votes(oracle: &Oracle<'_>) -> Vec<usize> {
+    let all = oracle.world.replicas().iter().filter_map(|replica| Some(replica.raft()?.status()));
+    let candidates = all.filter(|status| matches!(status.role, Role::Candidate | Role::PreCandidate));
+    candidates.map(|status| 1 + status.granted.iter().filter(|peer| **peer != status.id).count()).collect()
+}
+
+/// The term that each running replica has at an index, sorted.
+fn terms(oracle: &Oracle<'_>, index: &str) -> Vec<Option<u64>> {
+    let cores = oracle.world.replicas().iter().filter_map(|replica| replica.raft());
+    let mut terms: Vec<_> = cores.map(|core| core.log().term_at(count(index) as u64)).collect();
+    terms.sort_unstable();
+    terms
+}
+
+fn node(oracle: &Oracle<'_>, name: &str) -> NodeId {
+    oracle.world.fleet().nodes().iter().find(|node| count(&node.name) == count(name)).unwrap().id
+}
+
+/// Whether `node n3`, `rack r1` or `4 nodes` means exactly these nodes.
+fn names(oracle: &Oracle<'_>, name: &str, nodes: &BTreeSet<NodeId>) -> bool {
+    match name {
+        _ if name.ends_with("nodes") => nodes.len() == count(name),
+        _ if name.starts_with('r') => oracle.world.fleet().racks()[count(name) - 1].nodes.iter().eq(nodes),
+        _ => nodes.iter().eq(&[node(oracle, name)]),
+    }
+}
+
+fn training_nodes(oracle: &Oracle<'_>) -> BTreeSet<NodeId> {
+    oracle.nodes(|_, agent| agent.running().any(|part| !oracle.world.is_model_replica(part.job)))
+}
+
+fn has_fault(oracle: &Oracle<'_>, words: &[&str]) -> bool {
+    oracle.world.operations().active().iter().any(|outage| outage.fault.node == Some(node(oracle, words[1])))
+}
+
+fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
+    oracle.world.cluster_state().job(JobId(count(name) as u64)).unwrap()
+}
+
+fn needs(oracle: &Oracle<'_>, words: &[&str]) -> bool {
+    let job = job(oracle, words[0]);
+    job.state == JobState::Pending && job.placement.0.len() == count(words[1])
+}
+
+/// Whether `job 7` or `3 jobs` means exactly these jobs.
+fn are_jobs(name: &str, jobs: &[&JobRecord]) -> bool {
+    match jobs {
+        [only] => name.starts_with("job ") && only.spec.id == JobId(count(name) as u64),
+        _ => name.ends_with("jobs") && jobs.len() == count(name),
+    }
+}
+
+/// Whether a fault has interrupted that job, or that many jobs, and they now match.
+fn are_victims(oracle: &Oracle<'_>, name: &str, matches: impl Fn(&JobRecord) -> bool) -> bool {
+    let mut jobs =
+        oracle.losses().into_keys().filter(|job| matches(oracle.world.cluster_state().job(*job).unwrap()));
+    if name.ends_with("jobs") {
+        jobs.count() >= count(name)
+    } else {
+        jobs.any(|job| job.0 == count(name) as u64)
+    }
+}
+
+/// The text doesn't say which jobs a group has, so their loss can only be bounded.
+fn have_lost(oracle: &Oracle<'_>, name: &str, hours: &str) -> bool {
+    let mut latest: Vec<f64> = oracle.losses().values().map(|all| *all.last().unwrap()).collect();
+    if name.ends_with("jobs") {
+        latest.sort_by(f64::total_cmp);
+        let (least, most) =
+            (latest.iter().take(count(name)).sum(), latest.iter().rev().take(count(name)).sum());
+        return is_about(hours, number(hours).max(least).min(most));
+    }
+    let name = if name == "it" { &oracle.caption.title } else { name };
+    is_about(hours, *oracle.losses()[&job(oracle, name).spec.id].last().unwrap())
+}
+
+fn total_loss(oracle: &Oracle<'_>) -> f64 {
+    oracle.losses().values().flatten().sum()
+}
+
+fn pending(world: &World) -> usize {
+    world.cluster_state().jobs().values().filter(|job| job.state == JobState::Pending).count()
+}
+
+fn reclaims(oracle: &Oracle<'_>) -> bool {
+    let mut events = oracle.world.landmarks().iter().rev();
+    events.find_map(|record| if let Event::ReclaimSet(on) = record.event { Some(on) } else { None }).unwrap()
+}
+
+fn replicas_ready(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> usize {
+    let times = oracle.jobs(JobState::Running).filter_map(|job| oracle.world.replica_ready_at(job.spec.id));
+    times.filter(|ready| matches(*ready)).count()
+}

@@ -1,0 +1,209 @@
+//! Plays random sequences of actions, repairs, undos, seeks and waits, and checks the page against the world on every frame.
+//!
+//! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
+
+mod claims;
+mod oracle;
+
+use std::time::Duration;
+
+use bevy::time::TimeUpdateStrategy;
+use rand::RngExt;
+use rand::seq::IndexedRandom;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::thing::Thing;
+use switchyard_fabric::Part;
+use switchyard_model::{NodeId, RackId, ReplicaId, stream};
+use switchyard_sim::Command;
+use switchyard_sim::faults::{Fault, FaultKind};
+
+use self::oracle::{Oracle, Replay};
+use super::TestApp;
+use super::fake_browser::FakeBrowser;
+use crate::baseline::Baseline;
+use crate::captions::Captions;
+use crate::panels::Shown;
+
+/// The page updates its text ten times per second, so every frame of this length has to be exact.
+const FRAME: Duration = Duration::from_millis(101);
+
+struct Visit {
+    app: TestApp,
+    /// The run without any action, and without the last one.
+    replays: [Replay; 2],
+    /// What was done, for the message of a failure.
+    log: Vec<String>,
+}
+
+impl Visit {
+    fn open(link: &str) -> Self {
+        let browser = FakeBrowser::default();
+        browser.contents().address = format!("{link}&paused=1");
+        let mut app = TestApp::in_browser(browser);
+        app.app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
+        while app.simulation().is_placeholder || app.simulation().playback.playing {
+            assert_eq!(app.browser.contents().link_error, "");
+            app.frame();
+        }
+        let replays = [(); 2].map(|()| Replay::new(app.simulation().time()));
+        let mut visit = Visit { app, replays, log: vec![link.to_owned()] };
+        visit.press(Intent::CloseDetails);
+        visit.press(Intent::Play);
+        visit
+    }
+
+    fn captions(&self) -> &Captions {
+        self.app.app.world().resource()
+    }
+
+    fn secs(&self) -> f64 {
+        self.app.simulation().world().now().as_secs_f64()
+    }
+
+    fn press(&mut self, intent: Intent) {
+        self.log.push(format!("{:.1} s: {intent:?}", self.secs()));
+        self.app.act([intent]);
+        self.check();
+    }
+
+    fn go_to(&mut self, secs: f64) {
+        self.press(Intent::GoTo { secs });
+        while self.app.simulation().playback.goal.is_some() {
+            self.wait(1);
+        }
+    }
+
+    /// Returns the titles that were shown, each with its number of frames.
+    fn wait(&mut self, frames: u32) -> Vec<(String, usize)> {
+        let mut titles = Vec::new();
+        for _ in 0..frames {
+            self.app.frame();
+            self.check();
+            titles.push(self.captions().shown().title.clone());
+        }
+        titles.chunk_by(String::eq).map(|same| (same[0].clone(), same.len())).collect()
+    }
+
+    fn check(&mut self) {
+        let (resources, simulation) = (self.app.app.world(), self.app.simulation());
+        let actions = simulation.world().interventions();
+        let earlier = actions.iter().take_while(|action| action.at < actions.last().unwrap().at).count();
+        // Comparisons come from a worker, so they are as of its last reply.
+        let compared_at = resources.resource::<Baseline>().view().map(|view| view.difference.at);
+        let [untouched, baseline] = &mut self.replays;
+        let oracle = Oracle {
+            world: simulation.world(),
+            untouched: compared_at.map(|at| untouched.at(simulation.time(), &[], at)),
+            baseline: compared_at.map(|at| baseline.at(simulation.time(), &actions[..earlier], at)),
+            page: resources.resource::<Shown>().page.as_ref().unwrap(),
+            caption: resources.resource::<Captions>().shown(),
+        };
+        if let Err(problem) = claims::check(&oracle) {
+            let (text, now) = (oracle.caption.text(), oracle.world.now().as_secs_f64());
+            panic!("{problem}\nat {now} s, under {text:?}\nafter {}", self.log.join("\n      "));
+        }
+    }
+}
+
+fn play(seed: u64) {
+    let mut random = stream(seed, "sequence");
+    // The hall takes far longer to simulate, so it comes up less often.
+    let small: Vec<_> = Scene::ALL.into_iter().filter(|scene| *scene != Scene::Llama3).collect();
+    let scene = if seed % 25 == 9 { Scene::Llama3 } else { small[seed as usize % small.len()] };
+    let mut visit = Visit::open(&scene.link());
+    for _ in 0..random.random_range(1..=20) {
+        let (node, replica) = (NodeId(random.random_range(0..32)), ReplicaId(random.random_range(0..5)));
+        let things = [Thing::Node(node), Thing::Replica(replica), Thing::Rack(RackId(node.0 % 4))];
+        let thing = *things.choose(&mut random).unwrap();
+        let parts =
+            [(FaultKind::NvSwitchFailed, Part::NvSwitch(node, 1)), (FaultKind::NicSlow, Part::Nic(node, 1))];
+        let (kind, part) = *parts.choose(&mut random).unwrap();
+        let offered = visit.captions().shown().offers.first().map(|offer| offer.intent.clone());
+        match random.random_range(0..20) {
+            0..=2 => visit.press(Intent::KillNode),
+            3 | 4 => visit.press(Intent::KillLeader),
+            5 | 6 => visit.press(Intent::PartitionDuringWrite),
+            7 | 8 => {
+                visit.press(switchyard_actions::switch::SwitchView::of(visit.app.simulation().world()).intent)
+            }
+            9 => visit.press(Intent::Kill(thing)),
+            10 => visit.press(Intent::Do(Command::Inject(Fault::on_part(kind, part)))),
+            11 | 12 => {
+                let is_repair = |intent: &Intent| matches!(intent, Intent::Restart(_) | Intent::Do(_));
+                visit.press(offered.filter(is_repair).unwrap_or(Intent::Heal));
+            }
+            13 => visit.press(Intent::Undo),
+            14 => visit.press(Intent::PlayPause),
+            15 => visit.go_to((visit.secs() - random.random_range(0.0..400.0)).max(0.0)),
+            16 | 17 => visit.go_to(visit.secs() + random.random_range(0.0..400.0)),
+            18 => visit.go_to(visit.secs() + random.random_range(0.0..2_400.0)),
+            _ => drop(visit.wait(random.random_range(0..100))),
+        }
+        visit.wait(random.random_range(0..5));
+    }
+}
+
+#[test]
+fn random_sequences() {
+    let seeds = std::env::var("SEQUENCES").unwrap_or("0..12".to_owned());
+    let (from, to) = seeds.split_once("..").unwrap();
+    // An app's mailboxes are thread-local, so each one gets a new thread.
+    let fails = |&seed: &u64| {
+        std::thread::Builder::new()
+            .name(format!("seed {seed}"))
+            .spawn(move || play(seed))
+            .unwrap()
+            .join()
+            .is_err()
+    };
+    let failed: Vec<u64> = (from.parse().unwrap()..to.parse().unwrap()).filter(fails).collect();
+    assert!(failed.is_empty(), "these seeds failed: {failed:?}");
+}
+
+#[test]
+fn a_repair_ends_the_caption_about_its_fault() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for intent in [Intent::PartitionDuringWrite, Intent::Heal] {
+        visit.press(intent);
+        visit.wait(100);
+    }
+    for replica in 0..3 {
+        visit.press(Intent::Kill(Thing::Replica(ReplicaId(replica))));
+    }
+    visit.wait(5);
+    visit.press(Intent::Restart(Thing::Replica(ReplicaId(0))));
+    let (title, _) = visit.wait(100).pop().unwrap();
+    assert!(visit.app.simulation().world().leader().is_some(), "{title}");
+}
+
+#[test]
+fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
+    let mut visit = Visit::open("v=1&scene=llama3&t=31min&speed=600");
+    visit.press(Intent::KillNode);
+    let titles = visit.wait(230);
+    for stage in ["are stuck", "is reloading", "resumed"] {
+        assert!(titles.iter().any(|(title, frames)| title.contains(stage) && *frames >= 35), "{titles:?}");
+    }
+}
+
+#[test]
+fn the_strip_shows_the_job_that_skips_the_queue() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for secs in [660.0, 1_440.0] {
+        visit.go_to(secs);
+        visit.press(Intent::ToggleBackfill);
+    }
+    let titles = visit.wait(100);
+    assert!(titles.iter().any(|(title, frames)| title.contains("skips") && *frames >= 35), "{titles:?}");
+}
+
+#[test]
+fn ten_kills_are_all_counted() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for _ in 0..10 {
+        visit.press(Intent::KillNode);
+        visit.wait(9);
+    }
+    assert!(visit.captions().shown().title.starts_with("10 nodes are down"));
+}
