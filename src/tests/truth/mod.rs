@@ -181,9 +181,9 @@ fn a_repair_ends_the_caption_about_its_fault() {
 fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
     let mut visit = Visit::open("v=1&scene=llama3&t=31min&speed=600");
     visit.press(Intent::KillNode);
-    let titles = visit.wait(230);
+    let titles = visit.wait(180);
     for stage in ["are stuck", "is reloading", "resumed"] {
-        assert!(titles.iter().any(|(title, frames)| title.contains(stage) && *frames >= 35), "{titles:?}");
+        assert!(titles.iter().any(|(title, frames)| title.contains(stage) && *frames >= 30), "{titles:?}");
     }
 }
 

@@ -107,6 +107,7 @@ impl Oracle<'_> {
         let restart = self.world.reliability().map_or(SimDuration::ZERO, |settings| settings.restart);
         job.state == JobState::Running
             && job.attempt > 1
+            && self.requeued().any(|lost| lost == (job.spec.id, job.attempt - 1))
             && self.world.now() < job.started_at + restart
             && self.missing(job).is_empty()
     }
@@ -125,15 +126,23 @@ impl Oracle<'_> {
         all.find(|attempt| (attempt.job, attempt.number) == (job, number))
     }
 
+    /// The attempts of training jobs that were requeued because of a fault.
+    fn requeued(&self) -> impl Iterator<Item = (JobId, u32)> {
+        self.world.events().iter().filter_map(|record| match record.event {
+            Event::JobRequeued { job, attempt, cause: Cause::Lost { .. } }
+                if !self.world.is_model_replica(job) =>
+            {
+                Some((job, attempt))
+            }
+            _ => None,
+        })
+    }
+
     /// The GPU-hours that each fault cost each job, oldest first: its unsaved work, and its restart.
     pub(super) fn losses(&self) -> BTreeMap<JobId, Vec<f64>> {
-        let requeued = self.world.events().iter().filter_map(|record| match record.event {
-            Event::JobRequeued { job, attempt, cause: Cause::Lost { .. } } => Some((job, attempt)),
-            _ => None,
-        });
         let stuck = self.stuck().into_iter().map(|job| (job.spec.id, job.attempt));
         let mut losses: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (job, attempt) in requeued.chain(stuck).filter(|(job, _)| !self.world.is_model_replica(*job)) {
+        for (job, attempt) in self.requeued().chain(stuck) {
             let lost = self.spent(job, attempt, &[StretchKind::Lost, StretchKind::Unsaved]);
             losses.entry(job).or_default().push(lost + self.spent(job, attempt + 1, &[StretchKind::Restart]));
         }
