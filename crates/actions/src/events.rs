@@ -10,7 +10,7 @@ use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{
-    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Record, World,
+    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Preemptor, Record, World,
 };
 
 use self::evictions::evicted;
@@ -404,10 +404,10 @@ fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
     if terms.is_suspension() {
         return format!("{} is being suspended by your scheduler. It keeps its work.", names.job_title(job));
     }
-    let other = match terms.by {
-        Some(by) if by == job => "your scheduler".to_owned(),
-        Some(by) => names.job_phrase(by),
-        None => "another job".to_owned(),
+    let other = match terms.preemptor(job) {
+        Preemptor::Scheduler => "your scheduler".to_owned(),
+        Preemptor::Job(by) => names.job_phrase(by),
+        _ => "another job".to_owned(),
     };
     let when =
         if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };

@@ -7,7 +7,7 @@ use std::error::Error;
 use rand::RngExt;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_classroom::{HandIn, Replays, Solution, VERSION, Work};
-use switchyard_lessons::lab::{BoardContent, SLIDER, place_piece};
+use switchyard_lessons::lab::{Adjustment, BoardContent, place_piece};
 use switchyard_lessons::testing::Page;
 use switchyard_link::write_moves;
 use switchyard_model::{Stream, stream};
@@ -53,7 +53,9 @@ fn play(lab: &str, work: &mut Work, draws: &mut Stream) {
             match view.board.as_ref().filter(|board| board.is_open).map(|board| &board.content) {
                 Some(BoardContent::Faults(_)) => page.send(&place_piece(draws.random_range(0..5), 1)),
                 Some(_) => page.send(&place_piece(draws.random_range(2..6), draws.random_range(1..30))),
-                None if view.sweep.is_some() => page.send(&LabIntent::Set(SLIDER, draws.random_range(0..6))),
+                None if view.sweep.is_some() => {
+                    page.send(&Adjustment::Slide(draws.random_range(0..6)).intent())
+                }
                 None => break,
             };
         }

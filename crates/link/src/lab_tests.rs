@@ -80,7 +80,7 @@ fn change_settings(page: &mut Page, turn: usize) {
         page.send(&one);
     }
     if page.view().sweep.is_some() {
-        page.send(&LabIntent::Set(switchyard_lessons::lab::SLIDER, turn % 3));
+        page.send(&switchyard_lessons::lab::Adjustment::Slide(turn % 3).intent());
     }
     if !page.view().settings.is_empty() {
         page.send(&LabIntent::Set(0, 0)).send(&LabIntent::Set(turn % 2, 1));

@@ -75,8 +75,8 @@ pub use check::{Invariant, Violation};
 pub use client::{Login, ReadConsistency};
 pub use cluster_state::{
     AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Eviction, Evidence, HostAssignment,
-    JobRecord, JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted, Reply,
-    Request, Roster, Stop, peer_id, replica_of,
+    JobRecord, JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted,
+    Preemptor, Reply, Request, Roster, Stop, peer_id, replica_of,
 };
 pub use command::{Command, CommandError, Intervention};
 pub use compat::HardwareSettings;

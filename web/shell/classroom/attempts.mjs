@@ -6,11 +6,14 @@
 /** As in crates/classroom/src/hand_in.rs. */
 const MOST_ATTEMPTS = 50;
 
-/** Moves of a tuning or a slider, which the app drops or reorders. Those on a board, from 110 up, stay as they were made. */
-const SETTING = /^s(\d\d?|10\d)\./;
+/** As in crates/lessons/src/lab/adjustment.rs. */
+const FIRST_BOARD_MOVE = 110;
+
+/** The app drops or reorders the moves of a tuning or a slider, but not those of a board. @param {string} move */
+const isSetting = (move) => move.startsWith('s') && Number.parseInt(move.slice(1), 10) < FIRST_BOARD_MOVE;
 
 /** Settings don't tell attempts apart. @param {string[]} moves */
-const way = (moves) => moves.filter((move) => !SETTING.test(move)).map((move) => `${move}\n`).join('');
+const way = (moves) => moves.filter((move) => !isSetting(move)).map((move) => `${move}\n`).join('');
 
 /** Nor does running another script in the same step. @param {Attempt} one @param {Attempt} other */
 function continues({ moves }, other) {

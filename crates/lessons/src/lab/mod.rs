@@ -3,6 +3,7 @@
 //! A [`Player`] runs the steps of a [`Lab`] on its own world. A [`Session`] keeps the page's run in sync with
 //! it.
 
+mod adjustment;
 mod board;
 mod challenge;
 mod diagram;
@@ -27,6 +28,7 @@ mod tuning;
 mod variable;
 mod view;
 
+pub use adjustment::Adjustment;
 pub use board::{
     Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, MINUTES_PER_COLUMN, PackingView, Pod,
     QueuedJob, ScheduleView, Toggle, place_piece,
@@ -43,7 +45,7 @@ pub use player::Player;
 pub use retrace::{Move, Retrace};
 pub use run_cache::RunCache;
 pub use session::{Effect, Session};
-pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
+pub use sweep::{SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};
 pub use variable::{Unit, Variable, votes};
 pub use view::{Choice, Control, LabView, Quiz};

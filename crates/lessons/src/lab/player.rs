@@ -9,11 +9,12 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
 
+use super::Adjustment;
 use super::board::Board;
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
-use super::sweep::{SLIDER, Sweep};
+use super::sweep::Sweep;
 use super::tuning::Trial;
 use super::variable::{Facts, Variable};
 
@@ -156,13 +157,16 @@ impl Player {
             LabIntent::Press(number) if number < step.buttons.len() => {
                 self.press_button(&step.buttons[number])
             }
-            LabIntent::Set(SLIDER, value) => {
-                self.slider = lab.sweep.as_ref().map_or(0, |sweep| value.min(sweep.len() - 1));
-                Ok(())
-            }
-            LabIntent::Set(setting, option) => {
-                self.set(setting, option).map_err(|problem| step.error(&problem))
-            }
+            LabIntent::Set(number, value) => match Adjustment::decode(number, value) {
+                Adjustment::Slide(value) => {
+                    self.slider = lab.sweep.as_ref().map_or(0, |sweep| value.min(sweep.len() - 1));
+                    Ok(())
+                }
+                Adjustment::Tune(setting, option) => {
+                    self.set(setting, option).map_err(|problem| step.error(&problem))
+                }
+                _ => Ok(()),
+            },
             LabIntent::Script(ref script) => {
                 self.hand_in(script);
                 Ok(())

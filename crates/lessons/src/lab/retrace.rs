@@ -30,16 +30,17 @@ impl Player {
     /// Applies a move and records it.
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
         match &next {
-            &Move::Press(LabIntent::Set(setting, place)) if self.step().board.is_some() => {
-                if !self.move_on_board(setting, place)? {
+            _ if let Some(adjustment) = next.adjustment()
+                && self.step().board.is_some() =>
+            {
+                if !self.move_on_board(adjustment)? {
                     return Ok(());
                 }
             }
-            Move::Press(intent @ LabIntent::Set(super::SLIDER, _)) => {
+            Move::Press(intent) if next.is_slide() => {
                 self.press(intent)?;
                 // Each value that was tried in a step stays in the path, once.
-                let mut tries =
-                    self.path.iter().rev().take_while(|old| matches!(old, Move::Press(LabIntent::Set(..))));
+                let mut tries = self.path.iter().rev().take_while(|old| old.adjustment().is_some());
                 if let Some(back) = tries.position(|old| *old == next) {
                     self.path.remove(self.path.len() - 1 - back);
                 }

@@ -15,8 +15,6 @@ use super::file::{Lab, check_source};
 use super::lookahead::Lookahead;
 use super::variable::{Facts, Unit, Variable};
 
-/// The setting number with which `LabIntent::Set` moves the slider. A tuning numbers its settings from 0.
-pub const SLIDER: usize = 100;
 const MOST_VALUES: usize = 24;
 /// The events of one frame. The visitor is already using the page, so this is less than a step's own slice.
 const SLICE: u64 = 1_000;

@@ -169,9 +169,8 @@ impl Transcript {
             return None;
         }
         let mut changed = Vec::new();
-        let is_slider = |one: &Move| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _)));
         for (position, (own, other)) in self.moves.iter().zip(moves).enumerate() {
-            if own == other || is_slider(own) && is_slider(other) {
+            if own == other || own.is_slide() && other.is_slide() {
                 continue;
             }
             let (Move::Press(LabIntent::Answer(own)), Move::Press(LabIntent::Answer(other))) = (own, other)
@@ -203,7 +202,7 @@ impl Player {
     /// Whether Next would skip a goal. Scripts are scored separately, rounds are optional, and a slider only has to be tried.
     fn would_skip_goal(&self, view: &LabView) -> bool {
         if view.diagram == Some(Diagram::Slider) && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
-            return !self.path.iter().any(|one| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _))));
+            return !self.path.iter().any(Move::is_slide);
         }
         view.task.is_none()
             && self.round_seed().is_none()

@@ -3,10 +3,7 @@
 use switchyard_actions::intent::LabIntent;
 
 use super::challenge::SKIP;
-use super::{Control, Diagram, LabView, Move, Player, SLIDER};
-
-/// The setting number with which `LabIntent::Set` reveals the whole curve.
-const REVEAL: usize = 101;
+use super::{Adjustment, Control, Diagram, LabView, Player};
 
 impl Player {
     /// Hides the results that the student hasn't tried, and says whether the latest try meets the goal.
@@ -16,8 +13,8 @@ impl Player {
         else {
             return;
         };
-        let has_set = |setting, value| self.path.contains(&Move::Press(LabIntent::Set(setting, value)));
-        if has_set(REVEAL, 0) {
+        let has_made = |adjustment| self.path.iter().any(|one| one.adjustment() == Some(adjustment));
+        if has_made(Adjustment::Reveal) {
             if let Some(answer) = &shown.answer {
                 view.text.clone_from(answer);
             }
@@ -25,16 +22,18 @@ impl Player {
         }
         shown.best = None;
         for (index, point) in shown.points.iter_mut().enumerate() {
-            point.is_hidden = ![sweep.start(), self.slider].contains(&index) && !has_set(SLIDER, index);
+            point.is_hidden =
+                ![sweep.start(), self.slider].contains(&index) && !has_made(Adjustment::Slide(index));
             point.result.take_if(|_| point.is_hidden);
         }
         if !sweep.has_goal() {
-            view.buttons.insert(0, Control::staying("Show the answer", LabIntent::Set(REVEAL, 0)));
+            view.buttons.insert(0, Control::staying("Show the answer", Adjustment::Reveal.intent()));
             return;
         }
         let is_met =
             shown.points.iter().filter_map(|point| point.result.as_ref()).any(|result| result.meets_goal);
-        let latest = shown.points[self.slider].result.clone().filter(|_| has_set(SLIDER, self.slider));
+        let latest =
+            shown.points[self.slider].result.clone().filter(|_| has_made(Adjustment::Slide(self.slider)));
         view.lead_with(latest.as_ref().and_then(|result| result.verdict.as_ref()));
         if !is_met && self.step().buttons.is_empty() && !view.is_last {
             view.buttons = vec![Control::new(SKIP, LabIntent::Next)];

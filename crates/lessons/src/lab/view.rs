@@ -293,7 +293,7 @@ impl Player {
             let controls = options.iter().enumerate().map(|(option, (text, _))| Control {
                 is_main: now.chosen[setting] == option,
                 leads_on: false,
-                ..Control::new(text, LabIntent::Set(setting, option))
+                ..Control::new(text, super::Adjustment::Tune(setting, option).intent())
             });
             view.settings.push((label.clone(), controls.collect()));
         }

@@ -42,7 +42,7 @@ pub use jobs::Jobs;
 pub use nodes::{NodeRecord, NodeState};
 pub(crate) use orders::check_limit;
 pub use orders::{Order, OrderError, Stop};
-pub use preemptions::Preempted;
+pub use preemptions::{Preempted, Preemptor};
 pub use quotas::Eviction;
 pub(crate) use quotas::as_text as queues_as_text;
 pub use reasons::NodeReason;

@@ -18,7 +18,7 @@ const SUSPENSION: PerMille = PerMille(u16::MAX);
 #[non_exhaustive]
 pub struct Preempted {
     /// The preempting job. `None` if the preemption happened before the run began. It is the victim itself if a
-    /// custom scheduler has preempted it.
+    /// custom scheduler has preempted it, so read it with [`preemptor`](Self::preemptor).
     pub by: Option<JobId>,
     /// When it was decided.
     pub at: SimTime,
@@ -28,6 +28,18 @@ pub struct Preempted {
     pub requeue_delay: Option<SimDuration>,
     /// The fraction of the job's work that is kept.
     pub checkpoint: PerMille,
+}
+
+/// What preempted a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Preemptor {
+    /// Another job, which needs its resources.
+    Job(JobId),
+    /// A custom scheduler.
+    Scheduler,
+    /// The preemption happened before the run began.
+    Unknown,
 }
 
 impl Preempted {
@@ -57,6 +69,13 @@ impl Preempted {
             checkpoint: if is_suspension { SUSPENSION } else { self.checkpoint },
             ..self
         }
+    }
+
+    /// What preempted `victim`, the job that these terms apply to.
+    pub fn preemptor(&self, victim: JobId) -> Preemptor {
+        self.by.map_or(Preemptor::Unknown, |by| {
+            if by == victim { Preemptor::Scheduler } else { Preemptor::Job(by) }
+        })
     }
 
     /// Whether a custom scheduler has suspended the job, so that it keeps all of its work and needs no restart.
@@ -91,7 +110,7 @@ impl ClusterState {
 
     /// Whether a custom scheduler has preempted this attempt.
     pub(crate) fn is_custom_preemption(&self, job: JobId, attempt: u32) -> bool {
-        self.preemption(job, attempt).is_some_and(|terms| terms.by == Some(job))
+        self.preemption(job, attempt).is_some_and(|terms| terms.preemptor(job) == Preemptor::Scheduler)
     }
 
     /// Whether this attempt was requeued after a suspension.
@@ -148,7 +167,7 @@ impl ClusterState {
         let delay = terms.requeue_delay.unwrap_or_default();
         let after_delay = at + delay + SECOND;
         let (submitted, not_before) = match keeps_place {
-            _ if terms.by == Some(job) => (at, SimTime::ZERO),
+            _ if terms.preemptor(job) == Preemptor::Scheduler => (at, SimTime::ZERO),
             true => (submitted, if delay.is_zero() { SimTime::ZERO } else { after_delay }),
             false => (if submitted == at { at + SECOND } else { at }, after_delay),
         };

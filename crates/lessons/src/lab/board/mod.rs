@@ -26,18 +26,12 @@ use self::faults::Faults;
 use self::packing::Packing;
 use self::schedule::Puzzle;
 
-// A board's moves are `LabIntent::Set` with these setting numbers, which links and submissions store.
-const UNDO: usize = 110;
-const START_OVER: usize = 111;
-const NEW_JOBS: usize = 112;
-const FIRST_PIECE: usize = 200;
-
 /// A piece, and its place starting at 1. Place 0 takes the piece off the board.
 type Choice = (usize, usize);
 
 /// The move that puts a piece (a job, a pod, a link or a replica) in a place.
 pub const fn place_piece(piece: usize, place: usize) -> LabIntent {
-    LabIntent::Set(FIRST_PIECE + piece, place)
+    super::Adjustment::Place(piece, place).intent()
 }
 
 #[derive(Clone, Debug, Deserialize)]

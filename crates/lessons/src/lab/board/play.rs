@@ -4,13 +4,10 @@ use switchyard_actions::intent::{BoardIntent, LabIntent};
 use switchyard_sim::World;
 
 use super::schedule::duration;
-use super::{
-    Board, BoardContent, BoardSpec, BoardView, FIRST_PIECE, Held, Kind, NEW_JOBS, START_OVER, Shown, UNDO,
-    place_of, place_piece,
-};
+use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
 use crate::lab::challenge::SKIP;
 use crate::lab::file::Step;
-use crate::lab::{Control, LabView, Player};
+use crate::lab::{Adjustment, Control, LabView, Player};
 
 impl Player {
     /// A student who returns to a board finds it as they left it.
@@ -34,19 +31,20 @@ impl Player {
     }
 
     /// Returns whether the move changed the board.
-    pub(in crate::lab) fn move_on_board(&mut self, setting: usize, place: usize) -> Result<bool, String> {
+    pub(in crate::lab) fn move_on_board(&mut self, adjustment: Adjustment) -> Result<bool, String> {
         let Some((spec, board)) = self.lab.steps[self.index].board.as_ref().zip(self.board.as_mut()) else {
             return Ok(false);
         };
         (board.held, board.refusal) = (None, None);
-        Ok(match setting {
-            UNDO => board.choices.pop().is_some(),
-            START_OVER => !std::mem::take(&mut board.choices).is_empty(),
-            NEW_JOBS => {
+        Ok(match adjustment {
+            Adjustment::Undo => board.choices.pop().is_some(),
+            Adjustment::StartOver => !std::mem::take(&mut board.choices).is_empty(),
+            Adjustment::NewJobs => {
                 *board = Board::new(spec, board.step, board.seed.wrapping_add(1), &self.world)?;
                 true
             }
-            _ => setting.checked_sub(FIRST_PIECE).is_some_and(|piece| board.choose((piece, place))),
+            Adjustment::Place(piece, place) => board.choose((piece, place)),
+            Adjustment::Tune(..) | Adjustment::Slide(_) | Adjustment::Reveal => false,
         })
     }
 
@@ -146,8 +144,8 @@ impl Player {
     fn add_board_buttons(&self, board: &Board, is_finished: bool, view: &mut LabView) {
         if !board.choices.is_empty() {
             view.tools = vec![
-                Control::staying("Undo", LabIntent::Set(UNDO, 0)),
-                Control::staying("Start over", LabIntent::Set(START_OVER, 0)),
+                Control::staying("Undo", Adjustment::Undo.intent()),
+                Control::staying("Start over", Adjustment::StartOver.intent()),
             ];
         }
         if let Some(Held { piece, is_dragged: false, .. }) = board.held {
@@ -173,12 +171,12 @@ impl Player {
             }
             view.buttons.insert(
                 0,
-                Control { is_main: true, ..Control::staying("Try again", LabIntent::Set(START_OVER, 0)) },
+                Control { is_main: true, ..Control::staying("Try again", Adjustment::StartOver.intent()) },
             );
         }
         if self.round_seed().is_some() {
             let own = [
-                Control::staying("New jobs", LabIntent::Set(NEW_JOBS, 0)),
+                Control::staying("New jobs", Adjustment::NewJobs.intent()),
                 Control::staying("Share this round", LabIntent::ShareRound),
             ];
             view.buttons.splice(..0, own);

@@ -36,7 +36,7 @@ fn the_scores_follow_a_dragged_job() {
     page.send(&LabIntent::Board(BoardIntent::MoveBy(-1, 0))).send(&LabIntent::Board(BoardIntent::Drop));
     assert_eq!(page.view().caption().0, "Job 4 can't share a node with job 3.");
     assert_eq!(page.session.path().len(), 2);
-    assert_eq!(scores(page.send(&LabIntent::Set(UNDO, 0)))[0], (88, 0));
+    assert_eq!(scores(page.send(&crate::lab::Adjustment::Undo.intent()))[0], (88, 0));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_job_is_accepted_only_with_a_leader_and_lost_only_without_a_reply() {
     {
         let mut player = start.clone();
         for link in (0..10).filter(|link| cuts & (1 << link) != 0) {
-            player.move_on_board(FIRST_PIECE + link, 1).unwrap();
+            player.move_on_board(crate::lab::Adjustment::Place(link, 1)).unwrap();
         }
         player.press(&LabIntent::Press(0)).unwrap();
         while player.step().run.is_some() {

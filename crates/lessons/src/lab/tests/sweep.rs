@@ -41,7 +41,7 @@ fn a_sweep_is_computed_in_slices_and_its_slider_leaves_the_run_alone() {
         assert!((lease + 14..=lease + 21).contains(&delay), "{}: {delay} s", point.label);
     }
     assert_eq!((sweep.chosen, sweep.best), (1, Some(0)));
-    page.send(&LabIntent::Set(SLIDER, 0)).send(&LabIntent::Set(SLIDER, 99)).is_at("guess");
+    page.send(&Adjustment::Slide(0).intent()).send(&Adjustment::Slide(99).intent()).is_at("guess");
     assert_eq!((page.sweep().chosen, page.session.path().len(), page.time.world().digest()), (2, 3, digest));
 }
 
@@ -137,7 +137,7 @@ fn a_curve_grows_from_tries_and_each_try_gets_a_verdict() {
         assert_eq!(points.iter().filter(|point| point.result.is_some()).count(), 1, "{name}");
         assert_eq!(page.view().buttons[0].text, "Skip the challenge");
         for (index, point) in points.iter().enumerate() {
-            let view = page.send(&LabIntent::Set(SLIDER, index)).view();
+            let view = page.send(&Adjustment::Slide(index).intent()).view();
             assert_fits(&view);
             let verdict = if winners.contains(&&*point.label) { "Goal met" } else { "Not yet" };
             assert!(view.text.starts_with(verdict), "{name}, {}: {}", point.label, view.text);
@@ -148,7 +148,7 @@ fn a_curve_grows_from_tries_and_each_try_gets_a_verdict() {
         }
         assert_eq!(page.view().buttons[0].text, "Next");
         let tries = page.session.path().to_vec();
-        page.press("Next").send(&LabIntent::Set(SLIDER, 0)).send(&LabIntent::Set(SLIDER, 0));
+        page.press("Next").send(&Adjustment::Slide(0).intent()).send(&Adjustment::Slide(0).intent());
         assert_eq!(
             page.session.path().strip_prefix(&tries[..]).map(<[Move]>::len),
             Some(2),

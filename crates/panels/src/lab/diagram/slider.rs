@@ -1,9 +1,9 @@
 //! A lab's sweep as curves, with a slider under the x axis and a picture of the chosen run above.
 
 use egui::{Align2, CursorIcon, Id, Key, Pos2, Rect, Sense, Stroke, WidgetInfo, pos2, vec2};
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::Intent;
 use switchyard_drawing::{Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, legend, point};
-use switchyard_lessons::lab::{SLIDER, SweepPoint};
+use switchyard_lessons::lab::{Adjustment, SweepPoint};
 use switchyard_view::diagram::sweep::SweepChart;
 
 use super::pen::{Pen, series, series_line};
@@ -152,7 +152,7 @@ fn control(
         None => pointed.filter(is_tried).or(set.map(|index| index.round() as usize)),
     };
     if let Some(index) = wanted.filter(|index| *index != sweep.chosen) {
-        out.push(Intent::Lab(LabIntent::Set(SLIDER, index)));
+        out.push(Intent::Lab(Adjustment::Slide(index).intent()));
     }
     let shown = pointed.unwrap_or(sweep.chosen);
     let (knob, y) = (x(shown), track.center().y);

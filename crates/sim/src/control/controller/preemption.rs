@@ -9,7 +9,7 @@ use switchyard_scheduler::{Cluster, Preemption};
 
 use super::quotas::eviction_of;
 use super::{Core, LeaderController};
-use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Stop};
+use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Preemptor, Stop};
 use crate::context::SimContext;
 use crate::policies::preemption_rules;
 use crate::wire::Part;
@@ -44,7 +44,7 @@ impl LeaderController {
             if settings.is_some_and(|settings| cluster_state.queues().saves_on_eviction(settings)) {
                 terms.checkpoint = PerMille(1_000);
             }
-            if by == job {
+            if terms.preemptor(job) == Preemptor::Scheduler {
                 terms = terms.by_custom_scheduler(job, scheduler.suspends(job));
             }
             if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
