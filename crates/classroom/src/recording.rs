@@ -11,7 +11,7 @@ use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_name};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_lessons::lab::{Lab, Player, Text};
+use switchyard_lessons::lab::{Lab, Player, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Event, Intervention, World};
@@ -21,6 +21,8 @@ use crate::assignment::{check_name, lab_link};
 
 /// How long the student watches the time between two stops or actions, in seconds.
 const WATCH_SECS: f64 = 5.0;
+const TOO_LATE: &str =
+    "Too much time has passed since the previous step. Rewind on the timeline, and add the step there.";
 
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Stop {
@@ -221,20 +223,6 @@ fn answers(stop: &Stop) -> Result<Value, String> {
     Ok(answers.collect())
 }
 
-fn check(file: &str) -> Result<(), String> {
-    play(file).map_err(|problem| {
-        // The teacher has never seen the file, so a position in it is of no use.
-        let problem = problem
-            .split_once(": ")
-            .filter(|(place, _)| place.starts_with("line "))
-            .map_or(&*problem, |(_, rest)| rest);
-        if problem.contains("too many simulation events") {
-            return "Too much time has passed since the previous step. Rewind on the timeline, and add the step there.".to_owned();
-        }
-        format!("This can't be recorded: {problem}.")
-    })
-}
-
 fn read_link(fragment: &str) -> Result<Link, String> {
     let link = Link::read(fragment).ok().filter(|link| {
         let base = &link.origin.base;
@@ -313,13 +301,18 @@ fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<Stri
     Ok(text.lines().map(str::to_owned).collect())
 }
 
-fn play(file: &str) -> Result<(), String> {
-    let mut player = Player::new(Arc::new(Lab::read(file.as_bytes())?), None)?;
+/// Plays the lab to its end.
+fn check(file: &str) -> Result<(), String> {
+    let invalid = |problem| format!("This can't be recorded: {problem}.");
+    let lab = Lab::read_generated(file.as_bytes()).map_err(invalid)?;
+    let mut player = Player::new(Arc::new(lab), None).map_err(invalid)?;
     loop {
-        while !player.prepare()? {}
-        if player.view().is_last {
-            return Ok(());
+        match player.prepare() {
+            Ok(false) => {}
+            Ok(true) if player.view().is_last => return Ok(()),
+            Ok(true) => player.press(&LabIntent::Next).map_err(invalid)?,
+            Err(StepError::Invalid(problem)) => return Err(invalid(problem)),
+            Err(StepError::TooLong(_)) => return Err(TOO_LATE.to_owned()),
         }
-        player.press(&LabIntent::Next)?;
     }
 }

@@ -108,10 +108,13 @@ impl Replayed {
     /// way through the lab, and one who stopped early has missed the rest.
     pub(crate) fn score(&self) -> (usize, usize) {
         let graded = self.first_answers().into_iter().filter(|question| question.is_graded());
-        let verdicts: Vec<&str> = graded.map(|question| verdict(question, 1)).collect();
-        let correct = verdicts.iter().filter(|verdict| **verdict == "correct").count();
-        let is_finished = self.attempts.iter().any(|attempt| attempt.is_finished);
-        (correct, if is_finished { verdicts.len() } else { self.questions.max(verdicts.len()) })
+        let answers: Vec<_> = graded.map(Question::answer).collect();
+        let correct = answers.iter().flatten().filter(|answer| answer.is_correct()).count();
+        (correct, if self.is_finished() { answers.len() } else { self.questions.max(answers.len()) })
+    }
+
+    pub(crate) fn is_finished(&self) -> bool {
+        self.attempts.iter().any(|attempt| attempt.is_finished)
     }
 
     /// Each challenge of the lab, with the student's script from the latest attempt that has one.

@@ -111,7 +111,7 @@ impl LabScore {
         responses.extend(
             lab.first_answers().iter().map(|question| Response::for_question(question, question.is_graded())),
         );
-        LabScore { title: lab.title.clone(), responses, possible, is_finished: lab.progress() == "finished" }
+        LabScore { title: lab.title.clone(), responses, possible, is_finished: lab.is_finished() }
     }
 
     pub(crate) fn points(&self) -> usize {

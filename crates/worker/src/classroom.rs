@@ -71,7 +71,7 @@ fn answer(
             let recorded = recording.build()?;
             json!({ "lab": lab(recorded.file.as_bytes())?, "steps": recorded.steps })
         }
-        Request::Phrases => json!(PHRASES[..]),
+        Request::Phrases => PHRASES.iter().map(|(_, key, english)| json!([key, english])).collect(),
         Request::Score(work) => json!(checker.replays.standing(&work)?),
         Request::PackWork(labs) => work_link(labs)?.into(),
         Request::UnpackWork(link) => json!(work_in_link(&link)?),

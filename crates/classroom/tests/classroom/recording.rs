@@ -117,5 +117,5 @@ fn students_see_the_listed_steps_with_only_the_teachers_words() {
         assert_eq!(reply, (listed.kind == "reply").then(|| ("→ {会}".to_owned(), true)));
         page.send(if view.answers.is_empty() { &LabIntent::Next } else { &LabIntent::Answer(1) });
     }
-    assert_eq!(page.is_at("question").view().phrases.get("Next"), "下一步");
+    assert_eq!(page.is_at("question").view().phrases.get(switchyard_lessons::lab::Phrase::Next), "下一步");
 }

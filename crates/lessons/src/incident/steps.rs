@@ -101,7 +101,10 @@ impl Investigation {
                 view.buttons = vec![next("Name the cause"), button("Show a hint", InvestigateIntent::Hint)];
                 view.note = (world.now() < self.case.reported_at()).then(|| {
                     let back = Control::new("Jump to the report", LabIntent::Back);
-                    ("The problem hasn't been reported yet, so checks may not show anything.", back)
+                    (
+                        "The problem hasn't been reported yet, so checks may not show anything.".to_owned(),
+                        back,
+                    )
                 });
                 let verb = if incident.symptom.ends_with('?') { " asks" } else { "" };
                 ("look", format!("{} A colleague{verb}:  “{}”", self.start.question, incident.symptom))

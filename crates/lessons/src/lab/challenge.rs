@@ -205,11 +205,11 @@ impl Player {
 impl LabView {
     /// Suggests going on, because the script meets the step's challenge.
     pub fn meet_challenge(&mut self) {
-        if let Some(button) = self.buttons.last_mut().filter(|button| button.text == SKIP) {
-            (button.text, button.is_main) = ("Next".to_owned(), true);
+        if let Some(button) =
+            self.buttons.last_mut().filter(|button| button.phrase == Some(Phrase::SkipChallenge))
+        {
+            (button.text, button.phrase, button.is_main) =
+                (Phrase::Next.english().to_owned(), Some(Phrase::Next), true);
         }
     }
 }
-
-/// The button that leaves a challenge whose goals aren't met.
-pub(super) const SKIP: &str = "Skip the challenge";

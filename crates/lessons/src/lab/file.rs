@@ -194,6 +194,15 @@ impl Lab {
     /// # Errors
     /// When the file is invalid. The message locates the first problem and says how to fix it.
     pub fn read(bytes: &[u8]) -> Result<Lab, String> {
+        Self::parse(bytes, switchyard_workload::json_message)
+    }
+
+    /// Like [`Lab::read`], for a file that its author never sees, so errors have no line or column.
+    pub fn read_generated(bytes: &[u8]) -> Result<Lab, String> {
+        Self::parse(bytes, switchyard_workload::json_problem)
+    }
+
+    fn parse(bytes: &[u8], describe: fn(&str, &serde_json::Error) -> String) -> Result<Lab, String> {
         if bytes.len() > MOST_BYTES {
             return Err(format!(
                 "a lab file can be at most {} KiB; use fewer jobs or steps",
@@ -201,8 +210,7 @@ impl Lab {
             ));
         }
         let text = decode(bytes);
-        let mut lab: Lab =
-            serde_json::from_str(&text).map_err(|error| switchyard_workload::json_message(&text, &error))?;
+        let mut lab: Lab = serde_json::from_str(&text).map_err(|error| describe(&text, &error))?;
         lab.text = text;
         check_source(&lab.source())?;
         if lab.steps.is_empty() {

@@ -123,7 +123,7 @@ impl LabList {
             }));
             view.buttons
                 .extend(view.needs_terminal.then(|| Control::new("Try an incident", LabIntent::Incident)));
-            view.buttons.push(Control::new("All labs", LabIntent::ShowList));
+            view.buttons.push(Control::saying(super::Phrase::AllLabs, LabIntent::ShowList));
         }
     }
 }

@@ -18,6 +18,20 @@ use super::sweep::Sweep;
 use super::tuning::Trial;
 use super::variable::{Facts, Variable};
 
+/// Why a step can't be prepared. Each variant holds a message for the lab's author.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum StepError {
+    /// It needs too many simulation events.
+    TooLong(String),
+    Invalid(String),
+}
+
+impl From<StepError> for String {
+    fn from((StepError::TooLong(message) | StepError::Invalid(message)): StepError) -> String {
+        message
+    }
+}
+
 /// A lab at one of its steps. An error from any method means that the lab file is wrong.
 #[derive(Clone, Debug)]
 pub struct Player {
@@ -115,15 +129,17 @@ impl Player {
     ///
     /// # Errors
     /// When the step takes too long.
-    pub fn prepare(&mut self) -> Result<bool, String> {
+    pub fn prepare(&mut self) -> Result<bool, StepError> {
         if let Some(mut approach) = self.approach.take() {
-            approach.advance(&mut |_| false).map_err(|problem| self.step().error(&problem))?;
+            approach
+                .advance(&mut |_| false)
+                .map_err(|problem| StepError::TooLong(self.step().error(&problem)))?;
             if !approach.is_done {
                 self.approach = Some(approach);
                 return Ok(false);
             }
             self.world = approach.world;
-            self.arrive()?;
+            self.arrive().map_err(StepError::Invalid)?;
         }
         let Some(ahead) = &mut self.ahead else { return Ok(true) };
         let (step, visits) = (&self.lab.steps[self.index], self.visits[self.index]);
@@ -135,7 +151,7 @@ impl Player {
             self.pauses.extend(pause.map(|(_, text)| (world.now(), text.fill(facts))));
             is_over
         };
-        ahead.advance(&mut ends).map_err(|problem| step.error(&problem))?;
+        ahead.advance(&mut ends).map_err(|problem| StepError::TooLong(step.error(&problem)))?;
         Ok(ahead.is_done)
     }
 

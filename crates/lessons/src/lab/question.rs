@@ -2,7 +2,7 @@
 
 use rand::Rng as _;
 use serde::Deserialize;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_model::{SharedSort, stream};
 
 use super::expression::Text;
@@ -95,10 +95,11 @@ impl Player {
 impl LabView {
     /// Puts a question's answers in an order that has nothing to do with which is correct. Their numbers in links don't change.
     pub fn shuffle_answers(&mut self) {
-        let tried = format!(" ({})", self.phrases.get("tried"));
-        let rank =
-            |text: &str| stream(0, &format!("{} {}", self.title, text.trim_end_matches(&tried))).next_u32();
-        self.answers.shared_sort_by_key(|answer| rank(&answer.text));
+        let rank = |text: &str| stream(0, &format!("{} {text}", self.title)).next_u32();
+        self.answers.shared_sort_by_key(|answer| match answer.intent {
+            Intent::Lab(LabIntent::Answer(number)) => self.answer_texts.get(number).map(|text| rank(text)),
+            _ => None,
+        });
         if let Some(quiz) = &mut self.quiz {
             quiz.choices.shared_sort_by_key(|choice| rank(&choice.text));
         }

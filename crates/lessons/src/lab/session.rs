@@ -8,6 +8,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World};
 
+use super::Phrase;
 use super::challenge::Task;
 use super::file::{Button, Lab};
 use super::player::Player;
@@ -266,15 +267,22 @@ impl Session {
             view.pointers.clear();
         } else if self.has_left(page) {
             view.pointers.clear();
-            let back = Control::new("Return to the lab", LabIntent::Return);
-            view.note = Some(("You have left the lab's scenario. Feel free to explore.", back));
+            let back = Control::saying(Phrase::ReturnToLab, LabIntent::Return);
+            view.note = Some((view.phrases.get(Phrase::LeftLab).to_owned(), back));
         } else if !playing && self.is_at_pause(page) {
             view.progress = None;
-            view.buttons
-                .insert(0, Control { is_main: true, ..Control::new("Continue", LabIntent::Continue) });
+            view.buttons.insert(
+                0,
+                Control { is_main: true, ..Control::saying(Phrase::Continue, LabIntent::Continue) },
+            );
         } else if is_live && (!playing || self.player.step().is_free()) {
-            let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Play", Intent::Play) };
-            view.buttons.push(Control { leads_on: false, ..Control::sending(text, intent) });
+            let (phrase, intent) =
+                if playing { (Phrase::Pause, Intent::Pause) } else { (Phrase::Play, Intent::Play) };
+            view.buttons.push(Control {
+                leads_on: false,
+                phrase: Some(phrase),
+                ..Control::sending(phrase.english(), intent)
+            });
         }
         view
     }

@@ -6,10 +6,9 @@ use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_sim::{Intervention, Progress};
 
-use super::challenge::SKIP;
 use super::lookahead::MOST_EVENTS_ON_COURSE;
 use super::sweep::Sweep;
-use super::{Diagram, Lab, LabView, Move, Player, RunCache, Task};
+use super::{Diagram, Lab, LabView, Move, Phrase, Player, RunCache, Task};
 
 /// The moves come from a file, so the events of one attempt are limited: a late start, and then about a day on 32 nodes.
 const MOST_EVENTS: u64 = MOST_EVENTS_ON_COURSE + 5_000_000;
@@ -206,7 +205,7 @@ impl Player {
         }
         view.task.is_none()
             && self.round_seed().is_none()
-            && view.buttons.iter().any(|button| button.text == SKIP)
+            && view.buttons.iter().any(|button| button.phrase == Some(Phrase::SkipChallenge))
     }
 
     fn answers(&self) -> Vec<Answer> {

@@ -2,8 +2,7 @@
 
 use switchyard_actions::intent::LabIntent;
 
-use super::challenge::SKIP;
-use super::{Adjustment, Control, Diagram, LabView, Player};
+use super::{Adjustment, Control, Diagram, LabView, Phrase, Player};
 
 impl Player {
     /// Hides the results that the student hasn't tried, and says whether the latest try meets the goal.
@@ -27,7 +26,8 @@ impl Player {
             point.result.take_if(|_| point.is_hidden);
         }
         if !sweep.has_goal() {
-            view.buttons.insert(0, Control::staying("Show the answer", Adjustment::Reveal.intent()));
+            let reveal = Control::saying(Phrase::ShowAnswer, Adjustment::Reveal.intent());
+            view.buttons.insert(0, Control { leads_on: false, ..reveal });
             return;
         }
         let is_met =
@@ -36,7 +36,7 @@ impl Player {
             shown.points[self.slider].result.clone().filter(|_| has_made(Adjustment::Slide(self.slider)));
         view.lead_with(latest.as_ref().and_then(|result| result.verdict.as_ref()));
         if !is_met && self.step().buttons.is_empty() && !view.is_last {
-            view.buttons = vec![Control::new(SKIP, LabIntent::Next)];
+            view.buttons = vec![Control::saying(Phrase::SkipChallenge, LabIntent::Next)];
         }
     }
 }

@@ -6,7 +6,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 use switchyard_sim::World;
 
-use super::challenge::{SKIP, Task};
+use super::Phrase;
+use super::challenge::Task;
 use super::diagram::Diagram;
 use super::file::{Button, Measured};
 use super::player::Player;
@@ -16,6 +17,8 @@ use super::sweep::SweepView;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Control {
     pub text: String,
+    /// Set if the lab can replace the text.
+    pub phrase: Option<Phrase>,
     pub intent: Intent,
     /// The keyboard shortcut.
     pub key: Option<String>,
@@ -30,13 +33,17 @@ impl Control {
         Control::sending(text, Intent::Lab(intent))
     }
 
+    pub(super) fn saying(phrase: Phrase, intent: LabIntent) -> Self {
+        Control { phrase: Some(phrase), ..Control::new(phrase.english(), intent) }
+    }
+
     /// A control that doesn't end the step.
     pub(crate) fn staying(text: &str, intent: LabIntent) -> Self {
         Control { leads_on: false, ..Control::new(text, intent) }
     }
 
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
-        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
+        Control { text: text.to_owned(), intent, phrase: None, key: None, is_main: false, leads_on: true }
     }
 }
 
@@ -67,6 +74,8 @@ pub struct LabView {
     /// Small print below the text.
     pub hint: &'static str,
     pub answers: Vec<Control>,
+    /// Their texts by number, without the mark of an answer that was tried.
+    pub answer_texts: Vec<String>,
     pub buttons: Vec<Control>,
     /// The student's answer, and the reply to it.
     pub reply: Option<(String, String)>,
@@ -105,7 +114,7 @@ pub struct LabView {
     /// How much of the step's time has passed, from 0 to 1.
     pub progress: Option<f32>,
     /// A notice that the scene has diverged from the step, and a button to return.
-    pub note: Option<(&'static str, Control)>,
+    pub note: Option<(String, Control)>,
     pub can_go_back: bool,
     pub is_last: bool,
     pub phrases: super::Phrases,
@@ -153,7 +162,7 @@ impl LabView {
                     format!(
                         "{} {}: {}. {reply}",
                         self.text,
-                        self.phrases.get("Your answer"),
+                        self.phrases.get(Phrase::YourAnswer),
                         answer.trim_end_matches('.')
                     )
                 },
@@ -161,7 +170,7 @@ impl LabView {
         };
         let met = self.goals.iter().zip(&before.goals).find(|(now, then)| now.1 && !then.1);
         let note = self.note.as_ref().filter(|_| before.note.is_none());
-        met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| (*words).to_owned()))
+        met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| words.clone()))
     }
 }
 
@@ -192,6 +201,8 @@ impl Player {
         let control = |button: &Button, intent| Control {
             key: if let [only] = &button.intents[..] { key_for(only) } else { None },
             leads_on: !button.stay,
+            // An author's own "Continue" button is translated too.
+            phrase: Phrase::with_key(&button.text.fill(facts).to_lowercase().replace(' ', "_")),
             ..Control::new(&button.text.fill(facts), intent)
         };
         let controls = |buttons: &[Button], intent: fn(usize) -> LabIntent| {
@@ -229,8 +240,9 @@ impl Player {
             ..LabView::default()
         };
         for (control, answer) in view.answers.iter_mut().zip(&step.answers) {
+            view.answer_texts.push(control.text.clone());
             if self.was_tried(answer) {
-                control.text = format!("{} ({})", control.text, self.lab.phrases.get("tried"));
+                control.text = format!("{} ({})", control.text, self.lab.phrases.get(Phrase::Tried));
             }
         }
         self.add_question(facts, &mut view);
@@ -310,16 +322,18 @@ impl Player {
         {
             view.buttons[first].is_main = (1..=2).contains(&ways) && !step.is_free();
         }
-        let (text, is_main) = match &step.run {
+        let (phrase, is_main) = match &step.run {
             _ if ways > 0 || view.is_last => return,
-            Some(_) => ("Skip ahead", false),
-            None if !step.answers.is_empty() => ("Skip the question", false),
-            None if step.challenge.is_some() => (SKIP, false),
-            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => (SKIP, false),
-            None if self.index == self.lab.summary_index() => ("Test yourself", true),
-            None => ("Next", true),
+            Some(_) => (Phrase::SkipAhead, false),
+            None if !step.answers.is_empty() => (Phrase::SkipQuestion, false),
+            None if step.challenge.is_some() => (Phrase::SkipChallenge, false),
+            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
+                (Phrase::SkipChallenge, false)
+            }
+            None if self.index == self.lab.summary_index() => (Phrase::TestYourself, true),
+            None => (Phrase::Next, true),
         };
-        view.buttons.push(Control { is_main, ..Control::new(text, LabIntent::Next) });
+        view.buttons.push(Control { is_main, ..Control::saying(phrase, LabIntent::Next) });
     }
 }
 

@@ -169,7 +169,7 @@ fn advice(html: &mut Html<'_>, lab: &LabView, view: &InvestigationView) -> Optio
     if let Some((note, back)) = &lab.note {
         return Some(group(
             "div.hint",
-            [text("p", *note), html.sends(text("button", &back.text), &back.intent)],
+            [text("p", note), html.sends(text("button", &back.text), &back.intent)],
         ));
     }
     let hint = view.hint.as_ref()?;

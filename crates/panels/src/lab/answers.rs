@@ -1,7 +1,7 @@
 //! Whether an answer was right: the verdict on a guess, and the closing question's cards.
 
 use egui::{Rect, Ui};
-use switchyard_lessons::lab::{LabView, Quiz};
+use switchyard_lessons::lab::{LabView, Phrase, Quiz};
 
 use crate::html::{Element, Html, group, text};
 use crate::outbox::Outbox;
@@ -16,7 +16,10 @@ pub(super) fn reply(view: &LabView) -> Option<Element> {
     };
     Some(group(
         tag,
-        [text("p.small", format!("{}: {answer}", view.phrases.get("Your answer"))), text("p.reply", reply)],
+        [
+            text("p.small", format!("{}: {answer}", view.phrases.get(Phrase::YourAnswer))),
+            text("p.reply", reply),
+        ],
     ))
 }
 
@@ -34,9 +37,9 @@ pub(super) fn quiz_cards(html: &mut Html<'_>, view: &LabView, quiz: &Quiz) -> Ve
             return html.sends(text("button.choice", &choice.text), &answer.intent);
         }
         let (tag, note) = match (choice.is_given, choice.is_correct) {
-            (true, true) => ("div.choice.verdict.right", "Your answer"),
-            (true, false) => ("div.choice.verdict.wrong", "Your answer"),
-            (false, true) => ("div.choice.verdict.right", "Correct answer"),
+            (true, true) => ("div.choice.verdict.right", Phrase::YourAnswer),
+            (true, false) => ("div.choice.verdict.wrong", Phrase::YourAnswer),
+            (false, true) => ("div.choice.verdict.right", Phrase::CorrectAnswer),
             (false, false) => return text("p.choice.muted", &choice.text),
         };
         group(tag, [text("p.small", view.phrases.get(note)), text("p", &choice.text)])

@@ -2,7 +2,7 @@
 
 use egui::{Align, FontId, Id, Rect, Response, Sense, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::LabView;
+use switchyard_lessons::lab::{LabView, Phrase};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, put_text, take_right, wrapped};
@@ -28,9 +28,9 @@ pub(crate) fn has_many_buttons(view: &LabView) -> bool {
 
 pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     let mut html = Html::new(ui, step_id(view), out);
-    let back = view
-        .can_go_back
-        .then(|| html.sends(text("button.quiet", view.phrases.get("Back")), &Intent::Lab(LabIntent::Back)));
+    let back = view.can_go_back.then(|| {
+        html.sends(text("button.quiet", view.phrases.get(Phrase::Back)), &Intent::Lab(LabIntent::Back))
+    });
     let answers = view.answers.iter().filter(|_| answers_fit_in_bar(view));
     let answers =
         group("div.answers", answers.map(|answer| html.sends(text("button", &answer.text), &answer.intent)));
@@ -40,7 +40,7 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
             false if view.answers.is_empty() => "button",
             false => "button.quiet",
         };
-        html.sends(text(tag, view.phrases.get(&button.text)), &button.intent)
+        html.sends(text(tag, view.phrases.label(button)), &button.intent)
             .set_some("aria-keyshortcuts", button.key.as_ref())
     });
     let tag = if room.height() >= TWO_ROWS { "div.steps.two-rows" } else { "div.steps" };
@@ -63,7 +63,7 @@ pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     let mut html = Html::new(ui, Id::new("lab tools"), out);
     let buttons = view.tools.iter().enumerate().map(|(index, tool)| {
         html.sends(
-            text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.get(&tool.text)),
+            text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.label(tool)),
             &tool.intent,
         )
     });
@@ -91,7 +91,7 @@ fn step_id(view: &LabView) -> Id {
 
 /// The way out of a lab, and its title if there is room.
 pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
-    let label = if view.investigation.is_some() { "Exit" } else { view.phrases.get("Exit lab") };
+    let label = if view.investigation.is_some() { "Exit" } else { view.phrases.get(Phrase::Exit) };
     Control::new(label, Look::Quiet).sends(
         ui,
         take_right(&mut row, 72.0),

@@ -1,6 +1,6 @@
 //! What a lab's step has besides its caption and its buttons: the reply to a guess, settings, tables and goals.
 
-use switchyard_lessons::lab::{Control, LabView, Measured, Phrases};
+use switchyard_lessons::lab::{Control, LabView, Measured, Phrase, Phrases};
 
 use super::answers::{quiz_cards, reply};
 use super::steps::{answers_fit_in_bar, pass_focus};
@@ -24,10 +24,7 @@ pub(crate) fn worksheet_ui(mut html: Html<'_>, view: &LabView, has_strip: bool) 
     if let Some((note, back)) = &view.note {
         parts.push(group(
             "div.well",
-            [
-                text("p", view.phrases.get(note)),
-                html.sends(text("button", view.phrases.get(&back.text)), &back.intent),
-            ],
+            [text("p", note), html.sends(text("button", view.phrases.label(back)), &back.intent)],
         ));
     }
     let first_answer = html.proxies.len();
@@ -62,7 +59,8 @@ fn reading(html: &mut Html<'_>, sources: &[(String, String)], phrases: &Phrases)
     let links = sources.iter().flat_map(|(title, url)| {
         [html.external_link(text("a", title), url), text("p.small", url.split('/').nth(2).unwrap_or(url))]
     });
-    (!sources.is_empty()).then(|| group("div.well", [text("h3", phrases.get("Further reading"))]).with(links))
+    (!sources.is_empty())
+        .then(|| group("div.well", [text("h3", phrases.get(Phrase::FurtherReading))]).with(links))
 }
 
 fn setting(html: &mut Html<'_>, label: &str, options: &[Control]) -> Element {
@@ -92,8 +90,8 @@ fn goal(words: &str, is_met: bool) -> Element {
 fn measured(html: &mut Html<'_>, measured: &Measured, phrases: &Phrases) -> Element {
     let rows: Vec<_> =
         measured.rows.iter().map(|(label, value, _)| vec![label.clone(), value.clone()]).collect();
-    let (button, is_open) = html.disclosure(text("button.link", phrases.get("Show the command")));
-    group("div.well", [text("h3", phrases.get("Measured")), text("p", &measured.text)])
+    let (button, is_open) = html.disclosure(text("button.link", phrases.get(Phrase::ShowCommand)));
+    group("div.well", [text("h3", phrases.get(Phrase::Measured)), text("p", &measured.text)])
         .with(table(&[], &rows))
         .with([button])
         .with(is_open.then(|| text("code", measured.commands.join("\n"))))

@@ -5,9 +5,8 @@ use switchyard_sim::World;
 
 use super::schedule::duration;
 use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
-use crate::lab::challenge::SKIP;
 use crate::lab::file::Step;
-use crate::lab::{Adjustment, Control, LabView, Player};
+use crate::lab::{Adjustment, Control, LabView, Phrase, Player};
 
 impl Player {
     /// A student who returns to a board finds it as they left it.
@@ -143,10 +142,12 @@ impl Player {
 
     fn add_board_buttons(&self, board: &Board, is_finished: bool, view: &mut LabView) {
         if !board.choices.is_empty() {
-            view.tools = vec![
-                Control::staying("Undo", Adjustment::Undo.intent()),
-                Control::staying("Start over", Adjustment::StartOver.intent()),
-            ];
+            let tool = |phrase, does: Adjustment| Control {
+                leads_on: false,
+                ..Control::saying(phrase, does.intent())
+            };
+            view.tools =
+                vec![tool(Phrase::Undo, Adjustment::Undo), tool(Phrase::StartOver, Adjustment::StartOver)];
         }
         if let Some(Held { piece, is_dragged: false, .. }) = board.held {
             let place =
@@ -160,10 +161,10 @@ impl Player {
             return;
         }
         if self.step().buttons.is_empty() && !is_finished && !view.is_last {
-            view.buttons = vec![Control::new(
-                if self.round_seed().is_some() { "Skip this round" } else { SKIP },
-                LabIntent::Next,
-            )];
+            view.buttons = vec![match self.round_seed() {
+                Some(_) => Control::new("Skip this round", LabIntent::Next),
+                None => Control::saying(Phrase::SkipChallenge, LabIntent::Next),
+            }];
         }
         if matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck) {
             for button in &mut view.buttons {

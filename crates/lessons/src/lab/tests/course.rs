@@ -144,6 +144,17 @@ fn no_position_is_correct_much_more_often_than_by_chance() {
 }
 
 #[test]
+fn phrases_replace_the_labels_of_added_buttons_and_of_the_authors_own() {
+    let text = documented_lab()
+        .replace("Kill the node", "Continue")
+        .replace("\"steps\"", r#""phrases": {"skip_question": "跳过", "continue": "继续"}, "steps""#);
+    let mut page = Page::of(Arc::new(Lab::read(text.as_bytes()).unwrap()));
+    let label = |view: LabView| view.phrases.label(&view.buttons[0]).to_owned();
+    assert_eq!(label(page.view()), "跳过");
+    assert_eq!(label(page.press("Immediately").view()), "继续");
+}
+
+#[test]
 fn a_lab_can_be_written_in_another_language() {
     let text = documented_lab()
         .replace("\"reply\": \"Yes. Until", "\"correct\": true, \"reply\": \"对。{{A, B} Until")
@@ -157,7 +168,7 @@ fn a_lab_can_be_written_in_another_language() {
         .press("Later")
         .view();
     assert!(view.text.starts_with("对。{A, B} Until") && view.quiz.unwrap().choices[1].is_correct);
-    assert_eq!((view.phrases.get("Back"), view.phrases.get("Next")), ("返回", "Next"));
+    assert_eq!((view.phrases.get(Phrase::Back), view.phrases.get(Phrase::Next)), ("返回", "Next"));
     assert!(
         Lab::read(text.replace("\"back\"", "\"Back\"").as_bytes()).unwrap_err().contains("unknown phrase")
     );
