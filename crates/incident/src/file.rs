@@ -29,6 +29,7 @@ pub struct Incident {
     /// The component that the initial report blames.
     pub reported: Component,
     pub symptom: String,
+    pub topic: Option<Topic>,
     /// Checks that confirm the symptom at the time of the report.
     pub confirmed_by: Vec<Check>,
     pub(crate) injection: Vec<Injection>,
@@ -54,6 +55,22 @@ pub struct Incident {
     pub lesson: String,
     #[serde(skip)]
     text: Arc<str>,
+}
+
+/// What the symptom is about, which decides how an investigation starts on the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Topic {
+    DrainedNode,
+    Node,
+    Job,
+    Accounting,
+    Submission,
+    UnresponsiveNodes,
+    FailedJobs,
+    PendingJobs,
+    SlowCommands,
+    General,
 }
 
 const fn two_minutes() -> SimDuration {

@@ -16,6 +16,6 @@ mod score;
 pub use case::{Case, Target};
 pub use catalogue::{BUILT_IN, Catalogue, Ticket};
 pub use component::{Action, Component};
-pub use file::{Check, Difficulty, Distractor, Family, Hop, Incident, Repair, Repairs, says_yes};
+pub use file::{Check, Difficulty, Distractor, Family, Hop, Incident, Repair, Repairs, Topic, says_yes};
 pub use jobs::Jobs;
 pub use score::{Answer, Baseline, DEGENERATE_ABOVE, Score, baselines, best_constant};

@@ -34,11 +34,22 @@ fn the_same_symptom_starts_the_same_way_whatever_its_cause() {
         assert_eq!(one, other);
     }
     let target = &start(1).0.case.target;
-    let other = Start::of(&format!("作业 job {}0 失败了", target.job), target);
+    let other = Start::of(&format!("作业 job {}0 失败了", target.job), None, target);
     assert_eq!(
         (&*other.question, other.checks.len(), other.subjects),
         ("What is causing this problem?", 4, vec![])
     );
+}
+
+#[test]
+fn a_topic_makes_the_wording_irrelevant_and_a_file_without_one_starts_the_same_way() {
+    for number in 1..=12 {
+        let (game, _) = start(number);
+        let (incident, target) = (&game.case.incident, &game.case.target);
+        assert_eq!(Start::of(&incident.symptom, None, target), game.start);
+        let reworded = Start::of("Hilfe!", incident.topic, target);
+        assert_eq!((reworded.question, reworded.checks), (game.start.question, game.start.checks));
+    }
 }
 
 #[test]

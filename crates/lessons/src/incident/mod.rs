@@ -88,7 +88,7 @@ pub struct Investigation {
 impl Investigation {
     /// Starts an investigation. The page must be showing the case's run, with its faults hidden.
     pub fn new(case: Arc<Case>) -> Self {
-        let start = Start::of(&case.incident.symptom, &case.target);
+        let start = Start::of(&case.incident.symptom, case.incident.topic, &case.target);
         Investigation {
             case,
             subject: start.subjects.first().copied(),
