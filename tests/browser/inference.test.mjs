@@ -75,7 +75,7 @@ test('a dropped demand curve needs a service, and stays out of the address', asy
 
   await openLink(visited, SMALL);
   await visited.dropBytes('demand.csv', 'time,replicas\n0,many\n');
-  await visited.untilCaption(/demand\.csv, line 2/);
+  await visited.untilCaption(/demand\.csv: line 2/);
   await visited.dropBytes('demand.csv', csv);
   await visited.untilCaption(/The demand of chat now comes from demand\.csv/);
   assert.match(serviceOf(await linkOf(visited)), /demand=0\w*:2\/1h:3\/2h:1/);

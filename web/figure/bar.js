@@ -60,7 +60,7 @@ export class Bar {
   }
 
   /** @param {Changes} changes */
-  apply({ clock, button, hint }) {
+  apply({ clock, button, killable }) {
     setText(this.#clock, clock);
     if ((button ?? '') !== this.#action) {
       if (!button && this.#button.matches(':focus')) this.#play.focus({ preventScroll: true });
@@ -72,7 +72,7 @@ export class Bar {
       this.#hint.replaceWith(hint);
       this.#hint = hint;
     }
-    setText(this.#hint, matchMedia('(hover: none)').matches ? hint.replace('Click', 'Tap') : hint);
+    setText(this.#hint, killable && `${matchMedia('(hover: none)').matches ? 'Tap' : 'Click'} a ${killable} to kill it.`);
   }
 }
 

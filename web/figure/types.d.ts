@@ -48,7 +48,7 @@ export interface Changes {
   alt: string;
   clock: string;
   plot: Plot | null;
-  hint: string;
+  killable: string;
   button: string | null;
   shapes: Shape[];
   order: string[] | null;

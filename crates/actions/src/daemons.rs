@@ -1,7 +1,7 @@
 //! The names of the daemons, and sentences for what they find.
 
 use switchyard_sim::World;
-use switchyard_sim::operations::reaper::Verdict;
+use switchyard_sim::operations::reaper::Signature, Verdict;
 use switchyard_sim::operations::{Daemon, Finding};
 
 use crate::words::node_name;
@@ -29,7 +29,7 @@ pub fn sentence(world: &World, finding: &Finding) -> String {
             format!(
                 "The reaper flags {} as {}{action}.",
                 world.names().job_phrase(job),
-                signature.word().replace("unknown", "wasteful")
+                if signature == Signature::Unknown { "wasteful" } else { signature.word() }
             )
         }
         Finding::UnfitGpu { node, job, ref reason, enforced } => {

@@ -96,16 +96,20 @@ pub(crate) fn finished(world: &World, job: JobId, outcome: Outcome) -> String {
     format!("{} {how}.", world.names().job_title(job))
 }
 
+pub const SUBMISSION: &str = "job";
+pub const NO_OP: &str = "no-op";
+pub const START: &str = "start";
+
 /// An entry in a word.
 pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
     let data = match &entry.payload {
         Payload::Membership(_) => return "config",
-        Payload::Nothing => return "no-op",
+        Payload::Nothing => return NO_OP,
         Payload::Command(data) => data,
     };
     match Entry::decode(data) {
         Some(Entry::Request(request)) => match request.op {
-            Op::Submit(_) => "job",
+            Op::Submit(_) => SUBMISSION,
             Op::SetBackfill(_) => "backfill",
             Op::SetPolicy(_) => "policy",
             Op::Order { .. } | Op::Drain { .. } => "admin",
@@ -115,7 +119,7 @@ pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
             Op::SetReclaim(_) => "reclaim",
             Op::Unsaved(_) => "reject",
         },
-        Some(Entry::Start { .. }) => "start",
+        Some(Entry::Start { .. }) => START,
         Some(Entry::Finish { .. }) => "end",
         Some(Entry::Preempt { .. }) => "preempt",
         Some(Entry::Bind { .. }) => "bind",

@@ -47,7 +47,7 @@ impl Changes {
             "alt": frame.alt,
             "clock": frame.clock,
             "plot": frame.plot.as_ref().map(plot),
-            "hint": frame.hint,
+            "killable": frame.killable,
             "button": frame.button.as_ref().map(|action| &action.label),
             "shapes": shapes,
             "order": (!is_same_order).then(order),

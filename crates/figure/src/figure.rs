@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use switchyard_link::Link;
 use switchyard_model::{Names, SimDuration, SimTime};
-use switchyard_sim::{Command, CommandError, Intervention, Scenario, World};
+use switchyard_sim::{Command, CommandError, Intervention, Scenario, ScenarioError, World};
 
 use crate::description::{Attributes, Control, Description, FigureError, Kind, LONGEST, Series, Variable};
 use crate::draw::{self, Scene};
@@ -341,8 +341,16 @@ fn adjusted(description: &Description, chosen: &[usize]) -> Result<Description, 
 
 fn build(description: &Description, until: SimTime) -> Result<(Scenario, World), FigureError> {
     let scenario = scenario::build(description, until)?;
-    let refuse = |error: String| FigureError::new("settings", &error.trim_start_matches("scenario: "));
-    let (mut world, _) = World::from_scenario(&scenario, None).map_err(|error| refuse(error.to_string()))?;
+    // A figure's author never sees the scenario, so errors don't mention it.
+    let refuse = |error| {
+        let problem = match error {
+            ScenarioError::Field { field, problem, .. } => format!("{field}: {problem}"),
+            ScenarioError::Intervention { at, refusal } => format!("the intervention at {at}: {refusal}"),
+            error => std::error::Error::source(&error).unwrap_or(&error).to_string(),
+        };
+        FigureError::new("settings", &problem)
+    };
+    let (mut world, _) = World::from_scenario(&scenario, None).map_err(refuse)?;
     world.stop_checking();
     Ok((scenario, world))
 }

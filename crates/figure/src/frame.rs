@@ -93,8 +93,8 @@ pub struct Frame {
     pub targets: Vec<Target>,
     /// The button in the bar, if there is one.
     pub button: Option<Action>,
-    /// Tells the reader what can be clicked.
-    pub hint: &'static str,
+    /// What a click or a tap kills, such as "node". May be empty.
+    pub killable: &'static str,
 }
 
 impl Frame {

@@ -36,7 +36,10 @@ impl Window {
     pub(crate) fn axis(self, ticks: u64) -> Axis {
         let finest = if self.length() < SHORT { 1.0 } else { 60.0 };
         let step = time_step((self.length().as_secs_f64() / ticks as f64).max(finest));
-        let label = |secs: f64| self.clock(SimTime::from_secs(secs as u64)).replace(".0 s", " s");
+        let label = |secs: f64| match self.length() < SHORT {
+            true => format!("{} s", secs as u64),
+            false => self.clock(SimTime::from_secs(secs as u64)),
+        };
         Axis::stepped(self.from.as_secs_f64(), self.until.as_secs_f64(), step, &label)
     }
 }

@@ -33,12 +33,23 @@ pub fn span(duration: SimDuration) -> String {
 
 /// `20 min`, `3.5 h` or `31.2 days`: as precise as a mean over a few runs is.
 pub fn rounded(secs: f64) -> String {
+    let (number, _, symbol) = rounded_parts(secs);
+    format!("{number} {symbol}")
+}
+
+/// [`rounded`] for a sentence: `4.7 hours`.
+pub fn spelled(secs: f64) -> String {
+    let (number, unit, _) = rounded_parts(secs);
+    counted(number, unit)
+}
+
+fn rounded_parts(secs: f64) -> (String, &'static str, &'static str) {
     match secs {
-        ..59.5 => format!("{secs:.0} s"),
-        ..570.0 => format!("{} min", tenths(secs / 60.0)),
-        ..3_570.0 => format!("{:.0} min", secs / 60.0),
-        ..172_800.0 => format!("{} h", tenths(secs / 3_600.0)),
-        _ => format!("{} days", tenths(secs / 86_400.0)),
+        ..59.5 => (format!("{secs:.0}"), "second", "s"),
+        ..570.0 => (tenths(secs / 60.0), "minute", "min"),
+        ..3_570.0 => (format!("{:.0}", secs / 60.0), "minute", "min"),
+        ..172_800.0 => (tenths(secs / 3_600.0), "hour", "h"),
+        _ => (tenths(secs / 86_400.0), "day", "days"),
     }
 }
 

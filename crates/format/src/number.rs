@@ -19,7 +19,7 @@ pub fn amount(value: f64) -> String {
 }
 
 /// One decimal, unless it is zero.
-pub(crate) fn tenths(value: f64) -> String {
+pub fn tenths(value: f64) -> String {
     format!("{value:.1}").trim_end_matches(".0").to_owned()
 }
 

@@ -22,6 +22,11 @@ pub fn listed_up_to(most: usize, mut names: Vec<String>, conjunction: &str) -> S
     }
 }
 
+/// The text with its first letter in lowercase, to continue a sentence.
+pub fn uncapitalized(text: &str) -> String {
+    text.chars().take(1).flat_map(char::to_lowercase).chain(text.chars().skip(1)).collect()
+}
+
 /// Capitalizes the first letter.
 pub fn capital(text: &str) -> String {
     let mut chars = text.chars();

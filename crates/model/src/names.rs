@@ -54,6 +54,11 @@ impl Names {
         self.with_noun(job, "Job", "Model replica", "Your job")
     }
 
+    /// Whether sentences call a job by a label or "your job", instead of by its [name](Self::job).
+    pub fn has_label(&self, job: JobId) -> bool {
+        self.labels.contains_key(&job) || self.yours == Some(job)
+    }
+
     fn with_noun(&self, job: JobId, ordinary: &str, replica: &str, yours: &str) -> String {
         if let Some(label) = self.labels.get(&job) {
             return label.to_string();

@@ -35,8 +35,7 @@ impl QueueError {
 
     /// An error in one field of an object.
     pub fn in_field(kind: &str, name: &str, field: &str, problem: &str) -> QueueError {
-        let object = if name.is_empty() { kind.to_owned() } else { format!("{kind} \"{name}\"") };
-        let message = format!("{object}, {field}: {problem}.");
+        let message = format!("{}: {problem}.", location(kind, name, field));
         QueueError { message, object: Some((kind.to_owned(), name.to_owned())) }
     }
 
@@ -44,6 +43,10 @@ impl QueueError {
     pub fn object(&self) -> Option<(&str, &str)> {
         self.object.as_ref().map(|(kind, name)| (&**kind, &**name))
     }
+}
+
+fn location(kind: &str, name: &str, field: &str) -> String {
+    if name.is_empty() { format!("{kind}, {field}") } else { format!("{kind} \"{name}\", {field}") }
 }
 
 /// An object or one of its fields, which may be missing.
@@ -146,6 +149,11 @@ impl<'a> Field<'a> {
             let words: Vec<&str> = options.iter().map(|(option, _)| *option).collect();
             self.error(&format!("expected one of {}, found \"{word}\"", words.join(", ")))
         })
+    }
+
+    /// Names the object and the field.
+    pub(crate) fn location(&self) -> String {
+        location(self.object["kind"].as_str().unwrap_or("Object"), self.name(), &self.path)
     }
 
     pub(crate) fn error(&self, problem: &str) -> QueueError {

@@ -4,7 +4,6 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::kubernetes::scheduler_name;
 use switchyard_forecast::LiveCluster;
 use switchyard_queues::Kind;
 use switchyard_sim::World;
@@ -149,11 +148,10 @@ impl Session {
         let policy = world.policy();
         let dumped = self.live.as_ref().and_then(|live| live.queue_manager());
         let queue_manager = policy.discipline.queue_kind().or(dumped);
-        let suggestions = match queue_manager.map_or_else(|| scheduler_name(&policy), Kind::project) {
-            "Kubernetes" => Some(KUBERNETES_SUGGESTIONS),
-            "Kueue" => Some(KUEUE_SUGGESTIONS),
-            "Volcano" | "KAI" => Some(POD_GROUP_SUGGESTIONS),
-            _ => None,
+        let suggestions = match queue_manager {
+            Some(Kind::Kueue) => Some(KUEUE_SUGGESTIONS),
+            Some(_) => Some(POD_GROUP_SUGGESTIONS),
+            None => policy.discipline.binds_pods().then_some(KUBERNETES_SUGGESTIONS),
         };
         if std::mem::replace(&mut self.suggestions, suggestions) != suggestions {
             self.changes += 1;

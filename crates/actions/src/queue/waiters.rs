@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{Assessment, JobId, Names, SharedSort, SimTime};
-use switchyard_scheduler::{Discipline, Plan, Reason};
+use switchyard_scheduler::{Discipline, Plan, Reason, Wording};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
 use super::Why;
@@ -89,6 +89,11 @@ impl Waiter {
             Some(assessment) => assessment.reason.to_string(),
             None => self.why.sentence(&self.names, self.now),
         }
+    }
+
+    /// How its reason names jobs and times.
+    pub fn wording(&self) -> Wording {
+        Wording::new(&self.names, self.now)
     }
 
     /// The numbers behind the reason; may be empty.

@@ -213,9 +213,9 @@ fn nodes_page(name: &str, nodes: &[PodNode], report: &TableReport) -> String {
 }
 
 /// As much as nobody has stands for what is not counted.
-fn memory(mib: u64) -> String {
+fn memory(mib: u64, if_ample: &str) -> String {
     match mib {
-        mib if mib >= AMPLE_MEMORY_MIB => "memory not counted".to_owned(),
+        mib if mib >= AMPLE_MEMORY_MIB => if_ample.to_owned(),
         mib if mib >= 10 << 20 => format!("{:.1} TiB", mib as f64 / 1_048_576.0),
         mib if mib >= 10 << 10 => format!("{:.1} GiB", mib as f64 / 1024.0),
         mib => format!("{mib} MiB"),
@@ -231,7 +231,7 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
         ("nodes", built.nodes().len().to_string()),
         ("CPUs", all.cpus.to_string()),
         ("GPUs", all.gpus.to_string()),
-        ("memory", memory(all.memory_mib).replace("memory ", "")),
+        ("memory", memory(all.memory_mib, "not counted")),
         ("racks", built.racks().len().to_string()),
     ]);
     let class = |class: &switchyard_model::NodeClass| {
@@ -243,7 +243,7 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
             counted(class.count as usize, "node"),
             counted(node.cpus, "CPU"),
             counted(node.gpus, "GPU"),
-            memory(node.memory_mib)
+            memory(node.memory_mib, "memory not counted")
         )
     };
     let named = named_resources(spec);

@@ -94,7 +94,6 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, Error> 
     }
     if Demand::recognizes(&head) {
         let demand = Demand::read(name, bytes).map_err(|error| match error {
-            TableError::Invalid(problem) if problem.starts_with("line ") => format!("{name}, {problem}."),
             TableError::Invalid(problem) => format!("{name}: {problem}."),
             error => format!("{error}."),
         });

@@ -220,7 +220,7 @@ impl Check {
         let direction = if worst.replayed_s? < worst.recorded_s { "longer" } else { "less" };
         Some(format!(
             "Expect jobs with {} to wait {direction} than predicted.",
-            worst.label.replace("No ", "no ")
+            switchyard_format::uncapitalized(&worst.label)
         ))
     }
 

@@ -142,7 +142,16 @@ impl Answer {
         });
         let mut rows = vec![row(title.to_owned(), self.labels.clone())];
         for bar in &self.causes {
-            rows.push(row(capital(bar.metric.name().trim_start_matches("training run's ")), bar.texts()));
+            let name = match bar.metric {
+                Metric::TrainingCompute => "useful work",
+                Metric::TrainingSlowdown => "slowdown",
+                Metric::TrainingWrites => "checkpoint writes",
+                Metric::TrainingLost => "lost work",
+                Metric::TrainingRestarts => "restarts",
+                Metric::TrainingPending => "time pending",
+                metric => metric.name(),
+            };
+            rows.push(row(capital(name), bar.texts()));
         }
         rows.push(row("Total".to_owned(), total));
         rows

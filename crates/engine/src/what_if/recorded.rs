@@ -91,7 +91,7 @@ impl Study {
 fn continuation(first: &str, second: &str) -> String {
     match second.split_once(", ") {
         Some((opening, rest)) if first.starts_with(opening) => rest.to_owned(),
-        _ => second.chars().take(1).flat_map(char::to_lowercase).chain(second.chars().skip(1)).collect(),
+        _ => switchyard_format::uncapitalized(second),
     }
 }
 

@@ -196,7 +196,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         alt: format!("The GPUs of {} and the queue. {}", counted(all.len() as u64, "node"), scene.counts()),
         targets,
         button: loss.as_ref().map(restart),
-        hint: "Click a node to kill it.",
+        killable: "node",
         ..Frame::default()
     }
 }

@@ -203,7 +203,7 @@ fn breakdown(
 fn sentence(scene: &Scene<'_>, history: &History, elapsed: SimDuration) -> Sentence {
     let Some(job) = scene.yours() else { return Sentence::new(scene.counts(), String::new()) };
     let span = |span: SimDuration| match span.as_secs_f64() / 3_600.0 {
-        hours if hours > 1.05 => format!("{hours:.1} hours").replace(".0 ", " "),
+        hours if hours > 1.05 => format!("{} hours", switchyard_format::tenths(hours)),
         _ => long_span(span),
     };
     let (name, work) =

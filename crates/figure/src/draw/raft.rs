@@ -61,8 +61,8 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         });
     }
     let alt = format!("{} Raft replicas, each above its log.", order.len());
-    let (button, hint) = (button(world, &sides), "Click a replica to kill it.");
-    Frame { sentence: sentence(scene, &sides), alt, targets, button, hint, ..Frame::default() }
+    let (button, killable) = (button(world, &sides), "replica");
+    Frame { sentence: sentence(scene, &sides), alt, targets, button, killable, ..Frame::default() }
 }
 
 /// Heals the network, or strands the leader and the client in the largest minority.

@@ -11,6 +11,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_scheduler::{CustomError, CustomScheduler as _, Script};
 use switchyard_sim::{Policies, WorkloadSource};
 
+use super::Phrase;
 use super::file::Lab;
 use super::player::Player;
 use super::view::LabView;

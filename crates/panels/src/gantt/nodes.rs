@@ -85,7 +85,7 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
         let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
         let names = &place.view.names;
         let name = names.job(bar.job);
-        let has_title = !names.job_title(bar.job).ends_with(&format!(" {name}"));
+        let has_title = names.has_label(bar.job);
         let phrase = if has_title { names.job_phrase(bar.job) } else { name.clone() };
         let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {phrase}"));
         let labels = reserved.into_iter().chain(has_title.then(|| names.job_title(bar.job))).chain([name]);

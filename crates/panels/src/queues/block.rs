@@ -97,7 +97,7 @@ fn paint_labels(ui: &Ui, rect: Rect, block: &Block, ink: Color32) {
     let size = if rect.height() >= 50.0 { 15.0 } else { 12.0 };
     let (font, room) =
         (strong_font(size), rect.shrink2(vec2(if rect.width() > 70.0 { 10.0 } else { 4.0 }, 0.0)));
-    let number = block.label.strip_prefix("Job ");
+    let number = block.number.as_deref();
     if number.is_some() && text_width(ui, &block.label, font.clone()) > room.width() || room.width() < 34.0 {
         if let Some(number) =
             number.filter(|number| text_width(ui, number, font.clone()) + 2.0 <= rect.width())

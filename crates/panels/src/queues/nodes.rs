@@ -25,34 +25,36 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
     });
     let has_column = width >= 640.0;
     let sees = format!("What {} counts", view.scheduler.project());
-    let [quota, nodes, pending] =
-        [("Quota", &*sees), ("Nodes", "Where pods run"), ("Pending", "")].map(|(name, about)| {
-            if name == "Quota" && !view.has_quota {
-                return Rect::NOTHING;
-            }
-            let mut lane = take_top(&mut rest, band);
-            if name == "Pending" || name == "Nodes" && view.has_quota {
-                ui.painter().hline(lane.x_range(), lane.top(), Stroke::new(1.0, colors.line));
-            }
-            let middle = lane.center().y + if name == "Pending" { -0.06 * band } else { 8.0 };
-            let column = take_left(&mut lane, if has_column { 0.155 * width } else { 5.0 });
-            if has_column {
-                label(
-                    ui,
-                    pos2(column.left(), middle - 13.0),
-                    column.width(),
-                    name,
-                    strong_font(18.0),
-                    colors.text,
-                );
-                note(ui, pos2(column.left(), middle + 11.0), column.width() - 10.0, about);
-            }
-            let height = (0.4 * band).min(60.0);
-            Rect::from_x_y_ranges(
-                lane.left()..=lane.right() - 5.0,
-                middle - height / 2.0..=middle + height / 2.0,
-            )
-        });
+    // Each lane's name and note, whether it is shown, whether it has a line above it, and its offset.
+    let lanes = [
+        ("Quota", &*sees, view.has_quota, false, 8.0),
+        ("Nodes", "Where pods run", true, view.has_quota, 8.0),
+        ("Pending", "", true, true, -0.06 * band),
+    ];
+    let [quota, nodes, pending] = lanes.map(|(name, about, is_shown, has_line, offset)| {
+        if !is_shown {
+            return Rect::NOTHING;
+        }
+        let mut lane = take_top(&mut rest, band);
+        if has_line {
+            ui.painter().hline(lane.x_range(), lane.top(), Stroke::new(1.0, colors.line));
+        }
+        let middle = lane.center().y + offset;
+        let column = take_left(&mut lane, if has_column { 0.155 * width } else { 5.0 });
+        if has_column {
+            label(
+                ui,
+                pos2(column.left(), middle - 13.0),
+                column.width(),
+                name,
+                strong_font(18.0),
+                colors.text,
+            );
+            note(ui, pos2(column.left(), middle + 11.0), column.width() - 10.0, about);
+        }
+        let height = (0.4 * band).min(60.0);
+        Rect::from_x_y_ranges(lane.left()..=lane.right() - 5.0, middle - height / 2.0..=middle + height / 2.0)
+    });
     let total: f64 = view.nodes.iter().map(|node| node.gpus).sum();
     let unit = (nodes.width() - NODE_GAP * (view.nodes.len() - 1) as f32) / total.max(row.quota) as f32;
 
@@ -75,7 +77,7 @@ fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, c
         ui,
         inside,
         &format!("{}{}", if has_column { "" } else { "Quota: " }, gpu_count(row.quota)),
-        "",
+        &[],
     );
     places(quota, unit, &row.holding)
         .for_each(|(place, job)| block::ui(ui, 0, place, job, inside.right(), choice));
@@ -89,15 +91,14 @@ fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, c
     );
 }
 
-/// Text above the left and the right end of a box.
-fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &str) {
+/// Text above the left and the right end of a box. The right end gets the first text that fits.
+fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &[String]) {
     let (colors, is_large) = (UiColours::of(ui), inside.height() >= 50.0);
     let (y, font) =
         (inside.top() - if is_large { 22.0 } else { 14.0 }, medium_font(if is_large { 14.0 } else { 12.0 }));
     let end = label(ui, pos2(inside.left(), y), inside.width(), left, font.clone(), colors.text);
-    if let Some(text) = [right.to_owned(), right.replace(" GPUs", "").replace(" GPU", "")]
-        .into_iter()
-        .find(|text| end + 8.0 + text_width(ui, text, font.clone()) <= inside.right())
+    if let Some(text) =
+        right.iter().find(|text| end + 8.0 + text_width(ui, text, font.clone()) <= inside.right())
     {
         ui.painter().text(pos2(inside.right(), y), Align2::RIGHT_CENTER, text, font, colors.muted);
     }
@@ -106,7 +107,9 @@ fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &str) {
 fn node_ui(ui: &Ui, lane: usize, inside: Rect, node: &NodeRow, choice: &mut Choice) {
     let (colors, unit) = (UiColours::of(ui), inside.width() / node.gpus.max(1.0) as f32);
     paint_box(ui, inside, colors.line_strong);
-    paint_captions(ui, inside, &node.name, &format!("{} idle", gpu_count(node.idle)));
+    let idle = [gpu_count(node.idle), ((node.idle * 10.0).round() / 10.0).to_string()]
+        .map(|amount| amount + " idle");
+    paint_captions(ui, inside, &node.name, &idle);
     for (index, (place, pod)) in places(inside, unit, &node.pods).enumerate() {
         block::ui(ui, lane + index, place, pod, f32::MAX, choice);
         if pod.is_terminating() {

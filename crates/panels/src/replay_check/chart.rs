@@ -90,11 +90,15 @@ fn slider_ui(ui: &Ui, plot: &Plot<'_>, selection: &mut Selection, out: &mut Outb
     let slider = ui.interact(plot.frame, ui.id().with("periods"), Sense::click());
     let last = chart.periods.len().saturating_sub(1);
     let current = selection.period.unwrap_or_else(|| chart.miss.as_ref().map_or(0, |miss| miss.worst));
-    let reading = |index: usize| {
-        chart.periods.get(index).map(|one| format!("{}: {}", one.name, one.reading)).unwrap_or_default()
+    let reading = |index: usize, separator: &str| {
+        chart
+            .periods
+            .get(index)
+            .map(|one| format!("{}{separator}{}", one.name, one.reading))
+            .unwrap_or_default()
     };
     slider.widget_info(|| WidgetInfo::slider(true, 0.0, &chart.title));
-    let set = access::slider(&slider, current as f64, 0.0..=last as f64, || reading(current));
+    let set = access::slider(&slider, current as f64, 0.0..=last as f64, || reading(current, ": "));
     let keyed = slider_key(ui, &slider).map(|key| match key {
         Key::ArrowLeft => current.saturating_sub(1),
         Key::ArrowRight => (current + 1).min(last),
@@ -125,7 +129,7 @@ fn slider_ui(ui: &Ui, plot: &Plot<'_>, selection: &mut Selection, out: &mut Outb
         Some(outage) => format!("Inferred outage, {}\n{}", outage.dates, outage.evidence),
         None => {
             plot.paint_cursor(ui, period, Color::Muted);
-            reading(period).replacen(": ", "\n", 1)
+            reading(period, "\n")
         }
     };
     slider.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(words);

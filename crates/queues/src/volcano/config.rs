@@ -5,7 +5,7 @@ use switchyard_model::SimDuration;
 
 use super::options::{SLA_WAITING_TIME, duration};
 use super::resources::GPUS;
-use super::{API_GROUP, amount, setting};
+use super::{API_GROUP, amount};
 use crate::QueueError;
 use crate::engine::Setup;
 use crate::manifest::{Field, GPU, comma_separated};
@@ -167,7 +167,7 @@ impl Config {
         for action in root.get("configurations").items()? {
             let topology_aware = action.get("arguments.enableTopologyAwarePreemption");
             if topology_aware.flag()? == Some(true) {
-                unmodeled.push(setting(&topology_aware));
+                unmodeled.push(topology_aware.location());
             }
         }
         Ok(())
@@ -245,7 +245,7 @@ impl Config {
         }
         for switch in ["enablePredicate", "enableJobStarving", "enablePreemptive", "enabledHyperNodeOrder"] {
             if !is_on(switch)? {
-                unmodeled.push(setting(&entry.key(switch)));
+                unmodeled.push(entry.key(switch).location());
             }
         }
 
@@ -257,7 +257,7 @@ impl Config {
         match plugin {
             Priority => self.orders_pods = is_on("enableTaskOrder")?,
             Gang => self.has_gangs = is_on("enableJobReady")?,
-            Drf if has_hierarchy => unmodeled.push(setting(&hierarchy)),
+            Drf if has_hierarchy => unmodeled.push(hierarchy.location()),
             Overcommit => {
                 let factor = number("overcommit-factor", 0.0)?;
                 self.overcommit_factor = if factor < 1.0 { 1.2 } else { factor };
@@ -271,7 +271,7 @@ impl Config {
                 self.limits_queues = is_on("enabledAllocatable")?;
                 self.skips_overused_queues = is_on("enabledOverused")? && plugin == Proportion;
                 if number("ancestorReclaimLevel", 0.0)? > 0.0 {
-                    unmodeled.push(setting(&arguments.key("ancestorReclaimLevel")));
+                    unmodeled.push(arguments.key("ancestorReclaimLevel").location());
                 }
             }
             Plugin::Predicates => {
@@ -279,7 +279,7 @@ impl Config {
                     let is_filter = name.contains("NodeAffinity") || name.contains("TaintToleration");
                     let is_sharing = name.contains("GPU") || name.contains("Proportional");
                     if (is_filter || is_sharing) && argument.flag()? == Some(is_sharing) {
-                        unmodeled.push(setting(&argument));
+                        unmodeled.push(argument.location());
                     }
                 }
             }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_kube::{Node, Operator, Requirement, Selector};
 use switchyard_model::{CollectTree, SharedSort};
 
-use super::{API_GROUP, amount, setting};
+use super::{API_GROUP, amount};
 use crate::QueueError;
 use crate::cluster::NodeState;
 use crate::manifest::Field;
@@ -89,7 +89,7 @@ impl HyperNodes {
                         all[id].node_selectors.push(label_selector(&labels)?);
                     }
                     None if member.get("selector.regexMatch").is_set() => {
-                        unmodeled.push(setting(&member.get("selector.regexMatch")));
+                        unmodeled.push(member.get("selector.regexMatch").location());
                     }
                     None => return Err(exact.error("expected a name")),
                 }

@@ -284,8 +284,3 @@ fn amount(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
         number => Ok(number),
     }
 }
-
-/// Names a field for the list of settings that aren't modeled.
-fn setting(field: &Field<'_>) -> String {
-    field.error("").to_string().trim_end_matches(": .").to_owned()
-}

@@ -132,7 +132,7 @@ impl JobOptions {
         if counts.count() > 1 && is_elastic {
             fields.push(minimums);
         }
-        fields.iter().filter(|field| field.is_set()).map(super::setting).collect()
+        fields.iter().filter(|field| field.is_set()).map(Field::location).collect()
     }
 }
 

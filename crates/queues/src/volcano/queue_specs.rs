@@ -2,7 +2,7 @@
 
 use super::config::{Config, Pass};
 use super::resources::{CPU, GPUS, MEMORY, Resources};
-use super::{API_GROUP, amount, setting};
+use super::{API_GROUP, amount};
 use crate::engine::Setup;
 use crate::manifest::{Field, GPU};
 use crate::tree::{Declared, QueueId, QueueTree, declare};
@@ -61,7 +61,7 @@ pub(super) fn read(
         let mut spec = read_spec(&queue, config, unmodeled)?;
         spec.is_reclaimable |= setup.reclaim == Some(true);
         if !config.was_given && !spec.deserved.is_empty() {
-            let field = setting(&queue.get("spec.deserved"));
+            let field = queue.get("spec.deserved").location();
             unmodeled.push(format!("{field} (it needs a scheduler configuration with the capacity plugin)"));
         }
         add(queue.name(), queue.get("spec.parent").text()?.filter(|&parent| parent != ROOT), spec);
@@ -98,15 +98,15 @@ fn read_spec(
     spec.members()?;
     let (affinity, strategy) = (spec.get("affinity"), spec.get("dequeueStrategy"));
     if affinity.is_set() {
-        unmodeled.push(setting(&affinity));
+        unmodeled.push(affinity.location());
     }
     if strategy.text()?.is_some_and(|strategy| strategy != "traverse") {
-        unmodeled.push(setting(&strategy));
+        unmodeled.push(strategy.location());
     }
     let mut extended: Vec<(String, [f64; 2])> = Vec::new();
     let mut capability =
         resources(&spec.get("capability"), Resources::UNLIMITED, &mut |name, field, amount| match name {
-            "pods" => unmodeled.push(setting(field)),
+            "pods" => unmodeled.push(field.location()),
             _ => extended.push((name.to_owned(), [amount, 0.0])),
         })?;
     let guarantee =
@@ -118,7 +118,7 @@ fn read_spec(
             None => extended.push((name.to_owned(), [f64::INFINITY, amount])),
         })?;
     let deserved = resources(&spec.get("deserved"), Resources::ZERO, &mut |_, field, _| {
-        unmodeled.extend(config.has(Pass::Reclaim).then(|| setting(field)));
+        unmodeled.extend(config.has(Pass::Reclaim).then(|| field.location()));
     })?;
     // Volcano can't tell a CPU or memory limit of 0 from a missing one.
     for resource in [CPU, MEMORY] {

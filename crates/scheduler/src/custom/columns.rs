@@ -18,8 +18,7 @@ impl JobView {
 
     /// The error message for a name that is neither one of the job's `fields` nor one of its columns.
     pub fn unknown_field(&self, name: &str, fields: &[&str]) -> String {
-        let fields: Vec<&str> = fields.iter().copied().filter(|field| *field != "columns").collect();
-        let (columns, fields) = (self.columns.names(), fields.join(", "));
+        let columns = self.columns.names();
         let reason = if ["pending", "running", "fits"].contains(&name) {
             "only a schedule function gets the cluster, and a function by itself is a priority".to_owned()
         } else if self.columns.hidden().iter().any(|hidden| hidden == name) {
@@ -27,12 +26,20 @@ impl JobView {
              runtime, only its limit_minutes"
                 .to_owned()
         } else if !columns.is_empty() {
-            format!("its extra columns are {}, and its fields are {fields}", columns.join(", "))
+            format!("its extra columns are {}, and its fields are {}", columns.join(", "), listed(fields))
         } else if ["run", "duration"].iter().any(|word| name.contains(word)) && !name.contains("predict") {
             "a scheduler can't know a job's real runtime, only its limit_minutes".to_owned()
         } else {
-            format!("it has {fields}")
+            return no_such_field("job", name, fields);
         };
         format!("a job has no field \"{name}\"; {reason}")
     }
+}
+
+pub(super) fn no_such_field(owner: &str, name: &str, fields: &[&str]) -> String {
+    format!("a {owner} has no field \"{name}\"; it has {}", listed(fields))
+}
+
+fn listed(fields: &[&str]) -> String {
+    fields.iter().copied().filter(|field| *field != "columns").collect::<Vec<_>>().join(", ")
 }

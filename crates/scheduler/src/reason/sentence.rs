@@ -16,6 +16,25 @@ impl fmt::Display for Reason {
 }
 
 impl Reason {
+    /// The words that the sentence leaves out at its start, to fit in a table.
+    pub(super) const fn implied_subject(&self) -> Option<&'static str> {
+        match self {
+            Reason::BehindHead { .. }
+            | Reason::Dependency { .. }
+            | Reason::Reservation { problem: ReservationProblem::Ahead { .. }, .. } => Some("It is"),
+            Reason::NamedResource { .. }
+            | Reason::PodsPending { .. }
+            | Reason::Queued { .. }
+            | Reason::NoQueue { .. }
+            | Reason::EvictionLoop { .. }
+            | Reason::Held
+            | Reason::BeginTime { .. }
+            | Reason::ArrayTaskLimit { .. }
+            | Reason::PartitionDown { .. } => None,
+            _ => Some("It"),
+        }
+    }
+
     pub(super) fn write_sentence(&self, wording: &Wording, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Reason::Resources(shortage) => shortage.fmt_sum_or_pieces(f),

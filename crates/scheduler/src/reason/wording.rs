@@ -24,6 +24,14 @@ impl Wording {
         fmt::from_fn(|f| reason.write_sentence(self, f)).to_string()
     }
 
+    /// The same, to follow a sentence that names the job: "It needs 4 nodes" instead of "Needs 4 nodes".
+    pub fn sentence_with_subject(&self, reason: &Reason) -> String {
+        let mut sentence = self.sentence(reason);
+        let Some(subject) = reason.implied_subject() else { return sentence };
+        sentence.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+        format!("{subject} {sentence}")
+    }
+
     /// The facts behind the reason, like [`Reason::evidence`].
     pub fn evidence(&self, reason: &Reason) -> String {
         reason.evidence_in(self)

@@ -78,9 +78,14 @@ impl NodeCard {
 /// `GPU 3`, `GPUs 0–3, 6`, `Part of GPU 7`, or `GPUs 2–7, part of GPU 1`.
 fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
     let (instances, whole): (Vec<u32>, Vec<u32>) = units.iter().partition(|unit| slots.is_instance(**unit));
-    if !instances.is_empty() && !whole.is_empty() {
-        return format!("{}, {}", gpus(slots, &whole), gpus(slots, &instances).replace("Part", "part"));
+    match (whole.is_empty(), instances.is_empty()) {
+        (true, _) => format!("Part of {}", numbered(slots, &instances)),
+        (false, true) => numbered(slots, &whole),
+        (false, false) => format!("{}, part of {}", numbered(slots, &whole), numbered(slots, &instances)),
     }
+}
+
+fn numbered(slots: &Slots<'_>, units: &[u32]) -> String {
     let mut numbers: Vec<u32> = units.iter().map(|unit| slots.gpu_of(*unit)).collect();
     numbers.shared_sort();
     numbers.dedup();
@@ -88,10 +93,5 @@ fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
         [first, _, .., last] => format!("{first}–{last}"),
         _ => run.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
     });
-    let part = if units.iter().all(|unit| slots.is_instance(*unit)) { "Part of " } else { "" };
-    format!(
-        "{part}{} {}",
-        if numbers.len() == 1 { "GPU" } else { "GPUs" },
-        runs.collect::<Vec<_>>().join(", ")
-    )
+    format!("{} {}", if numbers.len() == 1 { "GPU" } else { "GPUs" }, runs.collect::<Vec<_>>().join(", "))
 }

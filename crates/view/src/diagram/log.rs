@@ -1,5 +1,6 @@
 //! The few log entries that a lab is about: the latest job's, the one before it, and those after it.
 
+use switchyard_actions::entry::{NO_OP, START, SUBMISSION};
 use switchyard_actions::mark::Mark;
 use switchyard_drawing::Color;
 use switchyard_drawing::raft::{Diagram, Entry, Replica, Safety};
@@ -10,8 +11,6 @@ use crate::log_conflict::LogConflict;
 use crate::raft::{Cell, RaftView, drawn_role};
 
 pub const ENTRIES: usize = 4;
-/// What [`switchyard_actions::entry::word`] calls a submission.
-const SUBMISSION: &str = "job";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogEntry {
@@ -62,8 +61,8 @@ impl LogView {
             let Cell::Entry { term, word, safety } = *cell? else { return None };
             let label = match word {
                 SUBMISSION => "Your job",
-                "no-op" => "Empty entry",
-                "start" => "Job starts",
+                NO_OP => "Empty entry",
+                START => "Job starts",
                 _ => "Other entry",
             };
             Some(LogEntry { term, label, is_job: word == SUBMISSION, safety })

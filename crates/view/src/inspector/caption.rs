@@ -1,6 +1,7 @@
 //! Fits the inspector's headline and supporting line into the page's caption band.
 
 use switchyard_actions::thing::Thing;
+use switchyard_fabric::Part;
 
 use super::InspectorView;
 
@@ -26,9 +27,9 @@ impl InspectorView {
         let (subject, generic) = match self.thing {
             Thing::Job(_) => (name, "This job"),
             Thing::Node(_) => (name, "This node"),
-            Thing::Slot(..) | Thing::Part(_) | Thing::Mig(..) => {
-                (name, name.split(" on ").next().unwrap_or(name))
-            }
+            Thing::Part(Part::NvLink(..)) => (name, "These NVLinks"),
+            Thing::Slot(..) | Thing::Part(_) => (name, "This part"),
+            Thing::Mig(..) => (name, "This MIG instance"),
             Thing::Leaf(_) => (name, "This switch"),
             Thing::Signal => ("The scheduler", "It"),
             _ => (name, "It"),

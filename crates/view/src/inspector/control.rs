@@ -10,6 +10,7 @@ use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, counted_are, grouped, span};
 use switchyard_model::ReplicaId;
+use switchyard_queues::Kind;
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, World, replica_of};
 
@@ -115,12 +116,12 @@ fn running(world: &World, status: &Status, applied: u64, view: &mut InspectorVie
     view.say(predicate);
     view.evidence = evidence;
     if kubernetes::is_in_force(world) {
-        let scheduler = match kubernetes::scheduler_name(&world.policy()) {
+        let scheduler = match world.policy().discipline.queue_kind() {
             _ if status.role != Role::Leader => "",
-            "Kueue" => ", Kueue, kube-scheduler",
-            "Volcano" => ", Volcano",
-            "KAI" => ", KAI Scheduler",
-            _ => ", kube-scheduler",
+            Some(Kind::Kueue) => ", Kueue, kube-scheduler",
+            Some(Kind::Volcano | Kind::VolcanoBinpack) => ", Volcano",
+            Some(_) => ", KAI Scheduler",
+            None => ", kube-scheduler",
         };
         view.fact("Components", format!("API server, etcd{scheduler}"));
         view.about("The API server stores nodes and pods in etcd. In this simulation, the scheduler runs on the etcd leader.");

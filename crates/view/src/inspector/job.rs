@@ -239,18 +239,9 @@ pub(super) fn reason(waiter: &Waiter) -> String {
         Why::Starting => "It starts as soon as the decision is committed.".to_owned(),
         Why::NoLeader => "There is no leader to schedule it.".to_owned(),
         Why::Reason(Reason::Held) => "It will not start until an operator releases it.".to_owned(),
-        _ => {
-            // The queue's table leaves the subject out.
-            let sentence = waiter.reason();
-            let (first, rest) = sentence.split_once(' ').unwrap_or_default();
-            match first {
-                "Needs" | "Fits," | "Can" | "Requests" | "Would" => {
-                    format!("It {} {rest}", first.to_lowercase())
-                }
-                "Queued" | "Waiting" => format!("It is {} {rest}", first.to_lowercase()),
-                _ => sentence,
-            }
-        }
+        Why::NotSeenYet => "It is waiting for the next scheduling pass.".to_owned(),
+        Why::Reason(reason) => waiter.wording().sentence_with_subject(reason),
+        Why::Gone | Why::LeaderCatchesUp => waiter.reason(),
     }
 }
 
@@ -281,6 +272,7 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
         view.chip("backfilled", Tone::Plain, Some(Mark::Backfilled));
     }
     let end = record.started_at + record.spec.limit;
+    let progress = super::speed::progress(world, record.spec.id);
     let nodes: Vec<NodeId> = record.placement.nodes().collect();
     let units = counted(units_of(fleet, &record.placement.total()).into(), unit(fleet));
     let is_dead = |node: &&NodeId| world.agents().get(node.index()).is_some_and(|agent| !agent.is_up());
@@ -289,7 +281,10 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
         view.detail =
             "The scheduler still lists it as running until it is sure that the node has stopped.".into();
     } else {
-        view.say(format!("is running and will end by {}", deadline(end, now)));
+        view.say(match progress {
+            Some(_) => "is running".to_owned(),
+            None => format!("is running and will end by {}", deadline(end, now)),
+        });
         view.detail = format!(
             "It has been using {units} on {} since {}.",
             counted(nodes.len() as u64, "node"),
@@ -313,7 +308,9 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
     }
     view.fact("Allocated", units);
     view.fact("Started", format!("{}, {}", moment(record.started_at, now), relative(now, record.started_at)));
-    view.fact("Ends by", format!("{}, {}", moment(end, now), relative(now, end)));
+    if progress.is_none() {
+        view.fact("Ends by", format!("{}, {}", moment(end, now), relative(now, end)));
+    }
     view.fact("Wait time", span(wait_time(world, record)));
     view.acts.push(act(Intent::CutSelected, "Isolate its nodes"));
     view.acts.push(command_act(world, Command::Order(Order::Requeue(record.spec.id))));

@@ -83,7 +83,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
     let known = world.node_state(id).unwrap_or(NodeState::Joining);
     match known {
         NodeState::Joining => view.chip("joining", Tone::Plain, None),
-        NodeState::Up => view.chip("up", Tone::Plain, None),
+        NodeState::Up => view.up_chip(),
         NodeState::Suspect => view.chip("suspect", Tone::Warn, Some(Mark::Suspect)),
         NodeState::Down => view.chip("down", Tone::Bad, Some(Mark::Cross)),
     }

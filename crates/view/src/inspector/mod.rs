@@ -50,6 +50,8 @@ pub struct Chip {
     /// How it looks.
     pub tone: Tone,
     pub mark: Option<Mark>,
+    /// Whether it says that nothing is wrong, so that a fault replaces it.
+    is_all_clear: bool,
 }
 
 /// One line of facts.
@@ -136,10 +138,7 @@ impl InspectorView {
             Thing::Part(part) => part::view(world, part),
             Thing::Mig(node, unit) => part::instance(world, accounts, node, unit),
         }?;
-        if let Thing::Job(job) = thing
-            && !world.has_hidden_faults()
-            && !world.is_model_replica(job)
-        {
+        if let Thing::Job(job) = thing {
             speed::complete(world, job, &mut view);
         }
         let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };
@@ -151,7 +150,7 @@ impl InspectorView {
             if fault.part().is_some() && own != thing {
                 continue;
             }
-            view.chips.retain(|chip| chip.words != "up");
+            view.chips.retain(|chip| !chip.is_all_clear);
             view.chip(fault.kind.entry().name, Tone::Bad, Some(Mark::Cross));
             if let Some(part) = fault.part().map(Thing::of_part) {
                 view.link("Faulty part", thing_name(world, part), part);
@@ -208,7 +207,11 @@ impl InspectorView {
     }
 
     fn chip(&mut self, words: impl Into<String>, tone: Tone, mark: Option<Mark>) {
-        self.chips.push(Chip { words: words.into(), tone, mark });
+        self.chips.push(Chip { words: words.into(), tone, mark, is_all_clear: false });
+    }
+
+    fn up_chip(&mut self) {
+        self.chips.push(Chip { words: "up".to_owned(), tone: Tone::Plain, mark: None, is_all_clear: true });
     }
 
     fn fact(&mut self, label: &'static str, value: impl Into<String>) {

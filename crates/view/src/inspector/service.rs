@@ -23,7 +23,7 @@ pub(super) fn accounting(world: &World) -> InspectorView {
         view.chip("frozen", Tone::Bad, Some(Mark::Cross));
         view.headline = "The accounting database is not responding.".to_owned();
     } else {
-        view.chip("up", Tone::Plain, None);
+        view.up_chip();
         view.say("keeps a history of all jobs");
     }
     view.detail = match queue {
@@ -61,7 +61,7 @@ pub(super) fn storage(world: &World) -> InspectorView {
                 .to_owned();
         view.acts.push(command_act(world, Command::MakeStorageWritable));
     } else {
-        view.chip("up", Tone::Plain, None);
+        view.up_chip();
         view.say("holds the script of every job");
         view.detail =
             "Scheduling decisions are stored separately, in the Raft log on each replica's own disk."

@@ -3,15 +3,20 @@
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, moment, relative, span};
 use switchyard_model::{JobId, NodeId};
-use switchyard_sim::{StretchKind, World};
+use switchyard_sim::{JobState, ProgressStrip, StretchKind, World};
 
 use super::{InspectorView, Tone};
 use crate::hardware_words::{bottleneck_sentence, longer, step_time};
 
+fn is_shown(world: &World, job: JobId) -> bool {
+    !world.has_hidden_faults() && !world.is_model_replica(job)
+}
+
 pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
-    if world.fabric().is_some() || world.reliability().is_some() {
-        progress(world, job, view);
+    if !is_shown(world, job) {
+        return;
     }
+    progress_facts(world, job, view);
     let Some(traffic) = world.fabric().and_then(|fabric| fabric.traffic(job)) else { return };
     let Some(record) = world.cluster_state().job(job) else { return };
     let at_fault = traffic.bottleneck.as_ref().and_then(|bottleneck| bottleneck.part).map(Thing::of_part);
@@ -49,15 +54,16 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
     }
 }
 
-/// On such a cluster the time limit counts work, so a job that is slowed down or writes checkpoints may end after start plus limit.
-fn progress(world: &World, job: JobId, view: &mut InspectorView) {
-    let (Some(strip), now) = (world.progress_strip(job), world.now()) else { return };
-    if view.facts.iter().any(|fact| fact.label == "Ends by") {
-        view.facts.retain(|fact| fact.label != "Ends by");
-        view.headline = view
-            .headline
-            .split_once(" and will end by")
-            .map_or(view.headline.clone(), |(state, _)| format!("{state}."));
+/// With hardware or failures, the time limit counts work, so a job that is slowed down or writes checkpoints may end after
+/// start plus limit. Its progress then gives the end.
+pub(super) fn progress(world: &World, job: JobId) -> Option<ProgressStrip> {
+    let counts_work = world.fabric().is_some() || world.reliability().is_some();
+    (counts_work && is_shown(world, job)).then(|| world.progress_strip(job))?
+}
+
+fn progress_facts(world: &World, job: JobId, view: &mut InspectorView) {
+    let (Some(strip), now) = (progress(world, job), world.now()) else { return };
+    if world.cluster_state().job(job).is_some_and(|record| record.state == JobState::Running) {
         let end =
             strip.stretches.last().filter(|last| last.kind == StretchKind::Expected).map(|last| last.until);
         view.fact(

@@ -28,7 +28,7 @@ pub(super) fn of_pending(
 ) -> BTreeMap<JobId, Explanation> {
     let blocks = rows.iter().filter(|row| row.is_leaf).flat_map(|row| row.holding.iter().chain(&row.pending));
     let explain = |job: JobId, label: &str, steps| {
-        let title = format!("Why {} is pending", label.replacen("Job ", "job ", 1));
+        let title = format!("Why {label} is pending");
         (job, Explanation { job, victims: Vec::new(), at: None, title, steps })
     };
     blocks

@@ -86,9 +86,7 @@ impl QueuesView {
         view.decisions = explanations::of_decisions(world.queue_decisions().iter(), world.names(), now);
         view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();
-        if world.services().is_some() {
-            view.shorten_replica_labels(world);
-        }
+        view.label_jobs(world);
         if let [row] = &mut view.rows[..] {
             view.has_quota = !(world.queues().teams.is_empty() && world.queues().objects.is_empty());
             view.nodes = nodes::of(scheduler, row);
@@ -101,10 +99,14 @@ impl QueuesView {
         Some(view)
     }
 
-    fn shorten_replica_labels(&mut self, world: &World) {
+    fn label_jobs(&mut self, world: &World) {
         for block in self.rows.iter_mut().flat_map(|row| row.holding.iter_mut().chain(&mut row.pending)) {
-            if let Some(job) = block.job.filter(|job| world.is_model_replica(*job)) {
+            let Some(job) = block.job else { continue };
+            if world.is_model_replica(job) {
                 block.label = world.job_name(job);
+            } else {
+                block.label = world.names().job_title(job);
+                block.number = (!world.names().has_label(job)).then(|| world.job_name(job));
             }
         }
     }

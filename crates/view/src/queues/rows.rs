@@ -67,6 +67,8 @@ pub struct Block {
     /// `None` for several jobs.
     pub job: Option<JobId>,
     pub label: String,
+    /// What a block that is too narrow for its label shows instead.
+    pub number: Option<String>,
     pub detail: String,
     pub gpus: f64,
     pub state: JobState,
@@ -82,9 +84,17 @@ impl Block {
             JobState::Pending => format!("{}, priority {}", gpu_count(job.gpus), job.priority),
             _ => format!("priority {}", job.priority),
         };
-        let label =
-            job.name.strip_prefix("job ").map_or_else(|| job.name.to_string(), |id| format!("Job {id}"));
-        Block { job: Some(job.id), label, detail, gpus: job.gpus, state: job.state, color, is_next: false }
+        let (label, number) = (job.name.to_string(), None);
+        Block {
+            job: Some(job.id),
+            label,
+            number,
+            detail,
+            gpus: job.gpus,
+            state: job.state,
+            color,
+            is_next: false,
+        }
     }
 
     pub fn is_terminating(&self) -> bool {
@@ -114,6 +124,7 @@ pub fn merged(blocks: &[Block], least: f64) -> Vec<Block> {
             let gpus = run.iter().map(|block| block.gpus).sum();
             Block {
                 job: None,
+                number: None,
                 label: counted(run.len() as u64, "job"),
                 detail: gpu_count(gpus),
                 gpus,

@@ -80,6 +80,7 @@ fn only_small_neighbors_in_the_same_state_are_merged() {
     let one = Block {
         job: Some(JobId(1)),
         label,
+        number: None,
         detail,
         gpus: 1.0,
         state: JobState::Running,

@@ -69,7 +69,8 @@ impl Period {
 impl Chart {
     pub(super) fn of(check: &Check, stops: &[Stop], excluded: Option<&[u32]>) -> Chart {
         let (period, rows) = check.timeline();
-        let length = if period == "day" { DAY_SECS } else { 7.0 * DAY_SECS };
+        let is_weekly = check.days.is_empty();
+        let length = if is_weekly { 7.0 * DAY_SECS } else { DAY_SECS };
         let end = rows.last().map_or(0.0, |last| last.from.as_secs_f64()) + length;
         let x = |secs: f64| (secs / end).clamp(0.0, 1.0) as f32;
         let highest =
@@ -85,7 +86,7 @@ impl Chart {
                 replayed: row.replayed_s.map(|secs| (secs / top) as f32),
                 bar: bar(row),
                 matches: row.matches(),
-                name: match period == "week" && check.unix_start.is_some() {
+                name: match is_weekly && check.unix_start.is_some() {
                     true => format!("Week of {}", row.label),
                     false => row.label.clone(),
                 },
@@ -241,17 +242,19 @@ fn day_of(check: &Check, secs: f64) -> Option<i64> {
     Some(((check.unix_start? as f64 + secs) / DAY_SECS) as i64)
 }
 
-/// `Mar 10` or `Day 12`.
-fn short_date(check: &Check, at: SimTime) -> String {
-    check.date(at).split(',').next().unwrap_or_default().to_owned()
+/// The two words of `Mar 10` or `Day 12`.
+fn short_date(check: &Check, at: SimTime) -> [String; 2] {
+    match day_of(check, at.as_secs_f64()) {
+        Some(day) => [calendar::month_name_of(day).to_owned(), calendar::date_of(day).2.to_string()],
+        None => ["Day".to_owned(), ((at.as_secs_f64() / DAY_SECS) as u64 + 1).to_string()],
+    }
 }
 
 fn dates(check: &Check, stop: &Stop) -> String {
-    let (from, until) = (short_date(check, stop.from), short_date(check, stop.until));
-    match from.split_once(' ').zip(until.split_once(' ')) {
-        _ if from == until => from,
-        Some(((month, _), (same, day))) if month == same => format!("{from}–{day}"),
-        _ => format!("{from}–{until}"),
+    match [stop.from, stop.until].map(|at| short_date(check, at)) {
+        [from, until] if from == until => from.join(" "),
+        [[month, first], [same, last]] if month == same => format!("{month} {first}–{last}"),
+        both => both.map(|date| date.join(" ")).join("–"),
     }
 }
 
@@ -264,7 +267,7 @@ fn x_ticks(check: &Check, end: f64, length: f64) -> Vec<(f64, f64, String)> {
             let from = f64::from(index) * length;
             let label = match check.unix_start.is_none() && length > DAY_SECS {
                 true => format!("Week {}", index + 1),
-                false => short_date(check, SimTime::from_secs(from as u64)),
+                false => short_date(check, SimTime::from_secs(from as u64)).join(" "),
             };
             (from, from + length, label)
         };

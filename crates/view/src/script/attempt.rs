@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::words::counted;
 use switchyard_engine::compare::scoreboard::{RIVALS, Score, Scores};
-use switchyard_format::rounded;
+use switchyard_format::{rounded, spelled};
 use switchyard_lessons::lab::Challenge;
 use switchyard_scheduler::Script;
 use switchyard_sim::World;
@@ -25,18 +25,6 @@ struct Judge<'a> {
     scores: &'a Scores,
     /// The most that each wait may be, in seconds.
     goals: [Option<f64>; 2],
-}
-
-/// A duration in a sentence: `4.7 hours`.
-pub(super) fn spelled(secs: f64) -> String {
-    let short = rounded(secs);
-    let (number, unit) = match short.split_once(' ') {
-        Some((number, "s")) => (number, "second"),
-        Some((number, "min")) => (number, "minute"),
-        Some((number, "h")) => (number, "hour"),
-        _ => return short,
-    };
-    format!("{number} {unit}{}", if number == "1" { "" } else { "s" })
 }
 
 impl Judge<'_> {

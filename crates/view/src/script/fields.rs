@@ -89,25 +89,19 @@ fn sentence(clause: &str) -> String {
 }
 
 fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
-    let (owner, rest) = error.message.split_once(" has no field \"")?;
-    let (word, _) = rest.split_once("\"; it has ")?;
-    let (_, names) = [("a job", JOB), ("a node", NODE), ("a cluster", CLUSTER)]
-        .into_iter()
-        .find(|(kind, _)| *kind == owner)?;
+    let line = script.lines().nth(error.line?.checked_sub(1)? as usize)?;
+    let (start, word, (owner, names)) = line.match_indices('.').find_map(|(dot, _)| {
+        let word = line[dot + 1..].split(|c: char| !c.is_alphanumeric() && c != '_').next()?;
+        let mut owners = [("job", JOB), ("node", NODE), ("cluster", CLUSTER)].into_iter();
+        Some((dot + 1, word, owners.find(|(owner, _)| error.is_unknown_field(owner, word))?))
+    })?;
     let fields = names.iter().map(|(name, _)| *name).filter(|name| !name.contains('('));
     let closest = fields
         .min_by_key(|name| difference(word, name))
         .filter(|name| difference(word, name) <= word.len() / 2)?;
-    let line = script.lines().nth(error.line?.checked_sub(1)? as usize)?;
-    let ends_there =
-        |at: &usize| !line[at + word.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_');
-    let start = line
-        .match_indices(word)
-        .map(|(at, _)| at)
-        .filter(|at| line[..*at].ends_with('.'))
-        .find(ends_there)?;
+
     Some(Explained {
-        message: format!("{} has no field named `{word}`. Did you mean `{closest}`?", capitalised(owner)),
+        message: format!("A {owner} has no field named `{word}`. Did you mean `{closest}`?"),
         column: Some(line[..start].chars().count() as u32 + 1),
         replacement: Some(closest),
     })

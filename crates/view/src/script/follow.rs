@@ -9,12 +9,12 @@ use switchyard_actions::words::{counted, shape, span};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::LongestWait;
 use switchyard_engine::run_source::RunSource;
+use switchyard_format::spelled;
 use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{LateStart, World};
 use switchyard_workload::LimitModel;
 
-use super::attempt::spelled;
 use crate::captions::{Caption, Focus, Topic};
 
 /// How long the wait takes on the wall clock, in seconds.

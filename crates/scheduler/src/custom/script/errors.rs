@@ -6,6 +6,7 @@ use super::advice;
 use super::api::fields_of;
 use super::limits::CALL_DEPTH;
 use super::output::describe;
+use crate::custom::columns::no_such_field;
 use crate::{CustomError, JobView, NodeView};
 
 /// A script chooses what it throws, so messages are cut off after this many characters.
@@ -34,6 +35,15 @@ pub(super) fn at(position: Position, message: impl AsRef<str>) -> CustomError {
         line: position.line().map(|line| line as u32),
         column: position.position().map(|column| column as u32),
         ..CustomError::new(visible.take(MESSAGE_CHARS).collect::<String>())
+    }
+}
+
+impl CustomError {
+    /// Whether this is the error for reading `field` from a value of the type `owner`, such as `job`.
+    #[doc(hidden)]
+    pub fn is_unknown_field(&self, owner: &str, field: &str) -> bool {
+        // Scripts can catch this error as a string, so it can't carry a type through Rhai.
+        fields_of(owner).is_some_and(|fields| self.message == no_such_field(owner, field, &fields))
     }
 }
 
@@ -193,7 +203,7 @@ fn bad_field(message: &str) -> Option<String> {
     } else if type_name == "job" {
         format!("a job can't be changed, so \"{field}\" can't be set")
     } else {
-        format!("a {type_name} has no field \"{field}\"; it has {}", fields.join(", "))
+        no_such_field(type_name, field, &fields)
     })
 }
 
