@@ -1,4 +1,4 @@
-//! Rewrites the engine's messages, which name flags, for callers that pass keywords.
+//! Respells the flags in the engine's messages for callers that pass keywords.
 
 use std::sync::OnceLock;
 
@@ -14,18 +14,6 @@ const SWITCHES: &str = "scale calibrate keep-running skip-damaged no-remedies";
 const WORDS: &str = "on off extend kill typical mixed yard training qos multifactor";
 /// The flags that follow these words belong to another program.
 const PROGRAMS: &str = "sacct sacctmgr squeue scontrol sinfo sbatch srun qhist kubectl kube-scheduler flag";
-/// Advice that takes more than another name.
-const PHRASES: [(&str, &str); 9] = [
-    ("or on the command line, pass --", "or pass --"),
-    ("--columns on the command line", "the columns setting"),
-    ("gpu_tres=ID on the command line", "gpu_tres=ID"),
-    ("--site on the command line", "--site"),
-    ("are replaced by the ones on the command line", "are replaced by the ones in the settings"),
-    ("use `compare --calibrate --what-if load=1.3`", "use what_if with the change load=1.3"),
-    ("Use `switchyard run` for those", "Use a live cluster for those"),
-    ("For exact results, use --json, or remove", "For exact results, use the metrics, or remove"),
-    ("with --what-if, --policies must", "in what_if, --policies must"),
-];
 
 static TRUE: OnceLock<&str> = OnceLock::new();
 
@@ -39,18 +27,18 @@ fn is_among(word: &str, words: &str) -> bool {
     words.split(' ').any(|known| known == word)
 }
 
+/// Only the first line of a note is ours. Any others quote what a script printed.
 pub(crate) fn in_notes(notes: impl IntoIterator<Item = String>) -> Vec<String> {
-    let is_users = |note: &str| note.starts_with("Your script printed");
-    notes.into_iter().map(|note| if is_users(&note) { note } else { in_message(&note) }).collect()
+    let respell = |note: String| {
+        let (ours, quoted) = note.split_at(note.find('\n').unwrap_or(note.len()));
+        in_message(ours) + quoted
+    };
+    notes.into_iter().map(respell).collect()
 }
 
 /// Turns `--nodes 16` into `nodes=16`, and `--slurm-conf` into `slurm_conf`. Quoted text and other programs' flags stay.
 pub(crate) fn in_message(message: &str) -> String {
-    let mut message = PHRASES.iter().fold(message.to_owned(), |text, (old, new)| text.replace(old, new));
-    for key in Setting::all().map(|setting| setting.key).filter(|key| key.contains('-')) {
-        message = message.replace(&format!(" {key} setting"), &format!(" {} setting", key.replace('-', "_")));
-    }
-    let (mut done, mut rest) = (String::new(), message.as_str());
+    let (mut done, mut rest) = (String::new(), message);
     while let Some(at) = rest.find("--") {
         done += &rest[..at];
         rest = &rest[at + 2..];
@@ -59,11 +47,10 @@ pub(crate) fn in_message(message: &str) -> String {
             done += "--";
             continue;
         }
-        let is_advice = ["use ", "Use ", "Add "].iter().any(|verb| done.ends_with(verb));
         done += &if flag == "from" { "format".to_owned() } else { flag.replace('-', "_") };
         rest = after;
-        if is_among(flag, SWITCHES) {
-            done.extend(["=", TRUE.get().unwrap_or(&"true")].into_iter().filter(|_| is_advice));
+        if is_among(flag, SWITCHES) && !rest.starts_with(':') {
+            done.extend(["=", TRUE.get().unwrap_or(&"true")]);
         } else if let Some((value, after)) = value_at(rest).filter(|_| flag != "what-if") {
             let is_number = value.parse::<f64>().is_ok();
             done += &if is_number { format!("={value}") } else { format!("=\"{value}\"") };
@@ -134,6 +121,11 @@ mod tests {
         ] {
             assert_eq!(in_message(message), expected);
         }
+    }
+
+    #[test]
+    fn what_a_script_printed_stays() {
+        assert_eq!(super::in_notes(["With --nodes 2:\n--nodes 2".to_owned()]), ["With nodes=2:\n--nodes 2"]);
     }
 
     #[test]

@@ -178,7 +178,7 @@ impl Options {
             };
             let text = match (&value, setting.source, setting.separator) {
                 (Value::Object(_), Source::Path, _) => {
-                    let path = format!("the {setting} setting");
+                    let path = format!("the {} setting", setting.key.replace('-', "_"));
                     self.session.add_file(path.clone().into(), value.to_string().into_bytes().into());
                     path
                 }

@@ -250,8 +250,7 @@ fn unknown_priorities_of_qualities_of_service_are_said() {
     let jobs = file("qos.csv", "submit,runtime,cpus,qos\n0,9,8,high\n0,9,8,low\n");
     let site = file("qos.json", r#"{"qos":[{"name":"high","priority":9},{"name":"low"}]}"#);
     let replay = ["replay", &jobs, "--slurm-conf", &conf];
-    let note =
-        "unknown and treated as 0: high, low; set them in a JSON site file (--site on the command line).";
+    let note = "unknown and treated as 0: high, low; set them in a JSON site file (the --site option).";
     let compare = ["compare", &jobs, "--slurm-conf", &conf, "--policies", "slurm-conf,fcfs"];
     for args in [&replay[..], &compare] {
         assert!(switchyard(args).err.contains(note), "{}", switchyard(args).err);

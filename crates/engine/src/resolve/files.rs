@@ -45,7 +45,7 @@ impl Files {
         if !scenario.interventions.is_empty() {
             let name = open::name_of(path);
             session
-                .say(format!("{name}: a replay ignores its interventions. Use `switchyard run` for those."));
+                .say(format!("{name}: a replay ignores its interventions. They need a live cluster, as in `switchyard run`."));
         }
         Files::of_scenario(scenario, path, &input.format.options(), session)
     }
@@ -170,7 +170,7 @@ impl Inputs for Files {
             }
             if spans_all {
                 session.say(format!(
-                "{}: its nodes are replaced by the ones on the command line, and each of its partitions includes all of them.",
+                "{}: its nodes are replaced by the ones that you specified, and each of its partitions includes all of them.",
                 conf.name
             ));
             }

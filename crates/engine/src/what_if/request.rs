@@ -48,7 +48,7 @@ impl WhatIf {
         session.say_all(asked.load_warning());
         session.expect_schedulers(asked.script.is_some());
         if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
-            return refuse!("with --what-if, --policies must name exactly one policy, the baseline");
+            return refuse!("for a what-if question, --policies must name exactly one policy, the baseline");
         }
         let policy = request.policies.pop().or(request.spec.policy.clone());
 

@@ -106,7 +106,7 @@ impl InputArgs {
             "--demand and --last-days only apply to pods; for jobs, use --load and --slice"
         } else if self.calibrate && !self.keeps_recorded_jobs(spec) {
             "--calibrate needs the whole trace as it was recorded, so it can't be combined with --load, --speedup, --scale or \
-             --stop-after; to ask about more demand, use `compare --calibrate --what-if load=1.3`"
+             --stop-after; to ask about more demand, compare with --what-if load=1.3"
         } else {
             return Ok(());
         };

@@ -92,7 +92,7 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     (named.len() > 1 && !unknown.is_empty()).then(|| {
         format!(
             "PriorityWeightQOS: the priority of each of these QOS levels is unknown and treated as 0: {}; \
-             set them in a JSON site file (--site on the command line).",
+             set them in a JSON site file (the --site option).",
             unknown.join(", ")
         )
     })

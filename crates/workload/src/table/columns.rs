@@ -397,7 +397,7 @@ impl<'l> Columns<'l> {
         let pairs: Vec<String> = Meaning::all().filter(is_found).map(pair).collect();
         if !pairs.is_empty() {
             notes.push(format!(
-                "Columns matched by name: {}. To choose others, rename them in the file, or use --columns on the command line.",
+                "Columns matched by name: {}. To choose others, rename them in the file, or use the --columns option.",
                 pairs.join(",")
             ));
         }
@@ -414,7 +414,7 @@ impl<'l> Columns<'l> {
         }
         if self.is_textbook && self.has_bursts_in_milliseconds() {
             notes.push(
-                "Warning: text output rounds times to tenths of a second. For exact results, use --json, or remove the \
+                "Warning: text output rounds times to tenths of a second. For exact results, read the metrics as JSON, or remove the \
                  units from the table and read each second as one unit."
                     .to_owned(),
             );
@@ -438,7 +438,7 @@ impl<'l> Columns<'l> {
         }
         if !self.passed_over.is_empty() {
             notes.push(format!(
-                "To use more columns, rename each to the name before its equals sign, or on the command line, pass --columns {}.",
+                "To use more columns, rename each to the name before its equals sign, or pass --columns {}.",
                 self.passed_over.join(",")
             ));
         }

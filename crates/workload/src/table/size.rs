@@ -60,7 +60,7 @@ pub(super) fn shape(
     let gpus = tres.gpus.or(by_id.reduce(u64::saturating_add)).or(total(gpus, of_gpus)).unwrap_or(0);
     if gpus == 0 && of_site().any(|(_, amount)| amount > 0) {
         let sentence = "a TRES ID above 1000 is ignored, so the job has no GPUs; if that ID counts GPUs, replace it \
-             with gres/gpu in the file, or pass --columns gpu_tres=ID on the command line";
+             with gres/gpu in the file, or pass --columns gpu_tres=ID";
         notes.add(sentence, row.line, row.text(Meaning::Tres));
     }
     let memory = row.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", values::count)?;
