@@ -143,6 +143,8 @@ export interface RunEvent {
 export interface Problem {
   code: string;
   message: string;
+  /** The action that keeps a link from opening. `reason` is `null` if it can't be read. */
+  action?: { t: number; reason: string | null };
 }
 
 export interface Events {

@@ -412,7 +412,7 @@
       }
       const request = this.#requests.get(id);
       if (type === 'error') {
-        const error = problem(payload.code, payload.message);
+        const error = Object.assign(new Error(payload.message), payload);
         if (id) return request?.reject(error);
         if (error.code !== 'failed') return this.#report(this.#addOn?.explain?.(error) ?? error);
         if (this.#status === 'failed') return;

@@ -183,8 +183,5 @@ pub(crate) enum Command<'a> {
         events: &'a str,
         is_answer: bool,
     },
-    RefuseHostRequest {
-        code: &'a str,
-        message: &'a str,
-    },
+    RefuseHostRequest(&'a switchyard_view::host::Refusal),
 }

@@ -71,14 +71,11 @@ fn take(
             simulation.go_to(at);
             Ok(Due::OnArrival)
         }
-        Request::Open(fragment) => opener
-            .open(fragment)
-            .map(|()| Due::OnArrival)
-            .map_err(|message| Refusal { code: "link", message }),
+        Request::Open(fragment) => opener.open(fragment).map(|()| Due::OnArrival),
     });
     host.answer = due
         .inspect_err(|refusal| {
-            browser.run(Command::RefuseHostRequest { code: refusal.code, message: &refusal.message });
+            browser.run(Command::RefuseHostRequest(refusal));
         })
         .ok();
 }
@@ -102,12 +99,13 @@ fn tell(
     if jumped || seeking {
         host.events.skip(simulation.world());
     }
-    if let Some(message) = opener.take_failure() {
+    if let Some(mut refusal) = opener.take_failure() {
         host.answer = None;
         // A link can name a file that was dropped, and its failure may then quote that.
-        let message =
-            if simulation.intake.import.revision() == 0 { &message } else { "The link can't be opened." };
-        browser.run(Command::RefuseHostRequest { code: "link", message });
+        if simulation.intake.import.revision() > 0 {
+            refusal = Refusal::new("link", "The link can't be opened.");
+        }
+        browser.run(Command::RefuseHostRequest(&refusal));
     }
     let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
     if is_answer || browser.is_host_report_due() {

@@ -51,7 +51,10 @@ pub fn switchyard_link() -> String {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
     request_frames();
-    open::Request::read(fragment, open::Source::App).map(|request| INBOX.set(Some(request))).err()
+    open::Request::read(fragment, open::Source::App)
+        .map(|request| INBOX.set(Some(request)))
+        .err()
+        .map(|refusal| refusal.message)
 }
 
 /// The same for a link that is already in the address bar; for `web/shell/history.mjs`.
@@ -59,5 +62,8 @@ pub fn switchyard_open_link(fragment: &str) -> Option<String> {
 pub fn switchyard_navigate(fragment: &str, is_same_run: bool) -> Option<String> {
     request_frames();
     let source = if is_same_run { open::Source::SameRun } else { open::Source::History };
-    open::Request::read(fragment, source).map(|request| INBOX.set(Some(request))).err()
+    open::Request::read(fragment, source)
+        .map(|request| INBOX.set(Some(request)))
+        .err()
+        .map(|refusal| refusal.message)
 }

@@ -6,8 +6,9 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::Lab;
-use switchyard_link::{Base, Camera, Display, Link, Opening, Presentation};
+use switchyard_link::{Base, Camera, Display, Link, LinkError, Opening, Presentation};
 use switchyard_view::embed::Controls;
+use switchyard_view::host::Refusal;
 
 use super::pending::{Outcome, PendingLink};
 use super::{address, current};
@@ -42,9 +43,15 @@ pub(super) enum Source {
     SameRun,
 }
 
+fn refusal(error: LinkError) -> Refusal {
+    let message = error.to_string();
+    let action = if let LinkError::Action { at, reason, .. } = error { Some((at, reason)) } else { None };
+    Refusal { code: "link", message, action }
+}
+
 impl Request {
-    pub(super) fn read(fragment: &str, source: Source) -> Result<Request, String> {
-        let link = Box::new(Link::read(fragment).map_err(|error| error.to_string())?);
+    pub(super) fn read(fragment: &str, source: Source) -> Result<Request, Refusal> {
+        let link = Box::new(Link::read(fragment).map_err(refusal)?);
         address::leave();
         Ok(Request {
             link,
@@ -77,7 +84,7 @@ pub(crate) struct Opener {
     /// Whether the browser already has a history entry for the link.
     pub(super) has_entry: bool,
     holds_first_picture: bool,
-    failure: Option<String>,
+    failure: Option<Refusal>,
     /// The base of the last link that was opened.
     pub(super) linked_base: Base,
     /// The tab of the link that was opened in this frame.
@@ -117,7 +124,7 @@ impl Opener {
     }
 
     /// Starts opening a link, in place of any that is under way.
-    pub(crate) fn open(&mut self, fragment: &str) -> Result<(), String> {
+    pub(crate) fn open(&mut self, fragment: &str) -> Result<(), Refusal> {
         Request::read(fragment, Source::App).map(|request| self.start(request))
     }
 
@@ -155,13 +162,13 @@ impl Opener {
     }
 
     /// Why the last link didn't reach the screen.
-    pub(crate) const fn take_failure(&mut self) -> Option<String> {
+    pub(crate) const fn take_failure(&mut self) -> Option<Refusal> {
         self.failure.take()
     }
 
-    fn fail(&mut self, sentence: String) {
-        self.browser.run(Command::ShowLinkError(&sentence));
-        self.failure = Some(sentence);
+    fn fail(&mut self, refusal: Refusal) {
+        self.browser.run(Command::ShowLinkError(&refusal.message));
+        self.failure = Some(refusal);
     }
 
     fn show(&mut self, pending: PendingLink, shown: &mut Shown<'_>) {
@@ -274,7 +281,7 @@ pub(super) fn work(
             }
             Ok(Outcome::Ready) => opener.show(*pending, &mut shown),
             Ok(Outcome::Cancelled) => {
-                opener.failure = Some("The user canceled loading the link.".to_owned());
+                opener.failure = Some(Refusal::new("link", "The user canceled loading the link."));
                 if opener.has_entry && !shown.simulation.is_placeholder {
                     // The entry may be the only record of that run.
                     address::push(&browser);
@@ -283,7 +290,7 @@ pub(super) fn work(
                 }
             }
             Err(error) => {
-                opener.fail(error.to_string());
+                opener.fail(refusal(error));
                 // The first link stays in the address so that it can be corrected: there is no run to lose.
                 if !shown.simulation.is_placeholder {
                     address::restore(&browser);

@@ -86,8 +86,8 @@ export default class Story {
   /** @param {Problem} problem */
   explain(problem) {
     // The app names an action by its time in the link, which the author never sees.
-    const [, unreadAt, rejectedAt, why] = problem.message.match(/in i is "([\d.]+):|action at ([\d.]+) s was rejected \((.*)\)/) ?? [];
-    const step = this.#steps.find(({ t, action }) => action && t === Number(unreadAt ?? rejectedAt));
+    const { t: at = Number.NaN, reason: why } = problem.action ?? {};
+    const step = this.#steps.find(({ t, action }) => action && Math.abs(t - at) < 1e-6);
     if (!step) return problem;
     return { code: 'attribute', message: `data-action="${step.action}" ${why ? `was rejected: ${why}` : 'must be an action, such as crash_node:n9'}.` };
   }
@@ -131,7 +131,7 @@ export default class Story {
       await this.#host.command({ name: 'lookAt', target: step.camera });
     } catch (error) {
       const { code, message } = Object(error);
-      if (/invalid|refused/.test(code)) this.#parts.report(`${attribute} can’t be shown. ${message.replace(/^In the lookAt command, "target"/, 'It')}`);
+      if (/invalid|refused/.test(code)) this.#parts.report(`${attribute} can’t be shown. ${code === 'invalid' ? 'It must be home, or an object such as rack:2, node:9, replica:A, job:7 or nvswitch:9.0.' : message}`);
     }
     this.#isBusy = false;
     this.#follow();

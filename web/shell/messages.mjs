@@ -91,10 +91,12 @@ export function report(json, events, isAnswer) {
  * For the app: the request can't be carried out; without one, the link in the address can't.
  * @param {string} code
  * @param {string} message
+ * @param {number} [t] the time of the link's action that is at fault
+ * @param {string} [reason] why the cluster rejected it
  */
-export function refuse(code, message) {
+export function refuse(code, message, t, reason) {
   const ids = queue.finish()?.ids ?? [];
-  complain({ code, message }, ids.length > 0 ? ids : [undefined]);
+  complain({ code, message, ...(t !== undefined && { action: { t, reason: reason ?? null } }) }, ids.length > 0 ? ids : [undefined]);
 }
 
 /** @param {MessageEvent} event */

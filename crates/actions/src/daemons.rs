@@ -1,7 +1,7 @@
 //! The names of the daemons, and sentences for what they find.
 
 use switchyard_sim::World;
-use switchyard_sim::operations::reaper::Signature, Verdict;
+use switchyard_sim::operations::reaper::{Signature, Verdict};
 use switchyard_sim::operations::{Daemon, Finding};
 
 use crate::words::node_name;

@@ -1,5 +1,6 @@
 //! Why a link can't be opened or made, in one sentence.
 
+use switchyard_model::SimTime;
 use thiserror::Error;
 
 /// The number of characters of a link to quote in an error.
@@ -22,9 +23,32 @@ pub enum LinkError {
     Limit(&'static str),
     #[error("This link can't be opened: {0}.")]
     Run(String),
+    /// The error is in one of the link's actions.
+    #[error("{error}")]
+    Action {
+        at: SimTime,
+        /// Why the cluster rejected it, or `None` if it can't be read.
+        reason: Option<String>,
+        error: Box<LinkError>,
+    },
 }
 
 impl LinkError {
+    pub(super) fn rejected(at: SimTime, reason: &str) -> Self {
+        let reason = shortened(reason.trim_end_matches('.'), CAUSE_CHARS);
+        let error = format!("its action at {} s was rejected ({reason})", crate::values::moment_text(at));
+        LinkError::Action { at, reason: Some(reason), error: Box::new(error.into()) }
+    }
+
+    /// Adds the time of an action that can't be read, if it has one.
+    pub(super) fn in_action(self) -> Self {
+        let LinkError::Value { found, .. } = &self else { return self };
+        match found.split_once(':').and_then(|(at, _)| crate::values::moment(at)) {
+            Some(at) => LinkError::Action { at, reason: None, error: Box::new(self) },
+            None => self,
+        }
+    }
+
     pub(super) fn value(key: &str, found: &str, expected: &'static str) -> Self {
         LinkError::Value { key: key.to_owned(), found: shortened(found, QUOTED_CHARS), expected }
     }

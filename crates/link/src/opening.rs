@@ -16,7 +16,6 @@ use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, LateStart};
 
-use super::values::moment_text;
 use super::{Files, Link, LinkError, SPEED};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
@@ -137,11 +136,9 @@ impl Opening {
                     self.time.keep_copy();
                 }
                 if is_due {
-                    let refused = |why| {
-                        format!("its action at {} s was rejected ({why})", moment_text(act.at))
-                            .replace(".)", ")")
-                    };
-                    self.time.apply(act.command.clone(), "").map_err(refused)?;
+                    self.time
+                        .apply(act.command.clone(), "")
+                        .map_err(|why| LinkError::rejected(act.at, &why.to_string()))?;
                 }
                 is_due
             }

@@ -260,7 +260,8 @@ impl Link {
                 ..Link::default()
             });
         }
-        let mut acts = keys.list("i", "an action, such as 600:crash_node:n3", act)?;
+        let mut acts =
+            keys.list("i", "an action, such as 600:crash_node:n3", act).map_err(LinkError::in_action)?;
         acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin()?;

@@ -275,6 +275,17 @@ fn a_refusal_names_its_cause() {
 }
 
 #[test]
+fn an_error_identifies_the_action_that_caused_it() {
+    for (action, is_rejected) in [("explode", false), ("crash_node:n99", true)] {
+        let error = open(&format!("v=1&t=3&i=1:crash_node:n1,2:{action}")).err();
+        assert!(
+            matches!(&error, Some(LinkError::Action { at, reason, .. }) if *at == SimTime::from_secs(2) && reason.is_some() == is_rejected),
+            "{error:?}"
+        );
+    }
+}
+
+#[test]
 fn a_lab_keeps_its_questions_unless_the_link_invalidates_them() {
     for (rest, step, secs, seed, policy) in [
         ("", Some("look"), 600, 1, "fcfs"),

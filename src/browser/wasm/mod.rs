@@ -120,7 +120,11 @@ impl Platform for Shell {
             Command::ToggleFullScreen => shell::toggle_full_screen(),
             Command::OpenFullPage => shell::open_full_page(),
             Command::ReportToHost { state, events, is_answer } => shell::report(state, events, is_answer),
-            Command::RefuseHostRequest { code, message } => shell::refuse(code, message),
+            Command::RefuseHostRequest(refusal) => {
+                let (at, reason) =
+                    refusal.action.clone().map(|(at, reason)| (at.as_secs_f64(), reason)).unzip();
+                shell::refuse(refusal.code, &refusal.message, at, reason.flatten());
+            }
         }
     }
 

@@ -98,7 +98,7 @@ extern "C" {
     #[wasm_bindgen(js_name = isReportDue)]
     pub(super) fn is_report_due() -> bool;
     pub(super) fn report(state: &str, events: &str, is_answer: bool);
-    pub(super) fn refuse(code: &str, message: &str);
+    pub(super) fn refuse(code: &str, message: &str, t: Option<f64>, reason: Option<String>);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "stored"])]

@@ -27,6 +27,14 @@ pub enum Request<'a> {
 pub struct Refusal {
     pub code: &'static str,
     pub message: String,
+    /// The time of the action that keeps a link from opening, and why it was rejected if it could be read.
+    pub action: Option<(SimTime, Option<String>)>,
+}
+
+impl Refusal {
+    pub fn new(code: &'static str, message: &str) -> Self {
+        Refusal { code, message: message.to_owned(), action: None }
+    }
 }
 
 impl<'a> Request<'a> {
@@ -35,9 +43,8 @@ impl<'a> Request<'a> {
     /// # Errors
     /// When the driver or the world would refuse it.
     pub fn admit(line: &'a str, world: Option<&World>) -> Result<Self, Refusal> {
-        let refusal = |code, message: &str| Refusal { code, message: message.to_owned() };
         let request =
-            Self::read(line).ok_or_else(|| refusal("invalid", "The request could not be parsed."))?;
+            Self::read(line).ok_or_else(|| Refusal::new("invalid", "The request could not be parsed."))?;
         match (&request, world) {
             (
                 Self::State | Self::Open(_) | Self::Act(Intent::Play | Intent::Pause | Intent::SetSpeed(_)),
@@ -45,14 +52,14 @@ impl<'a> Request<'a> {
             )
             | (Self::Seek(_) | Self::Captions(_), Some(_)) => Ok(request),
             // Even a refusal would tell which jobs and nodes the file has.
-            (_, None) => Err(refusal(
+            (_, None) => Err(Refusal::new(
                 "private",
                 "This run uses the visitor's own files, so it is private. Call setState to replace it.",
             )),
             (Self::Act(intent), Some(world)) if stands(intent, world) => Ok(Self::State),
             (Self::Act(intent), Some(world)) => match dry_run(intent, world) {
                 Ok(()) => Ok(request),
-                Err(error) => Err(refusal("refused", &error.to_string())),
+                Err(error) => Err(Refusal::new("refused", &error.to_string())),
             },
         }
     }
