@@ -1,10 +1,10 @@
 //! Makes the page's views of the world, each as often as it is worth.
 
 use bevy::prelude::*;
+use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::{Colouring, Tab};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
-use switchyard_engine::scenario_file;
 use switchyard_model::{Price, SimTime};
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
@@ -161,7 +161,10 @@ pub(super) fn refresh(
                     );
                     if let TabView::Events(events) = &mut view {
                         for line in &mut events.lines {
-                            scenario_file::attribute(&mut line.words, &simulation.source.scenario, line.secs);
+                            if let switchyard_sim::Event::Intervened(command) = &line.event {
+                                let planned = &simulation.source.scenario.interventions;
+                                line.words = attributed(simulation.world(), planned, line.secs, command);
+                            }
                         }
                     }
                     if let TabView::Invariants(invariants) = &mut view {

@@ -3,7 +3,6 @@
 use bevy::prelude::*;
 use switchyard_actions::pace;
 use switchyard_actions::words::clock;
-use switchyard_engine::scenario_file::attribute;
 use switchyard_model::SimTime;
 use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
@@ -57,11 +56,9 @@ fn tell(
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
         // A lab's step says what its button has done.
-        let news = before.news(world, page.0.captions() && !lesson.is_active()).into_iter();
-        for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || !lesson.is_active()) {
-            if let Some(last) = world.interventions().last() {
-                attribute(&mut text, &simulation.source.scenario, last.at.as_secs_f64());
-            }
+        let planned = &simulation.source.scenario.interventions;
+        let news = before.news(world, planned, page.0.captions() && !lesson.is_active()).into_iter();
+        for (topic, text) in news.filter(|(topic, _)| *topic != Topic::Act || !lesson.is_active()) {
             announcer.offer(topic, &text, now);
         }
     }

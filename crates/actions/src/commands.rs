@@ -5,7 +5,8 @@
 use switchyard_model::{Fleet, Names};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
-    Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology,
+    Command, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass, MessageFilter, Order,
+    Topology, World,
 };
 
 use crate::daemons::daemon_name;
@@ -22,8 +23,8 @@ pub struct CommandRow {
     pub target: Option<Thing>,
     /// On its button, below the name of the target.
     pub label: String,
-    /// That it was done.
-    pub sentence: String,
+    /// What was done, without a subject: "healed the network."
+    pub predicate: String,
 }
 
 /// The same for an operator's order, which takes effect later, when it is committed.
@@ -40,94 +41,104 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
     use Mark::{Broken, Cross, Cut, Election, Mended, Switch};
     use Thing::{Node, Replica};
 
-    let row = |mark, target, label: &str, sentence| CommandRow { mark, target, label: label.to_owned(), sentence };
+    let row = |mark, target, label: &str, predicate| CommandRow { mark, target, label: label.to_owned(), predicate };
     match command {
         Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
-            format!("You injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
+            format!("injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
         Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",
-            format!("You repaired the disk of replica {}.", id.letter())),
+            format!("repaired the disk of replica {}.", id.letter())),
         Command::Partition(side) => row(Cut, None, "Isolate",
-            format!("You partitioned the network, isolating {}.", side_name(fleet, side))),
+            format!("partitioned the network, isolating {}.", side_name(fleet, side))),
         Command::Mute(side) => row(Cut, None, "Block outgoing messages",
-            format!("You blocked outgoing messages from {}.", side_name(fleet, side))),
+            format!("blocked outgoing messages from {}.", side_name(fleet, side))),
         Command::CutLink(on) => row(Cut, None, "Cut link",
-            format!("You cut the link {}.", links(fleet, *on))),
+            format!("cut the link {}.", links(fleet, *on))),
         Command::Topology(topology) => row(Cut, None, "Cut links between replicas",
-            format!("You cut links between replicas: {}.", shape(*topology))),
+            format!("cut links between replicas: {}.", shape(*topology))),
         Command::HealSide(side) => row(Mended, None, "Heal partition",
-            format!("You healed the partition around {}.", side_name(fleet, side))),
+            format!("healed the partition around {}.", side_name(fleet, side))),
         Command::HealLink(on) => row(Mended, None, "Restore link",
-            format!("You restored the link {}.", links(fleet, *on))),
+            format!("restored the link {}.", links(fleet, *on))),
         Command::Heal => row(Mended, None, "Heal the network",
-            "You healed the network.".to_owned()),
+            "healed the network.".to_owned()),
         Command::Weather { on, .. } => row(Cut, None, "Change link conditions",
-            format!("You changed the conditions on the link {}.", links(fleet, *on))),
+            format!("changed the conditions on the link {}.", links(fleet, *on))),
         Command::Clog { on, lasts } => row(Cut, None, "Stall link",
-            format!("You stalled the link {} for {lasts}.", links(fleet, *on))),
+            format!("stalled the link {} for {lasts}.", links(fleet, *on))),
         Command::Hold(filter) => row(Cut, None, "Hold messages",
-            format!("You started holding {}.", messages(fleet, *filter))),
+            format!("started holding {}.", messages(fleet, *filter))),
         Command::Pass(filter) => row(Mended, None, "Stop holding messages",
-            format!("You stopped holding new {}.", messages(fleet, *filter))),
+            format!("stopped holding new {}.", messages(fleet, *filter))),
         Command::Release(filter) => row(Mended, None, "Release held messages",
-            format!("You released the held {}.", messages(fleet, *filter))),
+            format!("released the held {}.", messages(fleet, *filter))),
         Command::Replay(filter) => row(Cut, None, "Replay held messages",
-            format!("You replayed the held {}.", messages(fleet, *filter))),
+            format!("replayed the held {}.", messages(fleet, *filter))),
         Command::Drop(filter) => row(Cut, None, "Drop held messages",
-            format!("You dropped the held {}.", messages(fleet, *filter))),
+            format!("dropped the held {}.", messages(fleet, *filter))),
         Command::SetClock { of, drift_ppm, .. } => row(Switch, thing_of(*of), "Skew clock",
-            format!("You set the clock on {}. Its drift is now {drift_ppm} ppm.", endpoint_name(fleet, *of))),
+            format!("set the clock on {}. Its drift is now {drift_ppm} ppm.", endpoint_name(fleet, *of))),
         Command::BreakRule(rule) => row(Broken, None, "Disable rule",
-            format!("You disabled a safety rule: \"{}\"", rule.rule())),
+            format!("disabled a safety rule: \"{}\"", rule.rule())),
         Command::MendRule(rule) => row(Mended, None, "Enable rule",
-            format!("You re-enabled a safety rule: \"{}\"", rule.rule())),
+            format!("re-enabled a safety rule: \"{}\"", rule.rule())),
         Command::Transfer(id) => row(Election, Some(Replica(*id)), "Make leader",
-            format!("You asked the leader to transfer leadership to replica {}.", id.letter())),
+            format!("asked the leader to transfer leadership to replica {}.", id.letter())),
         Command::Campaign(id) => row(Election, Some(Replica(*id)), "Trigger election timeout",
-            format!("You triggered an election timeout on replica {}.", id.letter())),
+            format!("triggered an election timeout on replica {}.", id.letter())),
         Command::Ask { at, .. } => row(Switch, Some(Replica(*at)), "Query accepted jobs",
-            format!("You asked replica {} how many jobs have been accepted.", at.letter())),
+            format!("asked replica {} how many jobs have been accepted.", at.letter())),
         Command::SetBackfill(on) => row(Switch, None, "Toggle backfill",
-            format!("You turned backfill {}.", if *on { "on" } else { "off" })),
+            format!("turned backfill {}.", if *on { "on" } else { "off" })),
         Command::SetPolicy(name) => row(Switch, None, policy_title(name),
-            format!("You changed the scheduling policy to {}.", policy_title(name))),
+            format!("changed the scheduling policy to {}.", policy_title(name))),
         Command::SetScript(_) => row(Switch, None, "Run your scheduler",
-            "You switched to your own scheduler.".to_owned()),
+            "switched to your own scheduler.".to_owned()),
         Command::SetQueues(_) => row(Switch, None, "Change queues",
-            "You changed the queues.".to_owned()),
+            "changed the queues.".to_owned()),
         Command::SetReclaim(on) => row(Switch, None, "Toggle reclaim",
-            format!("You turned reclaim {}.", if *on { "on" } else { "off" })),
+            format!("turned reclaim {}.", if *on { "on" } else { "off" })),
         Command::SetLimits(model) => row(Switch, None, "Change time limits", match (&**model, model.strip_prefix("padded:")) {
-            ("exact", _) => "You set the time limits to the actual runtimes.".to_owned(),
-            ("as-given", _) => "You restored the original time limits.".to_owned(),
-            (_, Some(factor)) => format!("You set the time limits to {factor} times the runtime."),
-            _ => format!("You set the time limits using the {model} model."),
+            ("exact", _) => "set the time limits to the actual runtimes.".to_owned(),
+            ("as-given", _) => "restored the original time limits.".to_owned(),
+            (_, Some(factor)) => format!("set the time limits to {factor} times the runtime."),
+            _ => format!("set the time limits using the {model} model."),
         }),
         Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
-            format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
+            format!("submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
         Command::SubmitJob(job) => row(Mark::Job, None, "Submit a job",
-            format!("You submitted a job: {} for up to {}.", job_size(job), job.limit)),
+            format!("submitted a job: {} for up to {}.", job_size(job), job.limit)),
         Command::CreateReservation(reservation) => row(Switch, None, "Create reservation",
-            format!("You reserved {} from {} to {} as \"{}\".", node_names(fleet, &reservation.nodes),
+            format!("reserved {} from {} to {} as \"{}\".", node_names(fleet, &reservation.nodes),
                 clock(reservation.start), clock(reservation.end), reservation.name)),
         Command::DeleteReservation(name) => row(Switch, None, "Delete reservation",
-            format!("You deleted reservation \"{name}\".")),
+            format!("deleted reservation \"{name}\".")),
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
-            format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
+            format!("asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
         Command::SetDaemon { daemon, mode } => row(Switch, None, "Change daemon mode",
-            format!("You set the mode of the {} daemon to {}.", daemon_name(*daemon), mode.word())),
+            format!("set the mode of the {} daemon to {}.", daemon_name(*daemon), mode.word())),
         Command::ActOnAbsentEvidence(true) => row(Broken, None, "Act on missing data",
-            "You told the daemons to treat missing readings as failures.".to_owned()),
+            "told the daemons to treat missing readings as failures.".to_owned()),
         Command::ActOnAbsentEvidence(false) => row(Mended, None, "Ignore missing data",
-            "You told the daemons to ignore missing readings.".to_owned()),
+            "told the daemons to ignore missing readings.".to_owned()),
         Command::Order(order) => {
             let OrderRow { target, label, asked, .. } = describe_order(fleet, names, *order);
-            row(Switch, Some(target), label, format!("You asked to {asked}."))
+            row(Switch, Some(target), label, format!("asked to {asked}."))
         }
         _ => command.fault().map_or_else(|| {
             debug_assert!(false, "{command:?} has no row");
             row(Switch, None, "", String::new())
         }, |(fault, phase)| describe_fault(fleet, names, &fault, phase)),
     }
+}
+
+pub(crate) fn done_by(subject: &str, world: &World, command: &Command) -> String {
+    format!("{subject} {}", describe_command(world.fleet(), world.names(), command).predicate)
+}
+
+/// The sentence of a command at `secs`. Its subject is the scenario if that has `planned` something for then.
+pub fn attributed(world: &World, planned: &[Intervention], secs: f64, command: &Command) -> String {
+    let is_planned = planned.iter().any(|one| one.at.as_secs_f64().total_cmp(&secs).is_eq());
+    done_by(if is_planned { "Scenario:" } else { "You" }, world, command)
 }
 
 fn describe_fault(fleet: &Fleet, names: &Names, fault: &Fault, phase: Phase) -> CommandRow {
@@ -139,9 +150,9 @@ fn describe_fault(fleet: &Fleet, names: &Names, fault: &Fault, phase: Phase) -> 
         _ => Mark::Cross,
     };
     let action = fault.kind.entry().action(phase);
-    let [label, sentence] =
-        [action.label, action.sentence].map(|text| fault_display::text(fleet, names, fault, text));
-    CommandRow { mark, target: fault_display::thing_of(fault), label, sentence }
+    let label = fault_display::text(fleet, names, fault, action.label);
+    let predicate = fault_display::filled(fleet, names, fault, action.sentence);
+    CommandRow { mark, target: fault_display::thing_of(fault), label, predicate }
 }
 
 #[rustfmt::skip]
@@ -256,14 +267,15 @@ mod tests {
     #[test]
     fn sentences_have_the_words_and_numbers_of_the_page() {
         let fleet = switchyard_model::FleetSpec::yard().build().unwrap();
-        let sentence =
-            |json| describe_command(&fleet, &Names::default(), &serde_json::from_str(json).unwrap()).sentence;
+        let sentence = |json| {
+            describe_command(&fleet, &Names::default(), &serde_json::from_str(json).unwrap()).predicate
+        };
         let hold = r#"{"hold": {"on": "A > B", "only": "vote_request"}}"#;
-        insta::assert_snapshot!(sentence(hold), @"You started holding vote requests from A to B.");
-        insta::assert_snapshot!(sentence(r#"{"fail_feed": 0}"#), @"You cut power feed 1.");
-        assert_eq!(sentence(r#"{"pause": "B"}"#), "You paused B.");
-        insta::assert_snapshot!(sentence(r#"{"reset_gpu": {"node": "n2", "gpu": 5}}"#), @"You reset GPU 5 on n03.");
-        insta::assert_snapshot!(sentence(r#"{"inject": {"fault": "driver_hang", "node": "n2"}}"#), @"You injected a fault: hung driver (n03).");
-        insta::assert_snapshot!(sentence(r#"{"repair": {"fault": "rpc_flood"}}"#), @"You repaired a fault: RPC flood.");
+        insta::assert_snapshot!(sentence(hold), @"started holding vote requests from A to B.");
+        insta::assert_snapshot!(sentence(r#"{"fail_feed": 0}"#), @"cut power feed 1.");
+        assert_eq!(sentence(r#"{"pause": "B"}"#), "paused B.");
+        insta::assert_snapshot!(sentence(r#"{"reset_gpu": {"node": "n2", "gpu": 5}}"#), @"reset GPU 5 on n03.");
+        insta::assert_snapshot!(sentence(r#"{"inject": {"fault": "driver_hang", "node": "n2"}}"#), @"injected a fault: hung driver (n03).");
+        insta::assert_snapshot!(sentence(r#"{"repair": {"fault": "rpc_flood"}}"#), @"repaired a fault: RPC flood.");
     }
 }

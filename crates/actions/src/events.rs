@@ -15,7 +15,7 @@ use switchyard_sim::{
 
 use self::evictions::evicted;
 use self::gpus::gpus_changed;
-use crate::commands::{describe_command, describe_order};
+use crate::commands::{describe_command, describe_order, done_by};
 use crate::entry::finished;
 use crate::inference::is_scaled_down;
 use crate::mark::Mark;
@@ -109,6 +109,7 @@ pub struct EventLine {
     pub mark: Mark,
     /// What happened.
     pub words: String,
+    pub event: Event,
     pub thing: Option<Thing>,
 }
 
@@ -149,6 +150,7 @@ fn line(world: &World, record: &Record) -> EventLine {
         secs: record.at.as_secs_f64(),
         mark: mark(world, &record.event),
         words: sentence(world, &record.event),
+        event: record.event.clone(),
         thing: about(world, &record.event),
     }
 }
@@ -267,7 +269,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
 fn sentence_about_jobs(world: &World, event: &Event) -> String {
     let fleet = world.fleet();
     match event {
-        Event::Intervened(command) => describe_command(fleet, world.names(), command).sentence,
+        Event::Intervened(command) => done_by("You", world, command),
         Event::LeaderElected { replica, term } => {
             format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
         }

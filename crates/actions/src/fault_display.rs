@@ -69,14 +69,17 @@ fn target_name(fleet: &Fleet, names: &Names, fault: &Fault) -> Option<String> {
 
 /// Fills in the placeholders in a text from the fault's catalog entry.
 pub fn text(fleet: &Fleet, names: &Names, fault: &Fault, template: &str) -> String {
+    capitalised(&filled(fleet, names, fault, template))
+}
+
+pub(crate) fn filled(fleet: &Fleet, names: &Names, fault: &Fault, template: &str) -> String {
     let (entry, target) = (fault.kind.entry(), target_name(fleet, names, fault));
-    let text = template
+    template
         .replace("{fault}", if target.is_some() { "{name} ({target})" } else { "{name}" })
         .replace("{name}", entry.name)
         .replace("{about}", entry.about)
         .replace("{gpu}", &fault.gpu.unwrap_or_default().to_string())
-        .replace("{target}", &target.unwrap_or_default());
-    capitalised(&text)
+        .replace("{target}", &target.unwrap_or_default())
 }
 
 /// The announced or the silent faults that an object's menu offers.

@@ -122,18 +122,6 @@ pub fn speed(scenario: &Scenario) -> Option<f64> {
     Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))
 }
 
-/// Whether the scenario has an intervention at `secs`.
-fn plans_at(scenario: &Scenario, secs: f64) -> bool {
-    scenario.interventions.iter().any(|one| one.at.as_secs_f64().total_cmp(&secs).is_eq())
-}
-
-/// Replaces a leading "You" with "Scenario:" if the intervention at `secs` came from the scenario.
-pub fn attribute(words: &mut String, scenario: &Scenario, secs: f64) {
-    if let Some(rest) = words.strip_prefix("You ").filter(|_| plans_at(scenario, secs)) {
-        *words = format!("Scenario: {rest}");
-    }
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -153,16 +141,11 @@ mod tests {
     }
 
     #[test]
-    fn interventions_set_the_playback_speed_and_are_attributed_to_the_scenario() {
+    fn interventions_set_the_playback_speed() {
         let scenario =
             with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
                 .unwrap();
         assert_eq!(speed(&scenario), Some(0.3));
-        for (secs, expected) in [(0.5, "Scenario: healed it."), (0.7, "You healed it.")] {
-            let mut words = "You healed it.".to_owned();
-            attribute(&mut words, &scenario, secs);
-            assert_eq!(words, expected);
-        }
     }
 
     #[test]

@@ -1,11 +1,10 @@
 //! What came out of a run whose jobs have all ended, and what to try next.
 
-use switchyard_actions::events::sentence;
+use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, grouped, span, unit};
-use switchyard_engine::scenario_file::attribute;
 use switchyard_model::SimTime;
-use switchyard_sim::{Event, ResourceTime, Scenario, World};
+use switchyard_sim::{ResourceTime, Scenario, World};
 
 use crate::captions::{Caption, Offer, Topic, hours_unit};
 use crate::inference::served;
@@ -151,11 +150,7 @@ fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
     let all: Vec<_> = world.interventions().iter().filter(|done| done.at <= end).collect();
     let shown = all.iter().take(INTERVENTIONS_SHOWN);
     let mut sentences: Vec<_> = shown
-        .map(|done| {
-            let mut text = sentence(world, &Event::Intervened(done.command.clone()));
-            attribute(&mut text, scenario, done.at.as_secs_f64());
-            text
-        })
+        .map(|done| attributed(world, &scenario.interventions, done.at.as_secs_f64(), &done.command))
         .collect();
     if all.len() > INTERVENTIONS_SHOWN {
         sentences.push(format!(

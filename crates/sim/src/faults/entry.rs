@@ -94,8 +94,8 @@ impl FaultEntry {
         utilization: Some(NORMAL_UTILIZATION),
         load: None,
         logs: &[],
-        begin: inject("{name}", "You injected a fault: {fault}."),
-        end: repair("Repair {name}", "You repaired a fault: {fault}."),
+        begin: inject("{name}", "injected a fault: {fault}."),
+        end: repair("Repair {name}", "repaired a fault: {fault}."),
         in_menu: true,
         caption: Some(["{fault}.", "{about}"]),
     };
@@ -208,7 +208,7 @@ pub(crate) enum Jobs {
 pub struct Action {
     /// The text of its button.
     pub label: &'static str,
-    /// Its sentence in the event log.
+    /// Its sentence in the event log, which follows a subject such as "You".
     pub sentence: &'static str,
     /// The command for a target, if there is one.
     pub(super) command: fn(&Fault) -> Option<Command>,

@@ -45,7 +45,7 @@ fn a_long_text_is_not_interrupted_and_what_grew_stale_meanwhile_is_dropped() {
 fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
     let mut world = world(4, vec![job(1, "a", 40, 20, 3), job(2, "a", 41, 600, 2)], 30);
     let topics = |seen: Seen, world: &_| {
-        seen.news(world, false).into_iter().map(|(topic, _)| topic).collect::<Vec<_>>()
+        seen.news(world, &[], false).into_iter().map(|(topic, _)| topic).collect::<Vec<_>>()
     };
     let seen = Seen::of(&world);
     pass(&mut world, 100);
@@ -53,6 +53,12 @@ fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
     let leader = world.leader().unwrap().0.id();
     world.apply(Command::CrashReplica(leader)).unwrap();
     assert_eq!(topics(seen, &world), [Topic::Leader, Topic::Act]);
+    for (planned, subject) in [(world.interventions(), "Scenario:"), (&[], "You")] {
+        assert_eq!(
+            seen.news(&world, planned, false)[1].1,
+            format!("{subject} killed replica {}.", leader.letter())
+        );
+    }
     let [racks, control, _] = describe_scene(&world);
     insta::assert_snapshot!(racks, @"The cluster has 2 racks and 4 nodes. Jobs are using 16 of 32 GPUs.");
     assert!(control.ends_with(&format!("There is no leader. Not running: {}.", leader.letter())));

@@ -1,8 +1,9 @@
 //! Finds what is worth announcing in a running world.
 
+use switchyard_actions::commands::attributed;
 use switchyard_actions::events::{is_news, sentence};
 use switchyard_actions::inference::is_scaled_down;
-use switchyard_sim::{Event, Order, World};
+use switchyard_sim::{Event, Intervention, Order, World};
 
 use super::Topic;
 use crate::captions::covers;
@@ -25,7 +26,7 @@ impl Seen {
     }
 
     /// The newest sentence of each topic since then. With `captions` on, whatever they report is left to them.
-    pub fn news(self, world: &World, captions: bool) -> Vec<(Topic, String)> {
+    pub fn news(self, world: &World, planned: &[Intervention], captions: bool) -> Vec<(Topic, String)> {
         let now = Seen::of(world);
         let mut news = Vec::new();
         if self.had_leader && !now.had_leader {
@@ -44,7 +45,13 @@ impl Seen {
                 && !(captions && covers(&record.event))
                 && news.iter().all(|(other, _)| *other != topic)
             {
-                news.push((topic, sentence(world, &record.event)));
+                let text = match &record.event {
+                    Event::Intervened(command) => {
+                        attributed(world, planned, record.at.as_secs_f64(), command)
+                    }
+                    event => sentence(world, event),
+                };
+                news.push((topic, text));
             }
         }
         // The captions follow every election.

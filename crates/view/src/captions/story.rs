@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
-use switchyard_actions::events::sentence;
+use switchyard_actions::commands::attributed;
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_engine::scenario_file::attribute;
 use switchyard_model::{CollectTree, NodeId, ReplicaId, SimDuration, SimTime};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
@@ -175,8 +174,8 @@ fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> 
         }
         (Some(caption), _) => caption,
         (None, compared) => {
-            let mut done = sentence(world, &Event::Intervened(last.command.clone()));
-            attribute(&mut done, context.scenario, last.at.as_secs_f64());
+            let done =
+                attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
             match (repairs::losses(world, action), compared) {
                 (Some((lost, cost)), _) => {
                     Caption::of_text(Topic::Change, &format!("{done} {lost}")).costing(Some(cost))

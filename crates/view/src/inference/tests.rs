@@ -177,7 +177,7 @@ fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
     assert_eq!((&*serving.headline, serving.limit), ("Model replica chat-1 is serving requests.", None));
     let seen = Seen::of(&world);
     pass(&mut world, 20);
-    assert_eq!(seen.news(&world, false), []);
+    assert_eq!(seen.news(&world, &[], false), []);
     assert_eq!(inspect(&world, JobId(6)).headline, "Model replica chat-3 was removed at 00:40.");
     let lines = EventsView::of(&world, EventFilter::All).lines;
     assert!(lines.iter().any(|line| line.words == "The autoscaler no longer needs model replica chat-3."));
