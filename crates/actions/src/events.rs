@@ -10,12 +10,12 @@ use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{
-    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Record, World,
+    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Preemptor, Record, World,
 };
 
 use self::evictions::evicted;
 use self::gpus::gpus_changed;
-use crate::commands::{describe_command, describe_order};
+use crate::commands::{describe_command, describe_order, done_by};
 use crate::entry::finished;
 use crate::inference::is_scaled_down;
 use crate::mark::Mark;
@@ -109,6 +109,7 @@ pub struct EventLine {
     pub mark: Mark,
     /// What happened.
     pub words: String,
+    pub event: Event,
     pub thing: Option<Thing>,
 }
 
@@ -149,6 +150,7 @@ fn line(world: &World, record: &Record) -> EventLine {
         secs: record.at.as_secs_f64(),
         mark: mark(world, &record.event),
         words: sentence(world, &record.event),
+        event: record.event.clone(),
         thing: about(world, &record.event),
     }
 }
@@ -267,7 +269,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
 fn sentence_about_jobs(world: &World, event: &Event) -> String {
     let fleet = world.fleet();
     match event {
-        Event::Intervened(command) => describe_command(fleet, world.names(), command).sentence,
+        Event::Intervened(command) => done_by("You", world, command),
         Event::LeaderElected { replica, term } => {
             format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
         }
@@ -404,10 +406,10 @@ fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
     if terms.is_suspension() {
         return format!("{} is being suspended by your scheduler. It keeps its work.", names.job_title(job));
     }
-    let other = match terms.by {
-        Some(by) if by == job => "your scheduler".to_owned(),
-        Some(by) => names.job_phrase(by),
-        None => "another job".to_owned(),
+    let other = match terms.preemptor(job) {
+        Preemptor::Scheduler => "your scheduler".to_owned(),
+        Preemptor::Job(by) => names.job_phrase(by),
+        _ => "another job".to_owned(),
     };
     let when =
         if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };

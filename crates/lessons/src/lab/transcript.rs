@@ -6,10 +6,9 @@ use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_sim::{Intervention, Progress};
 
-use super::challenge::SKIP;
 use super::lookahead::MOST_EVENTS_ON_COURSE;
 use super::sweep::Sweep;
-use super::{Diagram, Lab, LabView, Move, Player, RunCache, Task};
+use super::{Diagram, Lab, LabView, Move, Phrase, Player, RunCache, Task};
 
 /// The moves come from a file, so the events of one attempt are limited: a late start, and then about a day on 32 nodes.
 const MOST_EVENTS: u64 = MOST_EVENTS_ON_COURSE + 5_000_000;
@@ -169,9 +168,8 @@ impl Transcript {
             return None;
         }
         let mut changed = Vec::new();
-        let is_slider = |one: &Move| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _)));
         for (position, (own, other)) in self.moves.iter().zip(moves).enumerate() {
-            if own == other || is_slider(own) && is_slider(other) {
+            if own == other || own.is_slide() && other.is_slide() {
                 continue;
             }
             let (Move::Press(LabIntent::Answer(own)), Move::Press(LabIntent::Answer(other))) = (own, other)
@@ -203,11 +201,11 @@ impl Player {
     /// Whether Next would skip a goal. Scripts are scored separately, rounds are optional, and a slider only has to be tried.
     fn would_skip_goal(&self, view: &LabView) -> bool {
         if view.diagram == Some(Diagram::Slider) && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
-            return !self.path.iter().any(|one| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _))));
+            return !self.path.iter().any(Move::is_slide);
         }
         view.task.is_none()
             && self.round_seed().is_none()
-            && view.buttons.iter().any(|button| button.text == SKIP)
+            && view.buttons.iter().any(|button| button.phrase == Some(Phrase::SkipChallenge))
     }
 
     fn answers(&self) -> Vec<Answer> {

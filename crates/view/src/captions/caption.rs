@@ -215,7 +215,7 @@ impl Caption {
         Self::of_parts(Topic::LabStep, title, body)
     }
 
-    fn of_parts(topic: Topic, title: &str, body: &str) -> Self {
+    pub(crate) fn of_parts(topic: Topic, title: &str, body: &str) -> Self {
         if title.chars().count() > LONGEST_TITLE {
             return Self::new(topic, "", format!("{title} {body}").trim_end());
         }

@@ -1,10 +1,9 @@
 //! Puts the leading fact of a [`Situation`] into words, and adds the buttons that go with it.
 
-use switchyard_actions::events::sentence;
+use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_engine::scenario_file::attribute;
 use switchyard_sim::{Cause, Command, Endpoint, Event, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
@@ -70,9 +69,8 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
 fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Option<Caption> {
     let done = |body: String| {
         let last = now.action.last()?;
-        let mut done = sentence(world, &Event::Intervened(last.command.clone()));
-        attribute(&mut done, context.scenario, last.at.as_secs_f64());
-        Some(Caption::of_text(Topic::Done, &format!("{done} {body}")))
+let done = attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
+Some(Caption::of_parts(Topic::Done, &done, &body))
     };
     Some(match fact {
         Fact::ShowsBaseline => {
