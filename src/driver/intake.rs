@@ -173,10 +173,8 @@ impl Intake {
         let Some(at) = source.from else {
             return source.loaded_world().map(Some).map_err(|error| error.to_string());
         };
-        let mut start = late
-            .take()
-            .map_or_else(|| source.loaded()?.late_start(at), Ok)
-            .map_err(|error| error.to_string())?;
+        let mut start =
+            late.take().map_or_else(|| source.late_start(at), Ok).map_err(|error| error.to_string())?;
         while !start.advance().map_err(|error| error.to_string())? {
             if Instant::now() > deadline {
                 (self.reading.share, self.reading.words) =

@@ -52,7 +52,7 @@ fn renew(
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
     // Once per run, because a site with an initial state can be large.
     if scenario.0 != Some(simulation.run) {
-        let full = simulation.source.loaded().map(|loaded| loaded.scenario());
+        let full = simulation.source.full_scenario();
         let text = full.map_or_else(|error| error.to_string(), |full| json(serde_json::to_string(&full)));
         *scenario = (Some(simulation.run), text);
     }

@@ -11,7 +11,6 @@ pub mod difference;
 pub mod digest;
 pub mod executor;
 pub mod fleet;
-pub mod given;
 pub mod headline;
 pub mod import;
 pub mod loaded;

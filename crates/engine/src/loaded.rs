@@ -12,35 +12,28 @@ use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
 use crate::sizes::yard_of;
 
-/// A run together with the contents of its files.
-pub struct Loaded<'a> {
-    source: &'a RunSource,
-    /// `None` if the run has no files.
-    pub contents: Option<Arc<Prepared>>,
-}
-
 impl RunSource {
+    /// The contents of its files, or `None` if it has no files.
+    ///
     /// # Errors
     /// When it isn't [loaded](Self::is_loaded), or a lab's job table is invalid.
-    pub fn loaded(&self) -> Result<Loaded<'_>, Error> {
-        let contents = match (&self.prepared, &self.jobs) {
-            _ if !self.is_loaded() => return Err(Error::NotLoaded),
-            (None, JobSource::File(table)) => Some(Arc::new(self.lab_contents(table)?)),
-            (prepared, _) => prepared.clone(),
-        };
-        Ok(Loaded { source: self, contents })
+    pub fn loaded_contents(&self) -> Result<Option<Arc<Prepared>>, Error> {
+        match (&self.prepared, &self.jobs) {
+            _ if !self.is_loaded() => Err(Error::NotLoaded),
+            (None, JobSource::File(table)) => Ok(Some(Arc::new(self.lab_contents(table)?))),
+            (prepared, _) => Ok(prepared.clone()),
+        }
     }
 
     /// Creates the run's initial world.
     ///
     /// # Errors
-    /// As [`loaded`](Self::loaded), and when the scenario is invalid.
+    /// As [`loaded_contents`](Self::loaded_contents), and when the scenario is invalid.
     pub fn loaded_world(&self) -> Result<World, Error> {
-        let loaded = self.loaded()?;
         if let Some(at) = self.from {
-            return loaded.late_start(at)?.finish().map_err(invalid);
+            return self.late_start(at)?.finish().map_err(invalid);
         }
-        let mut world = match loaded.contents {
+        let mut world = match self.loaded_contents()? {
             Some(contents) => contents.world(&self.scenario).map_err(invalid)?,
             None => self.generated_world()?,
         };
@@ -78,13 +71,11 @@ impl RunSource {
             read_keeping(&file.name, Box::new(&file.bytes[..]), &InputFile::options(), Keep::Columns)?;
         Ok(self.for_queues(trace, &report))
     }
-}
 
-impl Loaded<'_> {
     /// The scenario with the site, initial state and policy that the files describe.
-    pub fn scenario(&self) -> Scenario {
-        let scenario = &self.source.scenario;
-        self.contents.as_ref().map_or_else(|| scenario.clone(), |contents| contents.completed(scenario))
+    pub fn full_scenario(&self) -> Result<Scenario, Error> {
+        let scenario = &self.scenario;
+        Ok(self.loaded_contents()?.map_or_else(|| scenario.clone(), |contents| contents.completed(scenario)))
     }
 
     /// Prepares a world that begins at this moment.
@@ -92,7 +83,7 @@ impl Loaded<'_> {
     /// # Errors
     /// When the scenario is invalid.
     pub fn late_start(&self, at: SimTime) -> Result<LateStart, Error> {
-        self.start_of(&self.scenario(), at)
+        self.start_of(&self.full_scenario()?, at)
     }
 
     /// The same without latencies, so that jobs go on starting exactly as they do in a replay.
@@ -100,13 +91,13 @@ impl Loaded<'_> {
     /// # Errors
     /// When the scenario is invalid.
     pub fn instant_start(&self, at: SimTime) -> Result<LateStart, Error> {
-        let scenario = self.scenario();
+        let scenario = self.full_scenario()?;
         let environment = Environment { instant: true, ..scenario.environment() };
         self.start_of(&scenario.with_environment(environment), at)
     }
 
     fn start_of(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, Error> {
-        if let Some(contents) = &self.contents {
+        if let Some(contents) = self.loaded_contents()? {
             return LateStart::new(
                 &scenario.clone().with_input_table(contents.input_table.clone()),
                 contents.fleet.build().map_err(invalid)?,
@@ -115,7 +106,7 @@ impl Loaded<'_> {
             )
             .map_err(invalid);
         }
-        let world = self.source.generated_world()?;
+        let world = self.generated_world()?;
         LateStart::new(scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at).map_err(invalid)
     }
 
@@ -125,17 +116,15 @@ impl Loaded<'_> {
     /// # Errors
     /// When the scenario doesn't name a trace.
     pub fn jobs_file(&self) -> Result<String, Error> {
-        let trace = match self.contents.as_ref().filter(|read| read.environment.is_some()) {
+        let trace = match self.loaded_contents()?.filter(|read| read.environment.is_some()) {
             Some(read) => {
                 let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
                 Workload {
                     origin: if from_origin { read.origin } else { SimTime::ZERO },
-                    ..read.workload(&self.source.scenario.name)
+                    ..read.workload(&self.scenario.name)
                 }
             }
-            None => {
-                self.source.named_jobs()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?
-            }
+            None => self.named_jobs()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?,
         };
         jobs_file(&trace)
     }

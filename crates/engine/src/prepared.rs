@@ -46,9 +46,9 @@ impl Prepared {
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let recorded = source.calibration.as_ref().map(|choice| (choice, trace.clone()));
         let mut environment;
-        if source.planned.is_some() || !source.site.is_empty() {
+        if source.planned.is_some() || source.site.is_some() {
             // The scheduler of a slurm.conf needs the calendar of the jobs, even if the run begins with another policy.
-            let of_conf = source.site_import.as_ref().and_then(|site| site.policy.as_ref());
+            let of_conf = source.site.as_ref().and_then(|site| site.policy.as_ref());
             let (name, mut session) =
                 (of_conf.map_or(&scenario.policy, |policy| &policy.name), Session::default());
             let run = source.with_inputs(Some(trace), |inputs| source.resolve(name, inputs, &mut session))?;

@@ -1,4 +1,4 @@
-//! Reads the files of a run. These methods link every reader, so the page calls [`RunSource::loaded`] instead.
+//! Reads the files of a run. These methods link every reader, so the page calls [`RunSource::loaded_world`] instead.
 
 use std::sync::Arc;
 

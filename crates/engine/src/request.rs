@@ -1,9 +1,12 @@
 //! What a front end asks the engine for, and the same as a command line.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_format::quoted;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_settings::{Defaults, FrontEnd, PolicySpec, RunSpec, Setting, table};
 
 use crate::what_if::Question;
@@ -45,6 +48,7 @@ impl RunRequest {
     pub fn set_file(&mut self, key: &str, path: &str) {
         let (key, input) = (key.trim_start_matches('-'), &mut self.input);
         let field = match key {
+            "scenario" => &mut input.scenario,
             "slurm-conf" => &mut input.slurm.slurm_conf,
             "gres-conf" => &mut input.slurm.gres_conf,
             "topology-conf" => &mut input.slurm.topology_conf,
@@ -59,6 +63,23 @@ impl RunRequest {
         *field = Some(path.into());
     }
 
+    pub(crate) fn set_site_files(&mut self, site: &SiteImport) {
+        site.flags().into_iter().for_each(|(flag, file)| self.set_file(flag, &file.name));
+    }
+
+    /// The input files that the page can name, by their flags.
+    fn files(&self) -> impl Iterator<Item = (&'static str, &Path)> {
+        let files = [
+            ("scenario", &self.input.scenario),
+            ("slurm-conf", &self.input.slurm.slurm_conf),
+            ("gres-conf", &self.input.slurm.gres_conf),
+            ("topology-conf", &self.input.slurm.topology_conf),
+            ("events", &self.input.events),
+            ("reservations", &self.input.reservations),
+        ];
+        files.into_iter().filter_map(|(key, path)| Some((key, path.as_deref()?)))
+    }
+
     /// The command line that makes this request. It has every setting, and those input options that the page can set.
     pub fn command(&self, subcommand: &str, what_if: Option<&Question>) -> String {
         let RunRequest { spec, input, replicates, .. } = self;
@@ -69,16 +90,7 @@ impl RunRequest {
             words.extend(value.into_iter().flat_map(|value| [format!("--{key}"), value]));
         };
         add("generate", input.generate.map(|recipe| recipe.to_string()));
-        for (key, path) in [
-            ("scenario", &input.scenario),
-            ("slurm-conf", &input.slurm.slurm_conf),
-            ("gres-conf", &input.slurm.gres_conf),
-            ("topology-conf", &input.slurm.topology_conf),
-            ("events", &input.events),
-            ("reservations", &input.reservations),
-        ] {
-            add(key, path.as_deref().map(argument));
-        }
+        self.files().for_each(|(key, path)| add(key, Some(argument(path))));
         add("resize", input.resize.map(|nodes| nodes.to_string()));
         for setting in spec.given().filter(|setting| setting.supports(FrontEnd::Replay)) {
             let value =
@@ -108,6 +120,50 @@ impl RunRequest {
         }
         (*setting == table::SCRIPT).then_some(SCRIPT_FILE)
     }
+}
+
+/// The page's request on its way to a web worker. It has only the options that the page stores.
+#[derive(Serialize, Deserialize)]
+struct Message {
+    settings: Vec<(String, String)>,
+    files: Vec<(String, PathBuf)>,
+    trace: Vec<PathBuf>,
+    generate: Option<String>,
+    resize: Option<u32>,
+    scale: bool,
+    skip_damaged: bool,
+    has_link_defaults: bool,
+}
+
+pub(crate) fn serialize<S: Serializer>(request: &RunRequest, serializer: S) -> Result<S::Ok, S::Error> {
+    let RunRequest { spec, input, .. } = request;
+    let message = Message {
+        settings: spec.given().filter_map(|one| Some((one.key.to_owned(), spec.get(one)?))).collect(),
+        files: request.files().map(|(key, path)| (key.to_owned(), path.to_owned())).collect(),
+        trace: input.trace.clone(),
+        generate: input.generate.map(|recipe| recipe.to_string()),
+        resize: input.resize,
+        scale: input.scale,
+        skip_damaged: input.format.skip_damaged,
+        has_link_defaults: request.defaults == Defaults::LinkV1,
+    };
+    message.serialize(serializer)
+}
+
+pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<RunRequest>, D::Error> {
+    let (message, mut request) = (Message::deserialize(deserializer)?, Box::<RunRequest>::default());
+    for (key, value) in &message.settings {
+        let setting = Setting::named(key).ok_or_else(|| D::Error::unknown_field(key, &[]))?;
+        request.spec.set(setting, value).map_err(D::Error::custom)?;
+    }
+    message.files.iter().for_each(|(key, path)| request.set_file(key, &path.to_string_lossy()));
+    request.defaults = if message.has_link_defaults { Defaults::LinkV1 } else { Defaults::Command };
+    let input = &mut request.input;
+    // A scenario may generate more or fewer jobs than the flag accepts, and the resolver takes its recipe anyway.
+    input.generate = message.generate.and_then(|recipe| recipe.parse().ok());
+    (input.trace, input.resize, input.scale) = (message.trace, message.resize, message.scale);
+    input.format.skip_damaged = message.skip_damaged;
+    Ok(request)
 }
 
 /// A path that can't be mistaken for a flag.

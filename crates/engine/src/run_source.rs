@@ -14,12 +14,12 @@ use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::{Report, Workload, drop_assumed_cpus};
 
 use crate::import::FleetChoice;
-use crate::planned::{PlanFiles, Planned};
+use crate::planned::Planned;
 use crate::prepared::Prepared;
-use crate::recorded;
 use crate::recorded::History;
 use crate::resolve::start_with;
 use crate::sizes::{page_scenario, yard_scenario};
+use crate::{RunRequest, recorded};
 
 /// The maximum total file size to read within one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
@@ -27,17 +27,18 @@ const MOST_AT_ONCE: u64 = 512 << 10;
 /// When a file was opened: the Unix time, and the browser's UTC offset in seconds.
 pub type BrowserClock = (u64, i32);
 
-/// A scenario, plus the jobs and files that it refers to.
+/// A run on the page: its request, the scenario that plays it, and its files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RunSource {
+    /// What the run was started with. [`current_request`](Self::current_request) adds later choices.
+    #[serde(with = "crate::request")]
+    pub request: Box<RunRequest>,
     pub scenario: Scenario,
     pub jobs: JobSource,
     /// The start time of the full simulation, if the time before it is replayed with only the scheduler.
     pub from: Option<SimTime>,
-    /// The files that describe the cluster of a trace.
-    pub site: Vec<InputFile>,
-    /// What those files describe, so that the page doesn't have to read them.
-    pub site_import: Option<Arc<SiteImport>>,
+    /// The files that describe the cluster of a trace, and what they describe.
+    pub site: Option<Arc<SiteImport>>,
     /// Whether a trace's jobs start at exactly the same times as in `replay`. See `Environment::instant`.
     pub instant: bool,
     /// Whether the scenario's cluster was guessed from the trace.
@@ -48,8 +49,8 @@ pub struct RunSource {
     pub hidden: Vec<Intervention>,
     /// The New cluster form that describes it.
     pub planned: Option<Arc<Planned>>,
-    /// The files of that form, for the run's request.
-    pub plan_files: Option<Arc<PlanFiles>>,
+    /// The nodes that the files of that form list, before it resizes them.
+    pub listed_nodes: Option<Arc<FleetSpec>>,
     /// If the jobs of a trace run with the outages and holds that its recorded waits suggest.
     pub calibration: Option<CalibrationChoice>,
     /// The result of reading the files, once that is done.
@@ -92,19 +93,24 @@ pub enum JobSource {
 }
 
 impl RunSource {
-    pub const fn new(scenario: Scenario, jobs: JobSource) -> Self {
+    /// A run that is given as a scenario, such as a lab or a dropped file.
+    pub fn new(scenario: Scenario, jobs: JobSource) -> Self {
+        Self::of_request(RunRequest::for_scenario(&scenario, &jobs), scenario, jobs)
+    }
+
+    pub(crate) fn of_request(request: RunRequest, scenario: Scenario, jobs: JobSource) -> Self {
         RunSource {
+            request: Box::new(request),
             scenario,
             jobs,
             from: None,
-            site: Vec::new(),
-            site_import: None,
+            site: None,
             instant: false,
             is_guessed: false,
             clock: None,
             hidden: Vec::new(),
             planned: None,
-            plan_files: None,
+            listed_nodes: None,
             calibration: None,
             prepared: None,
         }
@@ -124,39 +130,28 @@ impl RunSource {
 
     /// An imported trace on the chosen cluster.
     pub fn imported(file: InputFile, fleet: FleetChoice, site: Option<&SiteImport>, seed: u64) -> Self {
-        let site = site.filter(|_| fleet == FleetChoice::Described);
-        let scenario = Scenario {
-            fleet: site.map_or_else(
-                || (fleet == FleetChoice::Yard).then(FleetSpec::yard),
-                |site| site.fleet.clone(),
-            ),
-            name: Arc::clone(&file.name),
-            workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: site.is_some() },
-            ..page_scenario(seed)
+        let Some(site) = site.filter(|_| fleet == FleetChoice::Described) else {
+            return Self::of_trace(file, (fleet == FleetChoice::Yard).then(FleetSpec::yard), false, seed);
         };
-        let mut source = RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) };
-        if let Some(site) = site {
-            source.set_site(site.clone());
-            site.policy.iter().for_each(|policy| start_with(&mut source.scenario, policy));
-        }
-        source
+        let mut source = Self::of_trace(file, None, true, seed);
+        source.request.set_site_files(site);
+        source.scenario.fleet.clone_from(&site.fleet);
+        site.policy.iter().for_each(|policy| start_with(&mut source.scenario, policy));
+        RunSource { site: (!site.files.is_empty()).then(|| Arc::new(site.clone())), ..source }
     }
 
-    /// A dropped trace on these nodes, with its jobs at their own size.
-    pub(crate) fn imported_as_is(file: InputFile, fleet: FleetSpec, seed: u64) -> Self {
-        let workload = WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: true };
-        let mut source = Self::imported(file, FleetChoice::Derived, None, seed);
-        source.scenario.fleet = Some(fleet);
-        *source.scenario.jobs_mut() = workload;
-        source
+    /// A dropped trace on these nodes. With `as_is`, its jobs keep their size.
+    pub(crate) fn of_trace(file: InputFile, fleet: Option<FleetSpec>, as_is: bool, seed: u64) -> Self {
+        let workload = WorkloadSource::Trace { file: Arc::clone(&file.name), as_is };
+        let scenario = Scenario { fleet, name: Arc::clone(&file.name), workload, ..page_scenario(seed) };
+        RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) }
     }
 
     /// A dropped trace on its guessed cluster. `fleet` is only needed if a scenario wouldn't imply it.
     pub(crate) fn guessed(file: InputFile, fleet: Option<FleetSpec>, seed: u64) -> Self {
-        match fleet {
-            Some(fleet) => RunSource { is_guessed: true, ..Self::imported_as_is(file, fleet, seed) },
-            None => Self::imported(file, FleetChoice::Derived, None, seed),
-        }
+        let mut source = Self::of_trace(file, None, fleet.is_some(), seed);
+        (source.is_guessed, source.scenario.fleet) = (fleet.is_some(), fleet);
+        source
     }
 
     /// Whether its cluster comes from its jobs alone.
@@ -168,13 +163,14 @@ impl RunSource {
     /// read.
     pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
         let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
-        Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
+        let mut request = RunRequest::default();
+        request.input.trace = files.iter().map(|file| (*file.name).into()).collect();
+        let scenario = Scenario { workload, fleet: None, ..page_scenario(seed) };
+        Self::of_request(request, scenario, JobSource::Snapshot(files))
     }
 
-    /// Sets the files that describe the cluster of a trace.
-    pub fn set_site(&mut self, site: SiteImport) {
-        self.site.clone_from(&site.files);
-        self.site_import = (!site.files.is_empty()).then(|| Arc::new(site));
+    pub fn site_files(&self) -> &[InputFile] {
+        self.site.as_ref().map_or(&[], |site| &site.files)
     }
 
     /// The scenario's own policy of this name, or else the published one.
@@ -220,7 +216,7 @@ impl RunSource {
             JobSource::Snapshot(files) => files,
             JobSource::Mix | JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &[],
         };
-        of_jobs.iter().chain(&self.site)
+        of_jobs.iter().chain(self.site_files())
     }
 
     /// Like [`files`](Self::files), but mutable.
@@ -232,7 +228,7 @@ impl RunSource {
                 &mut []
             }
         };
-        of_jobs.iter_mut().chain(&mut self.site)
+        of_jobs.iter_mut().chain(self.site.iter_mut().flat_map(|site| &mut Arc::make_mut(site).files))
     }
 
     /// Whether its jobs may be too many to write out within a frame.
@@ -246,7 +242,7 @@ impl RunSource {
         self.files().any(|file| !file.is_inline)
     }
 
-    /// Whether [`loaded`](Self::loaded) has all that it needs.
+    /// Whether [`loaded_world`](Self::loaded_world) has all that it needs.
     pub fn is_loaded(&self) -> bool {
         self.prepared.is_some() || !self.needs_readers()
     }

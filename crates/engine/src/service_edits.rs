@@ -48,8 +48,8 @@ impl RunSource {
     fn with_services(&self, services: Vec<Service>) -> RunSource {
         let mut source = self.clone();
         if let Some(planned) = &mut source.planned {
-            Arc::make_mut(planned).plan.spec.services =
-                Some(services.iter().map(Service::to_string).collect());
+            source.request.spec.services = Some(services.iter().map(Service::to_string).collect());
+            Arc::make_mut(planned).plan.spec.services.clone_from(&source.request.spec.services);
         }
         source.scenario = source.scenario.with_services(services);
         source

@@ -7,6 +7,7 @@ use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::slurm_conf::read_site_files;
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{Fleet, FleetSpec};
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::{Effect, Group, PolicySpec, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, Workload};
@@ -20,90 +21,63 @@ use crate::{ResolvedRun, RunRequest, recorded};
 
 pub const JOBS_FILE: &str = "switchyard-jobs.json";
 pub const FLEET_FILE: &str = "switchyard-fleet.json";
-const QUEUES_FILE: &str = "switchyard-queues.json";
+pub(crate) const QUEUES_FILE: &str = "switchyard-queues.json";
 const SCENARIO_FILE: &str = "switchyard-scenario.json";
 
-impl RunSource {
-    /// The settings and files that give this run. A run that flags can't describe is named as a scenario file.
-    pub fn request(&self) -> RunRequest {
-        let mut request = match self.plan().zip(self.plan_files.as_ref()) {
-            Some((planned, files)) => files.request(&planned.plan),
-            None => self.unplanned_request(),
-        };
-        request.input.calibrate = self.calibration.is_some();
-        request.excluded_outages = self.calibration.clone().unwrap_or_default().excluded;
-        request
-    }
-
-    fn unplanned_request(&self) -> RunRequest {
-        let (mut request, scenario) = (RunRequest::default(), &self.scenario);
-        let RunRequest { spec, input, .. } = &mut request;
-        spec.set_price(scenario.price());
-        if self.is_snapshot() {
-            input.trace = self.files().map(|file| (*file.name).into()).collect();
-            return request;
-        }
-        input.format.skip_damaged = self.trace_file().is_some();
-        let environment = scenario.environment();
-        let has_own_policies = !scenario.policies.is_empty() && self.site_import.is_none();
-        if has_own_policies
-            || !conditions_of(scenario).is_off()
-            || !environment.site.is_plain()
-            || environment.initial.is_some()
-        {
-            input.scenario = Some(SCENARIO_FILE.into());
-            return request;
-        }
-        input.generate = self.recipe();
-        input.trace.extend(input.generate.is_none().then(|| self.jobs_file_name().into()));
-        input.scale =
-            scenario.fleet.is_some() && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. });
-        spec.queues = scenario.queues().map(|_| vec![QUEUES_FILE.to_owned()]);
-        if let Some(site) = &self.site_import {
-            site.flags().into_iter().for_each(|(flag, file)| request.set_file(flag, &file.name));
-        } else if !self.has_guessed_fleet() || input.generate.is_none() && self.trace_file().is_none() {
-            let name = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == scenario.fleet);
-            spec.fleet = Some(name.unwrap_or(FLEET_FILE).to_owned());
-        }
-        request
-    }
-
-    /// The names and contents of the small files that the request names, other than the visitor's own.
-    pub fn request_files(&self) -> Vec<(&'static str, String)> {
-        let request = self.request();
-        let mut files = request.value_files();
-        if request.input.scenario.is_some() {
-            let mut scenario = self.scenario.clone();
-            if let WorkloadSource::Trace { file, .. } = scenario.jobs_mut() {
-                *file = self.jobs_file_name().into();
-            }
-            files.push((SCENARIO_FILE, scenario.to_json()));
-        } else if let Some(plan) = &self.plan_files {
-            files.extend(
-                plan.snapshot_nodes.iter().flat_map(serde_json::to_string).map(|json| (FLEET_FILE, json)),
-            );
-        } else if request.spec.queues.is_some() {
-            files.extend(serde_json::to_string(&self.scenario.queues()).map(|json| (QUEUES_FILE, json)));
-        }
-        files
-    }
-
-    /// The generator of its jobs, if the scenario names one.
-    pub fn recipe(&self) -> Option<Recipe> {
-        let WorkloadSource::Generate { name, jobs, seed } = self.scenario.jobs() else { return None };
-        Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
-    }
-
+impl JobSource {
     /// The trace that the visitor opened.
-    pub fn trace_file(&self) -> Option<&InputFile> {
-        match &self.jobs {
+    pub const fn trace_file(&self) -> Option<&InputFile> {
+        match self {
             JobSource::File(file) if !file.is_inline => Some(file),
             _ => None,
         }
     }
 
-    fn jobs_file_name(&self) -> &str {
+    fn file_name(&self) -> &str {
         self.trace_file().map_or(JOBS_FILE, |file| &file.name)
+    }
+}
+
+/// The generator of a scenario's jobs, if it names one.
+pub(crate) fn recipe_of(scenario: &Scenario) -> Option<Recipe> {
+    let WorkloadSource::Generate { name, jobs, seed } = scenario.jobs() else { return None };
+    Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
+}
+
+impl RunSource {
+    /// The run's request, with the policy, seed, price and calibration that the visitor has chosen since.
+    pub fn current_request(&self) -> RunRequest {
+        let mut request = RunRequest::clone(&self.request);
+        if let Some(policy) = self.plain_policy() {
+            let mut plan = ClusterPlan { spec: request.spec };
+            plan.replace_policy(Some(PolicySpec::named(policy)));
+            request.spec = plan.spec;
+        }
+        request.spec.seed = self.planned.as_ref().map(|_| self.scenario.seed);
+        request.spec.set_price(self.scenario.price());
+        request.input.calibrate = self.calibration.is_some();
+        request.excluded_outages = self.calibration.clone().unwrap_or_default().excluded;
+        request
+    }
+
+    /// The names and contents of the small files that the request names, other than the visitor's own.
+    pub fn request_files(&self) -> Vec<(&'static str, String)> {
+        let request = self.current_request();
+        let mut files = request.value_files();
+        if request.input.scenario.is_some() {
+            let mut scenario = self.scenario.clone();
+            if let WorkloadSource::Trace { file, .. } = scenario.jobs_mut() {
+                *file = self.jobs.file_name().into();
+            }
+            files.push((SCENARIO_FILE, scenario.to_json()));
+        } else if self.planned.is_some() {
+            let nodes =
+                self.listed_nodes.iter().filter(|_| request.spec.fleet.as_deref() == Some(FLEET_FILE));
+            files.extend(nodes.flat_map(serde_json::to_string).map(|json| (FLEET_FILE, json)));
+        } else if request.spec.queues.is_some() {
+            files.extend(serde_json::to_string(&self.scenario.queues()).map(|json| (QUEUES_FILE, json)));
+        }
+        files
     }
 
     /// Reads the site files, and passes them to `resolve` with the scenario and the trace.
@@ -112,10 +86,10 @@ impl RunSource {
         trace: Option<Workload>,
         resolve: impl FnOnce(&mut dyn Inputs) -> Result<T, Error>,
     ) -> Result<T, Error> {
-        let files = read_site_files(&self.site)?;
+        let files = read_site_files(self.site_files())?;
         let scenario = match &self.jobs {
-            JobSource::Snapshot(_) => self.clone().prepared()?.loaded()?.scenario(),
-            JobSource::File(file) if self.planned.is_none() && self.site.is_empty() => {
+            JobSource::Snapshot(_) => self.clone().prepared()?.full_scenario()?,
+            JobSource::File(file) if self.planned.is_none() && self.site.is_none() => {
                 with_legacy_environment(self.scenario.clone(), &file.name, &file.bytes)?
             }
             _ => self.scenario.clone(),
@@ -161,7 +135,7 @@ impl RunSource {
         inputs: &mut dyn Inputs,
         session: &mut Session,
     ) -> Result<ResolvedRun, Error> {
-        let request = self.request().without_settings_in(&self.scenario);
+        let request = self.current_request().without_settings_in(&self.scenario);
         let variant = self.variant(policy, &request, inputs)?;
         let mut run = ResolvedRun::with_policy(request, variant, true, inputs, session)?;
         self.mark_guessed_size(&mut run);
@@ -170,9 +144,9 @@ impl RunSource {
 
     /// The scenario of a planned run lists its nodes even if they are a guess.
     pub(crate) fn mark_guessed_size(&self, run: &mut ResolvedRun) {
-        let request = self.request();
-        run.is_guess |= self.plan_files.as_ref().is_some_and(|files| !files.lists_nodes)
-            && request.spec.nodes.or(request.input.resize).is_none()
+        run.is_guess |= self.planned.is_some()
+            && self.listed_nodes.is_none()
+            && self.request.spec.nodes.or(self.request.input.resize).is_none()
             && run.trace.as_ref().is_some_and(|trace| recorded::is_guess(&trace.workload));
     }
 
@@ -193,6 +167,31 @@ impl RunSource {
 }
 
 impl RunRequest {
+    /// The request for a run that arrives as a scenario. It names the scenario's file only if flags can't describe it.
+    pub(crate) fn for_scenario(scenario: &Scenario, jobs: &JobSource) -> RunRequest {
+        let (mut request, environment) = (RunRequest::default(), scenario.environment());
+        let RunRequest { spec, input, .. } = &mut request;
+        input.format.skip_damaged = jobs.trace_file().is_some();
+        if !scenario.policies.is_empty()
+            || !conditions_of(scenario).is_off()
+            || !environment.site.is_plain()
+            || environment.initial.is_some()
+        {
+            input.scenario = Some(SCENARIO_FILE.into());
+            return request;
+        }
+        input.generate = recipe_of(scenario);
+        input.trace.extend(input.generate.is_none().then(|| jobs.file_name().into()));
+        input.scale =
+            scenario.fleet.is_some() && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. });
+        spec.queues = scenario.queues().map(|_| vec![QUEUES_FILE.to_owned()]);
+        if scenario.fleet.is_some() || input.generate.is_none() && jobs.trace_file().is_none() {
+            let name = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == scenario.fleet);
+            spec.fleet = Some(name.unwrap_or(FLEET_FILE).to_owned());
+        }
+        request
+    }
+
     /// The part of the request that isn't already in the scenario that was made from it.
     pub(crate) fn without_settings_in(mut self, scenario: &Scenario) -> RunRequest {
         self.spec.clear_if(|setting| {

@@ -66,7 +66,7 @@ impl Opening {
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
         let world = RunSource { from: None, ..source.clone() }.loaded_world()?;
         let mut opening = Opening {
-            late_start: source.from.map(|at| source.loaded()?.late_start(at)).transpose()?,
+            late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
             start: match source.jobs {
                 JobSource::Incident(_, jobs) => jobs.reported_at(),

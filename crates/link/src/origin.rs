@@ -199,9 +199,8 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
             let site = lone_site(files, wanted)
                 .ok_or("The trace matches. Now drop the slurm.conf that the sender used.");
             let mut source = RunSource::imported(file?, FleetChoice::Described, Some(site?), SEED);
-            (source.site, source.site_import) = (Vec::new(), None);
             source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
-            source
+            RunSource::new(source.scenario, source.jobs)
         }
         Machines::Site(wanted) => {
             let all = files.site.filter(|site| joint_checksum(&site.files) == wanted);
@@ -329,7 +328,7 @@ impl Origin {
             let mut all = vec![Machines::Derived, Machines::Guessed, Machines::Yard];
             let class = source.scenario.fleet.as_ref().and_then(|fleet| fleet.classes.first());
             all.extend(class.map(|class| Machines::Sized(class.count)));
-            all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
+            all.extend(source.site.as_ref().map(|site| Machines::Site(joint_checksum(&site.files))));
             all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums.exact)));
             let lone_files = files.lone_sites.iter().flat_map(|site| &site.files);
             all.extend(lone_files.map(|file| Machines::SlurmConf(file.checksums.exact)));
@@ -342,7 +341,7 @@ impl Origin {
             snapshot.map(|read| RunSource::snapshot(source.files().cloned().collect(), SEED).with(read));
         let files = Files {
             traces: trace.map(std::slice::from_ref).unwrap_or_default(),
-            site: source.site_import.as_deref().or(files.site),
+            site: source.site.as_deref().or(files.site),
             snapshot: snapshot.as_ref(),
             ..files
         };
@@ -390,6 +389,7 @@ impl Origin {
             JobSource::File(file) => source.files().next().is_some_and(|own| own.checksums == file.checksums),
             _ => true,
         };
-        (has_same_jobs && made.site.len() == source.site.len() && made.scenario == *own).then_some(origin)
+        (has_same_jobs && made.site_files().len() == source.site_files().len() && made.scenario == *own)
+            .then_some(origin)
     }
 }

@@ -6,8 +6,7 @@ use std::sync::Arc;
 use switchyard_actions::pace;
 use switchyard_actions::scenes::Scene;
 use switchyard_engine::compare::Plan;
-use switchyard_engine::given::{FileChecksums, Given};
-use switchyard_engine::planned::Planned;
+use switchyard_engine::planned::{FileChecksums, PlanFiles, Planned};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::{Lab, LabList};
@@ -99,7 +98,7 @@ impl Keys {
             queues: self.checksum("trace_queues")?,
         };
         if files.is_empty() {
-            RunSource::planned(&plan, &Given::default()).map_err(|(setting, problem)| {
+            RunSource::planned(&plan, &PlanFiles::default()).map_err(|(setting, problem)| {
                 format!("the value of {} is invalid; {problem}", stored_key(setting))
             })?;
         }

@@ -6,7 +6,7 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use switchyard_engine::given::Given;
+use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimDuration;
@@ -19,7 +19,7 @@ fn main() {
     let minutes: u64 = std::env::args().nth(1).map_or(600, |minutes| minutes.parse().unwrap());
     let mut plan = ClusterPlan::first();
     plan.spec.nodes = Some(2_048);
-    let mut world = RunSource::planned(&plan, &Given::default()).unwrap().world().unwrap();
+    let mut world = RunSource::planned(&plan, &PlanFiles::default()).unwrap().world().unwrap();
     world.run_until(FIRST_MOMENT, u64::MAX);
 
     let (start, steps, passes) = (Instant::now(), world.steps(), world.passes());

@@ -42,10 +42,12 @@ impl Saved {
     pub(crate) fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);
-        let policy = if source.site.is_empty() { "slurm" } else { &source.scenario.policy };
+        let policy = if source.site.is_none() { "slurm" } else { &source.scenario.policy };
         let mut effects: Vec<_> =
             intents.iter().filter_map(|intent| state.apply(intent, policy, AsGiven).unwrap()).collect();
         let Some(Effect::Start(source, plan)) = effects.pop() else { panic!() };
+        let in_worker: RunSource = serde_json::from_str(&serde_json::to_string(&source).unwrap()).unwrap();
+        assert_eq!(format!("{:?}", in_worker.request), format!("{:?}", source.request));
         let mut runner = Runner::new(Subject::of(&source));
         state.receive(Ok(runner.handle(&Request::Run(plan), &mut drop).unwrap()));
         let Some(Stage::Done(finished)) = state.view().stage else { panic!() };

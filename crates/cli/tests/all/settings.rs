@@ -207,6 +207,9 @@ fn check_page(setting: &Setting, replay: &Value) {
     assert_close(mean_wait_on_page(&source), &replay["mean_wait_s"], &format!("{setting} in the form"));
     assert_eq!(*source.world().unwrap().policy().name, *replay["policy"].as_str().unwrap());
 
+    let in_worker: RunSource = serde_json::from_str(&serde_json::to_string(&source).unwrap()).unwrap();
+    assert_eq!(format!("{:?}", in_worker.request), format!("{:?}", source.request), "{setting} in a worker");
+
     let shared = Link { origin: Origin::of(&source, Files::default()).unwrap(), ..Link::default() };
     let reopened = Link::read(&Writer::default().write(&shared).unwrap()).unwrap();
     for link in [link.unwrap(), reopened] {

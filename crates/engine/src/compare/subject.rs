@@ -16,6 +16,7 @@ use crate::compare::Compare;
 use crate::replay::has_teams;
 use crate::resolve::{Files, Inputs};
 use crate::run_source::{JobSource, RunSource};
+use crate::source_request::recipe_of;
 
 /// A run without its faults, actions and expectations.
 #[derive(Clone, Debug)]
@@ -40,8 +41,8 @@ impl Subject {
         } else {
             RunSource {
                 planned: source.planned.clone(),
-                plan_files: source.plan_files.clone(),
-                ..RunSource::new(scenario, JobSource::Scenario)
+                listed_nodes: source.listed_nodes.clone(),
+                ..RunSource::of_request(RunRequest::clone(&source.request), scenario, JobSource::Scenario)
             }
         })
     }
@@ -87,7 +88,7 @@ impl Subject {
     }
 
     pub fn recipe(&self) -> Option<Recipe> {
-        self.0.recipe()
+        recipe_of(&self.0.scenario)
     }
 
     pub fn has_files(&self) -> bool {
@@ -130,7 +131,7 @@ impl Subject {
 
     /// The request for a plan. Of a planned run's settings, those that modify its policy apply to that policy only.
     pub fn request(&self, plan: &Plan) -> RunRequest {
-        let mut request = self.0.request().for_scene();
+        let mut request = self.0.current_request().for_scene();
         let own = self
             .0
             .planned_variant()

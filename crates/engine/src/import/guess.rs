@@ -76,16 +76,16 @@ impl Import {
         let answer =
             source.scenario.fleet.as_ref().map(|fleet| fleet.classes.first().map_or(0, |class| class.count));
         if source.has_guessed_fleet() {
-            return source.site.is_empty().then_some(SizeQuestion { guess, answer: None });
+            return source.site.is_none().then_some(SizeQuestion { guess, answer: None });
         }
         let is_guessed = source.scenario.fleet == answer.map(|nodes| guess.cluster(nodes));
-        (is_guessed && source.site.is_empty()).then_some(SizeQuestion { guess, answer })
+        (is_guessed && source.site.is_none()).then_some(SizeQuestion { guess, answer })
     }
 
     /// The run of a trace on this many nodes of its guessed cluster.
     pub fn sized_source(&self, file: InputFile, nodes: u32, seed: u64) -> Option<RunSource> {
         let cluster = self.report_of(&file)?.guess?.cluster(nodes);
-        Some(RunSource::imported_as_is(file, cluster, seed))
+        Some(RunSource::of_trace(file, Some(cluster), true, seed))
     }
 
     /// The run of a trace on the cluster that the command would guess for it.

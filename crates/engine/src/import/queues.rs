@@ -9,6 +9,7 @@ use switchyard_queues::Queues;
 use switchyard_workload::kubernetes::{has_queues, read_queues};
 
 use crate::run_source::RunSource;
+use crate::source_request::QUEUES_FILE;
 
 /// Queues that were read from files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -49,6 +50,7 @@ impl QueueFiles {
 
     /// The same run with these queues, under their scheduler.
     pub fn applied_to(&self, mut source: RunSource) -> RunSource {
+        source.request.spec.queues = Some(vec![QUEUES_FILE.to_owned()]);
         source.scenario = source.scenario.with_queues(Queues::clone(&self.queues));
         source.scenario.policy = self.policy().map_or(source.scenario.policy, Arc::from);
         source

@@ -139,7 +139,7 @@ impl Reader {
                 }
             }
             Request::Export(source) => {
-                let jobs = source.clone().prepared()?.loaded()?.jobs_file()?;
+                let jobs = source.clone().prepared()?.jobs_file()?;
                 jobs.as_bytes().chunks(PIECE).for_each(|chunk| out(Output::Chunk(chunk)));
                 Reply::Exported
             }

@@ -6,7 +6,7 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_sim::Scenario;
 
 use super::{Entry, FleetChoice, FleetOffer, Import, Kind, QueueFiles, Sites, Stage, TraceReport, kind};
-use crate::given::Given;
+use crate::planned::PlanFiles;
 use crate::run_source::RunSource;
 
 impl Import {
@@ -79,10 +79,10 @@ impl Import {
     }
 
     /// The chosen files that a planned cluster can use.
-    pub fn given(&self) -> Given {
+    pub fn given(&self) -> PlanFiles {
         let trace =
             self.traces.last().zip(self.trace()).map(|(file, report)| (file.clone(), report.cluster.clone()));
-        Given {
+        PlanFiles {
             site: self.site().cloned(),
             snapshot: self.read_snapshot().cloned(),
             trace,

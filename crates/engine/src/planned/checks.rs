@@ -6,9 +6,8 @@ use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::check_queues;
 use switchyard_settings::{Setting, table};
 
-use super::Refusal;
+use super::{PlanFiles, Refusal};
 use crate::ResolvedRun;
-use crate::given::Given;
 
 fn at<E: ToString>(setting: &'static Setting) -> impl Fn(E) -> Refusal {
     move |error| (setting, error.to_string())
@@ -43,7 +42,7 @@ pub(super) fn jobs(run: &ResolvedRun) -> Result<(), Refusal> {
 
 pub(super) fn services_and_queues(
     ResolvedRun { cluster, fleet, .. }: &ResolvedRun,
-    given: &Given,
+    given: &PlanFiles,
 ) -> Result<(), Refusal> {
     if !cluster.conditions.services.is_empty() {
         ServicePlan::for_live_run(&cluster.conditions.services, fleet, &mut cluster.site.clone(), &[])

@@ -1,12 +1,15 @@
 //! The run that the New cluster form or a link describes.
 
 mod checks;
+mod files;
 mod request;
 
 use std::sync::Arc;
 
-pub use request::PlanFiles;
+pub use files::{FileChecksums, PlanFiles};
+pub use request::request;
 use serde::{Deserialize, Serialize};
+use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_inputs::{Error, Session};
 use switchyard_model::{Fleet, FleetSpec};
 use switchyard_scheduler::Policy;
@@ -16,13 +19,12 @@ use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant,
 use switchyard_sim::{Environment, WorkloadSource};
 
 use crate::cluster::Cluster;
-use crate::given::{FileChecksums, Given};
 use crate::resolve::{Parsed, SiteBuilder, start_with};
 use crate::run_source::{JobSource, RunSource};
 use crate::sizes::page_scenario;
 use crate::{ResolvedRun, RunRequest};
 
-/// Where a planned run came from.
+/// A plan as a link stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Planned {
     pub plan: ClusterPlan,
@@ -36,12 +38,8 @@ fn refusal(error: &Error) -> Refusal {
     error.blamed().unwrap_or_else(|| (&table::NODES, error.to_string()))
 }
 
-pub fn request(plan: &ClusterPlan, given: &Given) -> RunRequest {
-    PlanFiles::of(given).request(plan)
-}
-
 /// The policy with all the plan's changes to it.
-pub fn variant(plan: &ClusterPlan, given: &Given) -> Result<Variant, Error> {
+pub fn variant(plan: &ClusterPlan, given: &PlanFiles) -> Result<Variant, Error> {
     own_variant(&request(plan, given), given.conf_policy())
 }
 
@@ -51,7 +49,7 @@ fn own_variant(request: &RunRequest, conf_policy: Option<&Policy>) -> Result<Var
 }
 
 /// Resolves a request without the jobs of its trace, which only a worker has.
-fn resolve(request: RunRequest, given: &Given) -> Result<ResolvedRun, Refusal> {
+fn resolve(request: RunRequest, given: &PlanFiles) -> Result<ResolvedRun, Refusal> {
     let fleet = given.fleet().or(given.trace.as_ref().map(|(_, fleet)| fleet));
     if let Some(setting) = [&table::CPUS, &table::GPUS].into_iter().find(|setting| request.spec.has(setting))
         && (fleet.is_some() || request.spec.hardware().is_some())
@@ -75,13 +73,13 @@ fn resolve(request: RunRequest, given: &Given) -> Result<ResolvedRun, Refusal> {
 }
 
 /// The nodes of the plan, even if its queues or services are impossible.
-pub fn sized_fleet(plan: &ClusterPlan, given: &Given) -> Option<FleetSpec> {
+pub fn sized_fleet(plan: &ClusterPlan, given: &PlanFiles) -> Option<FleetSpec> {
     let mut request = request(plan, given);
     request.spec.clear_if(|setting| setting.group == Group::Queues);
     Some(resolve(request, given).ok()?.cluster.fleet)
 }
 
-pub fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
+pub fn cluster(plan: &ClusterPlan, given: &PlanFiles) -> Result<Cluster, Refusal> {
     let run = resolve(request(plan, given), given)?;
     checks::services_and_queues(&run, given)?;
     Ok(run.cluster)
@@ -90,7 +88,7 @@ pub fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
 impl RunSource {
     /// The run of a new visit.
     pub fn first() -> Self {
-        Self::planned(&ClusterPlan::first(), &Given::default()).unwrap_or_else(|refusal| {
+        Self::planned(&ClusterPlan::first(), &PlanFiles::default()).unwrap_or_else(|refusal| {
             debug_assert!(false, "the first screen's plan is impossible: {refusal:?}");
             Self::yard(None, ClusterPlan::first().seed())
         })
@@ -98,9 +96,9 @@ impl RunSource {
 
     /// # Errors
     /// When the plan is impossible.
-    pub fn planned(plan: &ClusterPlan, given: &Given) -> Result<Self, Refusal> {
-        let files = PlanFiles::of(given);
-        let run = resolve(files.request(plan).for_scene(), given)?;
+    pub fn planned(plan: &ClusterPlan, given: &PlanFiles) -> Result<Self, Refusal> {
+        let request = request(plan, given);
+        let run = resolve(request.clone().for_scene(), given)?;
         checks::services_and_queues(&run, given)?;
         let cluster = &run.cluster;
 
@@ -128,12 +126,11 @@ impl RunSource {
         if let Some(policy) = given.conf_policy() {
             start_with(&mut scenario, policy);
         }
-        let mut source = RunSource::new(run.apply_to(scenario), jobs);
-        if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {
-            source.set_site(site.only_downtime());
-        }
+        let mut source = RunSource::of_request(request, run.apply_to(scenario), jobs);
+        let downtime = given.site.as_ref().filter(|_| given.trace.is_some()).map(SiteImport::only_downtime);
+        source.site = downtime.filter(|site| !site.files.is_empty()).map(Arc::new);
         source.planned = Some(Arc::new(Planned { plan: plan.clone(), files: given.checksums() }));
-        source.plan_files = Some(Arc::new(files));
+        source.listed_nodes = given.fleet().cloned().map(Arc::new);
         Ok(source)
     }
 
@@ -142,16 +139,7 @@ impl RunSource {
         let mut planned = Planned::clone(self.planned.as_ref()?);
         planned.plan.spec.seed = Some(self.scenario.seed);
         planned.plan.spec.set_price(self.scenario.price());
-        let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
-            || planned
-                .plan
-                .spec
-                .given()
-                .any(|setting| setting.group == Group::Policy && *setting != table::POLICY);
-        if has_changes && self.planned_variant().is_some() {
-            return Some(planned);
-        }
-        let policy = self.scenario.policy.split('+').next().unwrap_or_default();
+        let Some(policy) = self.plain_policy() else { return Some(planned) };
         let is_implied = planned.plan.spec.policy.is_none()
             && planned.files.snapshot.is_none()
             && planned.files.site.is_none();
@@ -160,11 +148,18 @@ impl RunSource {
         Some(planned)
     }
 
+    /// The name of a planned run's policy, unless the plan's changes to that policy still apply.
+    pub(crate) fn plain_policy(&self) -> Option<&str> {
+        let spec = &self.planned.as_ref()?.plan.spec;
+        let has_changes = spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
+            || spec.given().any(|setting| setting.group == Group::Policy && *setting != table::POLICY);
+        self.scenario.policy.split('+').next().filter(|_| !has_changes || self.planned_variant().is_none())
+    }
+
     /// The policy of the run's plan with all its changes, unless the run has been given another policy since.
     pub(crate) fn planned_variant(&self) -> Option<Variant> {
-        let request = self.plan_files.as_ref()?.request(&self.planned.as_ref()?.plan);
-        let conf_policy = self.policy(OF_CONF).ok();
-        own_variant(&request, conf_policy.as_ref())
+        self.planned.as_ref()?;
+        own_variant(&self.request, self.policy(OF_CONF).ok().as_ref())
             .ok()
             .filter(|variant| variant.policy.name == self.scenario.policy)
     }

@@ -5,14 +5,14 @@ use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
 
 pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
     if subject.source().is_snapshot() && !subject.replays_dump(plan) {
-        return subject.source().request().command("now", None);
+        return subject.source().current_request().command("now", None);
     }
     subject.request(plan).command(if plan.runs() == 1 { "replay" } else { "compare" }, None)
 }
 
 /// Whether the command reads the run's nodes from a file that the worker writes.
 pub(super) fn needs_fleet(subject: &Subject) -> bool {
-    subject.source().planned.is_none() && subject.source().request().spec.fleet.as_deref() == Some(FLEET_FILE)
+    subject.source().planned.is_none() && subject.source().request.spec.fleet.as_deref() == Some(FLEET_FILE)
 }
 
 pub(super) fn remark(subject: &Subject, plan: &Plan) -> Option<&'static str> {
@@ -29,7 +29,7 @@ pub(super) fn remark(subject: &Subject, plan: &Plan) -> Option<&'static str> {
             "The command runs each policy with and without the script, which is under \"Save results\".",
         );
     }
-    let needs_jobs = subject.source().request().input.trace.contains(&JOBS_FILE.into());
+    let needs_jobs = subject.source().request.input.trace.contains(&JOBS_FILE.into());
     (needs_jobs || needs_fleet(subject) || !subject.source().request_files().is_empty())
         .then_some("Use \"Save results\" to download the files that the command reads.")
 }

@@ -150,7 +150,7 @@ fn file(
             String::from_utf8(bytes)?
         }
         Download::Jobs if matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) => {
-            source.loaded()?.jobs_file()?
+            source.jobs_file()?
         }
         Download::Jobs => {
             write(&*run.full_workload()?, WriteFormat::Json, &mut bytes)?;

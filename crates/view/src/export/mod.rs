@@ -6,7 +6,7 @@ mod tables;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::File;
 use switchyard_actions::words::{clock, day};
-use switchyard_engine::loaded::Loaded;
+use switchyard_engine::Error;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_format::{quoted, seconds};
 use switchyard_model::SimTime;
@@ -114,10 +114,10 @@ impl Export {
     /// When the run isn't loaded, or has no trace to write.
     pub fn bytes(&self, file: File, baseline: Option<&BaselineView>) -> Result<Vec<u8>, String> {
         let world = &self.world;
-        let loaded = self.source.loaded().map_err(|error| error.to_string())?;
+        let contents = self.source.loaded_contents().map_err(|error| error.to_string())?;
         Ok(match file {
             File::Starts => {
-                let origin = loaded.contents.map_or(SimTime::ZERO, |read| read.origin);
+                let origin = contents.map_or(SimTime::ZERO, |read| read.origin);
                 tables::starts(world, origin).map_err(|error| error.to_string())?
             }
             File::Metrics => tables::metrics(world, self.source.scenario.jobs()).into(),
@@ -129,8 +129,8 @@ impl Export {
             File::Scenario if world.has_hidden_faults() => {
                 return Err("the scenario would reveal the answer; identify the root cause first".to_owned());
             }
-            File::Scenario => self.scenario(loaded).to_json().into(),
-            File::Jobs => loaded.jobs_file().map_err(|error| error.to_string())?.into(),
+            File::Scenario => self.scenario().map_err(|error| error.to_string())?.to_json().into(),
+            File::Jobs => self.source.jobs_file().map_err(|error| error.to_string())?.into(),
         })
     }
 
@@ -139,20 +139,20 @@ impl Export {
     }
 
     /// Without expectations: they were for the whole run, and for no act of the visitor.
-    fn scenario(&self, loaded: Loaded<'_>) -> Scenario {
-        let mut scenario = Scenario { expect: Vec::new(), without: None, ..loaded.scenario() };
+    fn scenario(&self) -> Result<Scenario, Error> {
+        let mut scenario = Scenario { expect: Vec::new(), without: None, ..self.source.full_scenario()? };
         scenario.interventions =
             self.world.interventions().iter().chain(self.world.planned()).cloned().collect();
         scenario.until = scenario.until.map(|until| until.max(self.world.now()));
         if let WorkloadSource::Trace { file, as_is } = scenario.jobs_mut() {
             *file = self.name(File::Jobs).into();
             // The exported jobs have already been fitted to this fleet.
-            if let Some(read) = loaded.contents.filter(|read| read.environment.is_some()) {
+            if let Some(read) = self.source.loaded_contents()?.filter(|read| read.environment.is_some()) {
                 *as_is = true;
                 scenario.fleet = Some(read.fleet.clone());
             }
         }
-        scenario
+        Ok(scenario)
     }
 }
 

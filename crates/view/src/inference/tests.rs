@@ -5,7 +5,7 @@ use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::testing::{job, pass, scenario};
 use switchyard_actions::thing::Thing;
-use switchyard_engine::given::Given;
+use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{FleetSpec, JobId, NodeId, Resources};
 use switchyard_queues::Queues;
@@ -196,14 +196,14 @@ fn scaling_down_is_not_a_cancellation_or_the_end_of_the_run() {
 
 #[test]
 fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
-    let source = RunSource::planned(&ClusterPlan::inference(), &Given::default()).unwrap();
+    let source = RunSource::planned(&ClusterPlan::inference(), &PlanFiles::default()).unwrap();
     let csv = |text: &str| Demand::read("demand.csv", text.as_bytes()).unwrap();
     let early = source.with_service_edit("chat:early=45min").unwrap();
     let (dropped, news) = early.with_demand("demand.csv", &csv("time,requests\n0,100\n3600,400\n")).unwrap();
     assert!(news.contains("400 requests, which needs 20 replicas."), "{news}");
     for edited in [early, dropped] {
         assert_eq!(edited.scenario.services()[0].early, SimDuration::from_secs(2_700));
-        let again = RunSource::planned(&edited.plan().unwrap().plan, &Given::default()).unwrap();
+        let again = RunSource::planned(&edited.plan().unwrap().plan, &PlanFiles::default()).unwrap();
         assert_eq!(again.scenario, edited.scenario);
     }
     assert!(source.with_service_edit("other:early=45min").is_err());

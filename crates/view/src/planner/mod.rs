@@ -21,10 +21,9 @@ use other::OTHER_KEY;
 pub use preview::Preview;
 use recorded::CALIBRATE_KEY;
 use services::INFERENCE_KEY;
-use switchyard_engine::given::Given;
 use switchyard_engine::import::Import;
 use switchyard_engine::planned;
-use switchyard_engine::planned::Refusal;
+use switchyard_engine::planned::{PlanFiles, Refusal};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 pub use switchyard_engine::what_if::parallel::Preliminary;
 pub use switchyard_engine::what_if::{Answer, Bar, Curve, Question, TeamChange};
@@ -53,7 +52,7 @@ pub struct Planner {
     /// Text that isn't a valid value, with what is wrong, by the key of its setting. The plan keeps the last valid value.
     invalid: BTreeMap<&'static str, (String, String)>,
     /// All files that the form could use.
-    files: Given,
+    files: PlanFiles,
     own_hardware: Option<Hardware>,
     uses_cluster_files: bool,
     uses_trace: bool,
@@ -186,12 +185,12 @@ impl Planner {
     }
 
     /// The files that the form is set to use.
-    fn given(&self) -> Given {
-        let Given { site, snapshot, trace, size, accounts, queues } = self.files.clone();
+    fn given(&self) -> PlanFiles {
+        let PlanFiles { site, snapshot, trace, size, accounts, queues } = self.files.clone();
         let site = site.filter(|_| self.uses_cluster_files);
         let snapshot = snapshot.filter(|_| self.uses_cluster_files && site.is_none());
         let (trace, accounts) = if self.uses_trace { (trace, accounts) } else { (None, Vec::new()) };
-        Given { site, snapshot, trace, size, accounts, queues: queues.filter(|_| self.uses_queue_files) }
+        PlanFiles { site, snapshot, trace, size, accounts, queues: queues.filter(|_| self.uses_queue_files) }
     }
 
     /// Enters text in the field with this key.

@@ -1,7 +1,6 @@
 //! The fields of the New cluster form: their labels, choices and problems.
 
-use switchyard_engine::given::Given;
-use switchyard_engine::planned::{Refusal, variant};
+use switchyard_engine::planned::{PlanFiles, Refusal, variant};
 use switchyard_engine::what_if::Cluster;
 use switchyard_engine::what_if::words::{amount, rounded};
 use switchyard_fabric::Hardware;
@@ -22,7 +21,7 @@ const NODE_STOPS: [u32; 24] = [
 
 pub(super) struct JobChanges<'a> {
     pub(super) planner: &'a Planner,
-    pub(super) given: &'a Given,
+    pub(super) given: &'a PlanFiles,
     pub(super) cluster: Option<&'a Cluster>,
     pub(super) refusal: Option<&'a Refusal>,
     pub(super) gpus: u32,
@@ -33,7 +32,7 @@ pub(super) struct JobChanges<'a> {
 /// The main rows in their groups, and the rows under More.
 pub(super) fn all(
     planner: &Planner,
-    given: &Given,
+    given: &PlanFiles,
     cluster: &Result<Cluster, Refusal>,
 ) -> (Vec<Vec<Row>>, Vec<Row>) {
     let listed =

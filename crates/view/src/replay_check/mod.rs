@@ -116,7 +116,7 @@ impl Results {
             calibration: check.calibration_note(),
             fit: check.fit,
             verdict: check.verdict(),
-            remedy: check.missing.map(|missing| Remedy::of(missing, size.is_some(), !source.site.is_empty())),
+            remedy: check.missing.map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
         }
     }
 }

@@ -40,7 +40,7 @@ impl Follow {
         source.scenario = Subject::of(&source).opened_at(&policy.name, self.limits, at).scenario;
         source.scenario.policies.retain(|own| own.name != policy.name);
         source.scenario.policies.push(policy);
-        source.loaded().and_then(|loaded| loaded.instant_start(at)).map_err(|error| error.to_string())
+        source.instant_start(at).map_err(|error| error.to_string())
     }
 
     pub fn speed(&self) -> f64 {

@@ -247,7 +247,7 @@ fn the_scene_plays_the_forecast_s_first_sampled_run() {
         let mut placed = BTreeMap::new();
         // Playing a day of heartbeats is slow, so the world starts just before each start.
         for (&job, &at) in &starts {
-            opened.world = opened.source.loaded().unwrap().late_start(at - CYCLES).unwrap().finish().unwrap();
+            opened.world = opened.source.late_start(at - CYCLES).unwrap().finish().unwrap();
             opened.pass(2 * CYCLES.as_micros() / 1_000_000);
             let is_start = |event: &Event| matches!(event, Event::JobPlaced { job: own, .. } if *own == job);
             placed.extend(
@@ -343,7 +343,7 @@ fn a_pod_outside_the_queues_takes_room_and_starts_when_there_is_some() {
 #[test]
 fn an_exported_scenario_of_a_dump_gives_the_same_run() {
     let mut opened = queue_dumps()[0].open();
-    let text = serde_json::to_string(&opened.source.loaded().unwrap().scenario()).unwrap();
+    let text = serde_json::to_string(&opened.source.full_scenario().unwrap()).unwrap();
     let scenario: Scenario = serde_json::from_str(&text).unwrap();
     let mut again =
         World::new(&scenario, opened.live.fleet_spec.build().unwrap(), opened.live.jobs.clone()).unwrap();

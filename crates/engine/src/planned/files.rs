@@ -12,7 +12,7 @@ use crate::run_source::RunSource;
 
 /// The files of a plan. A link holds only their checksums.
 #[derive(Clone, Debug, Default)]
-pub struct Given {
+pub struct PlanFiles {
     /// A `slurm.conf`, a fleet or a site, with the files beside them.
     pub site: Option<SiteImport>,
     /// A `kubectl` dump or another snapshot. Only its nodes and its kind of scheduler are used.
@@ -41,7 +41,7 @@ impl FileChecksums {
     }
 }
 
-impl Given {
+impl PlanFiles {
     pub fn checksums(&self) -> FileChecksums {
         let snapshot = |source: &RunSource| joint_checksum(&source.files().cloned().collect::<Vec<_>>());
         FileChecksums {
@@ -56,7 +56,7 @@ impl Given {
     ///
     /// # Errors
     /// Says which one is missing.
-    pub fn matching(&self, wanted: FileChecksums) -> Result<Given, &'static str> {
+    pub fn matching(&self, wanted: FileChecksums) -> Result<PlanFiles, &'static str> {
         let own = self.checksums();
         let differs = |wanted: Option<u32>, own| wanted.is_some() && wanted != own;
         if differs(wanted.site, own.site) {
@@ -68,7 +68,7 @@ impl Given {
         } else if differs(wanted.queues, own.queues) {
             return Err("Drop the queue manifests that the sender used.");
         }
-        Ok(Given {
+        Ok(PlanFiles {
             site: wanted.site.and_then(|_| self.site.clone()),
             snapshot: wanted.snapshot.and_then(|_| self.snapshot.clone()),
             trace: wanted.trace.and_then(|_| self.trace.clone()),
