@@ -64,7 +64,9 @@ fn handle_files(
 ) {
     match fetch::take(EXAMPLE) {
         Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
-        Some(Err(why)) => drop(notices.write(Notice(format!("The example can't be opened: {why}.")))),
+        Some(Err(why)) => {
+            drop(notices.write(Notice(format!("The example can't be opened: {}.", why.message))))
+        }
         None => {}
     }
     for request in requests.read() {

@@ -24,7 +24,20 @@ pub(crate) struct Browser(pub(crate) Arc<dyn Platform>);
 pub(crate) type Timeout = Box<dyn Any>;
 
 /// A downloaded file, or the reason that the download failed.
-pub(crate) type Download = Result<Vec<u8>, String>;
+pub(crate) type Download = Result<Vec<u8>, LoadError>;
+
+/// Why a file of the site can't be used.
+pub(crate) struct LoadError {
+    /// The HTTP status, if the server refused the request.
+    pub(crate) status: Option<u16>,
+    pub(crate) message: String,
+}
+
+impl From<String> for LoadError {
+    fn from(message: String) -> Self {
+        LoadError { status: None, message }
+    }
+}
 
 /// What the app needs from a browser. Everything that returns no result is a [`Command`].
 pub(crate) trait Platform: Send + Sync {

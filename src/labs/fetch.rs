@@ -4,10 +4,10 @@ use std::cell::RefCell;
 
 use switchyard_view::now::EXAMPLE;
 
-use crate::browser::Browser;
+use crate::browser::{Browser, Download};
 
 /// A path, and its bytes or why there are none.
-type Fetched = (String, Result<Vec<u8>, String>);
+type Fetched = (String, Download);
 
 thread_local! {
     static ARRIVED: RefCell<Vec<Fetched>> = const { RefCell::new(Vec::new()) };
@@ -25,6 +25,6 @@ pub(super) fn arrived() -> Vec<Fetched> {
 }
 
 /// The file of this path, if it has come.
-pub(crate) fn take(path: &str) -> Option<Result<Vec<u8>, String>> {
+pub(crate) fn take(path: &str) -> Option<Download> {
     ARRIVED.with_borrow_mut(|arrived| Some(arrived.remove(arrived.iter().position(|one| one.0 == path)?).1))
 }

@@ -19,7 +19,7 @@ use switchyard_view::embed::Controls;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
-use crate::browser::{Browser, Command};
+use crate::browser::{Browser, Command, Download, LoadError};
 use crate::driver::{Notice, Simulation, StartRun};
 use crate::intents::IntentMessage;
 use crate::modes::{Lesson, SwitchState};
@@ -70,7 +70,7 @@ pub(crate) struct Labs {
     last: Option<(Base, Arc<Lab>)>,
     /// The file that a link waits for, and what came of it.
     link_path: Option<String>,
-    for_link: Option<Result<Arc<Lab>, String>>,
+    for_link: Option<Result<Arc<Lab>, LoadError>>,
 }
 
 struct Current {
@@ -146,7 +146,7 @@ impl Labs {
         self.fetch(&self.link_path);
     }
 
-    pub(crate) const fn take_for_link(&mut self) -> Option<Result<Arc<Lab>, String>> {
+    pub(crate) const fn take_for_link(&mut self) -> Option<Result<Arc<Lab>, LoadError>> {
         self.for_link.take()
     }
 
@@ -224,12 +224,15 @@ impl Labs {
         }
     }
 
-    fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
+    fn receive(&mut self, path: &str, bytes: Download) {
+        if self.link_path.take_if(|wanted| wanted == path).is_some() {
+            self.for_link = Some(bytes.and_then(|bytes| Ok(Arc::new(Lab::read(&bytes)?))));
+            return;
+        }
+        let bytes = bytes.map_err(|error| error.message);
         if self.incidents.awaits(path) {
             let missing = self.incidents.receive(path, bytes);
             self.fetch(missing);
-        } else if self.link_path.take_if(|wanted| wanted == path).is_some() {
-            self.for_link = Some(bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
         } else if path == LIST {
             match bytes.and_then(|bytes| LabList::read(&bytes)) {
                 Ok(list) => self.list = list,

@@ -16,7 +16,7 @@ use switchyard_view::import::ImportView;
 use switchyard_view::now::EXAMPLE;
 
 use super::address;
-use crate::browser::Browser;
+use crate::browser::{Browser, LoadError};
 use crate::driver::{MemoryWatch, Purpose, Simulation};
 use crate::labs::Labs;
 
@@ -38,7 +38,7 @@ pub(super) struct PendingLink {
     pub(super) lab: Option<(Base, Arc<Lab>)>,
     pub(super) case: Option<Arc<Case>>,
     /// The forecast's example, if the link needs it and it has arrived.
-    example: Rc<OnceCell<Result<RunSource, String>>>,
+    example: Rc<OnceCell<Result<RunSource, LoadError>>>,
     /// Which file is missing, and the revision of the dropped ones when that was found out.
     missing: Option<(&'static str, u32)>,
     /// Whether a worker was asked for its jobs.
@@ -97,11 +97,11 @@ impl PendingLink {
         if let (base @ Base::Lab(name), None) = (&self.link.origin.base, &self.lab)
             && let Some(lab) = labs.take_for_link()
         {
-            let lab = lab.map_err(|why| match why.contains("status 404") {
-                true => format!("this site has no lab named \"{name}\". See its labs/index.json for the available labs"),
+            let lab = lab.map_err(|LoadError { status, message }| match status {
+                Some(404) => format!("this site has no lab named \"{name}\". See its labs/index.json for the available labs"),
                 // A sandbox hides the status, and some servers answer a missing file with 403 or a page.
-                false => {
-                    format!("the lab \"{name}\" failed to load. Check that it is listed in labs/index.json. Cause: {why}")
+                _ => {
+                    format!("the lab \"{name}\" failed to load. Check that it is listed in labs/index.json. Cause: {message}")
                 }
             })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
@@ -115,7 +115,7 @@ impl PendingLink {
         }
         let example = match self.example.get() {
             None if self.link.origin.base == EXAMPLE_BASE => return Ok(()),
-            Some(Err(why)) => return Err(format!("the example failed to load ({why})").into()),
+            Some(Err(why)) => return Err(format!("the example failed to load ({})", why.message).into()),
             arrived => arrived.and_then(|example| example.as_ref().ok()),
         };
         let intake = &mut simulation.intake;

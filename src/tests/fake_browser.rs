@@ -11,7 +11,7 @@ use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::{Module, Output, Server, json};
 
-use crate::browser::{Command, Download, Platform, Timeout, WorkerPort};
+use crate::browser::{Command, Download, LoadError, Platform, Timeout, WorkerPort};
 
 type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
 
@@ -152,7 +152,9 @@ impl Platform for FakeBrowser {
     fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {
         let folder = if path.starts_with("incidents/") { "crates/incident" } else { "traces" };
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(path);
-        done(std::fs::read(file).map_err(|_| "the server responded with status 404".to_owned()));
+        done(
+            std::fs::read(file).map_err(|error| LoadError { status: Some(404), message: error.to_string() }),
+        );
     }
 
     fn cores(&self) -> usize {

@@ -50,7 +50,7 @@ fn a_first_link_that_fails_leaves_the_default_cluster_running() {
     assert_eq!(app.state()["opening"], true);
 
     app.run_until(|state| state["opening"] == false);
-    assert_ne!(app.browser.contents().link_error, "");
+    assert!(app.browser.contents().link_error.contains("no lab named"));
     assert!(!app.simulation().is_placeholder);
     assert_eq!(app.state()["playing"], true);
 }

@@ -26,6 +26,8 @@ pub struct SiteImport {
     pub policy: Option<Policy>,
     /// See [`SiteFiles::notes`].
     pub notes: Vec<String>,
+    /// See [`SiteFiles::unused`].
+    pub unused: Vec<(String, Option<String>)>,
     roles: Vec<(String, Role)>,
     /// The partitions and licenses of the `slurm.conf`, on `fleet`.
     conf_site: Site,
@@ -54,7 +56,7 @@ impl SiteImport {
     /// # Errors
     /// With the file and line of the first mistake.
     pub fn read(files: &[InputFile]) -> Result<SiteImport, Error> {
-        let SiteFiles { conf, fleet, policy, own, roles, notes, .. } = read_site_files(files)?;
+        let SiteFiles { conf, fleet, policy, own, roles, notes, unused, .. } = read_site_files(files)?;
         let fleet_file = files.iter().rfind(|file| is_fleet(file)).cloned();
         let fleet = fleet_file.as_ref().map(fleet_of).transpose()?.or(fleet);
         let built = fleet.as_ref().and_then(|fleet| fleet.build().ok());
@@ -71,6 +73,7 @@ impl SiteImport {
             fleet_file,
             policy,
             notes,
+            unused,
             roles,
             conf_site,
             site_file: own,

@@ -3,7 +3,7 @@
 use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::prelude::*;
 
-use crate::browser::Download;
+use crate::browser::{Download, LoadError};
 
 #[wasm_bindgen]
 extern "C" {
@@ -36,7 +36,8 @@ pub(super) fn request(path: String, done: Box<dyn FnOnce(Download)>) {
             None if outcome.is_instance_of::<js_sys::ArrayBuffer>() => Ok(Uint8Array::new(&outcome).to_vec()),
             None => Err("the download failed. Check your connection and try again".to_owned()),
         };
-        done(bytes);
+        let status = outcome.as_f64().map(|status| status as u16);
+        done(bytes.map_err(|message| LoadError { status, message }));
     });
     answer.then(&settled, &settled);
 }

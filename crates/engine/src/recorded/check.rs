@@ -93,6 +93,8 @@ pub struct Check {
     /// Empty unless the trace is shorter than four weeks.
     pub days: Vec<Row>,
     pub sizes: Vec<Row>,
+    /// Whether the sizes count GPUs instead of CPUs.
+    pub counts_gpus: bool,
     /// Jobs that ran on the real cluster but not in the replay.
     pub not_started: u64,
     pub fit: Fit,
@@ -169,12 +171,14 @@ impl Check {
         let is_short =
             weeks.last().is_some_and(|last| last.from < SimTime::from_secs((FEW_WEEKS - 1) * 7 * DAY_SECS));
         let replayed_secs: f64 = jobs.iter().filter_map(|(_, wait)| *wait).sum();
+        let (sizes, counts_gpus) = sizes(&jobs);
         let mut check = Check {
             policy: waits.policy.to_string(),
             overall,
             weeks,
             days: if is_short { periods(&jobs, 1, history.unix_start) } else { Vec::new() },
-            sizes: sizes(&jobs),
+            sizes,
+            counts_gpus,
             not_started: jobs.iter().filter(|(_, wait)| wait.is_none()).count() as u64,
             fit: Fit::Poor,
             missing: None,
@@ -339,7 +343,7 @@ fn periods(jobs: &[(&PastJob, Option<f64>)], days: u64, unix_start: Option<u64>)
 }
 
 /// Sizes of 1, 2 to 8, 9 to 64 and so on. They count GPUs if most of the CPUs went to jobs with GPUs, and otherwise CPUs.
-fn sizes(jobs: &[(&PastJob, Option<f64>)]) -> Vec<Row> {
+fn sizes(jobs: &[(&PastJob, Option<f64>)]) -> (Vec<Row>, bool) {
     let cpu_secs = |job: &PastJob| {
         f64::from(job.run.request.cpus.max(1)) * job.run.end.since(job.run.start).as_secs_f64()
     };
@@ -364,5 +368,5 @@ fn sizes(jobs: &[(&PastJob, Option<f64>)]) -> Vec<Row> {
         rows.extend((!class.is_empty()).then(|| Row::of(label, SimTime::ZERO, &class)));
         (least, most) = (most + 1, (most * 8).max(1));
     }
-    rows
+    (rows, by_gpus)
 }

@@ -41,6 +41,8 @@ pub struct SiteFiles {
     pub downtime: Vec<Downtime>,
     /// The name and role of each file, in the order given.
     pub roles: Vec<(String, Role)>,
+    /// The name of each ignored file, and the reason, unless the notes of the `slurm.conf` give it.
+    pub unused: Vec<(String, Option<String>)>,
     /// Notes on what was ignored or changed: whole files first, then scheduler settings, then the rest.
     pub notes: Vec<String>,
 }

@@ -156,14 +156,17 @@ impl<'a> Picked<'a> {
             read.downtime.push(Downtime::read(file.path, file.text.as_bytes())?);
         }
         read.roles = self.files.iter().map(|file| (file.path.to_owned(), file.role)).collect();
-        read.notes = self.files.iter().filter_map(|file| self.unused_note(file)).collect();
+        for file in self.files.iter().filter(|file| file.role == Role::Unused) {
+            let why = self.why_unused(file);
+            read.notes.extend(why.iter().map(|why| format!("{} is not used: {why}.", file.path)));
+            read.unused.push((file.path.to_owned(), why));
+        }
         Ok(read)
     }
 
-    fn unused_note(&self, file: &File<'_>) -> Option<String> {
+    fn why_unused(&self, file: &File<'_>) -> Option<String> {
         let holder = |role| self.files.iter().find(|other| other.role == role).map(|other| other.path);
         let why = match (file.can_be, holder(file.can_be), holder(Role::Main)) {
-            _ if file.role != Role::Unused => return None,
             (Role::Unused, ..) => "Switchyard does not read this Slurm file".to_owned(),
             (Role::Main | Role::Included, _, Some(main)) => format!("{main} does not include it"),
             (_, Some(other), _) => format!("{other} is used instead"),
@@ -171,7 +174,7 @@ impl<'a> Picked<'a> {
             // The slurm.conf's notes already explain why the topology is ignored.
             (_, None, Some(_)) => return None,
         };
-        Some(format!("{} is not used: {why}.", file.path))
+        Some(why)
     }
 }
 

@@ -73,7 +73,7 @@ impl Checker {
             })?;
         let fleet = &compare.experiment.run.fleet;
         let (units, unit) = match fleet.capacity() {
-            all if verified.check.sizes.iter().any(|size| size.label.contains("GPU")) => (all.gpus, "GPU"),
+            all if verified.check.counts_gpus => (all.gpus, "GPU"),
             all => (all.cpus, "CPU"),
         };
         Ok(Checked {

@@ -216,7 +216,11 @@ impl ImportDialog {
             Role::Site => "Site file: QOS, limits and reservations.".to_owned(),
             Role::Downtime(table) => format!("Recorded {}s, for replaying a trace.", table.noun()),
             Role::Unused => {
-                return set_aside(file, site.notes.iter().find_map(|note| why_unused(note, file)));
+                let unused = site.unused.iter().find(|(name, _)| **name == *file.name);
+                let why = unused.map(|(_, why)| {
+                    why.as_deref().unwrap_or("slurm.conf doesn't take its topology from this file")
+                });
+                return set_aside(file, why);
             }
         };
         (Standing::Used, words, None)
@@ -249,9 +253,9 @@ impl ImportDialog {
         }
         // The assumptions of a snapshot have these notes among them.
         if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
-            let in_no_row =
-                |note: &&String| self.cluster_files().iter().all(|file| why_unused(note, file).is_none());
-            add("Notes on slurm.conf".to_owned(), site.notes.iter().filter(in_no_row).cloned().collect());
+            // The first notes are about ignored files, whose rows already give the reason.
+            let in_rows = site.unused.iter().filter(|(_, why)| why.is_some()).count();
+            add("Notes on slurm.conf".to_owned(), site.notes.iter().skip(in_rows).cloned().collect());
         }
         for offer in offers {
             let title = match offer.choice {
@@ -297,18 +301,11 @@ impl ImportDialog {
     }
 }
 
-fn why_unused<'a>(note: &'a str, file: &InputFile) -> Option<&'a str> {
-    let (named, why) = note.split_once(" is not used: ")?;
-    let beside =
-        named.strip_suffix(" in the same directory").is_some_and(|named| named.ends_with(file.base_name()));
-    (*named == *file.name || beside).then_some(why)
-}
-
 fn set_aside(file: &InputFile, why: Option<&str>) -> Said {
     let text = file.text().unwrap_or_default().to_ascii_lowercase();
     let can_be_chosen = is_whole(file, &text) || text.trim_start().starts_with('{');
-    let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead.");
-    (Standing::Unused, format!("Not used: {why}"), can_be_chosen.then_some("Use"))
+    let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead");
+    (Standing::Unused, format!("Not used: {why}."), can_be_chosen.then_some("Use"))
 }
 
 /// "3 queues for Kueue".
