@@ -50,6 +50,7 @@ test('a slow download shows progress, and after a failure, Try again continues t
   await visited.act({ run_imported: { fleet: 'derived' } });
   await failure(visited).getByText(/Check your connection/).waitFor();
   await visited.shot('engine-failure');
+  assert.equal((await visited.state()).reading, 0, 'a script can tell that the file is still being read');
 
   // Some hosts answer a missing file with their front page.
   await page.route(ENGINE, (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));
