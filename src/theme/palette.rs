@@ -5,6 +5,7 @@ use serde::Deserialize;
 use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
+use switchyard_panels::colours::palette::{ACCENT, INK, WARNING};
 use switchyard_panels::colours::{self, ACCOUNTS, TERM_COLORS, TERMS};
 
 /// How a surface takes light. `assets/shaders/solid.vert` has the formulas.
@@ -20,7 +21,7 @@ pub(crate) enum Finish {
 
 /// Declares [`MaterialId`] and the table of the materials that belong to no job or term.
 macro_rules! materials {
-    ($($(#[$doc:meta])* $name:ident: $finish:ident, $dark:literal, $light:literal;)*) => {
+    ($($(#[$doc:meta])* $name:ident: $finish:ident, $dark:expr, $light:expr;)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum MaterialId {
             $($(#[$doc])* $name,)*
@@ -81,19 +82,19 @@ materials! {
     NvSwitch: Metal, 0xB6_C2D8, 0xB6_C2D8;
     Copper: Metal, 0xC9_8554, 0xC9_8554;
     /// A model replica.
-    Serving: Flat, 0xE9_EEF6, 0xE9_EEF6;
+    Serving: Flat, INK.dark, INK.dark;
     /// Lamps and timer rings, which are always on a dark surface.
     Lamp: Flat, 0xEE_F2F8, 0xEE_F2F8;
     StatusLight: Flat, 0xAE_BBD0, 0xAE_BBD0;
     Crown: Gold, 0xFF_D454, 0xFF_D454;
     CrownInner: Flat, 0xBD_801F, 0xBD_801F;
-    Leader: Flat, 0xF4_C550, 0xF4_C550;
+    Leader: Flat, ACCENT.dark, ACCENT.dark;
     /// The outline of a stale leader's crown.
-    HollowCrown: Flat, 0xF4_C550, 0xB9_820A;
+    HollowCrown: Flat, ACCENT.dark, 0xB9_820A;
     Bad: Flat, 0xFF_6A55, 0xFF_6A55;
     /// The panel of a dead node.
     DeadPanel: Flat, 0x2E_1416, 0x2E_1416;
-    Warn: Flat, 0xFF_B65C, 0xFF_B65C;
+    Warn: Flat, WARNING.dark, WARNING.dark;
     /// A partition, and other faults that are seen against the background.
     CutWall: Flat, 0xFF_6A55, 0xE2_492F;
     Cone: Job, 0xFF_8A3D, 0xFF_8A3D;

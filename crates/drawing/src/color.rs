@@ -1,5 +1,7 @@
 //! Colors by role. Each painter chooses the actual values, so one drawing works on light and dark pages.
 
+use crate::palette::{self, Themed, themed};
+
 /// A color by its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "docs/reference/figures.md lists the roles")]
@@ -30,15 +32,15 @@ pub enum Color {
 }
 
 /// Based on Okabe and Ito's palette for color-blind readers.
-const SERIES: [[&str; 3]; Color::SERIES] = [
-    ["c0", "#1f5fbf", "#8ec3ff"],
-    ["c1", "#c2410c", "#ffa45c"],
-    ["c2", "#167a4f", "#7fe0b0"],
-    ["c3", "#8a3fa0", "#d9a3ee"],
-    ["c4", "#8a5f00", "#f4c550"],
-    ["c5", "#0b7a8a", "#6fdceb"],
-    ["c6", "#b8325a", "#ff9dbb"],
-    ["c7", "#4a5568", "#c3cedf"],
+const SERIES: [(&str, Themed); Color::SERIES] = [
+    ("c0", palette::INFO),
+    ("c1", themed(0xC2_410C, 0xFF_A45C)),
+    ("c2", palette::GOOD),
+    ("c3", themed(0x8A_3FA0, 0xD9_A3EE)),
+    ("c4", palette::ACCENT_TEXT),
+    ("c5", themed(0x0B_7A8A, 0x6F_DCEB)),
+    ("c6", themed(0xB8_325A, 0xFF_9DBB)),
+    ("c7", themed(0x4A_5568, 0xC3_CEDF)),
 ];
 
 impl Color {
@@ -62,18 +64,17 @@ impl Color {
 
     /// Its name in CSS classes and variables.
     pub const fn name(self) -> &'static str {
-        self.css()[0]
+        self.css().0
     }
 
     /// Its default value on a light or dark page, such as `#1a2230`.
-    pub const fn hex(self, is_dark: bool) -> &'static str {
-        self.css()[if is_dark { 2 } else { 1 }]
+    pub fn hex(self, is_dark: bool) -> String {
+        format!("#{:06x}", self.css().1.rgb(is_dark))
     }
 
     /// A value between the light and the dark one, for a page whose background is unknown.
     pub fn midtone(self) -> String {
-        let [light, dark] =
-            [false, true].map(|is_dark| u32::from_str_radix(&self.hex(is_dark)[1..], 16).unwrap_or(0));
+        let Themed { light, dark } = self.css().1;
         let channel = |shift: u32| (2 * ((light >> shift) & 0xff) + ((dark >> shift) & 0xff)) / 3;
         format!("#{:02x}{:02x}{:02x}", channel(16), channel(8), channel(0))
     }
@@ -96,20 +97,20 @@ impl Color {
         }
     }
 
-    /// The name, the light value and the dark value. Outside the page, accounts and terms use the series colors.
-    const fn css(self) -> [&'static str; 3] {
+    /// The name and the values. Outside the page, accounts and terms use the series colors.
+    const fn css(self) -> (&'static str, Themed) {
         match self {
-            Color::Ink => ["ink", "#1a2230", "#e9eef6"],
-            Color::Muted => ["muted", "#565f6e", "#a2afc4"],
-            Color::Surface | Color::OnAccount(_) | Color::OnTerm => ["surface", "#ffffff", "#121a28"],
-            Color::Yours => ["yours", "#c2226f", "#f078b8"],
-            Color::Running => ["running", "#3567c2", "#4fa3f0"],
-            Color::Reserved => ["reserved", "#7a3fc4", "#b39bf5"],
-            Color::Backfilled => ["backfilled", "#17785f", "#3db89a"],
-            Color::Failed => ["failed", "#be2f1a", "#ff7a66"],
-            Color::Baseline => ["baseline", "#1f5fbf", "#8ec3ff"],
-            Color::Now => ["now", "#e0a310", "#f4c550"],
-            Color::Leader => ["leader", "#8a5f00", "#f4c550"],
+            Color::Ink => ("ink", palette::INK),
+            Color::Muted => ("muted", palette::MUTED),
+            Color::Surface | Color::OnAccount(_) | Color::OnTerm => ("surface", palette::SURFACE),
+            Color::Yours => ("yours", palette::YOURS),
+            Color::Running => ("running", palette::RUNNING),
+            Color::Reserved => ("reserved", palette::RESERVED),
+            Color::Backfilled => ("backfilled", palette::BACKFILLED),
+            Color::Failed => ("failed", palette::BAD),
+            Color::Baseline => ("baseline", palette::INFO),
+            Color::Now => ("now", palette::ACCENT),
+            Color::Leader => ("leader", palette::ACCENT_TEXT),
             Color::Good => SERIES[2],
             Color::Warning => SERIES[1],
             Color::Series(index) => SERIES[index % Color::SERIES],

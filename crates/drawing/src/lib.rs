@@ -23,6 +23,7 @@ mod gantt;
 mod geometry;
 mod legend;
 mod line_chart;
+pub mod palette;
 mod plot;
 pub mod raft;
 mod shape;

@@ -1,14 +1,13 @@
 //! The colours that things share wherever they are drawn: those of jobs and those of terms.
 
 use switchyard_actions::intent::Palette;
+pub use switchyard_drawing::palette;
 
 /// Accounts with a colour of their own; later ones share them.
-pub const ACCOUNTS: usize = 8;
+pub const ACCOUNTS: usize = palette::ACCOUNTS.len();
 /// Terms with a colour of their own; they repeat.
 pub const TERMS: usize = 2;
 
-const ACCOUNT_COLORS: [u32; ACCOUNTS] =
-    [0x42_9CEC, 0x8A_DAEF, 0x2C_9079, 0x81_60DC, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE5_67AD];
 /// Slate and ivory. Term 1 is slate.
 pub const TERM_COLORS: [u32; TERMS] = [0xF6_EBCF, 0xAE_B9CE];
 
@@ -19,7 +18,7 @@ const STEPS: [u32; ACCOUNTS] =
 /// The colors of jobs, in sRGB. They are seen against dark racks, so both themes use the same ones.
 pub fn jobs(palette: Palette) -> [u32; ACCOUNTS] {
     match palette {
-        Palette::Kinds => ACCOUNT_COLORS,
+        Palette::Kinds => palette::ACCOUNTS,
         Palette::Steps => STEPS,
         Palette::Terms => std::array::from_fn(|number| TERM_COLORS[number % TERMS]),
     }

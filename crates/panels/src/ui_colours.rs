@@ -5,7 +5,7 @@ use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Palette;
 use switchyard_view::captions::Tone;
 
-use crate::colours;
+use crate::colours::{self, palette};
 
 /// The flat colours of a theme.
 #[derive(Debug)]
@@ -55,54 +55,44 @@ const fn rgb(hex: u32) -> Color32 {
 }
 
 /// The fill of the suggested button, in both themes.
-pub(crate) const GOLD: Color32 = rgb(0xF4_C550);
+pub(crate) const GOLD: Color32 = rgb(palette::ACCENT.dark);
 
-static DARK: UiColours = UiColours {
-    theme: Theme::Dark,
-    backdrop: rgb(0x09_0C13),
-    panel: rgb(0x11_1622),
-    panel_alt: rgb(0x18_2233),
-    raised: rgb(0x1F_2B3F),
-    line: rgb(0x2A_374D),
-    line_strong: rgb(0x3B_4B66),
-    text: rgb(0xE9_EEF6),
-    muted: rgb(0xA2_AFC4),
-    faint: rgb(0x71_809A),
-    accent: rgb(0xF4_C550),
-    leader_text: rgb(0xF4_C550),
-    on_accent: rgb(0x1B_1503),
-    info: rgb(0x8E_C3FF),
-    ok: rgb(0x7F_E0B0),
-    warn: rgb(0xFF_B65C),
-    bad: rgb(0xFF_7A66),
-    shadow: Color32::from_black_alpha(0x73),
-    on_term: rgb(0x10_151D),
-    swatch_edge: Color32::TRANSPARENT,
-};
+static DARK: UiColours = themed(true);
+static LIGHT: UiColours = themed(false);
 
-static LIGHT: UiColours = UiColours {
-    theme: Theme::Light,
-    backdrop: rgb(0xF6_F7F9),
-    panel: rgb(0xFF_FFFF),
-    panel_alt: rgb(0xF3_F5F8),
-    raised: rgb(0xEC_EFF4),
-    line: rgb(0xD9_DDE5),
-    line_strong: rgb(0xB4_BCCA),
-    text: rgb(0x1A_2230),
-    muted: rgb(0x56_5F6E),
-    faint: rgb(0x85_8B95),
-    accent: rgb(0xE0_A310),
-    leader_text: rgb(0x7D_5700),
-    on_accent: rgb(0x1B_1503),
-    info: rgb(0x1F_5FBF),
-    ok: rgb(0x16_7A4F),
-    warn: rgb(0xA8_5B00),
-    bad: rgb(0xBE_2F1A),
-    shadow: Color32::from_rgba_premultiplied(10, 8, 5, 41),
-    on_term: rgb(0x10_151D),
-    // Ink at 28 %, so that pale swatches stand out from paper.
-    swatch_edge: Color32::from_rgba_premultiplied(7, 10, 13, 71),
-};
+const fn themed(is_dark: bool) -> UiColours {
+    UiColours {
+        theme: if is_dark { Theme::Dark } else { Theme::Light },
+        backdrop: rgb(palette::BACKGROUND.rgb(is_dark)),
+        panel: rgb(palette::PANEL.rgb(is_dark)),
+        panel_alt: rgb(palette::WELL.rgb(is_dark)),
+        raised: rgb(palette::RAISED.rgb(is_dark)),
+        line: rgb(palette::LINE.rgb(is_dark)),
+        line_strong: rgb(palette::STRONG_LINE.rgb(is_dark)),
+        text: rgb(palette::INK.rgb(is_dark)),
+        muted: rgb(palette::MUTED.rgb(is_dark)),
+        faint: rgb(palette::FAINT.rgb(is_dark)),
+        accent: rgb(palette::ACCENT.rgb(is_dark)),
+        leader_text: rgb(palette::ACCENT_TEXT.rgb(is_dark)),
+        on_accent: rgb(palette::ON_ACCENT.rgb(is_dark)),
+        info: rgb(palette::INFO.rgb(is_dark)),
+        ok: rgb(palette::GOOD.rgb(is_dark)),
+        warn: rgb(palette::WARNING.rgb(is_dark)),
+        bad: rgb(palette::BAD.rgb(is_dark)),
+        shadow: if is_dark {
+            Color32::from_black_alpha(0x73)
+        } else {
+            Color32::from_rgba_premultiplied(10, 8, 5, 41)
+        },
+        on_term: rgb(0x10_151D),
+        // Ink at 28%, so that pale swatches stand out from paper.
+        swatch_edge: if is_dark {
+            Color32::TRANSPARENT
+        } else {
+            Color32::from_rgba_premultiplied(7, 10, 13, 71)
+        },
+    }
+}
 
 /// Black or white, whichever reads better on a job's color.
 pub(crate) fn ink_on(color: Color32) -> Color32 {

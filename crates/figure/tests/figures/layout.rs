@@ -54,16 +54,3 @@ fn the_essays_targets_are_large_enough_to_tap() {
         assert!(frame.targets.iter().all(|target| target.rect.width.min(target.rect.height) >= 44.0));
     }
 }
-
-#[test]
-fn the_element_has_the_same_palette() {
-    let style = include_str!("../../../../web/figure/style.js");
-    for color in Color::IN_FIGURES {
-        let (light, dark) = (color.hex(false), color.hex(true));
-        let is_inherited = matches!(color, Color::Ink | Color::Muted | Color::Surface);
-        assert!(
-            is_inherited || style.contains(&format!("{}: ['{light}', '{dark}']", color.name())),
-            "{color:?}"
-        );
-    }
-}

@@ -47,7 +47,7 @@ pub(crate) fn color(ui: &Ui, role: Color) -> Color32 {
         Color::Term(term) => colors.term(term),
         Color::OnTerm => colors.on_term,
         Color::Yours | Color::Running | Color::Reserved | Color::Backfilled | Color::Series(_) => {
-            Color32::from_hex(role.hex(ui.visuals().dark_mode)).unwrap_or(colors.text)
+            Color32::from_hex(&role.hex(ui.visuals().dark_mode)).unwrap_or(colors.text)
         }
     }
 }

@@ -1,0 +1,57 @@
+//! The value of every color that the page, the scene, figures and reports share.
+//!
+//! Style sheets and scripts can't import these, so `UPDATE_DOCS=1 cargo test -p switchyard-drawing` writes them there.
+#![allow(missing_docs, reason = "most names say it")]
+
+/// An sRGB color for each theme.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Themed {
+    pub light: u32,
+    pub dark: u32,
+}
+
+impl Themed {
+    pub const fn rgb(self, is_dark: bool) -> u32 {
+        if is_dark { self.dark } else { self.light }
+    }
+}
+
+pub(crate) const fn themed(light: u32, dark: u32) -> Themed {
+    Themed { light, dark }
+}
+
+/// Behind the scene.
+pub const BACKGROUND: Themed = themed(0xF6_F7F9, 0x09_0C13);
+/// The page's panels.
+pub const PANEL: Themed = themed(0xFF_FFFF, 0x11_1622);
+/// Behind figures and the charts of reports.
+pub const SURFACE: Themed = themed(0xFF_FFFF, 0x12_1A28);
+/// Rows and wells on a panel.
+pub const WELL: Themed = themed(0xF3_F5F8, 0x18_2233);
+/// Buttons.
+pub const RAISED: Themed = themed(0xEC_EFF4, 0x1F_2B3F);
+/// Edges and rules.
+pub const LINE: Themed = themed(0xD9_DDE5, 0x2A_374D);
+/// The edges of controls.
+pub const STRONG_LINE: Themed = themed(0xB4_BCCA, 0x3B_4B66);
+pub const INK: Themed = themed(0x1A_2230, 0xE9_EEF6);
+pub const MUTED: Themed = themed(0x56_5F6E, 0xA2_AFC4);
+/// Too weak for text.
+pub const FAINT: Themed = themed(0x85_8B95, 0x71_809A);
+/// Gold: the leader, the present, and the suggested action.
+pub const ACCENT: Themed = themed(0xE0_A310, 0xF4_C550);
+pub const ACCENT_TEXT: Themed = themed(0x8A_5F00, ACCENT.dark);
+pub const ON_ACCENT: Themed = themed(0x1B_1503, 0x1B_1503);
+/// Links and the baseline.
+pub const INFO: Themed = themed(0x1F_5FBF, 0x8E_C3FF);
+pub const GOOD: Themed = themed(0x16_7A4F, 0x7F_E0B0);
+pub const WARNING: Themed = themed(0x96_4F00, 0xFF_B65C);
+pub const BAD: Themed = themed(0xBE_2F1A, 0xFF_7A66);
+pub const YOURS: Themed = themed(0xC2_226F, 0xF0_78B8);
+pub const RUNNING: Themed = themed(0x35_67C2, 0x4F_A3F0);
+pub const RESERVED: Themed = themed(0x7A_3FC4, 0xB3_9BF5);
+pub const BACKFILLED: Themed = themed(0x17_785F, 0x3D_B89A);
+
+/// Jobs are seen against dark racks, so both themes use the same colors.
+pub const ACCOUNTS: [u32; 8] =
+    [0x42_9CEC, 0x8A_DAEF, 0x2C_9079, 0x81_60DC, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE5_67AD];
