@@ -14,6 +14,8 @@ interface Window {
     switchyard_open_link(fragment: string): string | undefined;
     /** Internal: between src/link and web/shell/history.mjs. */
     switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
+    /** Internal: for web/shell/script/chart.mjs. */
+    switchyard_chart(request: string): string;
     /** Internal: for web/shell/hero.mjs and web/shell/studio/. */
     switchyard_hero(json: string): void;
     switchyard_studio(json: string): void;

@@ -81,6 +81,13 @@ pub fn switchyard_state() -> String {
     STATE.with_borrow(String::clone)
 }
 
+/// Internal: draws a chart for `web/shell/script/chart.mjs`.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub fn switchyard_chart(request: &str) -> Option<String> {
+    switchyard_view::script::draw_chart(request)
+}
+
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, take_intents.in_set(InputSource::Scripts));
     app.add_systems(Update, publish.after(AppSystems::Publish));

@@ -249,6 +249,27 @@ impl Canvas {
         choices.into_iter().find_map(|label| self.label(key, label))
     }
 
+    /// Labels a point on the closest side that has room, at least `gap` away.
+    pub fn label_near(&mut self, at: Point, gap: f64, text: &str, color: Color) -> Option<Rect> {
+        let size = self.font + 1.0;
+        let half = self.text_width(text, size, true) / 2.0;
+        let sides = [(1, 0), (-1, 0), (0, -1), (0, 1), (1, -1), (1, 1), (-1, -1), (-1, 1)];
+        [gap, gap + 12.0, gap + 24.0].into_iter().find_map(|away| {
+            sides.into_iter().find_map(|(right, down)| {
+                let (x, y) = (f64::from(right) * (away + half), f64::from(down) * (away + size / 2.0));
+                self.label(
+                    text,
+                    Label::middle(at.x + x, at.y + y).size(size).bold(text, color).halo().nudged(),
+                )
+            })
+        })
+    }
+
+    /// Whether `rect` has no label, and no part of it is reserved.
+    pub(crate) fn is_free(&self, rect: &Rect) -> bool {
+        !self.taken.iter().any(|other| other.overlaps(rect))
+    }
+
     /// Writes a bold title from `at`, shortened so that it leaves the same margin on the right.
     pub fn title(&mut self, at: Point, size: f64, text: &str) {
         let text = self.shortened(text, size, true, self.bounds.width - 2.0 * (at.x - self.bounds.left));
@@ -271,6 +292,6 @@ impl Canvas {
         let fits =
             width > 0.0 && limit.contains(&bounds) && label.within.is_none_or(|rect| rect.contains(&bounds));
         let padded = bounds.inset(-3.0, 0.0);
-        (fits && !self.taken.iter().any(|other| other.overlaps(&padded))).then_some((at, bounds))
+        (fits && self.is_free(&padded)).then_some((at, bounds))
     }
 }

@@ -65,6 +65,16 @@ impl Rect {
         Rect::new(self.left + x, self.top + y, self.width - 2.0 * x, self.height - 2.0 * y)
     }
 
+    /// The square that reaches this far from `at` on each side.
+    pub const fn around(at: Point, reach: f64) -> Rect {
+        Rect::new(at.x - reach, at.y - reach, 2.0 * reach, 2.0 * reach)
+    }
+
+    /// The point of the rectangle that is closest to `to`.
+    pub const fn nearest(&self, to: Point) -> Point {
+        point(to.x.max(self.left).min(self.right()), to.y.max(self.top).min(self.bottom()))
+    }
+
     /// Whether the two share more than an edge.
     pub const fn overlaps(&self, other: &Rect) -> bool {
         self.left < other.right()

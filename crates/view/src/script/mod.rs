@@ -6,6 +6,7 @@
 mod attempt;
 mod board;
 mod caption;
+mod chart;
 mod fields;
 mod follow;
 #[cfg(test)]
@@ -14,6 +15,7 @@ mod tests;
 use std::sync::Arc;
 
 pub use caption::sample;
+pub use chart::draw_chart;
 pub use follow::Follow;
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 use switchyard_actions::policy::policy_asked;
