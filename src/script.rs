@@ -1,4 +1,4 @@
-//! Connects the Scheduler view with its editor, which is HTML, with its web worker, and with the run.
+//! Connects the Script view with its editor, which is HTML, with its web worker, and with the run.
 
 use bevy::prelude::*;
 use bevy_window::Window;

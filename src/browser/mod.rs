@@ -112,7 +112,7 @@ pub(crate) enum Command<'a> {
     SetTheme {
         is_light: bool,
     },
-    /// Fills the Scheduler view, given as JSON.
+    /// Fills the Script view, given as JSON.
     ShowScript(&'a str),
     /// Moves that view to a place given as JSON, or hides it.
     PlaceScript(&'a str),

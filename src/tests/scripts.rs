@@ -1,4 +1,4 @@
-//! The Scheduler view with its worker, links and labs.
+//! The Script view with its worker, links and labs.
 
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 

@@ -58,7 +58,7 @@ test('regions come in reading order, and every control of every tab has a name',
   await activate(visited, 'button', 'Details');
   assert.ok((await tree(visited)).some((node) => /^Invariants: (\d+)\/\1$/.test(node.name)));
   // Each tab opens its first view, and the names after it are its other views.
-  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Operations', 'Terminal', 'Jobs', 'Gantt', 'Policy']) {
+  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Events', 'Terminal', 'Jobs', 'Gantt', 'Scheduler']) {
     await activate(visited, 'button', tab);
     const nodes = await tree(visited);
     assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);

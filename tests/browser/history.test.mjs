@@ -53,12 +53,12 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   await visited.press('Kubernetes quotas');
   assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas$/)).policy, 'kueue');
   await visited.press('Pending');
-  await visited.untilText(/Pending\nQueues\nGantt\nPolicy\nScheduler/, 'Details');
+  await visited.untilText(/Pending\nQueues\nGantt\nScheduler\nScript/, 'Details');
   await go(visited, -1);
   await visited.untilText(/Kubernetes quotas\nYou are here/);
   await visited.press('Write a scheduler');
   await arrive(visited, 'Write a scheduler', /scene=scheduler/);
-  await visited.untilText(/Pending\nGantt\nPolicy\nScheduler/, 'Details');
+  await visited.untilText(/Pending\nGantt\nScheduler\nScript/, 'Details');
   await visited.act({ open_tab: 'now' });
   await visited.untilText(/Take a snapshot/, 'Forecast panel');
   assertNoErrors(visited);

@@ -1,4 +1,4 @@
-// The Scheduler view: editing, running, errors, links, and the lab with its gradebook.
+// The Script view: editing, running, errors, links, and the lab with its gradebook.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-//! The Policy view: the schedulers, the time limits, and every policy with what it means.
+//! The Scheduler view: the schedulers, the time limits, and every policy with what it means.
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align, Button, Layout, Response, TextFormat, Ui};

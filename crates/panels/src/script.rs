@@ -1,4 +1,4 @@
-//! Leaves room for the Scheduler view, which is HTML over the canvas: see `web/shell/script/`.
+//! Leaves room for the Script view, which is HTML over the canvas: see `web/shell/script/`.
 
 use egui::{Context, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, ScriptIntent};

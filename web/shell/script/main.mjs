@@ -1,4 +1,4 @@
-// The Scheduler view. It is HTML over the canvas, so that editing works as it does in any text field. src/script.rs drives it.
+// The Script view. It is HTML over the canvas, so that editing works as it does in any text field. src/script.rs drives it.
 
 import { keep, load as stored } from '../classroom/service.mjs';
 import { element } from '../elements.mjs';

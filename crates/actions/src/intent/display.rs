@@ -156,9 +156,9 @@ impl Tab {
             Tab::Automation => "Automation",
             Tab::Compare => "Compare",
             Tab::Now => "Forecast",
-            Tab::Script => "Scheduler",
+            Tab::Script => "Script",
             Tab::Inference => "Inference",
-            Tab::Policy => "Policy",
+            Tab::Policy => "Scheduler",
         }
     }
 
@@ -167,7 +167,7 @@ impl Tab {
         ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Inference, Tab::Gantt, Tab::Now, Tab::Policy, Tab::Script]),
         ("Metrics", &[Tab::Charts, Tab::Compare]),
         ("Raft", &[Tab::Raft, Tab::Invariants]),
-        ("Operations", &[Tab::Events, Tab::Automation]),
+        ("Events", &[Tab::Events, Tab::Automation]),
         ("Terminal", &[Tab::Terminal]),
     ];
 }

@@ -122,7 +122,7 @@ pub enum Intent {
     Enter(Arc<str>),
     /// This line is completed in the terminal.
     Complete(Arc<str>),
-    /// Open or close the Policy view.
+    /// Open or close the Scheduler view.
     ShowPolicies(bool),
     /// Open a page over the cluster, or return to the cluster.
     ShowPage(Option<FullPage>),
@@ -218,7 +218,7 @@ pub enum Intent {
     Lab(LabIntent),
     /// Concerns the Compare tab.
     Compare(CompareIntent),
-    /// Concerns the Scheduler view.
+    /// Concerns the Script view.
     Script(ScriptIntent),
     /// Concerns the Forecast view.
     Now(NowIntent),

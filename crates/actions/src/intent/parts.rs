@@ -95,7 +95,7 @@ pub enum BoardIntent {
     Cancel,
 }
 
-/// What a visitor may ask of the Scheduler view.
+/// What a visitor may ask of the Script view.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ScriptIntent {

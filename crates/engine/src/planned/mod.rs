@@ -122,7 +122,7 @@ impl RunSource {
             }
         };
 
-        // The Policy view offers the scheduler of a slurm.conf even if the run begins with another.
+        // The Scheduler view offers the scheduler of a slurm.conf even if the run begins with another.
         if let Some(policy) = given.conf_policy() {
             start_with(&mut scenario, policy);
         }

@@ -84,7 +84,7 @@ pub struct LabView {
     /// Each goal, and whether it is met.
     pub goals: Vec<(String, bool)>,
     pub settings: Vec<(String, Vec<Control>)>,
-    /// The script to write, which the Scheduler view shows.
+    /// The script to write, which the Script view shows.
     pub task: Option<Task>,
     pub measured: Option<Measured>,
     /// Further reading, as titles and addresses.

@@ -1,4 +1,4 @@
-//! What the Scheduler view shows, as the JSON that `web/shell/script/main.mjs` describes.
+//! What the Script view shows, as the JSON that `web/shell/script/main.mjs` describes.
 
 use serde_json::{Value, json};
 use switchyard_actions::words::counted;

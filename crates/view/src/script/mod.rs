@@ -1,4 +1,4 @@
-//! The Scheduler view: which script is being scored, what came of it, and when it takes over the cluster.
+//! The Script view: which script is being scored, what came of it, and when it takes over the cluster.
 //!
 //! The text being edited belongs to the browser (`web/shell/script/`), which draws the JSON of [`ScriptState::view`]. A script
 //! is scored on the whole workload first, and only one that passes reaches the live cluster.

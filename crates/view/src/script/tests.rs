@@ -1,4 +1,4 @@
-//! Drives the Scheduler view on a real world, with a worker that answers at once.
+//! Drives the Script view on a real world, with a worker that answers at once.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::testing::pass;
