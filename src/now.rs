@@ -65,7 +65,7 @@ fn handle_files(
     match fetch::take(EXAMPLE) {
         Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
         Some(Err(why)) => {
-            drop(notices.write(Notice(format!("The example can't be opened: {}.", why.message))))
+            notices.write(Notice(format!("The example can't be opened: {}.", why.message)));
         }
         None => {}
     }

@@ -226,15 +226,9 @@ pub fn is_snapshot(world: &World) -> bool {
     world.names().clock.is_some()
 }
 
-/// The label for the start times of pending jobs. In a snapshot, "expected" is the forecast's word for its median.
-pub fn start_label(world: &World, is_guaranteed: bool) -> &'static str {
-    if is_guaranteed {
-        "Starts by"
-    } else if is_snapshot(world) {
-        LIMIT_BASED_START
-    } else {
-        "Expected start"
-    }
+/// The label for the start times of pending jobs. They aren't "expected", because most jobs end before their limits.
+pub const fn start_label(is_guaranteed: bool) -> &'static str {
+    if is_guaranteed { "Starts by" } else { LIMIT_BASED_START }
 }
 
 /// When a job is expected to start, or why nobody can tell.

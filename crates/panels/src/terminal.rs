@@ -71,7 +71,13 @@ fn transcript(transcript: &str, highlights: &[String]) -> Element {
             !is_command && highlights.iter().any(|text| line.contains(text.as_str())),
         )
     };
-    let lines: Vec<_> = transcript.lines().map(|line| (kind(line), line)).collect();
+    let mut lines: Vec<_> = transcript.lines().map(|line| (kind(line), line)).collect();
+    // squeue pads its first column so much that the last one wouldn't fit, so each output loses its common indent.
+    for output in lines.split_mut(|((is_command, ..), _)| *is_command) {
+        let indent =
+            output.iter().filter_map(|(_, line)| line.find(|letter| letter != ' ')).min().unwrap_or(0);
+        output.iter_mut().for_each(|(_, line)| *line = line.get(indent..).unwrap_or_default());
+    }
     let chunks = lines.chunk_by(|a, b| a.0 == b.0).map(|chunk| {
         let (is_command, is_table, stands_out) = chunk[0].0;
         text(

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_drawing::{Color, Rect, Shape};
+use switchyard_drawing::{Rect, Shape};
 use switchyard_figure::{Figure, Size};
 use switchyard_model::SimTime;
 

@@ -14,10 +14,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, shape_short};
 use switchyard_view::queue_table::{QueueRow, QueueView, Sort, score_text};
 
-use switchyard_view::now::LIMIT_BASED_START;
-
 use crate::access::Accessible;
-use crate::control::text_width;
+use crate::control::{text_width, wrapped};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
@@ -65,6 +63,12 @@ pub(crate) fn queue_ui(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, o
         return;
     }
     let width = ui.available_width();
+    if width >= TABLE && ui.available_height() >= HIGH / 2.0 {
+        ui.label(small(
+            ui,
+            "Start times assume that every job uses its full time limit. Most jobs start sooner.",
+        ));
+    }
     if view.filter.groups() {
         groups::groups_ui(ui, view, width, out);
     } else if width < TABLE {
@@ -110,7 +114,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (CODE, exact(92.0), width >= WITH_CODES),
         (
             (view.start_heading(), EXPECTED, Some(By::Start)),
-            exact((view.start_heading().len() as f32 * 5.6).max(62.0)),
+            exact((view.start_heading().len() as f32 * 5.2).max(62.0)),
             true,
         ),
     ];
@@ -235,7 +239,7 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
     } else if has_requests && view.has_priorities() {
         words(row, job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64)));
     }
-    words(row, job.waiter.reason());
+    row.col(|ui| reason_ui(ui, job));
     if wide {
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.waiter.evidence())).truncate())));
     }
@@ -253,6 +257,14 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
         row.col(|ui| axis(ui, job.start_on(view.now, view.axis), job.place == 1));
     }
     named
+}
+
+/// A long reason gets a smaller font, and a second line if the row has room for it.
+fn reason_ui(ui: &mut Ui, job: &QueueRow) {
+    let (reason, room) = (job.short_reason(), ui.max_rect().size());
+    let size = if text_width(ui, &reason, FontId::proportional(14.0)) <= room.x { 14.0 } else { 13.0 };
+    let text = wrapped(ui, &reason, FontId::proportional(size), UiColours::of(ui).text, room, Align::Min);
+    ui.add(Label::new(text).show_tooltip_when_elided(false)).explained(&job.waiter.reason());
 }
 
 /// When a job is expected to start, on an axis that begins now; the first in line stands out.
@@ -311,11 +323,8 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                         let starts = match job.waiter.expected() {
                             expected @ Expected::At(_) => {
-                                let verb = match view.start_heading() {
-                                    _ if job.waiter.is_bound => "starts by",
-                                    LIMIT_BASED_START => "limit-based start",
-                                    _ => "expected",
-                                };
+                                let verb =
+                                    if job.waiter.is_bound { "starts by" } else { "limit-based start" };
                                 format!(", {verb} {}", view.start_words(&expected))
                             }
                             Expected::Unknown(_) => String::new(),
@@ -330,7 +339,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 let score = job.priority.filter(|_| view.is_scripted());
                 let score =
                     score.map(|score| format!("Priority {}. ", score_text(score))).unwrap_or_default();
-                ui.add(Label::new(score + &job.waiter.reason()).truncate());
+                ui.add(Label::new(score + &job.short_reason()).truncate());
             });
             if response.clicked() {
                 out.push(Intent::Select(Some(thing)));

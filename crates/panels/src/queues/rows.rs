@@ -1,4 +1,4 @@
-//! The chart with one row per queue: its quota with the running jobs on the left, and its pending jobs on the right.
+//! The chart with one row per queue: its quota with the admitted jobs on the left, and its pending jobs on the right.
 
 use egui::{Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, pos2, vec2};
 use switchyard_actions::words::counted;
@@ -45,7 +45,7 @@ pub(super) fn ui(ui: &mut Ui, rows: &[QueueRow], scheduler: Kind, height: f32, c
     let row_height = ((height - headers - 4.0) / bars().count().max(1) as f32).clamp(58.0, 170.0).floor();
     ui.spacing_mut().item_spacing.y = 0.0;
     let (header, _) = ui.allocate_exact_size(vec2(width, HEADER_HEIGHT), Sense::hover());
-    for (offset, text) in [(name, "Running"), (pending, "Pending")] {
+    for (offset, text) in [(name, "Admitted"), (pending, "Pending")] {
         label(ui, header.left_center() + vec2(offset, 0.0), width, text, medium_font(14.0), colors.muted);
     }
     for (position, &(index, row, is_open)) in shown.iter().enumerate() {
@@ -152,8 +152,14 @@ fn bar_ui(
     if has_column {
         name = Rect::from_center_size(column.center() - vec2(7.0, 11.0), vec2(column.width() - 14.0, 24.0));
         let (start, _) = paint_name(ui, name, row, if has_captions { 18.0 } else { 15.0 });
-        let at = pos2(start, middle + 11.0);
-        note(ui, at, name.right() - at.x, &format!("{} in use", gpu_count(row.used)));
+        for (y, gpus, state) in [(7.0, row.used, "admitted"), (21.0, row.working, "working")] {
+            note(
+                ui,
+                pos2(start, middle + y),
+                column.right() - 6.0 - start,
+                &format!("{} {state}", (gpus * 10.0).round() / 10.0),
+            );
+        }
     }
 
     let quota = lane.with_max_x(lane.left() + row.quota as f32 * unit);

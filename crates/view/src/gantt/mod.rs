@@ -19,6 +19,9 @@ pub use nodes::{Bar, Group, NodeLanes};
 /// The past is shown for the shortest of these that holds all of it, or for the longest, in minutes.
 const PASTS: [u64; 6] = [15, 30, 60, 120, 240, 480];
 
+/// The future is one of these multiples of the past. With more, the past would be too narrow to see.
+const FUTURES: [u64; 10] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32];
+
 /// What a bar stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -67,10 +70,15 @@ impl GanttView {
             .unwrap_or_default();
         let begin = SimTime::ZERO + now.since(SimTime::ZERO + past);
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
-        // Early in a run, the start of the first in line would be out of sight.
-        // Without backfill nothing is reserved, so a line may reach that far.
-        let is_far = reservation.map_or(world.counts().pending > 1, |first| first.at > now + past);
-        let ahead = if is_far { past.max(SimDuration::from_secs(3_600)) } else { past };
+        // Show the reservation with enough of its bar to see. Without backfill there is none, but the queue may reach far.
+        let least = match reservation {
+            Some(first) => 1.2 * first.at.since(now).as_secs_f64(),
+            None if world.counts().pending > 1 => 3_600.0,
+            None => 0.0,
+        };
+        let mut futures =
+            FUTURES.into_iter().map(|factor| SimDuration::from_micros(past.as_micros() * factor));
+        let ahead = futures.find(|ahead| ahead.as_secs_f64() >= least).unwrap_or(past);
         let window = (hours(begin), hours(now + ahead));
         GanttView {
             window,

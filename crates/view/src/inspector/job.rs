@@ -168,7 +168,7 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
         Expected::At(_) => view.say("is about to start"),
         Expected::Unknown(_) => view.say(format!("is {}", in_queue(place))),
     }
-    view.fact(start_label(world, is_guaranteed), expected.long(world.names(), now));
+    view.fact(start_label(is_guaranteed), expected.long(world.names(), now));
     view.about(expected.about());
     if let Some(reservation) = reservation {
         view.fact("Reserved nodes", node_names(world.fleet(), &reservation.nodes));

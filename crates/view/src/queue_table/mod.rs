@@ -12,9 +12,10 @@ use std::sync::Arc;
 
 use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::policy::{Expected, start_label};
-use switchyard_actions::queue::{QueueFilter, Waiter, Waiters};
+use switchyard_actions::queue::{QueueFilter, Waiter, Waiters, Why};
 use switchyard_actions::words::{counted, span, unit};
-use switchyard_model::{JobSpec, SimDuration, SimTime};
+use switchyard_model::{JobSpec, Shape, SimDuration, SimTime};
+use switchyard_scheduler::Reason;
 use switchyard_sim::World;
 
 use listing::Listing;
@@ -51,6 +52,22 @@ impl QueueRow {
     pub fn start_on(&self, now: SimTime, axis: SimDuration) -> Option<f32> {
         let Expected::At(at) = self.waiter.expected() else { return None };
         Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
+    }
+
+    /// Why it is pending, without the list of what it requests on each node.
+    pub fn short_reason(&self) -> String {
+        match &self.waiter.why {
+            Why::Reason(Reason::Resources(shortage) | Reason::FragmentedResources(shortage))
+                if !shortage.ask.whole_nodes && self.waiter.assessment.is_none() =>
+            {
+                match (shortage.ask.shape, shortage.fits) {
+                    (Shape::Tasks { .. }, _) => self.waiter.reason(),
+                    (_, 0) => "No node has room for it.".to_owned(),
+                    (Shape::Nodes { nodes, .. }, fits) => format!("Needs {nodes} nodes; fits on {fits}."),
+                }
+            }
+            _ => self.waiter.reason(),
+        }
     }
 
     /// Its time limit. A model replica runs until its service scales down.
@@ -103,7 +120,7 @@ impl QueueView {
             summary: summary(world, accounts, filter, listing.tally),
             sort,
             filter,
-            start_label: start_label(world, waiters.starts_are_bounds()),
+            start_label: start_label(waiters.starts_are_bounds()),
             has_gpus: world.fleet().has_gpus(),
             waiters,
             accounts: accounts.clone(),
@@ -248,10 +265,9 @@ fn summary(world: &World, accounts: &Accounts, filter: QueueFilter, part: Option
 mod tests {
     #![allow(clippy::unwrap_used, clippy::panic)]
     use super::*;
-    use switchyard_actions::queue::{Cause, Column, Why};
+    use switchyard_actions::queue::{Cause, Column};
     use switchyard_actions::testing::{job, pass, world};
     use switchyard_model::{JobId, NodeId};
-    use switchyard_scheduler::Reason;
     use switchyard_sim::{Command, Order};
 
     fn view(world: &World) -> QueueView {
@@ -309,6 +325,21 @@ mod tests {
         let view = shown(&world, Sort::default().after(Column::Wait), QueueFilter::All);
         let waits: Vec<_> = view.rows(0..2).map(|row| (row.spec.id.0, row.waits(view.now))).collect();
         assert_eq!(waits, [(2, "27 min".to_owned()), (1, "7 min".to_owned())]);
+    }
+
+    #[test]
+    fn the_first_screen_has_short_reasons_and_its_reservation_is_in_the_gantt_chart() {
+        let mut world = switchyard_engine::run_source::RunSource::first().world().unwrap();
+        for minute in 10..=35 {
+            world.run_until(SimTime::from_secs(60 * minute), u64::MAX);
+            let view = view(&world);
+            for reason in view.rows(0..view.len()).map(|row| row.short_reason()) {
+                assert!(reason.len() <= 40, "{reason}");
+            }
+            let gantt =
+                crate::gantt::GanttView::of(&world, &view.accounts, switchyard_actions::intent::LaneOf::Node);
+            assert!(gantt.shadow.unwrap().0 < gantt.window.1, "at minute {minute}");
+        }
     }
 
     #[test]

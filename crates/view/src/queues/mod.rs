@@ -83,6 +83,16 @@ impl QueuesView {
             accounts,
             world.pending_steps(),
         );
+        let stalled: Vec<JobId> = world.stalls().map(|stall| stall.job).collect();
+        let is_running = |job| {
+            world
+                .cluster_state()
+                .job(job)
+                .is_some_and(|record| record.state == switchyard_sim::JobState::Running)
+        };
+        for row in &mut view.rows {
+            row.count_working(|job| is_running(job) && stalled.binary_search(&job).is_err());
+        }
         view.decisions = explanations::of_decisions(world.queue_decisions().iter(), world.names(), now);
         view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();

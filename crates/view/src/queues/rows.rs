@@ -18,7 +18,10 @@ pub struct QueueRow {
     pub color: u8,
     /// In GPUs. An unlimited quota counts as the whole cluster.
     pub quota: f64,
+    /// The GPUs that count against the quota, whether or not their jobs run.
     pub used: f64,
+    /// The GPUs of the jobs that are making progress.
+    pub working: f64,
     /// The part of its unused quota that other queues have borrowed, with the color of each borrower.
     pub lent: Vec<(u8, f64)>,
     /// The jobs that hold quota, oldest first. For a parent, these are the jobs of all queues below it.
@@ -35,16 +38,19 @@ impl QueueRow {
     /// The numbers beside its name.
     pub fn usage(&self) -> String {
         let number = |gpus: f64| (gpus * 10.0).round() / 10.0;
-        let mut text = if self.borrowed() > 0.0 {
-            format!("{} in use, {} borrowed", gpu_count(self.used), number(self.borrowed()))
+        let admitted = if self.borrowed() > 0.0 {
+            format!("{} admitted ({} borrowed)", gpu_count(self.used), number(self.borrowed()))
         } else {
-            format!("{} of {} in use", number(self.used), gpu_count(self.quota))
+            format!("{} of {} admitted", number(self.used), gpu_count(self.quota))
         };
-        let admitted = self.holding.iter().filter(|block| block.state == JobState::Admitted).count();
-        if admitted > 0 {
-            text += &format!("; {} admitted but not running", counted(admitted as u64, "job"));
-        }
-        text
+        format!("{admitted}, {} working", number(self.working))
+    }
+
+    /// Counts the GPUs of the jobs that have started and that `works` accepts.
+    pub(super) fn count_working(&mut self, works: impl Fn(JobId) -> bool) {
+        let started = self.holding.iter().filter(|block| block.state != JobState::Admitted);
+        self.working =
+            started.filter(|block| block.job.is_some_and(&works)).fold(0.0, |sum, block| sum + block.gpus);
     }
 
     /// The row in a sentence, for screen readers.
@@ -57,7 +63,10 @@ impl QueueRow {
         };
         let (used, quota, pending) =
             (gpu_count(self.used), gpu_count(self.quota), counted(self.pending.len() as u64, "job"));
-        format!("{}: {used} in use, with a quota of {quota}.{sharing} {pending} pending.", self.name)
+        let (name, working) = (&self.name, gpu_count(self.working));
+        format!(
+            "{name}: {used} admitted and {working} working, with a quota of {quota}.{sharing} {pending} pending."
+        )
     }
 }
 
@@ -165,6 +174,7 @@ pub(super) fn of(queues: &[QueueStatus], total_gpus: f64, accounts: &Accounts) -
             color,
             quota,
             used: queue.used,
+            working: 0.0,
             lent: Vec::new(),
             holding,
             pending,
@@ -179,6 +189,7 @@ pub(super) fn of(queues: &[QueueStatus], total_gpus: f64, accounts: &Accounts) -
             row[0].pending.extend_from_slice(&leaf.pending);
         }
     }
+    rows.iter_mut().for_each(|row| row.count_working(|_| true));
     rows
 }
 

@@ -2,8 +2,11 @@
 #![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use serde_json::Value;
-use switchyard_model::SimTime;
+use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::run_source::RunSource;
+use switchyard_model::{NodeId, SimTime};
 use switchyard_queues::{JobState, StepKind};
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Scenario};
 
 use super::*;
@@ -28,13 +31,31 @@ fn an_idle_team_has_lent_its_quota_to_the_two_that_borrow() {
     assert_eq!(
         summaries,
         [
-            "climate: 0 GPUs in use, with a quota of 4 GPUs. It has lent 4 GPUs. 0 jobs pending.",
-            "genomics: 4 GPUs in use, with a quota of 2 GPUs. It has borrowed 2 GPUs. 0 jobs pending.",
-            "language: 4 GPUs in use, with a quota of 2 GPUs. It has borrowed 2 GPUs. 0 jobs pending.",
+            "climate: 0 GPUs admitted and 0 GPUs working, with a quota of 4 GPUs. It has lent 4 GPUs. 0 jobs pending.",
+            "genomics: 4 GPUs admitted and 4 GPUs working, with a quota of 2 GPUs. It has borrowed 2 GPUs. 0 jobs pending.",
+            "language: 4 GPUs admitted and 4 GPUs working, with a quota of 2 GPUs. It has borrowed 2 GPUs. 0 jobs pending.",
         ]
     );
     assert_eq!(view.rows[0].lent, [(view.rows[1].color, 2.0), (view.rows[2].color, 2.0)]);
     assert!(view.nodes.is_empty());
+}
+
+#[test]
+fn the_working_gpus_of_the_teams_add_up_to_the_utilization() {
+    let mut world =
+        RunSource::planned(&ClusterPlan::quotas(), &PlanFiles::default()).unwrap().world().unwrap();
+    for (minute, node) in (10..40).step_by(3).zip(0..) {
+        world.run_until(SimTime::from_secs(60 * minute), u64::MAX);
+        let rows = view(&world).rows;
+        let working: f64 = rows.iter().map(|row| row.working).sum();
+        assert_eq!(
+            working,
+            f64::from(world.busy_units() - world.stuck_at(world.now()).busy),
+            "minute {minute}"
+        );
+        assert!(working < rows.iter().map(|row| row.used).sum());
+        world.apply(Command::CrashNode(NodeId(node))).unwrap();
+    }
 }
 
 #[test]
