@@ -1,4 +1,4 @@
-//! The Scheduler view: which script is being scored, what came of it, and when it takes over the cluster.
+//! The Script view: which script is being scored, what came of it, and when it takes over the cluster.
 //!
 //! The text being edited belongs to the browser (`web/shell/script/`), which draws the JSON of [`ScriptState::view`]. A script
 //! is scored on the whole workload first, and only one that passes reaches the live cluster.
@@ -6,6 +6,7 @@
 mod attempt;
 mod board;
 mod caption;
+mod chart;
 mod fields;
 mod follow;
 #[cfg(test)]
@@ -14,6 +15,7 @@ mod tests;
 use std::sync::Arc;
 
 pub use caption::sample;
+pub use chart::draw_chart;
 pub use follow::Follow;
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 use switchyard_actions::policy::policy_asked;
