@@ -58,6 +58,11 @@ impl RedrawState {
         self.is_settled
     }
 
+    /// There was input that neither the window nor egui has seen.
+    pub(crate) fn touch(&mut self, time: &Time<Real>) {
+        self.touched = time.elapsed_secs_f64();
+    }
+
     /// Something on the page has changed in this frame.
     pub(crate) fn wake(&mut self) {
         self.is_woken = true;

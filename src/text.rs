@@ -1,18 +1,73 @@
 //! Hands the page's text to the browser: blocks of HTML, and painted text that needs a system font.
+//! Receives what the controls in those blocks send.
+
+use std::cell::RefCell;
 
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::json;
-use switchyard_panels::html::{Block, take_blocks};
+use switchyard_actions::intent::Intent;
+use switchyard_panels::html::{Block, set_height, set_value, take_blocks};
 use switchyard_panels::system_text::SystemText;
 
-use crate::access::{Mirrored, Mirroring};
+use crate::access::{Mirrored, Mirroring, to_json};
+use crate::app::InputSource;
 use crate::browser::{Browser, Command};
 use crate::gui::{EguiContext, EguiPostUpdateSet};
+use crate::idle::request_frames;
+use crate::intents::IntentMessage;
+use crate::redraw::RedrawState;
+
+enum Report {
+    Intents(Vec<Intent>),
+    Value { name: String, text: String },
+    Height { key: u64, height: f32 },
+}
+
+thread_local! {
+    static REPORTS: RefCell<Vec<Report>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Takes a control's `intents`, a named `value` or a block's `height` from `web/shell/text/`, and returns whether it is valid.
+/// Unlike a script's intents, these don't wait for files to be read.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+#[allow(unreachable_pub, reason = "exported to JavaScript")]
+pub fn switchyard_html(kind: &str, name: &str, value: &str) -> bool {
+    request_frames();
+    let report = match kind {
+        "intents" => serde_json::from_str(value).ok().map(Report::Intents),
+        "value" => Some(Report::Value { name: name.to_owned(), text: value.to_owned() }),
+        "height" => {
+            name.parse().ok().zip(value.parse().ok()).map(|(key, height)| Report::Height { key, height })
+        }
+        _ => None,
+    };
+    let is_valid = report.is_some();
+    REPORTS.with_borrow_mut(|reports| reports.extend(report));
+    is_valid
+}
+
+fn receive(
+    mut context: Single<&mut EguiContext>,
+    (mut mirrored, mut redraw, time): (ResMut<Mirrored>, ResMut<RedrawState>, Res<Time<Real>>),
+    mut out: MessageWriter<IntentMessage>,
+) {
+    for report in REPORTS.take() {
+        mirrored.refresh();
+        redraw.touch(&time);
+        match report {
+            Report::Intents(intents) => drop(out.write_batch(intents.into_iter().map(IntentMessage))),
+            Report::Value { name, text } => set_value(context.get_mut(), name, text),
+            Report::Height { key, height } => set_height(context.get_mut(), key, height),
+        }
+    }
+}
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_systems(Update, use_system_fonts);
-    // The mirror moves the focus, so the element that gets it has to exist by then.
+    app.add_systems(
+        Update,
+        (use_system_fonts, receive.in_set(InputSource::Panels).after(crate::panels::send_intents)),
+    );
     app.add_systems(PostUpdate, publish.in_set(EguiPostUpdateSet::PostProcessOutput).before(Mirroring));
 }
 
@@ -47,6 +102,7 @@ fn publish(
             "box": edges(&block.rect),
             "holes": Vec::from_iter(block.holes.iter().map(edges)),
             "content": block.content,
+            "region": to_json(std::slice::from_ref(&block.region), scale)[0],
         })
     });
     browser.run(Command::ShowText(

@@ -20,7 +20,8 @@ interface Window {
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
-    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'height' | 'reveal', id: string, value: string): void;
+    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
+    switchyard_html(kind: 'intents' | 'value' | 'height', name: string, value: string): boolean;
   };
   /** Defined by encoders.js, which loads with the first clip. */
   switchyardEncoders?: typeof import('./encoders/main.mjs');
@@ -42,7 +43,7 @@ interface Window {
     showControls(json: string): void;
     stored: typeof import('./shell/stored.mjs');
     studio: typeof import('./shell/studio/main.mjs');
-    text: { show(json: string): void; isCaptionHovered(): boolean; rasterize(json: string): Uint8Array };
+    text: { show(json: string): void; isCaptionSelected(): boolean; rasterize(json: string): Uint8Array };
     workers: typeof import('./shell/workers.mjs');
   };
 }

@@ -1,7 +1,6 @@
 //! Hands egui's AccessKit tree to the page, which mirrors it as HTML for screen readers.
 
 mod requests;
-mod tab_stops;
 
 use std::collections::BTreeMap;
 
@@ -32,7 +31,6 @@ pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
 pub(crate) struct Mirrored {
     at_secs: f64,
     passes_due: u8,
-    tab_stops: tab_stops::TabStops,
 }
 
 impl Mirrored {
@@ -61,7 +59,6 @@ fn prepare(
     let (mut context, mut input) = context.into_inner();
     let ctx = context.get_mut();
     requests::deliver(ctx, &mut input.events);
-    mirrored.tab_stops.before_pass(&mut input.events);
     let acts = |event: &Event| {
         matches!(
             event,
@@ -93,28 +90,23 @@ fn publish(
     ctx.disable_accesskit();
     mirrored.at_secs = time.elapsed_secs_f64();
     mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
-    mirrored.tab_stops.after_pass(&update);
-    if mirrored.tab_stops.is_skipping() {
-        return;
-    }
     let mut regions = regions(ctx, &update);
-    regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
+    regions.push(scene(&simulation, free));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
     browser.run(Command::ShowControls(&controls.to_string()));
 }
 
-fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {
+fn scene(simulation: &Simulation, free: Rect) -> Item {
     let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let mut scene = Item::new(0, "region", "Scene", rect);
     let lines = describe_scene(simulation.world());
     scene.children = lines.iter().zip(1..).map(|(line, id)| Item::new(id, "paragraph", line, rect)).collect();
-    scene.attributes.extend(behind_dialog.then(|| ("inert", String::new())));
     scene
 }
 
 /// The `Item`s of `web/shell/mirror.mjs`; `scale` is the CSS pixels of a logical one.
-fn to_json(items: &[Item], scale: f32) -> Value {
+pub(crate) fn to_json(items: &[Item], scale: f32) -> Value {
     let item = |Item { id, role, name, rect, attributes, children }: &Item| {
         let edges = [rect.left(), rect.top(), rect.width(), rect.height()];
         json!({

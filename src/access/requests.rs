@@ -1,4 +1,4 @@
-//! What is done to the HTML controls becomes input for egui.
+//! What is done to the mirror of the painted controls becomes input for egui.
 
 use std::cell::RefCell;
 
@@ -9,8 +9,6 @@ use crate::idle::request_frames;
 
 thread_local! {
     static EVENTS: RefCell<Vec<Event>> = const { RefCell::new(Vec::new()) };
-    /// The keys and heights of the blocks of HTML that the browser has measured.
-    static HEIGHTS: RefCell<Vec<(u64, f32)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Acts on the control with this id; for `web/shell/controls.mjs`. Any call has the controls updated with the next frame.
@@ -23,9 +21,6 @@ pub fn switchyard_control(action: &str, id: &str, value: &str) {
         Event::AccessKitActionRequest(ActionRequest { action, target_tree: TreeId::ROOT, target_node, data })
     };
     let number = value.parse().ok().filter(|number: &f64| number.is_finite());
-    if let ("height", Some(height)) = (action, number) {
-        HEIGHTS.with_borrow_mut(|heights| heights.push((target_node.0, height as f32)));
-    }
     EVENTS.with_borrow_mut(|events| match action {
         "click" => events.push(request(Action::Click, None)),
         "focus" => events.push(request(Action::Focus, None)),
@@ -42,15 +37,12 @@ pub fn switchyard_control(action: &str, id: &str, value: &str) {
     });
 }
 
-pub(super) fn stroke(key: Key, modifiers: Modifiers) -> [Event; 2] {
+fn stroke(key: Key, modifiers: Modifiers) -> [Event; 2] {
     [true, false].map(|pressed| Event::Key { key, physical_key: None, pressed, repeat: false, modifiers })
 }
 
 /// Puts the requests since the last frame before this frame's input: a text must be there before its Enter.
 pub(super) fn deliver(ctx: &egui::Context, input: &mut Vec<Event>) {
-    for (key, height) in HEIGHTS.take() {
-        switchyard_panels::html::set_height(ctx, key, height);
-    }
     for (place, event) in EVENTS.take().into_iter().enumerate() {
         // egui does not know this action.
         if matches!(event, Event::AccessKitActionRequest(ActionRequest { action: Action::Blur, .. })) {

@@ -52,7 +52,8 @@ pub(crate) trait Platform: Send + Sync {
 
     /// The names of the labs that are `started` or `done`, separated by spaces.
     fn labs(&self, stage: &str) -> String;
-    fn is_caption_hovered(&self) -> bool;
+    /// Whether the visitor has selected some of the caption's text.
+    fn is_caption_selected(&self) -> bool;
     /// Draws text with the system's fonts, and returns its RGBA pixels.
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8>;
     /// Whether the lab with this file is part of the open assignment.

@@ -188,7 +188,7 @@ fn narrate(
     {
         captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
     }
-    let hovering = browser.is_caption_hovered();
+    let hovering = browser.is_caption_selected();
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !hovering) {
         *left -= wall_secs;
     }

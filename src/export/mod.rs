@@ -19,7 +19,7 @@ use crate::driver::{Notice, Purpose, Simulation};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
 use crate::modes::Lesson;
-use crate::panels::{Drawing, PanelIntents};
+use crate::panels::Drawing;
 use crate::redraw::is_awake;
 use crate::render::Painting;
 
@@ -126,15 +126,13 @@ fn draw(
     mut contexts: EguiContexts,
     (simulation, lesson): (Res<Simulation>, Res<State<Lesson>>),
     (dialog, baseline, free): (Res<Dialog>, Res<Baseline>, Res<FreeRect>),
-    mut intents: ResMut<PanelIntents>,
 ) -> Result {
     if let (Some(export), Some(_)) = (&dialog.export, free.0) {
         export_ui(
             contexts.ctx_mut()?,
             export,
-            (baseline.view().is_some(), has_clip(&simulation, *lesson.get())),
-            dialog.picture.is_some(),
-            &mut intents.0,
+            baseline.view().is_some(),
+            has_clip(&simulation, *lesson.get()),
         );
     }
     Ok(())

@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::scenes::Scene;
 use switchyard_panels::{FullPageView, full_page_ui};
 
-use super::{Drawing, Page, PanelIntents, Shown};
+use super::{Drawing, Page, Shown};
 use crate::app::AppSystems;
 use crate::camera::FreeRect;
 use crate::driver::Simulation;
@@ -39,15 +39,10 @@ fn draw(
     mut contexts: EguiContexts,
     (state, shown, free): (Res<Page>, Res<Shown>, Res<FreeRect>),
     (labs, simulation): (Res<Labs>, Res<Simulation>),
-    mut intents: ResMut<PanelIntents>,
 ) -> Result {
     if let (Some(page), Some(behind), Some(_)) = (state.0.full_page, &shown.page, free.0) {
         let scene = Scene::of(&simulation.source, state.0.open_tab());
-        full_page_ui(
-            contexts.ctx_mut()?,
-            FullPageView { page, behind, scene, learn: labs.learn_view() },
-            &mut intents.0,
-        );
+        full_page_ui(contexts.ctx_mut()?, FullPageView { page, behind, scene, learn: labs.learn_view() });
     }
     Ok(())
 }

@@ -115,7 +115,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));
 }
 
-fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
+pub(crate) fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
     out.write_batch(intents.0.drain(..).map(IntentMessage));
 }
 

@@ -115,7 +115,7 @@ impl Platform for FakeBrowser {
         String::new()
     }
 
-    fn is_caption_hovered(&self) -> bool {
+    fn is_caption_selected(&self) -> bool {
         false
     }
 

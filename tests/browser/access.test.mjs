@@ -164,7 +164,7 @@ test('on a phone the terminal is a real text field, and what is typed stays text
   await page.keyboard.press('x');
   assert.equal((await tree(visited)).find((node) => node.role === 'textbox')?.value, '<img>x');
   await page.keyboard.press('Enter');
-  await visited.untilText(/<img>x/, 'Terminal panel');
+  await visited.untilText(/<img>x/, 'Terminal output');
   assert.equal(await page.locator('#controls img').count(), 0);
   assert.equal(await page.getByRole('textbox').inputValue(), '');
   assertNoErrors(visited);

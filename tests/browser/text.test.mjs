@@ -93,9 +93,9 @@ test('other alphabets are laid out properly, and the browser draws them where te
     const [first, second] = [await visited.locate(`1 ${text}`), await visited.locate(`2 ${text}`)];
     assert.equal(first[0] > second[0], direction === 'rtl');
     await visited.shot('other-alphabets');
-    // The lab's title is painted. Blanks or question marks would look the same for the first two.
-    const clip = await page.locator('p.mirror', { hasText: text }).boundingBox();
-    assert.ok(clip);
+    // The note on the node is painted. Blanks or question marks would look the same for the first two.
+    const { rect: [x, y, right, bottom] } = await visited.untilNote(new RegExp(text));
+    const clip = { x: x + 8, y: y + 4, width: Math.min(40, right - x - 16), height: bottom - y - 8 };
     pictures.add((await page.screenshot({ clip })).toString('base64'));
   }
   assert.equal(pictures.size, 3);

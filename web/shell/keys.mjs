@@ -1,13 +1,23 @@
 // Keys and focus: what belongs to the browser or the page stays there, although the app's window library would take it.
 
 import { listScrolls } from './claims.mjs';
+import { focusFirstControl } from './focus.mjs';
 import { leave } from './guest.mjs';
 import { options } from './options.mjs';
+import { topDialog } from './regions.mjs';
 import { isInSight } from './sight.mjs';
 import { scrollText } from './text/main.mjs';
 
 /** With these, text fields of the app copy, cut, paste, select all and undo. */
 const EDITING = new Set(['a', 'c', 'v', 'x', 'z']);
+/** After this many updates of the mirror, the app has acted on a key. */
+const UPDATES_PER_KEY = 3;
+
+let updatesDue = 0;
+
+export function countUpdate() {
+  updatesDue -= 1;
+}
 
 /**
  * Whether a key is the browser's: the function keys and its shortcuts.
@@ -22,8 +32,8 @@ export function isBrowserKey(event) {
 }
 
 /**
- * Hides the browser's keys from the app, which would call preventDefault on them. Tab goes from control to control within the
- * app; after Escape it leaves it. In a frame the browser moves the focus, so that it goes on into the host.
+ * Hides the browser's keys from the app, which would call preventDefault on them. The browser moves the focus. From the
+ * canvas, which is the last stop, Tab starts over, except after Escape or in a frame.
  */
 export function keepBrowserKeys() {
   let last = '';
@@ -32,14 +42,19 @@ export function keepBrowserKeys() {
   /** @param {KeyboardEvent} event */
   const filter = (event) => {
     // The copies that controls.mjs sends to the canvas have passed here as originals.
-    if (options.framed && !event.isTrusted) return;
+    if (!event.isTrusted && !event.bubbles) return;
     if (document.querySelector('dialog[open]')) return;
     if (event.target instanceof Element && event.target.closest('#script')) return;
     // The app still gets the key, because it may come from a presenter's clicker.
     if (event.type === 'keydown' && event.isTrusted && isInSight() && !isBrowserKey(event) && scrollText(event.key)) event.preventDefault();
-    const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
-    const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
-    if (counts) last = event.key;
+    const isDown = event.type === 'keydown';
+    let isKept = options.framed && isHostKey(event);
+    if (isDown && event.key === 'Tab' && !isAppTab(event, last)) {
+      const startsOver = event.target instanceof HTMLCanvasElement && !event.shiftKey && !options.framed && last !== 'Escape' && !isBrowserKey(event);
+      isKept = !startsOver || focusFirstControl();
+      if (startsOver && isKept) event.preventDefault();
+    }
+    if (isDown && !isModifier(event.key)) [last, updatesDue] = [event.key, UPDATES_PER_KEY];
     // A presenter who has typed something can return to the deck with the clicker.
     if (isKept && (event.key === 'Escape' || (options.slides && event.key.startsWith('Page')))) leave();
     if (isKept || isBrowserKey(event)) event.stopImmediatePropagation();
@@ -49,17 +64,27 @@ export function keepBrowserKeys() {
 }
 
 /**
- * Whether a framed page has no use for a key, so that it scrolls the host or moves the focus.
+ * Whether Tab completes a command, or must stay behind letters that egui has yet to put into a painted field.
  * @param {KeyboardEvent} event
  * @param {string} last the key before it
  */
-function isHostKey({ type, key, target, shiftKey }, last) {
+function isAppTab({ target, shiftKey }, last) {
+  if (shiftKey || !(target instanceof Element)) return false;
+  const completes = target instanceof HTMLInputElement && target.hasAttribute('aria-autocomplete');
+  // A frame must not trap the focus, so a second Tab moves on.
+  if (options.framed) return completes && last.length === 1;
+  return (completes && target.value !== '') || (last.length === 1 && updatesDue > 0 && target.matches('canvas, input.mirror'));
+}
+
+/**
+ * Whether a framed page has no use for a key, so that it scrolls the host.
+ * @param {KeyboardEvent} event
+ */
+function isHostKey({ type, key, target, shiftKey }) {
   if (type === 'keyup' || !(target instanceof Element)) return false;
   if (!isInSight() || !document.documentElement.matches('[data-ready]:not([data-failed])')) return true;
   const isField = target instanceof HTMLInputElement;
-  // Right after a letter it completes a command; the next one moves on.
-  if (key === 'Tab') return shiftKey || last.length !== 1 || target.ariaLabel !== 'Command line';
-  const dialog = document.querySelector('#controls > [role="dialog"]:not([inert])');
+  const dialog = topDialog();
   if (key === 'PageUp' || key === 'PageDown') {
     const { x, y, width, height } = (dialog ?? target.closest('#controls > *') ?? target).getBoundingClientRect();
     return !listScrolls({ x: x + width / 2, y: y + height / 2 }, key === 'PageUp' ? -1 : 1);

@@ -5,11 +5,12 @@ import { watchBoard } from './board.mjs';
 import * as classroom from './classroom/main.mjs';
 import { resumeRecording } from './classroom/recorder.mjs';
 import { watchAssignments } from './classroom/student.mjs';
-import { showControls, showText, watchControls } from './controls.mjs';
+import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, includeDisplayScale, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile, pickFolder } from './files.mjs';
+import { watchFocus } from './focus.mjs';
 import * as guest from './guest.mjs';
 import { placePins, watchHero } from './hero.mjs';
 import * as history from './history.mjs';
@@ -26,7 +27,8 @@ import * as script from './script/main.mjs';
 import { returnFocusToDeck } from './slides.mjs';
 import * as stored from './stored.mjs';
 import * as studio from './studio/main.mjs';
-import { isCaptionHovered } from './text/main.mjs';
+import { watchInput } from './text/input.mjs';
+import { isCaptionSelected, show } from './text/main.mjs';
 import { rasterize } from './text/rasterize.mjs';
 import { openWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
@@ -37,7 +39,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-const text = { show: showText, isCaptionHovered, rasterize };
+const text = { show, isCaptionSelected, rasterize };
 window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
@@ -50,6 +52,7 @@ watchForFailures(canvas);
 correctDevicePixelSize(canvas);
 includeDisplayScale();
 reportDensityChanges();
+watchInput();
 watchBoard();
 keepBrowserKeys();
 keepPageStill(canvas);
@@ -57,6 +60,7 @@ returnFocusToDeck();
 ignoreFalsePointerOut(canvas);
 guest.setUpEmbedding(canvas);
 watchControls();
+watchFocus();
 watchFiles();
 watchHero();
 history.watchHistory();

@@ -1,13 +1,12 @@
 // Keeps invisible HTML elements over the canvas, one for each control and text that the app paints. They stay from one
 // update to the next, so that a screen reader keeps its place.
 
-import { blockNamed } from './text/main.mjs';
-import { setChildren } from './text/render.mjs';
+import { fillRegions } from './regions.mjs';
 
 /**
  * @typedef {object} Item
  * @property {string} id
- * @property {string} role an ARIA role, `text`, or `html` for the place of a visible block
+ * @property {string} role an ARIA role, or `text`
  * @property {string} name
  * @property {number[]} box left, top, width and height in CSS pixels
  * @property {Record<string, string>} attributes
@@ -16,17 +15,27 @@ import { setChildren } from './text/render.mjs';
 
 /** @type {Record<string, string>} */
 const TAGS = {
-  text: 'p', paragraph: 'p', heading: 'h2', region: 'section', button: 'button', link: 'button', switch: 'button', radio: 'button',
+  text: 'p', paragraph: 'p', heading: 'h2', button: 'button', link: 'button', switch: 'button', radio: 'button',
   slider: 'input', textbox: 'input', spinbutton: 'input',
 };
 const NAMED_BY_CONTENT = new Set(['p', 'h2', 'button']);
-const ROLES_OF_TAGS = new Set(['html', 'text', 'paragraph', 'heading', 'region', 'button', 'slider', 'textbox']);
+const ROLES_OF_TAGS = new Set(['text', 'paragraph', 'heading', 'button', 'slider', 'textbox']);
 const TEXT_FIELD = { type: 'text', autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false' };
 /** @type {Record<string, Record<string, string>>} */
-const FIXED = { slider: { type: 'range' }, textbox: TEXT_FIELD, spinbutton: TEXT_FIELD, region: { tabindex: '-1' }, dialog: { tabindex: '-1' } };
+const FIXED = { slider: { type: 'range' }, textbox: TEXT_FIELD, spinbutton: TEXT_FIELD };
 
 /** @type {WeakMap<Element, { attributes: Record<string, string>, place: string, name: string }>} */
 const written = new WeakMap();
+/** @type {Map<string, HTMLElement>} */
+let containers = new Map();
+
+/** @param {Item[]} regions */
+export function mirrorRegions(regions) {
+  const parts = regions.map((region) => ({ region, node: containers.get(region.id) ?? document.createElement('div') }));
+  containers = new Map(parts.map(({ region, node }) => [region.id, node]));
+  for (const { region, node } of parts) mirror(node, region.children, region.box);
+  fillRegions('painted', parts);
+}
 
 /**
  * Makes the children of `parent` stand for `items`, and touches only what has changed.
@@ -34,7 +43,7 @@ const written = new WeakMap();
  * @param {Item[]} items
  * @param {number[]} origin the parent's place
  */
-export function mirror(parent, items, origin = [0, 0]) {
+function mirror(parent, items, origin) {
   const tags = new Map(items.map((item) => [item.id, tagOf(item)]));
   /** @type {Map<string | undefined, HTMLElement>} */
   const kept = new Map();
@@ -67,9 +76,7 @@ function update(element, item, origin) {
   /** @type {Record<string, string>} */
   const attributes = { class: 'mirror', 'data-id': item.id, ...FIXED[item.role], ...item.attributes };
   if (!ROLES_OF_TAGS.has(item.role)) attributes.role = item.role;
-  if (item.role === 'html') {
-    setChildren(element, [blockNamed(item.name).element]);
-  } else if (!NAMED_BY_CONTENT.has(element.localName)) {
+  if (!NAMED_BY_CONTENT.has(element.localName)) {
     attributes['aria-label'] = item.name;
     mirror(element, item.children, item.box);
   } else if (before.name !== item.name) {

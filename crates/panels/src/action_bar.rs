@@ -10,7 +10,7 @@ use switchyard_view::embed::{Controls, Surroundings};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};
-use crate::html::{Html, text};
+use crate::html::{self, text};
 use crate::lab::{exit_ui, steps_ui, tools_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
@@ -81,12 +81,12 @@ pub(crate) fn action_bar_ui(
         None => row.shrink2(vec2(GAP, 0.0)),
     };
     match &view.lab {
-        _ if view.state.is_following => crate::script::way_back_ui(ui, center, out),
-        Some(lab) => steps_ui(ui, lab, center, out),
+        _ if view.state.is_following => crate::script::way_back_ui(ui, center),
+        Some(lab) => steps_ui(ui, lab, center),
         None => actions_ui(ui, &view.bar, center, out),
     }
     match &view.lab {
-        Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback, out),
+        Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback),
         _ if view.shows_attempts() => {}
         _ => playback_ui(ui, &view.bar, playback, has_speed, status, out),
     }
@@ -96,7 +96,7 @@ pub(crate) fn action_bar_ui(
     };
     match &view.lab {
         _ if is_embed => output.enlarge = enlarge_ui(ui, end, around.full_screen),
-        Some(lab) => exit_ui(ui, lab, end, out),
+        Some(lab) => exit_ui(ui, lab, end),
         None if is_desktop => {
             let control = Control::new("Cluster", Look::Quiet).label(&view.bar.cluster).with_menu();
             let rect =
@@ -137,7 +137,7 @@ fn playback_ui(
         out,
     );
     if let Some(status) = status {
-        return Html::new(ui, ui.id(), out).show("status", row, text("p.status.muted", status));
+        return html::show(ui, "status", row, text("p.status.muted", status));
     }
     if has_speed {
         let speed = pace::words(view.pace.speed);

@@ -1,10 +1,10 @@
 //! The caption band at the top: a title, a supporting line, and up to three buttons.
 
-use egui::{Id, Rangef, Rect, Ui};
+use egui::{Rangef, Rect, Ui};
+use switchyard_actions::intent::Intent;
 use switchyard_view::captions::{Caption, LabLink};
 
-use crate::html::{Element, Html, group, text};
-use crate::outbox::Outbox;
+use crate::html::{self, Element, group, text};
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -30,22 +30,15 @@ fn heading(title: &str) -> Element {
         .unwrap_or_else(|| text("h2", title))
 }
 
-pub(crate) fn caption_ui(
-    ui: &Ui,
-    caption: &Caption,
-    lab: Option<LabLink>,
-    room: CaptionRoom,
-    out: &mut Outbox,
-) {
-    let mut html = Html::new(ui, Id::new("caption"), out);
+pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {
     let buttons = caption.offers.iter().map(|offer| {
-        html.sends(text(if offer.is_main { "button.gold" } else { "button" }, &offer.label), &offer.intent)
+        let button = text(if offer.is_main { "button.gold" } else { "button" }, &offer.label);
+        // The key keeps a button that is pressed or focused from turning into another one.
+        let button = button.sends(&offer.intent).set("data-key", &offer.label);
+        if offer.intent == Intent::Undo { button.repeats() } else { button }
     });
     let offers = group("div.offers", buttons).with(lab.map(|lab| {
-        html.lab_link(
-            text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)),
-            lab.name,
-        )
+        text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
     }));
     let title = group("div.title", (!caption.title.is_empty()).then(|| heading(&caption.title)));
     let body = group("div.body", [text("p", &caption.body), offers]);
@@ -60,5 +53,5 @@ pub(crate) fn caption_ui(
     ] {
         content = content.set(name, format!("{}px", length.max(0.0)));
     }
-    html.show("caption", room.rect, content);
+    html::show(ui, "caption", room.rect, content);
 }

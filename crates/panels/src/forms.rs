@@ -1,46 +1,21 @@
 //! The dialogs that submit a job and create a reservation.
 
-use egui::{Align, Button, Context, FontId, Frame, Id, Label, Modal, Response, RichText, TextEdit, Ui, vec2};
+use egui::{Context, Ui, vec2};
 use switchyard_actions::intent::Intent;
-use switchyard_view::forms::{
-    FormView, JobDraft, JobForm, Request, ReservationDraft, ReservationForm, SizeUnit,
-};
+use switchyard_view::forms::{FormView, JobForm, Request, ReservationForm, SizeUnit};
 
-use crate::access::Accessible;
 use crate::control::{Control, Look};
-use crate::focus::is_entered;
+use crate::html::{self, Dialog, Element, group, text};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
-use crate::widgets::{dialog, gold_button, muted, rule, small};
 
-const WIDTH: f32 = 440.0;
-const LABEL_WIDTH: f32 = 84.0;
-
-/// What the visitor has entered in the open form.
-#[derive(Debug, Default)]
-pub(crate) struct Forms {
-    job: Option<JobDraft>,
-    reservation: Option<ReservationDraft>,
-}
-
-impl Forms {
-    pub(crate) fn ui(&mut self, ctx: &Context, view: Option<&FormView>, out: &mut Outbox) {
-        match view {
-            Some(FormView::Job(form)) => {
-                let draft = self.job.get_or_insert_with(|| form.draft());
-                if modal(ctx, "Submit a job", &mut |ui| job_ui(ui, form, draft, out)) {
-                    out.push(Intent::ShowSubmitJob(false));
-                }
-            }
-            Some(FormView::Reservation(form)) => {
-                let draft = self.reservation.get_or_insert_with(|| form.draft());
-                if modal(ctx, "Reserve nodes", &mut |ui| reservation_ui(ui, form, draft, out)) {
-                    out.push(Intent::ShowNewReservation(false));
-                }
-            }
-            None => *self = Forms::default(),
+pub(crate) fn form_ui(ctx: &Context, view: &FormView, out: &mut Outbox) {
+    let (title, close, parts) = match view {
+        FormView::Job(form) => ("Submit a job", Intent::ShowSubmitJob(false), job(ctx, form, out)),
+        FormView::Reservation(form) => {
+            ("Reserve nodes", Intent::ShowNewReservation(false), reservation(ctx, form, out))
         }
-    }
+    };
+    Dialog::new("form", title, close).show(ctx, vec![group("div.scroller", parts).set("data-key", title)]);
 }
 
 /// The buttons that open the forms, in the room that is left in a row laid out from the right.
@@ -58,126 +33,109 @@ pub(crate) fn open_buttons_ui(ui: &mut Ui, out: &mut Outbox) {
     }
 }
 
-/// Returns whether the visitor closed it.
-fn modal(ctx: &Context, title: &str, contents: &mut dyn FnMut(&mut Ui)) -> bool {
-    let modal = Modal::new(Id::new(title)).frame(Frame::NONE).show(ctx, |ui| {
-        dialog(ui, title, WIDTH, &mut |ui| {
-            ui.spacing_mut().item_spacing.y = 8.0;
-            contents(ui);
-        })
-    });
-    modal.inner || modal.should_close()
-}
-
-fn job_ui(ui: &mut Ui, form: &JobForm, draft: &mut JobDraft, out: &mut Outbox) {
-    let problems = form.request(draft).err().unwrap_or_default();
-    let mut entered = row(ui, "Size", |ui, label| {
-        let entered = text_field(ui, label, &mut draft.size, problems.size.as_deref());
-        if form.has_gpus() {
-            ui.selectable_value(&mut draft.unit, SizeUnit::Gpus, "GPUs");
-            ui.selectable_value(&mut draft.unit, SizeUnit::Nodes, "Nodes");
-        } else {
-            ui.label("nodes");
-        }
-        entered
-    });
-    problem_ui(ui, problems.size.as_deref());
-    entered |= field(ui, "Duration", &mut draft.duration, problems.duration.as_deref());
-    if let Some(chosen) = form.profiles.iter().find(|choice| choice.profile == draft.profile) {
-        row(ui, "Profile", |ui, _| {
-            for choice in form.profiles {
-                ui.selectable_value(&mut draft.profile, choice.profile, choice.label).explained(choice.about);
-            }
-        });
-        ui.label(small(ui, chosen.about));
-    }
-    if form.reservations().next().is_some() {
-        row(ui, "Reservation", |ui, _| {
-            ui.selectable_value(&mut draft.reservation, None, "None");
-            for name in form.reservations() {
-                ui.selectable_value(&mut draft.reservation, Some(name.clone()), &**name);
-            }
-        });
-    }
-    request_ui(ui, "Submit", form.request(draft).ok(), entered, out);
-}
-
-fn reservation_ui(ui: &mut Ui, form: &ReservationForm, draft: &mut ReservationDraft, out: &mut Outbox) {
-    let problems = form.request(draft).err().unwrap_or_default();
-    let mut entered = field(ui, "Name", &mut draft.name, problems.name.as_deref());
-    entered |= field(ui, "Nodes", &mut draft.nodes, problems.nodes.as_deref());
-    entered |= field(ui, "Starts in", &mut draft.starts_in, problems.starts_in.as_deref());
-    entered |= field(ui, "Duration", &mut draft.duration, problems.duration.as_deref());
-    row(ui, "For", |ui, _| {
-        ui.selectable_value(&mut draft.is_maintenance, false, "My jobs")
-            .explained("Only jobs that you submit to this reservation can start on its nodes");
-        ui.selectable_value(&mut draft.is_maintenance, true, "Maintenance")
-            .explained("The nodes are kept empty");
-    });
-    request_ui(ui, "Reserve", form.request(draft).ok(), entered, out);
-    if !form.existing.is_empty() {
-        rule(ui);
-    }
-    for (text, delete) in &form.existing {
-        ui.horizontal_wrapped(|ui| {
-            if ui.button("Delete").named(|| format!("Delete {text}")).clicked() {
-                out.push(delete.clone());
-            }
-            ui.label(text);
-        });
-    }
-}
-
-/// A label, and controls beside it that wrap within their own column.
-fn row<R>(ui: &mut Ui, label: &str, controls: impl FnOnce(&mut Ui, Id) -> R) -> R {
-    let row = ui.horizontal_top(|ui| {
-        let label = ui.horizontal(|ui| {
-            ui.set_min_width(LABEL_WIDTH);
-            ui.label(muted(ui, label))
-        });
-        ui.horizontal_wrapped(|ui| controls(ui, label.inner.id)).inner
-    });
-    row.inner
-}
-
-/// A row with one text field, and its problem below. Returns whether Enter was pressed in it.
-fn field(ui: &mut Ui, label: &str, text: &mut String, problem: Option<&str>) -> bool {
-    let entered = row(ui, label, |ui, label| text_field(ui, label, text, problem));
-    problem_ui(ui, problem);
-    entered
-}
-
-fn text_field(ui: &mut Ui, label: Id, text: &mut String, problem: Option<&str>) -> bool {
-    let edit = TextEdit::singleline(text).char_limit(80).vertical_align(Align::Center);
-    let response: Response = ui.add_sized([96.0, ui.spacing().interact_size.y], edit).labelled_by(label);
-    let response =
-        response.with_node(|node| problem.into_iter().for_each(|problem| node.set_description(problem)));
-    is_entered(ui, &response)
-}
-
-/// It takes one of the parent's automatic IDs with or without a problem, so the fields below keep theirs, and the focus.
-fn problem_ui(ui: &mut Ui, problem: Option<&str>) {
-    match problem {
-        Some(problem) => drop(ui.label(RichText::new(problem).color(UiColours::of(ui).warn))),
-        None => ui.skip_ahead_auto_ids(1),
-    }
-}
-
-/// The button, and below it what it will do. The button comes first so that it stays in place when that text changes.
-fn request_ui(ui: &mut Ui, label: &str, request: Option<Request>, entered: bool, out: &mut Outbox) {
-    let Some(Request { summary, command_line, mut intents }) = request else {
-        ui.add_enabled(false, Button::new(label));
-        return;
+fn job(ctx: &Context, form: &JobForm, out: &mut Outbox) -> Vec<Element> {
+    let mut draft = form.draft();
+    let size = Field::read(ctx, "Size", &mut draft.size);
+    let duration = Field::read(ctx, "Duration", &mut draft.duration);
+    let units = if form.has_gpus() {
+        choice(ctx, "unit", &mut draft.unit, &[(SizeUnit::Gpus, "GPUs", ""), (SizeUnit::Nodes, "Nodes", "")])
+    } else {
+        vec![text("span", "nodes")]
     };
-    let first = intents.remove(0);
-    let is_clicked = gold_button(ui, label, first.clone(), out).clicked();
-    if entered && !is_clicked {
-        out.push(first);
+    let profiles = Vec::from_iter(form.profiles.iter().map(|one| (one.profile, one.label, one.about)));
+    let profiles = choice(ctx, "profile", &mut draft.profile, &profiles);
+    let mut reservations = vec![(None, "None", "")];
+    reservations.extend(form.reservations().map(|name| (Some(name.clone()), &**name, "")));
+    let reservations = choice(ctx, "reservation", &mut draft.reservation, &reservations);
+
+    let problems = form.request(&draft).err().unwrap_or_default();
+    let mut parts = vec![size.row(units, problems.size), duration.row(Vec::new(), problems.duration)];
+    if let Some(chosen) = form.profiles.iter().find(|choice| choice.profile == draft.profile) {
+        parts.push(row("Profile", profiles).with([text("p.small", chosen.about)]));
     }
-    if entered || is_clicked {
+    parts.extend((reservations.len() > 1).then(|| row("Reservation", reservations)));
+    parts.push(submit(ctx, "Submit", form.request(&draft).ok(), out));
+    parts
+}
+
+fn reservation(ctx: &Context, form: &ReservationForm, out: &mut Outbox) -> Vec<Element> {
+    let mut draft = form.draft();
+    let name = Field::read(ctx, "Name", &mut draft.name);
+    let nodes = Field::read(ctx, "Nodes", &mut draft.nodes);
+    let starts_in = Field::read(ctx, "Starts in", &mut draft.starts_in);
+    let duration = Field::read(ctx, "Duration", &mut draft.duration);
+    let purposes = [
+        (false, "My jobs", "Only jobs that you submit to this reservation can start on its nodes"),
+        (true, "Maintenance", "The nodes are kept empty"),
+    ];
+    let purposes = choice(ctx, "purpose", &mut draft.is_maintenance, &purposes);
+
+    let problems = form.request(&draft).err().unwrap_or_default();
+    let mut parts = vec![
+        name.row(Vec::new(), problems.name),
+        nodes.row(Vec::new(), problems.nodes),
+        starts_in.row(Vec::new(), problems.starts_in),
+        duration.row(Vec::new(), problems.duration),
+        row("For", purposes),
+        submit(ctx, "Reserve", form.request(&draft).ok(), out),
+    ];
+    parts.extend((!form.existing.is_empty()).then(|| text("hr", "")));
+    parts.extend(form.existing.iter().map(|(about, delete)| {
+        let button = text("button", "Delete").set("aria-label", format!("Delete {about}")).sends(delete);
+        group("div.inline", [button, text("p", about)])
+    }));
+    parts
+}
+
+fn row(label: &str, controls: impl IntoIterator<Item = Element>) -> Element {
+    group("div.labeled", [text("span.muted", label), group("div.inline", controls)])
+}
+
+struct Field {
+    label: &'static str,
+    input: Element,
+}
+
+impl Field {
+    /// Replaces `value` with what the visitor has typed, if anything.
+    fn read(ctx: &Context, label: &'static str, value: &mut String) -> Self {
+        if let Some(typed) = html::value(ctx, label) {
+            *value = typed;
+        }
+        Field { label, input: html::input(label, value).set("maxlength", 80) }
+    }
+
+    fn row(self, units: Vec<Element>, problem: Option<String>) -> Element {
+        let input = self.input.set_some("aria-description", problem.as_ref());
+        row(self.label, [input].into_iter().chain(units)).with(problem.map(|why| text("p.warning", why)))
+    }
+}
+
+/// Returns a button for each value, label and tooltip, and replaces `chosen` with the visitor's choice, if any.
+fn choice<T: Clone + PartialEq>(
+    ctx: &Context,
+    name: &str,
+    chosen: &mut T,
+    options: &[(T, &str, &str)],
+) -> Vec<Element> {
+    if let Some((value, ..)) = html::number(ctx, name).and_then(|index| options.get(index)) {
+        chosen.clone_from(value);
+    }
+    let buttons = options.iter().enumerate().map(|(index, (value, label, about))| {
+        text("button", *label).sets(name, index).set("title", about).set("aria-pressed", value == chosen)
+    });
+    buttons.collect()
+}
+
+/// The button, and below it what it will do. It carries no intents, because those could be a keystroke behind the fields.
+fn submit(ctx: &Context, label: &str, request: Option<Request>, out: &mut Outbox) -> Element {
+    let button = text("button.gold", label).sets("submit", "").set("type", "submit");
+    let Some(Request { summary, command_line, intents }) = request else {
+        return group("div.stack", [button.set("aria-disabled", true)]);
+    };
+    if html::was_set(ctx, "submit") {
         out.extend(intents);
     }
-    ui.label(summary);
-    ui.label(small(ui, "In the terminal, you would run:"));
-    ui.add(Label::new(RichText::new(command_line).font(FontId::monospace(12.0))).wrap().selectable(true));
+    let hint = text("p.small", "In the terminal, you would run:");
+    group("div.stack", [button, text("p", summary), hint, text("code", command_line)])
 }

@@ -1,25 +1,29 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
-use egui::{Align2, Rect, Response, Ui, WidgetInfo, WidgetType, vec2};
+use egui::{Align2, Context, Rect, Ui, vec2};
 use switchyard_actions::intent::{
     CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab,
 };
+use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
+use switchyard_view::action_bar::ActionBarView;
 
-use crate::access::Accessible;
-use crate::control::{Control, Look, menu, menu_item, paint_text, take_left};
-use crate::marks::{Icon, paint_logo};
+use crate::control::paint_text;
+use crate::html::{self, Element, group, icon, path, text};
+use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, MIDDLE};
 use crate::scene_tools::{baseline_items, jump_items};
-use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
-use crate::widgets::strong_font;
+use crate::widgets::{strong_font, tooltip};
 
 const LEARN: f32 = 58.0;
 const MENU: f32 = 44.0;
+/// The width of `.popup` in `web/dialogs.css`.
+const POPUP: f32 = 258.0;
+const IS_MENU_OPEN: &str = "menu";
 
 /// Which of Learn and Details have buttons of their own, and how wide Details is.
 fn details_width(kind: LayoutKind, page_width: f32) -> Option<f32> {
@@ -34,36 +38,35 @@ pub(crate) fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
     details_width(kind, page_width).map_or(MENU, |details| LEARN + details + MENU)
 }
 
-/// Paints the logo and `name` into `rect`.
+/// Paints the logo and `name` into `rect`, for the pages that egui draws whole.
 pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
     let colors = UiColours::of(ui);
-    paint_logo(
-        ui.painter(),
-        Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0)),
-        colors,
-    );
-    paint_text(
-        ui,
-        rect.with_min_x(rect.left() + 34.0),
-        Align2::LEFT_CENTER,
-        name,
-        strong_font(16.0),
-        colors.text,
-    );
+    let logo = Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0));
+    paint_logo(ui.painter(), logo, colors);
+    let rest = rect.with_min_x(rect.left() + 34.0);
+    paint_text(ui, rest, Align2::LEFT_CENTER, name, strong_font(16.0), colors.text);
 }
 
-pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, kind: LayoutKind, out: &mut Outbox) {
-    let mut row = ui.max_rect();
-    let details_width = details_width(kind, ui.ctx().content_rect().width());
+pub(crate) fn logo() -> Element {
+    let tracks = [path("M0 8h9l4-5.8h11M9 8l4 5.8h11"), path("M9 8h15")];
+    group("svg.icon.tracks", tracks).set("viewBox", "0 0 24 16").set("aria-hidden", true)
+}
+
+/// The navigation fills `ui`, and the logo is to its left.
+pub(crate) fn header_ui(ui: &Ui, view: &PageView, kind: LayoutKind, out: &mut Outbox) {
+    let (ctx, is_desktop) = (ui.ctx(), kind == LayoutKind::Desktop);
+    // A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
+    let name = match view.lab.as_ref().filter(|_| !is_desktop) {
+        Some(lab) => text("b", &lab.title),
+        None => text("b", "Switchyard").set("translate", "no"),
+    };
+    let mut parts = vec![group("div", [logo(), name].into_iter().filter(|_| kind != LayoutKind::Compact))];
+    let button = |label, width: f32| text("button", label).set("--width", format!("{width}px"));
+    let details_width = details_width(kind, ctx.content_rect().width());
+    let learn = Intent::Lab(LabIntent::ShowList);
     if let Some(width) = details_width {
-        let about = "Short guided labs, and incidents to diagnose";
-        Control::new("Learn", Look::Plain).sends(
-            ui,
-            take_left(&mut row, LEARN),
-            Intent::Lab(LabIntent::ShowList),
-            about,
-            out,
-        );
+        let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
+        parts.push(button("Learn", LEARN).sends(&learn).set("title", about));
         let is_open = view.tab.is_some() && !view.shows_attempts();
         // The view that was open last is the script's, which would hide the scene.
         let intent = if view.shows_attempts() || view.state.is_following && !is_open {
@@ -71,94 +74,103 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, kind: LayoutKind, out:
         } else {
             Intent::ToggleDock
         };
-        let details = Control::new("Details", if is_open { Look::Raised } else { Look::Plain });
-        let about = "Jobs, metrics, the Raft log, events and a terminal";
-        let details = details.icon((width > 80.0).then_some(Icon::Panel));
-        let response = details.sends(ui, take_left(&mut row, width), intent, about, out);
-        response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_open, "Details"));
+        let about = tooltip("Jobs, metrics, the Raft log, events and a terminal", &intent);
+        let panel = (width > 80.0).then(|| icon([path("M1 2h12v10H1zM8.7 2v10")]));
+        let details = button("", width).with(panel).with([text("span", "Details")]);
+        parts.push(details.sends(&intent).set("title", about).set("aria-pressed", is_open));
     }
-    let button = Control::icon_only("Menu", Icon::More, Look::Plain).show(ui, ui.id().with("menu"), row);
-    menu(&button, |ui| {
+    let dots = path("M2 7h.01M7 7h.01M12 7h.01").set("stroke-width", 3.2).set("stroke-linecap", "round");
+    let (menu, is_open) = button("", MENU).with([icon([dots])]).disclosure(ctx, IS_MENU_OPEN);
+    parts.push(menu.set("aria-label", "Menu"));
+    let row = ui.max_rect().with_min_x(if is_desktop { 24.0 } else { 16.0 });
+    html::show(ui, "header", row, group("div.masthead", parts));
+    if is_open {
         let mut items = Vec::new();
         if details_width.is_none() {
-            items.push(menu_item(ui, "Learn", Intent::Lab(LabIntent::ShowList), out));
-            items.push(menu_item(ui, "Details", Intent::ToggleDock, out));
+            items.extend([item("Learn", &learn, ""), item("Details", &Intent::ToggleDock, "")]);
         }
-        let scenes = menu_item(ui, "Scenes", Intent::ShowPage(Some(FullPage::Scenes)), out);
-        items.push(scenes.explained("Choose another cluster or scheduler"));
-        let node = view.selected.and_then(Thing::node).unwrap_or(NodeId(0));
-        let open = menu_item(ui, "Look inside a node", Intent::OpenNode(Some(node)), out);
-        items.push(open.explained("Pull the selected node, or the first one, out of its rack"));
-        let plan = menu_item(ui, "New cluster", Intent::ShowNewCluster(true), out);
-        items.push(plan.explained("Describe your own cluster, and see what a change would do"));
-        items.extend(file_items(ui, out));
-        if view.bar.can_check {
-            let check = menu_item(ui, "Replay check", Intent::ShowReplayCheck(true), out);
-            items.push(check.explained("Compare the replay's waits with those that your trace recorded"));
+        items.extend(main_items(view));
+        if !is_desktop {
+            items.extend(run_items(ctx, view, out));
         }
-        ui.separator();
-        items.extend(preference_items(ui, view, out));
-        if kind != LayoutKind::Desktop {
-            ui.separator();
-            items.extend(run_items(ui, view, out));
-        }
-        items
-    });
+        let backdrop = text("div.backdrop", "").sets(IS_MENU_OPEN, false);
+        let popup = html::popup(row.right_bottom() + vec2(-POPUP, 4.0), backdrop, items);
+        html::show_overlay(ctx, "menu", "Menu", false, popup);
+    }
 }
 
-fn file_items(ui: &mut Ui, out: &mut Outbox) -> [Response; 4] {
-    [
-        menu_item(ui, "Share", Intent::Share, out).explained("Get a link to this run, or HTML to embed it"),
-        menu_item(ui, "Export", Intent::Export(ExportIntent::Open), out)
-            .explained("Save metrics, charts or the scenario"),
-        menu_item(ui, "Open a file", Intent::OpenFilePicker, out)
-            .explained("A job trace, slurm.conf, snapshot, scenario, lab or incident"),
-        menu_item(ui, "Your files", Intent::Import(ImportIntent::Show), out)
-            .explained("The files that you have opened"),
-    ]
+/// `about` is its tooltip, and may be empty.
+fn item(label: &str, intent: &Intent, about: &str) -> Element {
+    let about = (!about.is_empty()).then_some(about);
+    text("button", label).sends(intent).sets(IS_MENU_OPEN, false).set_some("title", about)
 }
 
-fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
-    let mut switch = |ui: &mut Ui, label: &str, on: bool, intent| {
-        let item = menu_item(ui, &format!("{label}: {}", if on { "on" } else { "off" }), intent, out);
-        item.widget_info(|| WidgetInfo::selected(WidgetType::Checkbox, true, on, label));
-        item
-    };
+fn switch(label: &str, is_on: bool, intent: &Intent, about: &str) -> Element {
+    let item = item(&format!("{label}: {}", if is_on { "on" } else { "off" }), intent, about);
+    item.set("role", "switch").set("aria-label", label).set("aria-checked", is_on)
+}
+
+fn main_items(view: &PageView) -> Vec<Element> {
+    let node = Intent::OpenNode(Some(view.selected.and_then(Thing::node).unwrap_or(NodeId(0))));
+    let plan = Intent::ShowNewCluster(true);
     let mut items = vec![
-        switch(ui, "Captions", view.state.captions(), Intent::ToggleCaptions),
-        switch(ui, "Presenter view", view.state.projector, Intent::ToggleProjector)
-            .explained("Show the scene with a large caption, one step at a time"),
-        menu_item(ui, "Switch theme", Intent::ToggleTheme, out),
-        menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),
+        item("Scenes", &Intent::ShowPage(Some(FullPage::Scenes)), "Choose another cluster or scheduler"),
+        item("Look inside a node", &node, "Pull the selected node, or the first one, out of its rack"),
+        item("New cluster", &plan, "Describe your own cluster, and see what a change would do"),
+        item("Share", &Intent::Share, "Get a link to this run, or HTML to embed it"),
+        item("Export", &Intent::Export(ExportIntent::Open), "Save metrics, charts or the scenario"),
+        item(
+            "Open a file",
+            &Intent::OpenFilePicker,
+            "A job trace, slurm.conf, snapshot, scenario, lab or incident",
+        ),
+        item("Your files", &Intent::Import(ImportIntent::Show), "The files that you have opened"),
     ];
-    items.extend(
-        view.has_essay.then(|| menu_item(ui, "Essay: Why is my job pending?", Intent::OpenEssay, out)),
-    );
-    items.extend(view.has_manual.then(|| menu_item(ui, "Manual", Intent::OpenManual, out)));
+    if view.bar.can_check {
+        let about = "Compare the replay's waits with those that your trace recorded";
+        items.push(item("Replay check", &Intent::ShowReplayCheck(true), about));
+    }
+    let about = "Show the scene with a large caption, one step at a time";
+    items.extend([
+        text("hr", ""),
+        switch("Captions", view.state.captions(), &Intent::ToggleCaptions, ""),
+        switch("Presenter view", view.state.projector, &Intent::ToggleProjector, about),
+        item("Switch theme", &Intent::ToggleTheme, ""),
+        item("Shortcuts and legend", &Intent::ToggleHelp, ""),
+    ]);
+    items.extend(view.has_essay.then(|| item("Essay: Why is my job pending?", &Intent::OpenEssay, "")));
+    items.extend(view.has_manual.then(|| item("Manual", &Intent::OpenManual, "")));
     items
 }
 
 /// What a desktop has in the action bar, on the timeline and in the corners of the scene.
-fn run_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
+fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
     let mut items = vec![
-        speed_ui(ui, &view.bar, out),
-        menu_item(ui, "Draw a partition", Intent::TakePen(Some(CutDirection::Both)), out),
+        text("hr", ""),
+        speed_slider(ctx, &view.bar, out),
+        item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""),
     ];
-    items.extend(baseline_items(ui, view, out));
-    items.extend((!view.tape.live).then(|| menu_item(ui, "Return to the present", Intent::GoLive, out)));
-    for (branch, name) in
-        view.tape.branches.iter().enumerate().filter(|(branch, _)| *branch != view.tape.branch)
-    {
-        items.push(menu_item(
-            ui,
-            &format!("Timeline {}: {name}", branch + 1),
-            Intent::SwitchBranch(branch),
-            out,
-        ));
+    items.extend(baseline_items(view).iter().map(|(label, intent, about)| item(label, intent, about)));
+    items.extend((!view.tape.live).then(|| item("Return to the present", &Intent::GoLive, "")));
+    for (branch, name) in view.tape.branches.iter().enumerate() {
+        if branch != view.tape.branch {
+            items.push(item(&format!("Timeline {}: {name}", branch + 1), &Intent::SwitchBranch(branch), ""));
+        }
     }
-    ui.separator();
-    items.extend(jump_items(ui, out));
-    ui.separator();
-    items.extend(crate::legend::color_items(ui, &view.legend, out));
+    items.push(text("hr", ""));
+    items.extend(jump_items().map(|(label, intent)| item(&label, &intent, "")));
+    items.extend([text("hr", ""), crate::legend::color_choice(&view.legend, UiColours::of_context(ctx))]);
     items
+}
+
+fn speed_slider(ctx: &Context, view: &ActionBarView, out: &mut Outbox) -> Element {
+    const NAME: &str = "Speed";
+    let chosen = html::number(ctx, NAME).filter(|_| html::was_set(ctx, NAME));
+    out.extend(chosen.and_then(|tick| pace::STEPS.get(tick)).map(|speed| Intent::SetSpeed(*speed)));
+    let speed = pace::words(view.pace.speed);
+    let actual = view.actual_speed.as_ref().map(|actual| format!("Actual speed: {actual}"));
+    let slider = html::input(NAME, chosen.unwrap_or_else(|| crate::speed::tick(view.pace.speed)));
+    let slider = slider.set("type", "range").set("max", pace::STEPS.len() - 1).set("aria-valuetext", &speed);
+    let actual = text("span.muted", actual.unwrap_or_default());
+    group("div.speed", [text("span", format!("Speed: {speed}")), actual, slider])
 }

@@ -1,79 +1,45 @@
 //! The dialog that lists the keyboard shortcuts and the legend.
 
-use egui::{Grid, Label, Modal, RichText, Ui};
+use egui::Context;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
 use switchyard_view::legend;
+use switchyard_view::scene_state::Kind;
 
-use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
-use crate::marks::mark_ui;
-use crate::message_shape::message_shape_ui;
-use crate::outbox::Outbox;
-use crate::widgets::{card, close_at_right, medium_font, muted, scroll_area, strong};
+use crate::html::{Dialog, Element, group, icon, path, text};
+use crate::legend::entry;
+use crate::marks::mark_icon;
+use crate::ui_colours::UiColours;
 
-/// The page of keys and marks.
-pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
-    let modal = Modal::new(egui::Id::new("help")).frame(card(ui)).show(ui.ctx(), |ui| {
-        let room = ui.ctx().content_rect().size();
-        ui.set_width((room.x - 60.0).min(740.0));
-        ui.horizontal(|ui| {
-            ui.label(strong("Shortcuts and legend", 16.0)).heading();
-            if close_at_right(ui) {
-                out.push(Intent::ToggleHelp);
-            }
-        });
-        scroll_area(room.y - 130.0).show_with_keys(ui, |ui| {
-            let columns = if ui.available_width() < 520.0 { 1 } else { 2 };
-            ui.columns(columns, |columns| {
-                if let Some(ui) = columns.first_mut() {
-                    keys(ui, "keys", keymap::ROWS.iter().map(|row| (row.key.label(), row.words)));
-                }
-                if let Some(ui) = columns.last_mut() {
-                    rest(ui);
-                }
-            });
-        });
-    });
-    if modal.should_close() {
-        out.push(Intent::ToggleHelp);
-    }
+const FILES: &str = "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, CSV or JSON). Gzipped files work too.";
+
+pub(crate) fn help_ui(ctx: &Context) {
+    let colors = UiColours::of_context(ctx);
+    let rest = [
+        keys(keymap::CAMERA.into_iter().chain(keymap::PANELS)),
+        group("ul.legend", legend::MARKS.map(|(mark, words)| entry(mark_icon(mark, colors), words))),
+        text("h3", "Messages (visible when paused or at low speed)"),
+        group("ul.legend.messages", legend::MESSAGES.map(|(kind, words)| entry(message_icon(kind), words))),
+        text("p.muted", FILES),
+    ];
+    let columns = [keys(keymap::ROWS.iter().map(|row| (row.key.label(), row.words))), group("div", rest)];
+    Dialog::new("help", "Shortcuts and legend", Intent::ToggleHelp)
+        .show(ctx, vec![group("div.scroller", columns).set("tabindex", 0)]);
 }
 
-fn keys<'a>(ui: &mut Ui, id: &str, rows: impl Iterator<Item = (impl Into<String>, &'a str)>) {
-    ui.spacing_mut().interact_size.y = 18.0;
-    Grid::new(id).num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
-        for (key, words) in rows {
-            ui.label(RichText::new(key).font(medium_font(13.0)));
-            ui.add(Label::new(muted(ui, words)).wrap());
-            ui.end_row();
-        }
-    });
+fn keys<'a>(rows: impl Iterator<Item = (impl Into<String>, &'a str)>) -> Element {
+    group("dl", rows.flat_map(|(key, words)| [text("dt", key), text("dd.muted", words)]))
 }
 
-fn rest(ui: &mut Ui) {
-    keys(ui, "camera", keymap::CAMERA.into_iter().chain(keymap::PANELS));
-    ui.add_space(10.0);
-    for (mark, words) in legend::MARKS {
-        ui.horizontal(|ui| {
-            ui.set_min_height(18.0);
-            mark_ui(ui, mark);
-            ui.add(Label::new(muted(ui, words)).wrap());
-        });
-    }
-    ui.add_space(10.0);
-    ui.label(RichText::new("Messages (visible when paused or at low speed)").font(medium_font(13.0)))
-        .heading();
-    for (kind, words) in legend::MESSAGES {
-        ui.horizontal(|ui| {
-            ui.set_min_height(18.0);
-            message_shape_ui(ui, kind);
-            ui.add(Label::new(muted(ui, words)).wrap());
-        });
-    }
-    ui.add_space(10.0);
-    ui.label(muted(
-        ui,
-        "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, CSV or JSON). Gzipped files work too.",
-    ));
+/// A flat version of the message's shape in the scene.
+fn message_icon(kind: Kind) -> Element {
+    icon([path(match kind {
+        Kind::Append(_) => "M1 1.5h12v3H1zM1 5.5h12v3H1zM1 9.5h12v3H1z",
+        Kind::Heartbeat => "M4 7a3 3 0 0 0 6 0a3 3 0 0 0-6 0",
+        Kind::Answer => "M4 3.5L13 7l-9 3.5z",
+        Kind::Vote => "M2 2h10v10H2zM4 4v6h6V4z",
+        Kind::Snapshot => "M5.5 1h3q3 0 3 3v6q0 3-3 3h-3q-3 0-3-3V4q0-3 3-3",
+        Kind::Lease => "M1 7a6 6 0 0 0 12 0A6 6 0 0 0 1 7M3 7a4 4 0 0 1 8 0a4 4 0 0 1-8 0",
+        Kind::Start => "M0 1.5L13 7L0 12.5z",
+    })])
 }

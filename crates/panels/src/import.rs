@@ -1,197 +1,124 @@
 //! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
-use egui::{Id, Label, Modal, ProgressBar, RichText, Ui, vec2};
+use egui::Context;
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
-use switchyard_engine::import::FleetOffer;
+use switchyard_engine::import::{FleetOffer, SizeQuestion};
 use switchyard_view::compare::TO_END;
-use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing};
+use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing, parse_size, size_prompt};
 
-use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
-use crate::marks::mark_ui;
+use crate::html::{self, Element, group, icon, text};
+use crate::marks::mark_icon;
 use crate::outbox::Outbox;
-use crate::real_size::real_size_ui;
 use crate::ui_colours::UiColours;
-use crate::widgets::{
-    card, close_at_right, gold_button, intent_button, medium_font, muted, rule, scroll_area,
-    show_scroll_bars, strong,
-};
 
-/// Lines of a section that are laid out at first, and with each "Show more".
+/// How many lines of a section are shown at first. "Show more" doubles that.
 const LINES: usize = 40;
-const BUTTON_WIDTH: f32 = 52.0;
-/// So that the buttons of several offers stand in columns.
-const OFFER_WIDTH: f32 = 190.0;
-const MARK_WIDTH: f32 = 16.0;
-
-pub(crate) fn import_ui(ui: &Ui, dialog: &Dialog, out: &mut Outbox) {
-    let modal = Modal::new(Id::new("import")).frame(card(ui)).show(ui.ctx(), |ui| {
-        let room = ui.ctx().content_rect().size();
-        ui.set_width((room.x - 52.0).clamp(100.0, if dialog.files.is_some() { 680.0 } else { 420.0 }));
-        match &dialog.files {
-            Some(files) => files_ui(ui, files, dialog, out),
-            None => progress_ui(ui, dialog, out),
-        }
-    });
-    // A stray click beside it must not end a long read.
-    if modal.should_close() && (dialog.progress.is_none() || !modal.backdrop_response.clicked()) {
-        out.push(Intent::CloseImport);
-    }
-}
 
 /// The list scrolls between the title and what can be run.
-fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
-    let room = ui.ctx().content_rect().size();
-    ui.horizontal(|ui| {
-        ui.label(strong("Your files", 16.0)).heading();
-        ui.label(muted(ui, view.tally()));
-        if close_at_right(ui) {
-            out.push(Intent::CloseImport);
-        }
+pub(crate) fn import_ui(ctx: &Context, dialog: &Dialog, out: &mut Outbox) {
+    let is_idle = dialog.progress.is_none();
+    // A stray click beside it must not end a long read.
+    let frame = html::Dialog {
+        has_light_dismiss: is_idle,
+        ..html::Dialog::new("files", "Your files", Intent::CloseImport)
+    };
+    let progress = dialog.progress.iter().flat_map(|(share, words)| {
+        let bar = text("progress", "").set("value", share).set("aria-label", "Reading progress");
+        [text("p", words), bar, button("button", "Cancel", ImportIntent::Cancel)]
     });
-    rule(ui);
+    let progress = group("div.stack", progress);
+    let Some(view) = &dialog.files else {
+        return html::Dialog { name: "progress", title: "Loading", ..frame }.show(ctx, vec![progress]);
+    };
+    let room = ctx.content_rect().size();
     let pinned = if room.x >= 700.0 && room.y >= 640.0 { usize::MAX } else { 1 };
     let (below, others) = view.offers.split_at(pinned.min(view.offers.len()));
-    let foot = Id::new("height below the files");
-    let taken = ui.min_rect().height() + ui.data(|data| data.get_temp::<f32>(foot)).unwrap_or(0.0);
-    let height = (room.y - taken - 64.0).max(60.0);
-    show_scroll_bars(ui);
-    scroll_area(height).show_with_keys(ui, |ui| {
-        for problem in &view.problems {
-            ui.label(RichText::new(problem).color(UiColours::of(ui).bad));
-        }
-        view.rows.iter().for_each(|row| row_ui(ui, row, out));
-        ui.add_space(4.0);
-        ui.horizontal_wrapped(|ui| {
-            // No key cap, because an O after "files" reads as a count of zero.
-            if ui.button("Add files").clicked() {
-                out.push(Intent::OpenFilePicker);
-            }
-            intent_button(ui, "Add a folder", Intent::Import(ImportIntent::PickFolder), out);
-            if view.rows.len() > 1 {
-                intent_button(ui, "Remove all", Intent::Import(ImportIntent::Clear), out);
-            }
-        });
-        view.sections.iter().for_each(|section| section_ui(ui, section));
-        if !others.is_empty() {
-            heading(ui, "Other ways to run");
-        }
-        others.iter().for_each(|offer| offer_ui(ui, offer, false, out));
+    let mut parts = vec![text("hr", ""), list(ctx, view, others), text("hr", ""), progress];
+    parts.extend(view.size.map(|question| real_size(ctx, &question, out)));
+    parts.extend(below.iter().enumerate().map(|(index, offer)| offer_row(offer, index == 0)));
+    parts.extend((below.is_empty() && is_idle).then(|| text("p", view.hint)));
+    parts.extend((view.can_plan && is_idle).then(|| {
+        text(if below.is_empty() { "button.gold" } else { "button" }, "Use in a new cluster")
+            .sends_all(&[Intent::ShowNewCluster(true), Intent::CloseImport])
+            .set("title", "Generate anything that's missing from your files, and ask what-if questions")
+    }));
+    html::Dialog { subtitle: &view.tally(), ..frame }.show(ctx, parts);
+}
+
+fn button(tag: &'static str, label: &str, intent: ImportIntent) -> Element {
+    text(tag, label).sends(&Intent::Import(intent))
+}
+
+fn list(ctx: &Context, view: &FilesView, offers: &[FleetOffer]) -> Element {
+    let add = [
+        text("button", "Add files").sends(&Intent::OpenFilePicker),
+        button("button", "Add a folder", ImportIntent::PickFolder),
+    ];
+    let clear = (view.rows.len() > 1).then(|| button("button", "Remove all", ImportIntent::Clear));
+    group("div.scroller", view.problems.iter().map(|problem| text("p.error", problem)))
+        .with(view.rows.iter().map(|row| file_row(row, UiColours::of_context(ctx))))
+        .with([group("div.inline", add).with(clear)])
+        .with(view.sections.iter().map(|section| lines(ctx, section)))
+        .with((!offers.is_empty()).then(|| text("h3", "Other ways to run")))
+        .with(offers.iter().map(|offer| offer_row(offer, false)))
+}
+
+fn file_row(row: &FileRow, colors: &UiColours) -> Element {
+    let (mark, role) = match row.standing {
+        Standing::Used => (mark_icon(Mark::Check, colors), text("p.muted", &row.role)),
+        Standing::Refused => (mark_icon(Mark::Broken, colors), text("p", format!("Skipped: {}", row.role))),
+        Standing::Unused | Standing::Unread => (icon([]), text("p.muted", &row.role)),
+    };
+    let named =
+        |tag, label, intent| button(tag, label, intent).set("aria-label", format!("{label} {}", row.name));
+    group("div.entry", [mark, group("div", [text("b", &*row.name).set("translate", "no"), role])])
+        .with(row.action.map(|action| named("button", action, ImportIntent::Use(row.name.to_string()))))
+        .with([named("button.quiet.small", "Remove", ImportIntent::Remove(row.name.to_string()))])
+}
+
+fn lines(ctx: &Context, Section { title, lines }: &Section) -> Element {
+    let shown = html::number(ctx, title).unwrap_or(LINES);
+    let more = || text("button", format!("Show more ({} in total)", lines.len())).sets(title, 2 * shown);
+    group("div.stack", [text("h3", title)])
+        .with(lines.iter().take(shown).map(|line| text("p", line)))
+        .with((lines.len() > shown).then(more))
+}
+
+/// Asks for the real size of a guessed cluster.
+fn real_size(ctx: &Context, question: &SizeQuestion, out: &mut Outbox) -> Element {
+    const LABEL: &str = "Real number of nodes";
+    // Other files lead to another guess, which gets a new field.
+    let name = format!("real size {}", question.guess.nodes);
+    let typed =
+        html::value(ctx, &name).or(question.answer.map(|nodes| nodes.to_string())).unwrap_or_default();
+    let (answer, problem) = match parse_size(question, &typed) {
+        Ok(answer) => (answer, None),
+        Err(problem) => (None, Some(problem)),
+    };
+    if html::was_set(ctx, &name) && answer != question.answer {
+        out.push(Intent::Import(ImportIntent::SetNodes(answer)));
+    }
+    let field = html::input(LABEL, typed).set("data-sets", &name).set("placeholder", question.guess.nodes);
+    let field = field.set("maxlength", 9).set_some("aria-description", problem.as_ref());
+    let row = group("div.inline", [text("span", LABEL), field]).with(problem.map(|why| text("p.error", why)));
+    let prompt = text(if question.answer.is_some() { "p.muted" } else { "p.warning" }, size_prompt(question));
+    group("div.stack", [prompt, row]).set("data-key", name)
+}
+
+fn offer_row(offer: &FleetOffer, is_first: bool) -> Element {
+    let run = button(
+        if is_first { "button.gold" } else { "button" },
+        &offer.button,
+        ImportIntent::Run(offer.choice),
+    );
+    let to_end = (offer.choice != FleetChoice::Now).then(|| {
+        button("button", "Run all jobs", ImportIntent::ToEnd(offer.choice))
+            .set("title", TO_END)
+            .set("aria-label", format!("Run all jobs: {}", offer.title))
     });
-    let top = ui.cursor().top();
-    rule(ui);
-    progress_ui(ui, dialog, out);
-    if let Some(nodes) = view.size.and_then(|size| real_size_ui(ui, &size, None)) {
-        out.push(Intent::Import(ImportIntent::SetNodes(nodes)));
-    }
-    for (place, offer) in below.iter().enumerate() {
-        offer_ui(ui, offer, place == 0, out);
-    }
-    if below.is_empty() && dialog.progress.is_none() {
-        ui.label(view.hint);
-    }
-    if view.can_plan && dialog.progress.is_none() {
-        let button = if below.is_empty() { gold_button } else { intent_button };
-        let about = "Generate anything that's missing from your files, and ask what-if questions";
-        if button(ui, "Use in a new cluster", Intent::ShowNewCluster(true), out).explained(about).clicked() {
-            out.push(Intent::CloseImport);
-        }
-    }
-    let height = ui.cursor().top() - top;
-    ui.data_mut(|data| data.insert_temp(foot, height));
-}
-
-fn progress_ui(ui: &mut Ui, dialog: &Dialog, out: &mut Outbox) {
-    let Some((share, words)) = &dialog.progress else { return };
-    ui.label(words);
-    ui.add(ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0))
-        .named(|| "Reading progress".to_owned());
-    intent_button(ui, "Cancel", Intent::Import(ImportIntent::Cancel), out);
-}
-
-fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
-    let (side, gap) = (ui.spacing().interact_size.y.max(28.0), ui.spacing().item_spacing.x);
-    let buttons = (BUTTON_WIDTH + gap) * if row.action.is_some() { 2.0 } else { 1.0 };
-    let width = (ui.available_width() - MARK_WIDTH - gap - buttons).max(20.0);
-    ui.horizontal_top(|ui| {
-        ui.vertical(|ui| {
-            ui.set_width(MARK_WIDTH);
-            ui.add_space(2.0);
-            match row.standing {
-                Standing::Used => drop(mark_ui(ui, Mark::Check)),
-                Standing::Refused => drop(mark_ui(ui, Mark::Broken)),
-                Standing::Unused | Standing::Unread => {}
-            }
-        });
-        ui.vertical(|ui| {
-            ui.set_width(width);
-            ui.spacing_mut().item_spacing.y = 0.0;
-            ui.add(Label::new(RichText::new(&*row.name).font(medium_font(13.5))).truncate());
-            ui.label(if row.standing == Standing::Refused {
-                RichText::new(format!("Skipped: {}", row.role))
-            } else {
-                muted(ui, &row.role)
-            });
-        });
-        if let Some(action) = row.action
-            && ui
-                .add(egui::Button::new(action).min_size(vec2(BUTTON_WIDTH, side)))
-                .named(|| format!("{action} {}", row.name))
-                .clicked()
-        {
-            out.push(Intent::Import(ImportIntent::Use(row.name.to_string())));
-        }
-        let remove =
-            egui::Button::new(muted(ui, "Remove").size(12.0)).frame(false).min_size(vec2(BUTTON_WIDTH, side));
-        if ui.add(remove).named(|| format!("Remove {}", row.name)).clicked() {
-            out.push(Intent::Import(ImportIntent::Remove(row.name.to_string())));
-        }
-    });
-}
-
-fn heading(ui: &mut Ui, words: &str) {
-    ui.add_space(8.0);
-    ui.label(strong(words, 13.5)).heading();
-}
-
-fn section_ui(ui: &mut Ui, section: &Section) {
-    heading(ui, &section.title);
-    let id = Id::new(&section.title);
-    let shown = ui.data(|data| data.get_temp(id)).unwrap_or(LINES);
-    for line in section.lines.iter().take(shown) {
-        ui.label(line);
-    }
-    if section.lines.len() > shown
-        && ui.button(format!("Show more ({} in total)", section.lines.len())).clicked()
-    {
-        ui.data_mut(|data| data.insert_temp(id, shown * 2));
-    }
-}
-
-fn offer_ui(ui: &mut Ui, offer: &FleetOffer, is_first: bool, out: &mut Outbox) {
-    let is_narrow = ui.available_width() < 500.0;
-    let about = muted(ui, &offer.about);
-    ui.horizontal_wrapped(|ui| {
-        let button = if is_first { gold_button } else { intent_button };
-        let run = button(ui, &offer.button, Intent::Import(ImportIntent::Run(offer.choice)), out)
-            .explained(&offer.title);
-        if !is_narrow {
-            ui.add_space((OFFER_WIDTH - run.rect.width()).max(0.0));
-        }
-        if offer.choice != FleetChoice::Now {
-            intent_button(ui, "Run all jobs", Intent::Import(ImportIntent::ToEnd(offer.choice)), out)
-                .explained(TO_END)
-                .named(|| format!("Run all jobs: {}", offer.title));
-        }
-        if !is_narrow {
-            ui.add(Label::new(about.clone()).truncate());
-        }
-    });
-    if is_narrow {
-        ui.label(about);
-    }
-    if let Some(warning) = &offer.warning {
-        ui.label(RichText::new(warning).color(UiColours::of(ui).warn));
-    }
+    group("div.inline.offer", [group("div", [run.set("title", &offer.title)])])
+        .with(to_end)
+        .with([text("p.muted", &offer.about)])
+        .with(offer.warning.as_ref().map(|warning| text("p.warning", warning)))
 }

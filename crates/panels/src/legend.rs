@@ -4,7 +4,8 @@ use egui::{Button, Label, Response, Ui};
 use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_view::legend::LegendView;
 
-use crate::marks::mark_ui;
+use crate::html::{Element, group, text};
+use crate::marks::{mark_icon, mark_ui};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{muted, swatch};
@@ -39,4 +40,23 @@ pub(crate) fn color_items(ui: &mut Ui, view: &LegendView, out: &mut Outbox) -> V
         });
     }
     items
+}
+
+/// The same as HTML, for the header's menu.
+pub(crate) fn color_choice(view: &LegendView, colors: &UiColours) -> Element {
+    let buttons = Colouring::ALL.map(|by| {
+        let button = text("button", format!("Color by {}", by.name()));
+        button.sends(&Intent::ColourBy(by)).set("aria-pressed", by == view.by)
+    });
+    let swatches = view.colours.iter().map(|(color, name)| {
+        entry(text("span.swatch", "").set("--color", colors.job(view.by.palette(), *color).to_hex()), name)
+    });
+    let more = (view.more > 0).then(|| text("li.muted", format!("and {} more", view.more)));
+    let marks =
+        group("ul.legend", view.marks.iter().map(|(mark, name)| entry(mark_icon(*mark, colors), name)));
+    group("div", buttons).with([text("hr", ""), group("ul.legend.pairs", swatches).with(more), marks])
+}
+
+pub(crate) fn entry(symbol: Element, meaning: &str) -> Element {
+    group("li", [symbol, text("span.muted", meaning)])
 }

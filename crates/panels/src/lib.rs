@@ -44,7 +44,6 @@ mod legend;
 mod marks;
 mod menu;
 mod message;
-mod message_shape;
 mod metric_charts;
 mod metrics;
 mod new_cluster;

@@ -4,6 +4,7 @@ use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec
 use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::mark::Mark;
 
+use crate::html::{Element, icon, path, text};
 use crate::ui_colours::UiColours;
 use crate::widgets::paint_dashed_rect;
 
@@ -21,9 +22,6 @@ pub(crate) enum Icon {
     Down,
     Crown,
     Partition,
-    /// A panel at the side.
-    Panel,
-    More,
     /// From the start.
     Again,
     /// Full screen.
@@ -59,12 +57,23 @@ pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
     }
 }
 
-/// Paints a mark into a square.
-pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &UiColours) {
-    let colour = mark_colour(mark, colours);
-    let pen = Pen { painter, rect, stroke: Stroke::new(1.7, colour) };
+/// A part of a mark, in a square from (0, 0) to (1, 1).
+#[derive(Clone, Copy)]
+enum Part {
+    Line(&'static [(f32, f32)]),
+    Closed(&'static [(f32, f32)]),
+    Fill(&'static [(f32, f32)]),
+    /// Its y and its radius. It is centered horizontally.
+    Dot(f32, f32),
+    Ring(f32),
+    /// A dashed frame around a faded job.
+    DashedFrame,
+}
+
+const fn parts(mark: Mark) -> &'static [Part] {
+    use Part::{Closed, DashedFrame, Dot, Fill, Line, Ring};
     match mark {
-        Mark::Crown => pen.fill(&[
+        Mark::Crown => &[Fill(&[
             (0.05, 0.25),
             (0.28, 0.5),
             (0.5, 0.12),
@@ -72,92 +81,110 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
             (0.95, 0.25),
             (0.85, 0.85),
             (0.15, 0.85),
-        ]),
-        Mark::Cross => {
-            pen.line(&[(0.18, 0.18), (0.82, 0.82)]);
-            pen.line(&[(0.82, 0.18), (0.18, 0.82)]);
-        }
-        Mark::Suspect => {
-            pen.closed(&[(0.5, 0.02), (0.98, 0.5), (0.5, 0.98), (0.02, 0.5)]);
-            pen.line(&[(0.38, 0.38), (0.42, 0.29), (0.58, 0.29), (0.62, 0.38), (0.5, 0.52), (0.5, 0.58)]);
-            painter.circle_filled(pen.at(0.5, 0.72), 0.9, colour);
-        }
-        Mark::Fence => {
-            for x in [0.15, 0.5, 0.85] {
-                pen.line(&[(x, 0.1), (x, 0.9)]);
-            }
-            pen.line(&[(0.0, 0.35), (1.0, 0.35)]);
-            pen.line(&[(0.0, 0.68), (1.0, 0.68)]);
-        }
-        Mark::Draining => {
-            pen.closed(&[(0.4, 0.08), (0.6, 0.08), (0.8, 0.8), (0.2, 0.8)]);
-            pen.line(&[(0.04, 0.92), (0.96, 0.92)]);
-        }
-        Mark::Drained => {
-            pen.fill(&[(0.4, 0.04), (0.6, 0.04), (0.69, 0.36), (0.31, 0.36)]);
-            pen.fill(&[(0.27, 0.52), (0.73, 0.52), (0.82, 0.82), (0.18, 0.82)]);
-            pen.line(&[(0.04, 0.92), (0.96, 0.92)]);
-        }
-        Mark::Cut => {
-            pen.line(&[(0.0, 0.5), (0.3, 0.5)]);
-            pen.line(&[(0.7, 0.5), (1.0, 0.5)]);
-            pen.line(&[(0.5, 0.05), (0.5, 0.95)]);
-        }
-        Mark::Mended => {
-            pen.line(&[(0.5, 0.12), (0.5, 0.88)]);
-            pen.line(&[(0.12, 0.5), (0.88, 0.5)]);
-        }
-        Mark::Switch => pen.closed(&[(0.18, 0.18), (0.82, 0.18), (0.82, 0.82), (0.18, 0.82)]),
+        ])],
+        Mark::Cross => &[Line(&[(0.18, 0.18), (0.82, 0.82)]), Line(&[(0.82, 0.18), (0.18, 0.82)])],
+        Mark::Suspect => &[
+            Closed(&[(0.5, 0.02), (0.98, 0.5), (0.5, 0.98), (0.02, 0.5)]),
+            Line(&[(0.38, 0.38), (0.42, 0.29), (0.58, 0.29), (0.62, 0.38), (0.5, 0.52), (0.5, 0.58)]),
+            Dot(0.72, 0.065),
+        ],
+        Mark::Fence => &[
+            Line(&[(0.15, 0.1), (0.15, 0.9)]),
+            Line(&[(0.5, 0.1), (0.5, 0.9)]),
+            Line(&[(0.85, 0.1), (0.85, 0.9)]),
+            Line(&[(0.0, 0.35), (1.0, 0.35)]),
+            Line(&[(0.0, 0.68), (1.0, 0.68)]),
+        ],
+        Mark::Draining => &[
+            Closed(&[(0.4, 0.08), (0.6, 0.08), (0.8, 0.8), (0.2, 0.8)]),
+            Line(&[(0.04, 0.92), (0.96, 0.92)]),
+        ],
+        Mark::Drained => &[
+            Fill(&[(0.4, 0.04), (0.6, 0.04), (0.69, 0.36), (0.31, 0.36)]),
+            Fill(&[(0.27, 0.52), (0.73, 0.52), (0.82, 0.82), (0.18, 0.82)]),
+            Line(&[(0.04, 0.92), (0.96, 0.92)]),
+        ],
+        Mark::Cut => &[
+            Line(&[(0.0, 0.5), (0.3, 0.5)]),
+            Line(&[(0.7, 0.5), (1.0, 0.5)]),
+            Line(&[(0.5, 0.05), (0.5, 0.95)]),
+        ],
+        Mark::Mended => &[Line(&[(0.5, 0.12), (0.5, 0.88)]), Line(&[(0.12, 0.5), (0.88, 0.5)])],
+        Mark::Switch => &[Closed(&[(0.18, 0.18), (0.82, 0.18), (0.82, 0.82), (0.18, 0.82)])],
         Mark::Election => {
-            pen.line(&[(0.2, 0.05), (0.2, 1.0)]);
-            pen.fill(&[(0.2, 0.1), (0.92, 0.1), (0.92, 0.54), (0.2, 0.54)]);
+            &[Line(&[(0.2, 0.05), (0.2, 1.0)]), Fill(&[(0.2, 0.1), (0.92, 0.1), (0.92, 0.54), (0.2, 0.54)])]
         }
-        Mark::Check => pen.line(&[(0.12, 0.54), (0.4, 0.82), (0.9, 0.2)]),
-        Mark::Job => pen.fill(&[(0.12, 0.32), (0.88, 0.32), (0.88, 0.7), (0.12, 0.7)]),
+        Mark::Check => &[Line(&[(0.12, 0.54), (0.4, 0.82), (0.9, 0.2)])],
+        Mark::Job => &[Fill(&[(0.12, 0.32), (0.88, 0.32), (0.88, 0.7), (0.12, 0.7)])],
         Mark::Backfilled => {
-            pen.fill(&[(0.05, 0.2), (0.5, 0.5), (0.05, 0.8)]);
-            pen.fill(&[(0.5, 0.2), (0.95, 0.5), (0.5, 0.8)]);
+            &[Fill(&[(0.05, 0.2), (0.5, 0.5), (0.05, 0.8)]), Fill(&[(0.5, 0.2), (0.95, 0.5), (0.5, 0.8)])]
         }
-        Mark::Broken => {
-            pen.closed(&[(0.25, 0.05), (0.75, 0.05), (1.0, 0.5), (0.75, 0.95), (0.25, 0.95), (0.0, 0.5)]);
-            pen.line(&[(0.5, 0.22), (0.5, 0.56)]);
-            painter.circle_filled(pen.at(0.5, 0.74), 0.9, colour);
-        }
+        Mark::Broken => &[
+            Closed(&[(0.25, 0.05), (0.75, 0.05), (1.0, 0.5), (0.75, 0.95), (0.25, 0.95), (0.0, 0.5)]),
+            Line(&[(0.5, 0.22), (0.5, 0.56)]),
+            Dot(0.74, 0.065),
+        ],
         Mark::MemoryError => {
-            pen.closed(&[(0.5, 0.04), (0.98, 0.92), (0.02, 0.92)]);
-            pen.line(&[(0.5, 0.34), (0.5, 0.76)]);
+            &[Closed(&[(0.5, 0.04), (0.98, 0.92), (0.02, 0.92)]), Line(&[(0.5, 0.34), (0.5, 0.76)])]
         }
-        Mark::HalfStarted => {
-            for x in [0.18, 0.6] {
-                pen.closed(&[(x, 0.1), (x + 0.22, 0.1), (x + 0.22, 0.9), (x, 0.9)]);
-            }
-        }
-        Mark::Serving => drop(painter.circle_filled(rect.center(), 0.44 * rect.width(), colour)),
+        Mark::HalfStarted => &[
+            Closed(&[(0.18, 0.1), (0.4, 0.1), (0.4, 0.9), (0.18, 0.9)]),
+            Closed(&[(0.6, 0.1), (0.82, 0.1), (0.82, 0.9), (0.6, 0.9)]),
+        ],
+        Mark::Serving => &[Dot(0.5, 0.44)],
         Mark::Loading => {
-            painter.circle_stroke(rect.center(), 0.4 * rect.width(), Stroke::new(1.2, colour));
-            painter.with_clip_rect(rect.with_min_x(rect.center().x)).circle_filled(
-                rect.center(),
-                0.4 * rect.width(),
-                colour,
-            );
+            &[Ring(0.4), Fill(&[(0.53, 0.1), (0.78, 0.22), (0.9, 0.5), (0.78, 0.78), (0.53, 0.9)])]
         }
-        Mark::Evicting => {
-            painter.rect_filled(rect.shrink(3.0), 0.0, colours.account(TRAINING).gamma_multiply(0.5));
-            paint_dashed_rect(painter, rect.shrink(1.0), Stroke::new(1.2, colour), 3.0, 2.0);
-        }
-        Mark::OffBus => {
-            for (near, far) in [(0.08, 0.3), (0.7, 0.92)] {
-                for side in [0.08, 0.92] {
-                    pen.line(&[(near, side), (far, side)]);
-                    pen.line(&[(side, near), (side, far)]);
-                }
-            }
-        }
+        Mark::Evicting => &[DashedFrame],
+        Mark::OffBus => &[
+            Line(&[(0.08, 0.3), (0.08, 0.08), (0.3, 0.08)]),
+            Line(&[(0.08, 0.7), (0.08, 0.92), (0.3, 0.92)]),
+            Line(&[(0.92, 0.3), (0.92, 0.08), (0.7, 0.08)]),
+            Line(&[(0.92, 0.7), (0.92, 0.92), (0.7, 0.92)]),
+        ],
         Mark::Requeued => {
-            pen.line(&[(0.9, 0.8), (0.9, 0.35), (0.15, 0.35)]);
-            pen.line(&[(0.4, 0.1), (0.12, 0.35), (0.4, 0.6)]);
+            &[Line(&[(0.9, 0.8), (0.9, 0.35), (0.15, 0.35)]), Line(&[(0.4, 0.1), (0.12, 0.35), (0.4, 0.6)])]
         }
     }
+}
+
+/// Paints a mark into a square.
+pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &UiColours) {
+    let colour = mark_colour(mark, colours);
+    let (pen, thin) = (Pen { painter, rect, stroke: Stroke::new(1.7, colour) }, Stroke::new(1.2, colour));
+    for part in parts(mark) {
+        match *part {
+            Part::Line(points) => pen.line(points),
+            Part::Closed(points) => pen.closed(points),
+            Part::Fill(points) => pen.fill(points),
+            Part::Dot(y, radius) => {
+                painter.circle_filled(pen.at(0.5, y), radius * rect.width(), colour);
+            }
+            Part::Ring(radius) => drop(painter.circle_stroke(rect.center(), radius * rect.width(), thin)),
+            Part::DashedFrame => {
+                painter.rect_filled(rect.shrink(3.0), 0.0, colours.account(TRAINING).gamma_multiply(0.5));
+                paint_dashed_rect(painter, rect.shrink(1.0), thin, 3.0, 2.0);
+            }
+        }
+    }
+}
+
+/// The same mark for HTML.
+pub(crate) fn mark_icon(mark: Mark, colours: &UiColours) -> Element {
+    let through = |tag, points: &[(f32, f32)]| {
+        let points = Vec::from_iter(points.iter().map(|(x, y)| format!("{},{}", 14.0 * x, 14.0 * y)));
+        text(tag, "").set("points", points.join(" "))
+    };
+    let circle = |tag, y: f32, r: f32| text(tag, "").set("cx", 7).set("cy", 14.0 * y).set("r", 14.0 * r);
+    let shapes = parts(mark).iter().map(|part| match *part {
+        Part::Line(points) => through("polyline", points),
+        Part::Closed(points) => through("polygon", points),
+        Part::Fill(points) => through("polygon.solid", points),
+        Part::Dot(y, radius) => circle("circle.solid", y, radius),
+        Part::Ring(radius) => circle("circle", 0.5, radius),
+        Part::DashedFrame => path("M1 1h12v12H1z").set("stroke-dasharray", "3 2"),
+    });
+    icon(shapes).set("color", mark_colour(mark, colours).to_hex())
 }
 
 /// Paints an icon into a square.
@@ -199,10 +226,6 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.06, 0.68), (0.06, 0.06), (0.68, 0.06)]);
         }
         Icon::Check => pen.line(&[(0.08, 0.52), (0.38, 0.82), (0.92, 0.2)]),
-        Icon::Panel => {
-            pen.closed(&[(0.06, 0.14), (0.94, 0.14), (0.94, 0.86), (0.06, 0.86)]);
-            pen.line(&[(0.62, 0.14), (0.62, 0.86)]);
-        }
         Icon::Again => {
             let arc = (0..=16_u8).map(|step| 0.43 * Vec2::angled(-2.7 + 0.335 * f32::from(step)));
             pen.line(&arc.map(|at| (0.5 + at.x, 0.5 + at.y)).collect::<Vec<_>>());
@@ -219,11 +242,6 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]);
             pen.line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]);
             pen.line(&[(0.95, 0.05), (0.45, 0.55)]);
-        }
-        Icon::More => {
-            for x in [0.15, 0.5, 0.85] {
-                painter.circle_filled(pen.at(x, 0.5), 1.6, colour);
-            }
         }
     }
 }

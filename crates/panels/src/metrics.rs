@@ -9,7 +9,7 @@ use switchyard_view::metrics::{Metric, MetricsView};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_bottom, take_left, take_top, text_width, wrapped};
-use crate::html::{Html, group, text};
+use crate::html::{self, group, text};
 use crate::metric_charts::{AXIS, paint_cost_chart, paint_sparkline};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -26,7 +26,7 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     let count = 2 + usize::from(
         view.cost.is_some() || view.model_replicas.is_some() || view.down.is_some() && !is_small_row(room),
     );
-    let (cells, size) = if is_row(room) { row(room, count) } else { column(ui, room, view, count, out) };
+    let (cells, size) = if is_row(room) { row(room, count) } else { column(ui, room, view, count) };
     let mut cells = cells.into_iter();
     if let Some(cost) = &view.cost
         && let Some(cell) = cells.next()
@@ -80,7 +80,7 @@ fn row(room: Rect, count: usize) -> (Vec<Rect>, f32) {
 }
 
 /// The same for a column, which ends with the legend and the link to the lab if it is high enough.
-fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbox) -> (Vec<Rect>, f32) {
+fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize) -> (Vec<Rect>, f32) {
     let is_large = is_large_column(room);
     let (size, inset, gap) = if is_large {
         (LARGE, vec2(20.0, 18.0), if view.lab.is_some() { 10.0 } else { 24.0 })
@@ -89,7 +89,7 @@ fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbo
     };
     let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 4.0, 10.0));
     if let Some(lab) = view.lab.filter(|_| is_large) {
-        lab_ui(ui, lab, take_bottom(&mut rest, 52.0), out);
+        lab_ui(ui, lab, take_bottom(&mut rest, 52.0));
     }
     let height = ((rest.height() - if is_large { 20.0 } else { 0.0 }) / count as f32).min(182.0);
     let cells = (0..count)
@@ -115,10 +115,9 @@ fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize, out: &mut Outbo
     (cells, size)
 }
 
-fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect, out: &mut Outbox) {
-    let mut html = Html::new(ui, ui.id().with("lab"), out);
-    let link = html.lab_link(text("a", format!("Lab: {}", lab.title)), lab.name);
-    html.show("lab link", rect, group("div.lab-link", [text("p.muted", lab.question), link]));
+fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect) {
+    let link = text("a", format!("Lab: {}", lab.title)).lab_link(lab.name);
+    html::show(ui, "lab link", rect, group("div.lab-link", [text("p.muted", lab.question), link]));
 }
 
 /// The dashes that stand for the baseline, ending at `right`.

@@ -3,8 +3,8 @@
 //! Views go in; intents come out, with the room that is left to the scene.
 
 use egui::{
-    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Mesh, Order, Pos2, Rangef, Rect, ScrollArea,
-    Sense, Stroke, Ui, pos2, vec2,
+    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Mesh, Order, Rangef, Rect, ScrollArea, Sense,
+    Stroke, Ui, pos2, vec2,
 };
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
@@ -32,10 +32,10 @@ use crate::caption::{CaptionRoom, caption_ui};
 use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
-use crate::forms::Forms;
-use crate::header::{navigation_ui, navigation_width, paint_brand};
+use crate::forms::form_ui;
+use crate::header::{header_ui, navigation_width};
 use crate::help::help_ui;
-use crate::html::{Html, measured_height};
+use crate::html::measured_height;
 use crate::import::import_ui;
 use crate::incident::IncidentUi;
 use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
@@ -120,19 +120,13 @@ pub struct Drawn {
 pub struct PageUi {
     pub incident: IncidentUi,
     details_width: f32,
-    forms: Forms,
     /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
     worksheet: (Id, f32),
 }
 
 impl Default for PageUi {
     fn default() -> Self {
-        PageUi {
-            incident: IncidentUi::default(),
-            details_width: DETAILS_WIDTH,
-            forms: Forms::default(),
-            worksheet: (Id::NULL, 120.0),
-        }
+        PageUi { incident: IncidentUi::default(), details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0) }
     }
 }
 
@@ -192,14 +186,12 @@ impl PageUi {
         let has_column = layout.metrics.is_some_and(is_large_column);
         let lab_link = caption.lab.filter(|_| controls == Controls::Full && !has_column);
 
-        // The parts are drawn in the order in which Tab goes through them.
         if let Some(band) = band {
             if investigation.is_none() {
                 paint_fade(ctx, free, colors.backdrop);
             }
             area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
-                brand_ui(ui, view, &layout);
-                caption_ui(ui, caption, lab_link, caption_room(band, &layout), out);
+                caption_ui(ui, caption, lab_link, caption_room(band, &layout));
             });
         }
         let mut is_animated = false;
@@ -209,7 +201,7 @@ impl PageUi {
             });
         }
         if let Some((board, place)) = board.zip(layout.diagram) {
-            area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| board_ui(ui, board, out));
+            area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| board_ui(ui, board));
         }
         if let Some((lab, place)) = lab.zip(layout.verdict) {
             let card = Rect::from_center_size(
@@ -217,11 +209,11 @@ impl PageUi {
                 vec2((place.width() - 48.0).min(1_120.0), place.height() - 12.0),
             );
             area(ctx, "verdict", place, Frame::new().fill(colors.backdrop), |ui| {
-                verdict_ui(ui, lab, card, out);
+                verdict_ui(ui, lab, card);
             });
         }
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
-            self.worksheet_area(ctx, lab, place, has_strip, out);
+            self.worksheet_area(ctx, lab, place, has_strip);
         }
         if let Some((lab, investigation)) = lab.zip(investigation) {
             free = self.incident.ui(ctx, lab, investigation, free, out);
@@ -232,7 +224,7 @@ impl PageUi {
             .unwrap_or_default();
         if let Some(header) = layout.header {
             let place = navigation_rect(header, layout.kind);
-            area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.kind, out));
+            area(ctx, "navigation", place, Frame::NONE, |ui| header_ui(ui, view, layout.kind, out));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
         let mut metrics = layout.metrics;
@@ -276,21 +268,14 @@ impl PageUi {
             out,
         );
 
-        self.dialogs(ctx, view, out);
+        dialogs_ui(ctx, view, out);
 
         Drawn { free, caption: band, breadcrumb, gap, editor, is_animated, enlarge: bar.enlarge }
     }
 
-    fn worksheet_area(
-        &mut self,
-        ctx: &Context,
-        lab: &LabView,
-        place: Rect,
-        has_strip: bool,
-        out: &mut Outbox,
-    ) {
+    fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, has_strip: bool) {
         let key = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
-        panel(ctx, "worksheet", place, |ui| worksheet_ui(Html::new(ui, key, out), lab, has_strip));
+        panel(ctx, "worksheet", place, |ui| worksheet_ui(ui, key, lab, has_strip));
         if let Some(height) = measured_height(ctx, key)
             && (self.worksheet.0 != key || self.worksheet.1 < height)
         {
@@ -309,25 +294,23 @@ impl PageUi {
             self.details_width = panel.right() - pointer.x + 4.0;
         }
     }
+}
 
-    /// What lies over all panels.
-    pub(crate) fn dialogs(&mut self, ctx: &Context, view: &PageView, out: &mut Outbox) {
-        let dialogs =
-            Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
-        dialogs.show(ctx, |ui| {
-            if view.state.help {
-                help_ui(ui, out);
-            }
-            if let Some(import) = &view.import {
-                import_ui(ui, import, out);
-            }
-        });
-        self.forms.ui(ctx, view.form.as_ref(), out);
-        if let Some(menu) = &view.menu {
-            menu_ui(ctx, menu, out);
-        }
-        paint_focus_ring(ctx);
+/// What lies over all panels.
+pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
+    if view.state.help {
+        help_ui(ctx);
     }
+    if let Some(import) = &view.import {
+        import_ui(ctx, import, out);
+    }
+    if let Some(form) = &view.form {
+        form_ui(ctx, form, out);
+    }
+    if let Some(menu) = &view.menu {
+        menu_ui(ctx, menu);
+    }
+    paint_focus_ring(ctx);
 }
 
 fn bar_area(
@@ -366,17 +349,6 @@ fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
         pos2(header.right() - margin - width / 2.0, header.center().y),
         vec2(width, height),
     )
-}
-
-/// A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
-fn brand_ui(ui: &Ui, view: &PageView, layout: &PanelLayout) {
-    let Some(header) = layout.header.filter(|_| layout.kind != LayoutKind::Compact) else { return };
-    let is_desktop = layout.kind == LayoutKind::Desktop;
-    let room = header
-        .with_min_x(if is_desktop { 24.0 } else { 16.0 })
-        .with_max_x(navigation_rect(header, layout.kind).left());
-    let lab = view.lab.as_ref().filter(|_| !is_desktop);
-    paint_brand(ui, room, lab.map_or("Switchyard", |lab| &lab.title));
 }
 
 fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {

@@ -1,8 +1,7 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
 use egui::{
-    Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, pos2,
-    vec2,
+    Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2,
 };
 use switchyard_actions::intent::{Intent, PresentIntent};
 use switchyard_view::captions::{Caption, Topic};
@@ -13,8 +12,8 @@ use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::backfill_gap::gap_area;
 use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
-use crate::html::{Html, group, text};
-use crate::marks::paint_logo;
+use crate::header::logo;
+use crate::html::{self, group, text};
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
 use crate::panel_layout::MIDDLE;
@@ -41,9 +40,9 @@ impl PageUi {
         let band = take_top(&mut free, if is_narrow { 136.0 } else { 106.0 });
         let bottom = take_bottom(&mut free, if is_narrow { 124.0 } else { 84.0 });
         let frame = Frame::new().fill(UiColours::of_context(ctx).panel);
-        area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow, out));
+        area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow));
         if let PresentView::Slides { figure: Some(figure), .. } = bar {
-            area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure, out));
+            area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure));
         }
         area(ctx, "actions", bottom, frame, |ui| {
             let room = bottom
@@ -79,7 +78,7 @@ impl PageUi {
             }
         });
         let gap = if caption.focus.shows_gap { gap_area(ctx, view, &mut free) } else { Vec::new() };
-        self.dialogs(ctx, view, out);
+        crate::page::dialogs_ui(ctx, view, out);
         Drawn {
             free,
             caption: Some(band),
@@ -104,14 +103,9 @@ pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
     });
 }
 
-fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
-    let (band, colors) = (ui.max_rect(), UiColours::of(ui));
+fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool) {
+    let band = ui.max_rect();
     let (middle, side) = if is_narrow { (band.top() + 24.0, 12.0) } else { (band.center().y, 80.0) };
-    paint_logo(
-        ui.painter(),
-        Rect::from_center_size(pos2(band.left() + 36.0, middle), vec2(26.0, 17.0)),
-        colors,
-    );
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
     let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
     let sentence = if caption.title.is_empty() { &caption.body } else { &caption.title };
@@ -119,9 +113,10 @@ fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
         if is_narrow { "div.slide.narrow" } else { "div.slide" },
         [text("p.muted", subject), text("h2", sentence)],
     );
-    Html::new(ui, ui.id(), out).show("caption", band.shrink2(vec2(side, 4.0)), slide);
-    let exit = Rect::from_center_size(pos2(band.right() - 38.0, middle), vec2(60.0, 44.0));
-    Control::new("Exit", Look::Quiet).size(16.0).sends(ui, exit, Intent::ToggleProjector, "", out);
+    html::show(ui, "caption", band.shrink2(vec2(side, 4.0)), slide);
+    let row = Rect::from_x_y_ranges(band.left() + 24.0..=band.right() - 8.0, middle - 22.0..=middle + 22.0);
+    let exit = text("button.quiet", "Exit").sends(&Intent::ToggleProjector);
+    html::show(ui, "header", row, group("div.masthead", [group("div", [logo()]), exit]));
 }
 
 fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {

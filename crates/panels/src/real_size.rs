@@ -15,13 +15,9 @@ pub(crate) fn focus_real_size(ui: &Ui) {
     ui.data_mut(|data| data.insert_temp(Id::new(WANTS_FOCUS), true));
 }
 
-/// Returns a new, valid answer. With a `button`, that is when it is pressed, and otherwise with every key.
-pub(crate) fn real_size_ui(
-    ui: &mut Ui,
-    question: &SizeQuestion,
-    button: Option<&str>,
-) -> Option<Option<u32>> {
-    let (colors, id) = (UiColours::of(ui), Id::new(("real size", button, question.guess.nodes)));
+/// Returns a new, valid answer when `button` is pressed.
+pub(crate) fn real_size_ui(ui: &mut Ui, question: &SizeQuestion, button: &str) -> Option<Option<u32>> {
+    let (colors, id) = (UiColours::of(ui), Id::new(("real size", question.guess.nodes)));
     let answered = || question.answer.map(|nodes| nodes.to_string()).unwrap_or_default();
     let is_focused = ui.memory(|memory| memory.has_focus(id));
     // The text is kept until the question is answered somewhere else.
@@ -41,17 +37,13 @@ pub(crate) fn real_size_ui(
             field.request_focus();
             field.scroll_to_me(Some(Align::Center));
         }
-        is_sent = match button {
-            Some(words) => ui.button(words).clicked() || is_entered(ui, &field),
-            None => field.changed(),
-        };
+        is_sent = ui.button(button).clicked() || is_entered(ui, &field);
         if let Err(problem) = parse_size(question, &text) {
             field.with_node(|node| node.set_description(&*problem));
             ui.label(RichText::new(problem).color(colors.bad));
         }
     });
-    // While the text is invalid, a dialog offers the guess again rather than the last valid digits.
-    let parsed = parse_size(question, &text).ok().or(button.is_none().then_some(None));
+    let parsed = parse_size(question, &text).ok();
     ui.data_mut(|data| data.insert_temp(id, (question.answer, text)));
     parsed.filter(|answer| is_sent && *answer != question.answer)
 }

@@ -1,6 +1,6 @@
 //! The tools in the corners of the scene while Details is open.
 
-use egui::{Context, Frame, Rect, Response, Ui, vec2};
+use egui::{Context, Frame, Rect, vec2};
 use switchyard_actions::intent::{CutDirection, Intent};
 use switchyard_actions::timeline::StopCondition;
 
@@ -35,7 +35,12 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
                 .map_or("Baseline".to_owned(), |percent| format!("Baseline {percent}%"));
             let baseline = Control::new(&label, Look::Quiet).size(14.0).with_menu();
             let rect = row.with_min_x((row.right() - baseline.width(ui)).max(row.left()));
-            menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| baseline_items(ui, view, out));
+            menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| {
+                let items = baseline_items(view).into_iter();
+                items
+                    .map(|(label, intent, about)| menu_item(ui, label, intent, out).explained(&about))
+                    .collect()
+            });
         }
         let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
         pen.sends(ui, pen_rect, Intent::TakePen(Some(CutDirection::Both)), about, out);
@@ -53,32 +58,26 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
         );
         let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
         menu(&jump.explained("Run until the next event of the type you choose, then pause"), |ui| {
-            jump_items(ui, out)
+            jump_items().map(|(label, intent)| menu_item(ui, &label, intent, out)).collect()
         });
     });
     free.with_min_y(inner.top() + HEIGHT).with_max_y(inner.bottom() - HEIGHT)
 }
 
-pub(crate) fn jump_items(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
-    let item = |moment: StopCondition| {
-        menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out)
-    };
-    let mut items: Vec<Response> = StopCondition::ALL.into_iter().map(item).collect();
-    items.push(menu_item(ui, "Busiest moment", Intent::GoToBusiest, out));
-    items
+pub(crate) fn jump_items() -> impl Iterator<Item = (String, Intent)> {
+    let next = StopCondition::ALL.map(|moment| (format!("Next {}", moment.words()), Intent::RunTo(moment)));
+    next.into_iter().chain([("Busiest moment".to_owned(), Intent::GoToBusiest)])
 }
 
-pub(crate) fn baseline_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
+/// The label, intent and tooltip of each item.
+pub(crate) fn baseline_items(view: &PageView) -> Vec<(&'static str, Intent, String)> {
     let mut items = Vec::new();
     if let Some(baseline) = &view.baseline {
         let label = if baseline.swapped { "Show your run" } else { "Show baseline" };
-        items.push(
-            menu_item(ui, label, Intent::SwapBaseline, out)
-                .explained(&format!("The same jobs {}", baseline.label)),
-        );
+        items.push((label, Intent::SwapBaseline, format!("The same jobs {}", baseline.label)));
     }
     if view.baseline.is_some() || view.baseline_progress.is_some() {
-        items.push(menu_item(ui, "Stop comparing", Intent::CloseBaseline, out));
+        items.push(("Stop comparing", Intent::CloseBaseline, "Close the baseline".to_owned()));
     }
     items
 }

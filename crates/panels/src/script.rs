@@ -3,7 +3,7 @@
 use egui::{Context, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 
-use crate::html::{Html, group, holes, text};
+use crate::html::{self, group, holes, text};
 use crate::lab::has_worksheet;
 use crate::outbox::Outbox;
 use crate::page::{PageView, layer};
@@ -38,10 +38,9 @@ impl PageView {
 }
 
 /// Replaces the actions while the scene follows a job.
-pub(crate) fn way_back_ui(ui: &Ui, room: Rect, out: &mut Outbox) {
-    let mut html = Html::new(ui, ui.id().with("way back"), out);
-    let back = html.sends(text("button.gold", "Back to your script"), &Intent::Script(ScriptIntent::Edit));
-    html.show("steps", room, group("div.steps", [back]));
+pub(crate) fn way_back_ui(ui: &Ui, room: Rect) {
+    let back = text("button.gold", "Back to your script").sends(&Intent::Script(ScriptIntent::Edit));
+    html::show(ui, "steps", room, group("div.steps", [back]));
 }
 
 /// Returns the room. The button under it lets the keyboard pass from the canvas's controls into the editor.

@@ -5,19 +5,18 @@ use std::ops::Range;
 use egui::Ui;
 use switchyard_view::present::{Figure, Placed, ReplicaRow, Schedule};
 
-use crate::html::{Element, Html, group, text};
-use crate::outbox::Outbox;
+use crate::html::{self, Element, group, text};
 use crate::ui_colours::{UiColours, ink_on};
 
 /// The time axis has a label this often, in minutes.
 const TICK: usize = 20;
 
-pub(crate) fn figure_ui(ui: &Ui, figure: &Figure, out: &mut Outbox) {
+pub(crate) fn figure_ui(ui: &Ui, figure: &Figure) {
     let content = match figure {
         Figure::Schedule(view) => schedule(view, UiColours::of(ui)),
         Figure::Replicas(rows) => group("div.slide-quorums", rows.iter().map(replica_row)),
     };
-    Html::new(ui, ui.id(), out).show("figure", ui.max_rect(), content);
+    html::show(ui, "figure", ui.max_rect(), content);
 }
 
 fn schedule(view: &Schedule, colors: &UiColours) -> Element {

@@ -63,11 +63,16 @@ fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
     response
 }
 
+/// The index of the first step that is at least this fast.
+pub(crate) fn tick(speed: f64) -> usize {
+    pace::STEPS.partition_point(|step| *step < speed * 0.999)
+}
+
 /// Arrow keys and screen readers go from tick to tick.
 fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox) {
-    let tick = pace::STEPS.partition_point(|step| *step < speed * 0.999);
-    let set =
-        access::slider(slider, tick as f64, 0.0..=(pace::STEPS.len() - 1) as f64, || pace::words(speed));
+    let set = access::slider(slider, tick(speed) as f64, 0.0..=(pace::STEPS.len() - 1) as f64, || {
+        pace::words(speed)
+    });
     if let Some(speed) = set.and_then(|tick| pace::STEPS.get(tick as usize)) {
         out.push(Intent::SetSpeed(*speed));
     }

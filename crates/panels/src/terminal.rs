@@ -1,12 +1,13 @@
 //! The terminal: what was printed, and the line that is typed.
 
 use egui::text::{CCursor, CCursorRange};
-use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, Sense, TextEdit, TextStyle, Ui, vec2};
+use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, TextEdit, TextStyle, Ui, vec2};
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_terminal::{PROMPT, TerminalView};
 
+use crate::access::Accessible;
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
-use crate::html::{Element, Html, group, measured_height, proxy, text};
+use crate::html::{self, Element, group, measured_height, text};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 
@@ -36,16 +37,22 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
     let most = (whole.height() - row).max(row);
     // The command line follows the output until that fills the panel.
     let height = measured_height(ui.ctx(), key).map_or(row, |height| height.min(most));
-    let (rect, output) = (ui.allocate_space(vec2(whole.width(), height)).1, proxy(ui, key, Sense::CLICK));
-    let content = transcript(view.transcript.trim_end(), highlights).bound_to(&output);
-    Html::new(ui, key, out).show("terminal", rect, content);
+    let rect = ui.allocate_space(vec2(whole.width(), height)).1;
+    let content = transcript(view.transcript.trim_end(), highlights).sets("terminal", "");
+    html::show_keyed(
+        ui,
+        "terminal",
+        key,
+        rect,
+        content.set("role", "group").set("aria-label", "Terminal output"),
+    );
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         let colours = UiColours::of(ui);
         let (prompt, colour) = if view.is_waiting { (WAITING, colours.warn) } else { (PROMPT, colours.info) };
         ui.label(RichText::new(prompt).font(font.clone()).color(colour));
         // Whoever clicks anywhere in a terminal wants to type.
-        let clicked = output.clicked()
+        let clicked = html::was_set(ui.ctx(), "terminal")
             || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, LineStyle { font, height: 20.0, placeholder: "", takes_focus: true }, clicked, out);
     });
@@ -114,6 +121,7 @@ pub(crate) fn line_ui(ui: &mut Ui, view: &TerminalView, style: LineStyle, clicke
     let line = line.hint_text(placeholder).vertical_align(egui::Align::Center);
     let response = ui.add_sized(vec2(width, style.height), line.margin(vec2(0.0, 2.0)).event_filter(filter));
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::TextEdit, true, "Command line"));
+    let response = response.with_node(|node| node.set_auto_complete(egui::accesskit::AutoComplete::Inline));
     // So does who opens it, but a phone would put its keyboard over the page. After the line was drawn, or the key that opened the
     // tab would stand in it.
     let pass = ui.ctx().cumulative_pass_nr();

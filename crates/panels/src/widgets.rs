@@ -9,7 +9,6 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::marks::{Icon, mark_ui, paint_icon};
 use crate::outbox::Outbox;
@@ -50,23 +49,6 @@ pub(crate) fn card(ui: &Ui) -> Frame {
         .corner_radius(CornerRadius::same(CARD_RADIUS))
         .inner_margin(Margin::same(14))
         .shadow(shadow(colours))
-}
-
-/// The card of a modal dialog: a title, a button that closes it, and contents that scroll. Tells whether that button was pressed.
-pub(crate) fn dialog(ui: &mut Ui, title: &str, widest: f32, contents: &mut dyn FnMut(&mut Ui)) -> bool {
-    let room = ui.ctx().content_rect().size();
-    let mut closes = false;
-    card(ui).show(ui, |ui| {
-        ui.set_width((room.x - 60.0).clamp(100.0, widest));
-        ui.horizontal(|ui| {
-            ui.label(strong(title, 16.0)).heading();
-            closes = close_at_right(ui);
-        });
-        let height = (room.y - 110.0).max(60.0);
-        show_scroll_bars(ui);
-        scroll_area(height).show_with_keys(ui, contents);
-    });
-    closes
 }
 
 /// Keeps scroll bars in sight, where nothing else says that there is more.

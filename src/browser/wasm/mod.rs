@@ -177,8 +177,8 @@ impl Platform for Shell {
         shell::labs(stage)
     }
 
-    fn is_caption_hovered(&self) -> bool {
-        shell::is_caption_hovered()
+    fn is_caption_selected(&self) -> bool {
+        shell::is_caption_selected()
     }
 
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8> {

@@ -146,8 +146,8 @@ extern "C" {
 extern "C" {
     #[wasm_bindgen(js_name = show)]
     pub(super) fn show_text(json: &str);
-    #[wasm_bindgen(js_name = isCaptionHovered)]
-    pub(super) fn is_caption_hovered() -> bool;
+    #[wasm_bindgen(js_name = isCaptionSelected)]
+    pub(super) fn is_caption_selected() -> bool;
     pub(super) fn rasterize(json: &str) -> Vec<u8>;
 }
 

@@ -291,11 +291,12 @@ export class Visit {
     let last;
     for (;;) {
       await this.#refresh(last?.clipped ? last.id : '');
-      const controls = await this.frame.locator(scope(region)).locator(':is(button, input, a):not([aria-disabled])').evaluateAll((all, wanted) => all.map((control) => {
-        if (control.dataset.id === wanted && control.closest('.text[tabindex]')) control.scrollIntoView({ block: 'nearest' });
+      const controls = await this.frame.locator(scope(region)).locator(':is(button, input, a):not([aria-disabled])').evaluateAll((all, wanted) => all.map((control, index) => {
+        const id = control.dataset.id ?? `html ${index}`;
+        if (id === wanted && control.closest('.text[tabindex], .overlay')) control.scrollIntoView({ block: 'nearest' });
         const { x, y, width, height } = control.getBoundingClientRect();
         const name = control.ariaLabel ?? (control.querySelector('h3, b') ?? control).textContent;
-        return { name, id: control.dataset.id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
+        return { name, id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
       }), last?.id);
       const found = controls.find((control) => (typeof name === 'string' ? control.name === name : name.test(control.name)));
       if (found && last && !found.clipped && Math.hypot(found.x - last.x, found.y - last.y) < 3) return [found.x, found.y];

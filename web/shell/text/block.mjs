@@ -5,8 +5,9 @@ import { directionOf } from './direction.mjs';
 import { render, setChildren } from './render.mjs';
 import { attachLeads, reveal } from './scrolling.mjs';
 
+/** @import { Item } from '../mirror.mjs' */
 /** @import { Description, Rendered } from './render.mjs' */
-/** @typedef {{ name: string, key: string, box: number[], holes: number[][], content: Description }} Update in logical pixels */
+/** @typedef {{ name: string, key: string, box: number[], holes: number[][], content: Description, region: Item }} Update in logical pixels */
 
 /** These blocks have a fixed height, so their text shrinks to the first of `SIZES` that fits. */
 const FITTED = new Set(['caption', 'steps', 'verdict']);
@@ -17,6 +18,8 @@ const DIRECTED = 'h2, h3, p, a, button, th, dd, table, .body, .verdict, .goal, .
 
 export class Block {
   element = make('div', { className: 'text' });
+  /** @type {Item | undefined} */
+  region;
   #name;
   #key = '';
   /** The terminal shows its newest output until the reader scrolls up. */
@@ -53,7 +56,8 @@ export class Block {
    * @param {Update} update
    * @param {number} scale CSS pixels for each logical one
    */
-  update({ key, box: [left, top, width, height], holes, content }, scale) {
+  update({ key, box: [left, top, width, height], holes, content, region }, scale) {
+    this.region = region;
     const cuts = holes.map(([x, y, w, h]) => `M${x - left} ${y - top}h${w}v${h}h${-w}Z`).join('');
     Object.assign(this.element.style, {
       left: `${Math.round(left * scale)}px`,
@@ -115,6 +119,6 @@ export class Block {
     const { element } = this;
     const height = this.#content?.node.clientHeight;
     // A horizontal scroll bar needs room too.
-    if (height) window.wasmBindings.switchyard_control('height', this.#key, String(height + element.offsetHeight - element.clientHeight));
+    if (height) window.wasmBindings.switchyard_html('height', this.#key, String(height + element.offsetHeight - element.clientHeight));
   }
 }

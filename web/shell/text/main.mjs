@@ -1,6 +1,7 @@
-// The page's visible HTML: captions, lab text, terminal output and whole pages. src/text.rs sends their contents, and
-// mirror.mjs puts them into the reading order.
+// The page's visible HTML: the header, captions, labs, terminal output, dialogs and whole pages. src/text.rs sends their contents.
 
+import { keepFocus } from '../focus.mjs';
+import { fillRegions, topDialog } from '../regions.mjs';
 import { Block } from './block.mjs';
 import { scrollerOf } from './scrolling.mjs';
 
@@ -8,7 +9,6 @@ import { scrollerOf } from './scrolling.mjs';
 
 /** @type {Map<string, Block>} */
 const blocks = new Map();
-const canHover = matchMedia('(hover: hover)');
 
 /** How many pages each key scrolls. */
 const PAGE_KEYS = new Map([['PageUp', -0.8], ['PageDown', 0.8]]);
@@ -25,12 +25,16 @@ export function blockNamed(name) {
 export function show(json) {
   /** @type {{ scale: number, names: string[], changed: Update[] }} */
   const { scale, names, changed } = JSON.parse(json);
-  for (const [name, block] of blocks) if (!names.includes(name)) block.clear();
-  for (const update of changed) blockNamed(update.name).update(update, scale);
+  keepFocus(() => {
+    for (const [name, block] of blocks) if (!names.includes(name)) block.clear();
+    for (const update of changed) blockNamed(update.name).update(update, scale);
+    fillRegions('html', names.map(blockNamed).flatMap(({ region, element }) => (region ? { region, node: element } : [])));
+  });
 }
 
-export function isCaptionHovered() {
-  return canHover.matches && blockNamed('caption').element.matches(':hover');
+export function isCaptionSelected() {
+  const selection = getSelection();
+  return selection?.type === 'Range' && selection.containsNode(blockNamed('caption').element, true);
 }
 
 /**
@@ -39,8 +43,10 @@ export function isCaptionHovered() {
  * @param {string} key
  */
 export function scrollText(key) {
-  return ['page', 'terminal', 'evidence', 'worksheet', 'caption', 'verdict'].some((name) => {
-    const pages = (name === 'page' ? DOCUMENT_KEYS : PAGE_KEYS).get(key);
+  if (document.activeElement?.matches('.text input')) return false;
+  const dialog = topDialog()?.querySelector('.text')?.getAttribute('data-block');
+  return (dialog ? [dialog] : ['terminal', 'evidence', 'worksheet', 'caption', 'verdict']).some((name) => {
+    const pages = (dialog ? DOCUMENT_KEYS : PAGE_KEYS).get(key);
     const element = scrollerOf(blockNamed(name).element);
     if (!pages || element.closest('[inert]')) return false;
     const before = element.scrollTop;

@@ -1,8 +1,8 @@
-// Paints the visible HTML onto a canvas, so that an exported picture has its caption.
+// Paints the visible HTML onto a canvas, so that an exported picture has its caption. Dialogs are left out.
 
 /** @param {CanvasRenderingContext2D} context with one unit for each CSS pixel of the page */
 export function paintText(context) {
-  for (const block of document.querySelectorAll('div.text')) {
+  for (const block of document.querySelectorAll('section:not([role="dialog"]) > .text')) {
     const bounds = block.getBoundingClientRect();
     const scale = Number.parseFloat(getComputedStyle(block).scale) || 1;
     context.save();
@@ -22,6 +22,14 @@ export function paintText(context) {
  */
 function paintElement(context, element, bounds, scale) {
   const [style, box] = [getComputedStyle(element), element.getBoundingClientRect()];
+  if (element instanceof SVGPathElement) {
+    const path = new Path2D();
+    path.addPath(new Path2D(element.getAttribute('d') ?? ''), element.getScreenCTM() ?? undefined);
+    context.save();
+    Object.assign(context, { strokeStyle: style.stroke, lineCap: style.strokeLinecap, lineWidth: Number.parseFloat(style.strokeWidth) * scale });
+    context.stroke(path);
+    context.restore();
+  }
   context.fillStyle = style.backgroundColor;
   context.strokeStyle = style.borderLeftColor;
   context.beginPath();

@@ -5,22 +5,31 @@
 /** @typedef {{ node: HTMLElement | SVGElement, description: Description, children: Rendered[] }} Rendered */
 
 const SVG = 'http://www.w3.org/2000/svg';
+const SVG_TAGS = new Set(['svg', 'use', 'path', 'polyline', 'polygon', 'circle']);
 
 /**
- * Returns `before` with its node updated, or a new node if the tag differs.
+ * Returns `before` with its node updated, or a new node if the tag or the key differs.
  * @param {Description} description
  * @param {Rendered} [before]
  * @returns {Rendered}
  */
 export function render(description, before) {
   if (before && isSame(before.description, description)) return before;
-  const old = before?.description.tag === description.tag ? before : create(description.tag);
+  const old = before?.description.tag === description.tag && keyOf(before.description) === keyOf(description) ? before : create(description.tag);
   const { node } = old;
   setAttributes(node, new Map(description.attributes), new Map(old.description.attributes));
   if (description.text !== old.description.text) setText(node, description.text, old.description.text);
-  const children = description.children.map((child, index) => render(child, old.children[index]));
+  const children = description.children.map((child, index) => {
+    const key = keyOf(child);
+    return render(child, key ? old.children.find((one) => keyOf(one.description) === key) : old.children[index]);
+  });
   if (!description.text) setChildren(node, children.map((child) => child.node));
   return { node, description, children };
+}
+
+/** @param {Description} description */
+function keyOf({ attributes }) {
+  return attributes.find(([name]) => name === 'data-key')?.[1];
 }
 
 /**
@@ -39,8 +48,10 @@ function isSame(a, b) {
  */
 function create(tag) {
   const [name, ...classes] = tag.split('.');
-  const node = name === 'svg' || name === 'use' ? document.createElementNS(SVG, name) : document.createElement(name);
+  const node = SVG_TAGS.has(name) ? document.createElementNS(SVG, name) : document.createElement(name);
   node.classList.add(...classes);
+  // Otherwise, Tab skips them in Safari.
+  if (name === 'button' || name === 'a') node.tabIndex = 0;
   return { node, description: { tag, attributes: [], text: '', children: [] }, children: [] };
 }
 
@@ -78,7 +89,7 @@ function setText(node, now, before) {
 }
 
 /**
- * Leaves the children that are already in place alone, because moving one would take its focus away.
+ * Moves the other children around the one with the focus, because moving that one would take its focus away.
  * @param {Element} node
  * @param {Node[]} children
  */
@@ -87,7 +98,7 @@ export function setChildren(node, children) {
   for (const child of [...node.childNodes]) if (!wanted.has(child)) child.remove();
   let next = node.firstChild;
   for (const child of children) {
-    if (child === next) next = next.nextSibling;
+    if (child === next || (child.parentNode === node && child.contains(document.activeElement))) next = child.nextSibling;
     else node.insertBefore(child, next);
   }
 }

@@ -9,7 +9,7 @@ use switchyard_actions::keymap;
 pub struct Item {
     /// The AccessKit id: the same from frame to frame.
     pub id: u64,
-    /// An ARIA role, `text` for a label, or `html` for the place of a block of HTML.
+    /// An ARIA role, or `text` for a label.
     pub role: &'static str,
     pub name: String,
     /// Its place, in logical pixels.
@@ -26,7 +26,7 @@ impl Item {
 
     /// None for a node that only holds others, or has nothing to say.
     pub(super) fn of(id: u64, node: &Node, rect: Rect) -> Option<Self> {
-        let role = role(node).filter(|_| node.class_name() != Some(crate::html::PROXY))?;
+        let role = role(node)?;
         let is_text = matches!(node.role(), Role::Label | Role::Paragraph);
         let name =
             node.label().or(node.value().filter(|_| is_text)).or(node.placeholder()).unwrap_or("").trim();
@@ -41,8 +41,13 @@ impl Item {
         item.set("aria-disabled", (node.is_disabled() && !is_text).then_some("true"));
         let toggled = node.toggled().map(|toggled| if toggled == Toggled::True { "true" } else { "false" });
         item.set(if role == "button" { "aria-pressed" } else { "aria-checked" }, toggled);
-        let is_read_only = item.is_text() || role == "img";
-        item.set("tabindex", (is_read_only && node.supports_action(Action::Focus)).then_some("-1"));
+        // The browser moves the focus, so its tab stops must be the widgets that egui can focus.
+        let is_stop = node.supports_action(Action::Focus) && !node.is_disabled();
+        item.set(
+            "tabindex",
+            if is_stop { Some("0") } else { node.supports_action(Action::Click).then_some("-1") },
+        );
+        item.set("aria-autocomplete", node.auto_complete().map(|_| "inline"));
         item.set_value(node);
         Some(item)
     }
@@ -114,7 +119,6 @@ fn role(node: &Node) -> Option<&'static str> {
         Role::ProgressIndicator => "progressbar",
         Role::Image => "img",
         Role::Group => "group",
-        Role::Document => "html",
         _ => return None,
     })
 }

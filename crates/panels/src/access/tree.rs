@@ -1,10 +1,9 @@
-//! egui's AccessKit tree as named regions in reading order, without the containers that only serve the layout.
+//! egui's AccessKit tree as named regions, without the containers that only serve the layout.
 
 use std::collections::HashMap;
 
 use egui::accesskit::{Node, NodeId, TreeUpdate};
 use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
-use switchyard_actions::intent::FullPage;
 
 use super::Item;
 
@@ -62,16 +61,34 @@ pub fn regions(ctx: &Context, update: &TreeUpdate) -> Vec<Item> {
             None => layers.push((layer_id, items)),
         }
     }
-    let mut regions: Vec<(usize, Item)> = Vec::new();
-    for (layer, items) in layers {
-        let (rank, region) = tree.region(ctx, layer, by_lines(items));
-        // In its first pass a dialog is only measured, with all controls disabled.
-        if region.role == "dialog" && !region.children.iter().any(Item::is_usable) {
-            continue;
-        }
-        regions.insert(regions.partition_point(|(other, _)| *other <= rank), (rank, region));
+    let regions = layers.into_iter().map(|(layer, items)| tree.region(ctx, layer, items));
+    // In its first pass a dialog is only measured, with all controls disabled.
+    regions.filter(|region| region.role != "dialog" || region.children.iter().any(Item::is_usable)).collect()
+}
+
+fn rank(area: Id) -> Option<usize> {
+    REGIONS.iter().position(|(name, _)| Id::new(name) == area)
+}
+
+impl Item {
+    /// The empty region of a layer. The page sorts regions by their `data-rank`.
+    pub(crate) fn region(ctx: &Context, layer: LayerId, heading: Option<&str>) -> Self {
+        let listed = rank(layer.id);
+        let rank = listed.or_else(|| rank(Id::new(OTHERS))).unwrap_or_default();
+        let name = heading.filter(|_| listed.is_none()).unwrap_or(REGIONS[rank].1);
+        let rect = ctx.memory(|memory| memory.area_rect(layer.id)).unwrap_or(Rect::ZERO);
+        let mut region = Item::new(layer.id.with("region").value(), "region", name, rect);
+        region.attributes.push(("data-rank", rank.to_string()));
+        region
     }
-    regions.into_iter().map(|(_, region)| region).collect()
+
+    /// Notes whether a dialog is modal, or is behind one that is. Call it after the pass.
+    pub(crate) fn set_modality(&mut self, ctx: &Context, layer: LayerId) {
+        ctx.memory(|memory| {
+            self.set("aria-modal", (memory.top_modal_layer() == Some(layer)).then_some("true"));
+            self.set("inert", (self.role == "dialog" && !memory.allows_interaction(layer)).then_some(""));
+        });
+    }
 }
 
 struct Tree<'a> {
@@ -103,40 +120,20 @@ impl Tree<'_> {
         items.push(item);
     }
 
-    /// A layer's region with its rank in the reading order; dialogs come first.
-    fn region(&self, ctx: &Context, layer: LayerId, children: Vec<Item>) -> (usize, Item) {
-        let listed = |id: Id| {
-            REGIONS
-                .iter()
-                .zip(1..)
-                .find(|((area, _), _)| Id::new(area) == id)
-                .map(|((_, name), rank)| (rank, *name))
-        };
+    fn region(&self, ctx: &Context, layer: LayerId, items: Vec<Item>) -> Item {
+        // Tab reaches the actions before the playback controls to their left.
+        let children = if layer.id == Id::new("actions") { items } else { by_lines(items) };
         let heading = children.iter().find(|item| item.role == "heading").map(|item| item.name.as_str());
-        let heading =
-            heading.or_else(|| ctx.data(|data| data.get_temp::<FullPage>(layer.id)).map(FullPage::title));
-        let has_controls = children.iter().any(|item| !item.is_text());
-        let popup = self.popups.iter().find(|(popup, _)| has_controls && *popup == layer.id);
-        let (role, (rank, name)) = match (listed(layer.id), popup) {
-            (Some(known), _) => ("region", known),
-            (None, Some((_, opener))) => ("dialog", (0, opener.as_deref().or(heading).unwrap_or("Menu"))),
-            (None, None) => {
-                let (rank, name) = listed(Id::new(OTHERS)).unwrap_or_default();
-                ("region", (rank, heading.unwrap_or(name)))
-            }
-        };
-        let (rect, modal, usable) = ctx.memory(|memory| {
-            (
-                memory.area_rect(layer.id),
-                memory.top_modal_layer() == Some(layer),
-                memory.allows_interaction(layer),
-            )
-        });
-        let mut region = Item::new(layer.id.with("region").value(), role, name, rect.unwrap_or(Rect::ZERO));
-        region.set("aria-modal", modal.then_some("true"));
-        region.set("inert", (!usable).then_some(""));
-        region.children = children;
-        (rank, region)
+        let mut region = Item::region(ctx, layer, heading);
+        if let Some((_, opener)) = self.popups.iter().find(|(popup, _)| *popup == layer.id)
+            && rank(layer.id).is_none()
+            && children.iter().any(|item| !item.is_text())
+        {
+            (region.role, region.name) =
+                ("dialog", opener.as_deref().or(heading).unwrap_or("Menu").to_owned());
+        }
+        region.set_modality(ctx, layer);
+        Item { children, ..region }
     }
 }
 

@@ -3,15 +3,15 @@
 use switchyard_actions::intent::{FullPage, ImportIntent, Intent, NowIntent, Tab};
 
 use super::{Contents, leaves};
-use crate::html::{Html, group, text};
+use crate::html::{group, text};
 
 const SACCT: &str =
     "TZ=UTC sacct --allusers --duplicates --parsable2 --format=ALL --starttime now-30days > jobs.txt";
 
-pub(super) fn files(html: &mut Html<'_>) -> Contents {
+pub(super) fn files() -> Contents {
     let pickers = [
-        html.sends(text("button.gold", "Choose files"), &Intent::OpenFilePicker),
-        html.sends(text("button", "Choose a folder"), &Intent::Import(ImportIntent::PickFolder)),
+        text("button.gold", "Choose files").sends(&Intent::OpenFilePicker),
+        text("button", "Choose a folder").sends(&Intent::Import(ImportIntent::PickFolder)),
     ];
     let drop = [
         text("h3", "Drop files here"),
@@ -27,8 +27,8 @@ pub(super) fn files(html: &mut Html<'_>) -> Contents {
         text("code", SACCT),
     ];
     let snapshots = [
-        html.sends(text("button", "Open the example"), &Intent::Now(NowIntent::OpenExample)),
-        leaves(html, text("button", "Take a snapshot"), Intent::OpenTab(Tab::Now)),
+        text("button", "Open the example").sends(&Intent::Now(NowIntent::OpenExample)),
+        leaves(text("button", "Take a snapshot"), Intent::OpenTab(Tab::Now)),
     ];
     let forecast = [
         text("h3", "Forecast your queue"),
@@ -46,8 +46,8 @@ pub(super) fn files(html: &mut Html<'_>) -> Contents {
             [group("div.tile.drop", drop), group("div.tile", replay), group("div.tile", forecast)],
         ),
         footer: vec![
-            html.page_link(text("a.button", "All scenes"), FullPage::Scenes),
-            leaves(html, text("button", "Show opened files"), Intent::Import(ImportIntent::Show)),
+            text("a.button", "All scenes").page_link(FullPage::Scenes),
+            leaves(text("button", "Show opened files"), Intent::Import(ImportIntent::Show)),
         ],
     }
 }

@@ -4,7 +4,7 @@ use switchyard_actions::intent::{FullPage, Intent, LabIntent, TeachIntent};
 use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, ListEntry};
 
 use super::{Contents, leaves};
-use crate::html::{Element, Html, group, picture, text};
+use crate::html::{Element, group, picture, text};
 use crate::page::PageView;
 
 #[derive(Clone, Copy, Debug)]
@@ -25,28 +25,26 @@ impl LearnView<'_> {
     }
 }
 
-pub(super) fn course(html: &mut Html<'_>, view: LearnView<'_>, behind: &PageView) -> Contents {
+pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
     let labs = view.list.course();
     let mut body = Vec::new();
     if !labs.is_empty() {
-        body.push(
-            group("div.suggestions", [suggestion(html, &labs)]).with(behind.has_essay.then(|| essay(html))),
-        );
-        body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(html, view.list, index))));
+        body.push(group("div.suggestions", [suggestion(&labs)]).with(behind.has_essay.then(essay)));
+        body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(view.list, index))));
     } else if !view.is_loading {
-        body.push(html.sends(text("button", "Try again"), &Intent::Lab(LabIntent::ShowList)));
+        body.push(text("button", "Try again").sends(&Intent::Lab(LabIntent::ShowList)));
     }
     Contents {
         title: "Learn how a GPU cluster works, one idea at a time.",
         subtitle: view
             .subtitle("Each lab in the course gives you a goal. Try it first, and then get the rule."),
         body: group("div.course", body),
-        footer: vec![progress(html, view.list), other_links(html, behind.state.projector)],
+        footer: vec![progress(view.list), other_links(behind.state.projector)],
     }
 }
 
 /// Suggests the first lab that is new, then one that is unfinished, and after the last one an incident.
-fn suggestion(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
+fn suggestion(labs: &[&ListEntry]) -> Element {
     let is_visited = |lab: &&ListEntry| lab.is_done || lab.is_started;
     let next = labs.iter().filter(|lab| !lab.is_done).min_by_key(|lab| lab.is_started);
     let Some(lab) = next else {
@@ -55,40 +53,40 @@ fn suggestion(html: &mut Html<'_>, labs: &[&ListEntry]) -> Element {
             "What broke?",
             "Track down a hidden fault using real admin commands.",
         );
-        let start = html.sends(text("button.gold", "Start an incident"), &Intent::Lab(LabIntent::Incident));
+        let start = text("button.gold", "Start an incident").sends(&Intent::Lab(LabIntent::Incident));
         return group("div.tile.next", [picture("Operations"), words, start]);
     };
     let label = if labs.iter().any(is_visited) { "Up next" } else { "Start here" };
-    let start = html.lab_link(text("a.button.gold", "Start the lab"), &lab.name);
+    let start = text("a.button.gold", "Start the lab").lab_link(&lab.name);
     group(
         "div.tile.next",
         [picture(lab.chapter.as_deref().unwrap_or_default()), lines(label, &lab.title, &lab.about), start],
     )
 }
 
-fn essay(html: &mut Html<'_>) -> Element {
+fn essay() -> Element {
     let words =
         lines("Or read the essay", "Why is my job pending?", "The main ideas, with interactive figures.");
-    html.external_link(group("a.tile.next", [words]), "essay/index.html")
+    group("a.tile.next", [words]).external_link("essay/index.html")
 }
 
 fn lines(label: &str, title: &str, about: &str) -> Element {
     group("div", [text("p.muted", label), text("h3", title), text("p.muted", about)])
 }
 
-fn chapter(html: &mut Html<'_>, list: &LabList, index: usize) -> Element {
+fn chapter(list: &LabList, index: usize) -> Element {
     let (title, about) = CHAPTERS[index];
     let (electives, labs): (Vec<_>, Vec<_>) = list.chapter(title).into_iter().partition(|lab| lab.elective);
     let done = labs.iter().filter(|lab| lab.is_done).count();
     let count = (!labs.is_empty()).then(|| text("p.muted", format!("{done} of {}", labs.len())));
     let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1))]).with(count);
-    let mut course = group("ul.required", lab_links(html, &labs));
+    let mut course = group("ul.required", lab_links(&labs));
     if title == "Operations" {
         let incident = group("button", [text("span.mark", ""), text("span", "Diagnose an incident")]);
-        course.children.push(group("li", [html.sends(incident, &Intent::Lab(LabIntent::Incident))]));
+        course.children.push(group("li", [incident.sends(&Intent::Lab(LabIntent::Incident))]));
     }
     let electives = (!electives.is_empty())
-        .then(|| [text("p.small", "Electives"), group("ul.electives", lab_links(html, &electives))]);
+        .then(|| [text("p.small", "Electives"), group("ul.electives", lab_links(&electives))]);
     group(
         "div.tile.chapter",
         [picture(title), heading, text("p.muted", about), meter(done, labs.len()), course],
@@ -96,7 +94,7 @@ fn chapter(html: &mut Html<'_>, list: &LabList, index: usize) -> Element {
     .with(electives.into_iter().flatten())
 }
 
-fn lab_links(html: &mut Html<'_>, labs: &[&ListEntry]) -> Vec<Element> {
+fn lab_links(labs: &[&ListEntry]) -> Vec<Element> {
     let links = labs.iter().map(|lab| {
         let (mark, state) = match (lab.is_done, lab.is_started) {
             (true, _) => ("span.mark.done", Some("done")),
@@ -106,7 +104,7 @@ fn lab_links(html: &mut Html<'_>, labs: &[&ListEntry]) -> Vec<Element> {
         let link = group("a", [text(mark, ""), text("span", &lab.title)])
             .set("title", &lab.about)
             .set_some("aria-label", state.map(|state| format!("{} ({state})", lab.title)));
-        group("li", [html.lab_link(link, &lab.name)])
+        group("li", [link.lab_link(&lab.name)])
     });
     links.collect()
 }
@@ -115,42 +113,41 @@ fn meter(done: usize, all: usize) -> Element {
     text("div.meter", "").set("--done", format!("{}%", 100 * done / all.max(1)))
 }
 
-fn progress(html: &mut Html<'_>, list: &LabList) -> Element {
+fn progress(list: &LabList) -> Element {
     let labs = list.course();
     let done = labs.iter().filter(|lab| lab.is_done).count();
     let started = labs.iter().filter(|lab| lab.is_started && !lab.is_done).count();
     let rest = if started > 0 { format!(", {started} started") } else { String::new() };
-    let reset = || html.sends(text("button.quiet", "Reset progress"), &Intent::Lab(LabIntent::ResetProgress));
+    let reset = || text("button.quiet", "Reset progress").sends(&Intent::Lab(LabIntent::ResetProgress));
     group("div", [text("p", format!("{done} of {} labs done{rest}", labs.len()))])
         .with(list.0.iter().any(|lab| lab.is_done || lab.is_started).then(reset))
 }
 
-fn other_links(html: &mut Html<'_>, is_presenting: bool) -> Element {
+fn other_links(is_presenting: bool) -> Element {
     let links = [
-        html.page_link(text("a.button.quiet", "Scenes"), FullPage::Scenes),
-        html.lab_link(text("a.button.quiet", "Sandbox"), "sandbox"),
-        leaves(html, text("button.quiet", "Guided tour"), Intent::ExplainNext),
-        html.page_link(text("a.button.quiet", "Glossary"), FullPage::Glossary),
+        text("a.button.quiet", "Scenes").page_link(FullPage::Scenes),
+        text("a.button.quiet", "Sandbox").lab_link("sandbox"),
+        leaves(text("button.quiet", "Guided tour"), Intent::ExplainNext),
+        text("a.button.quiet", "Glossary").page_link(FullPage::Glossary),
         leaves(
-            html,
             text("button.quiet", if is_presenting { "Stop presenting" } else { "Present" }),
             Intent::ToggleProjector,
         ),
-        leaves(html, text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
-        leaves(html, text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
+        leaves(text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
+        leaves(text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
     ];
     group("div.links", links)
 }
 
-pub(super) fn glossary(html: &mut Html<'_>, view: LearnView<'_>) -> Contents {
+pub(super) fn glossary(view: LearnView<'_>) -> Contents {
     let terms = view.glossary.0.iter().map(|(term, meaning, name)| {
-        let link = view.list.find(name).map(|lab| group("dd", [html.lab_link(text("a", &lab.title), name)]));
+        let link = view.list.find(name).map(|lab| group("dd", [text("a", &lab.title).lab_link(name)]));
         group("div", [text("dt", term), text("dd.muted", meaning)]).with(link)
     });
     Contents {
         title: "Glossary",
         subtitle: view.subtitle("Each term links to the lab that demonstrates it."),
         body: group("dl.glossary", terms),
-        footer: vec![html.page_link(text("a.button", "All labs"), FullPage::Learn)],
+        footer: vec![text("a.button", "All labs").page_link(FullPage::Learn)],
     }
 }

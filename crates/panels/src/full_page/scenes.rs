@@ -1,15 +1,16 @@
 //! Scenes: a card for each ready-made run, and the choice of scheduler.
 
+use egui::Context;
 use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::policy::PolicyView;
 use switchyard_actions::scenes::Scene;
 
 use super::{Contents, leaves};
-use crate::html::{Element, Html, group, picture, text};
+use crate::html::{Element, group, picture, text};
 use crate::page::PageView;
 
-pub(super) fn scenes(html: &mut Html<'_>, current: Option<Scene>, behind: &PageView) -> Contents {
-    let theme = if html.ui.visuals().dark_mode { "dark" } else { "light" };
+pub(super) fn scenes(ctx: &Context, current: Option<Scene>, behind: &PageView) -> Contents {
+    let theme = if ctx.global_style().visuals.dark_mode { "dark" } else { "light" };
     let cards = Scene::ALL.map(|scene| {
         let picture = match scene {
             Scene::Cluster | Scene::Llama3 => text("img.picture", "")
@@ -19,7 +20,7 @@ pub(super) fn scenes(html: &mut Html<'_>, current: Option<Scene>, behind: &PageV
         };
         let is_here = current == Some(scene);
         let intent = if is_here { Intent::ShowPage(None) } else { Intent::OpenScene(scene) };
-        html.link(card(picture, scene.title(), scene.about(), is_here), &scene.link(), &intent)
+        card(picture, scene.title(), scene.about(), is_here).link(&scene.link(), &intent)
     });
     let files = card(
         picture("files"),
@@ -27,16 +28,16 @@ pub(super) fn scenes(html: &mut Html<'_>, current: Option<Scene>, behind: &PageV
         "Replay your job history, or forecast your queue.",
         false,
     );
-    let body = group("div.scenes", cards).with([html.page_link(files, FullPage::Files)]);
+    let body = group("div.scenes", cards).with([files.page_link(FullPage::Files)]);
     // A lab's text depends on its scheduler.
     let scheduler = group(
         "div",
-        behind.lab.is_none().then(|| scheduler_menu(html, &behind.bar.policy)).into_iter().flatten(),
+        behind.lab.is_none().then(|| scheduler_menu(ctx, &behind.bar.policy)).into_iter().flatten(),
     );
     let others = [
         text("p.muted", "New to scheduling?"),
-        html.page_link(text("a", "Start with a lab"), FullPage::Learn),
-        leaves(html, text("button.apart", "Build a cluster"), Intent::ShowNewCluster(true)),
+        text("a", "Start with a lab").page_link(FullPage::Learn),
+        leaves(text("button.apart", "Build a cluster"), Intent::ShowNewCluster(true)),
     ];
     Contents {
         title: "Choose a scene to explore.",
@@ -55,27 +56,24 @@ fn card(picture: Element, title: &str, about: &str, is_here: bool) -> Element {
     group("a.tile", [picture, group("div", [text("h3", title), state, text("p.muted", about)])])
 }
 
-fn scheduler_menu(html: &mut Html<'_>, policy: &PolicyView) -> Vec<Element> {
+fn scheduler_menu(ctx: &Context, policy: &PolicyView) -> Vec<Element> {
     let chosen =
         policy.systems.iter().find(|system| system.is_chosen).map_or("Custom", |system| system.title);
-    let (button, is_open) =
-        html.disclosure(text("button.menu", chosen).set("aria-label", format!("Scheduler: {chosen}")));
+    let (button, is_open) = text("button.menu", chosen)
+        .set("aria-label", format!("Scheduler: {chosen}"))
+        .disclosure(ctx, "schedulers");
     let mut parts = vec![text("p.muted", "Scheduler in this scene"), button];
     if is_open {
         let options = policy.systems.iter().map(|system| {
             let option = group("button.quiet", [text("b", system.title), text("span", system.meaning)])
                 .set("aria-pressed", system.is_chosen);
             match system.is_chosen {
-                true => html.sends(option, &Intent::ShowPage(None)),
-                false => leaves(html, option, Intent::SetPolicy(system.policy.clone())),
+                true => option.sends(&Intent::ShowPage(None)),
+                false => leaves(option, Intent::SetPolicy(system.policy.clone())),
             }
         });
         let options = group("div.tile.options", options);
-        parts.push(options.with([leaves(
-            html,
-            text("button.quiet", "All policies"),
-            Intent::ShowPolicies(true),
-        )]));
+        parts.push(options.with([leaves(text("button.quiet", "All policies"), Intent::ShowPolicies(true))]));
     }
     parts
 }

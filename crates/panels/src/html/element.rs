@@ -2,14 +2,13 @@
 
 use std::fmt::Display;
 
-use egui::Response;
 use serde::Serialize;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Element {
     /// The tag and its classes, as in `p.muted`.
     pub tag: &'static str,
-    /// A name that starts with `--` sets a CSS variable.
+    /// A name that starts with `--` sets a CSS variable. A DOM node is only reused for an element with the same `data-key`.
     pub attributes: Vec<(&'static str, String)>,
     /// An element has either text or children.
     pub text: String,
@@ -29,6 +28,15 @@ pub(crate) fn picture(name: &str) -> Element {
     group("svg.picture", [text("use", "").set("href", format!("#picture-{name}"))]).set("aria-hidden", true)
 }
 
+/// A drawing of 14 by 14 pixels, in the color of the text.
+pub(crate) fn icon(paths: impl IntoIterator<Item = Element>) -> Element {
+    group("svg.icon", paths).set("viewBox", "0 0 14 14").set("aria-hidden", true)
+}
+
+pub(crate) fn path(data: &str) -> Element {
+    text("path", "").set("d", data)
+}
+
 impl Element {
     pub(crate) fn with(mut self, children: impl IntoIterator<Item = Element>) -> Self {
         self.children.extend(children);
@@ -42,10 +50,5 @@ impl Element {
 
     pub(crate) fn set_some(self, name: &'static str, value: Option<impl Display>) -> Self {
         value.into_iter().fold(self, |element, value| element.set(name, value))
-    }
-
-    /// Sends this element's clicks to a [`proxy`](super::proxy), and has it follow that widget's focus.
-    pub(crate) fn bound_to(self, proxy: &Response) -> Self {
-        self.set("data-id", proxy.id.accesskit_id().0)
     }
 }

@@ -1,24 +1,23 @@
 //! The parts of the page that the browser lays out, so that their text can be selected, searched and translated.
 //!
-//! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it over the canvas. Each button and link has
-//! a proxy widget in egui, so clicks, the focus and the tab order work as they do for painted controls.
+//! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it over the canvas. The browser owns
+//! the clicks and the focus of these elements, so egui has no widgets for them.
 
+mod controls;
 mod element;
+mod overlay;
+mod values;
 
-use egui::accesskit::Role;
-use egui::{Context, Id, LayerId, Order, Rect, Response, Sense, Ui, WidgetInfo, WidgetType, pos2};
-use switchyard_actions::intent::{FullPage, Intent, LabIntent};
-use switchyard_actions::keymap::key_for;
+use egui::{Context, Id, LayerId, Order, Rect, Ui};
 
 pub use self::element::Element;
-pub(crate) use self::element::{group, picture, text};
-use crate::access::Accessible;
-use crate::outbox::Outbox;
+pub(crate) use self::element::{group, icon, path, picture, text};
+pub(crate) use self::overlay::{Dialog, popup, show_overlay};
+pub use self::values::set_value;
+pub(crate) use self::values::{input, number, value, was_set};
+use crate::access::Item;
 
-/// The AccessKit class of proxies, which screen readers must not get a second time.
-pub(crate) const PROXY: &str = "proxy";
-
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Block {
     pub name: &'static str,
     /// When this changes, the block scrolls back to its start and is measured again.
@@ -27,105 +26,45 @@ pub struct Block {
     /// The painted menus, dialogs and tooltips that must show through it.
     pub holes: Vec<Rect>,
     pub content: Element,
+    /// The region or dialog that contains it.
+    pub region: Item,
     layer: LayerId,
 }
 
-/// Builds one block.
-pub(crate) struct Html<'a> {
-    pub(crate) ui: &'a Ui,
-    pub(crate) out: &'a mut Outbox,
-    key: Id,
-    /// The proxies so far, in tab order.
-    pub(crate) proxies: Vec<Response>,
-}
-
-impl<'a> Html<'a> {
-    pub(crate) const fn new(ui: &'a Ui, key: Id, out: &'a mut Outbox) -> Self {
-        Html { ui, out, key, proxies: Vec::new() }
+impl Block {
+    fn new(ui: &Ui, name: &'static str, key: Id, rect: Rect, content: Element) -> Self {
+        let layer = ui.layer_id();
+        let region = Item::region(ui.ctx(), layer, None);
+        Block { name, key: key.value(), rect, holes: Vec::new(), content, region, layer }
     }
 
-    /// Makes `element` a control, and returns it with whether it was pressed.
-    pub(crate) fn control(&mut self, element: Element, name: &str) -> (Element, bool) {
-        let mut id = self.key.with(name);
-        // Several links may lead to the same place.
-        while self.proxies.iter().any(|other| other.id == id) {
-            id = id.with(name);
-        }
-        let proxy = proxy(self.ui, id, Sense::click());
-        proxy.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, &element.text));
-        let control = (element.bound_to(&proxy), proxy.clicked());
-        self.proxies.push(proxy);
-        control
-    }
-
-    pub(crate) fn sends(&mut self, element: Element, intent: &Intent) -> Element {
-        let (element, is_pressed) = self.control(element, &format!("{intent:?}"));
-        if is_pressed {
-            self.out.push(intent.clone());
-        }
-        element.set_some("aria-keyshortcuts", key_for(intent).map(|key| key.replace("Esc", "Escape")))
-    }
-
-    /// A link within the app. A plain click sends the intent, and the address serves to open a new tab.
-    pub(crate) fn link(&mut self, element: Element, fragment: &str, intent: &Intent) -> Element {
-        self.sends(element, intent).set("href", format!("#{fragment}"))
-    }
-
-    pub(crate) fn page_link(&mut self, element: Element, page: FullPage) -> Element {
-        self.link(element, page.link(), &Intent::ShowPage(Some(page)))
-    }
-
-    pub(crate) fn lab_link(&mut self, element: Element, name: &str) -> Element {
-        let name = switchyard_lessons::lab::latest_edition(name);
-        self.link(element, &format!("v=1&lab={name}"), &Intent::Lab(LabIntent::Open(name)))
-    }
-
-    /// A link that the browser opens in a new tab.
-    pub(crate) fn external_link(&mut self, element: Element, url: &str) -> Element {
-        self.control(element, url).0.set("href", url).set("target", "_blank").set("rel", "noreferrer")
-    }
-
-    /// A button that shows or hides something. Returns it with whether that is shown.
-    pub(crate) fn disclosure(&mut self, element: Element) -> (Element, bool) {
-        let (element, is_pressed) = self.control(element, "disclosure");
-        let (id, pass) = (self.key.with("open in pass"), self.ui.ctx().cumulative_pass_nr());
-        // It starts out closed whenever its block comes back.
-        let was_open =
-            self.ui.data_mut(|data| data.remove_temp::<u64>(id)).is_some_and(|last| last + 1 == pass);
-        let is_open = was_open != is_pressed;
-        if is_open {
-            self.ui.data_mut(|data| data.insert_temp(id, pass));
-        }
-        (element.set("aria-expanded", is_open), is_open)
-    }
-
-    pub(crate) fn show(self, name: &'static str, rect: Rect, content: Element) {
-        let Html { ui, key, .. } = self;
-        // This widget marks the block's place in the reading order.
-        ui.interact(rect, Id::new(("html", name)), Sense::hover())
-            .named(|| name.to_owned())
-            .with_node(|node| node.set_role(Role::Document));
-        let block = Block { name, key: key.value(), rect, holes: Vec::new(), content, layer: ui.layer_id() };
-        ui.data_mut(|data| {
+    fn add(self, ctx: &Context) {
+        ctx.data_mut(|data| {
             let blocks = data.get_temp_mut_or_default::<Vec<Block>>(Id::NULL);
             // egui may draw a frame twice.
-            blocks.retain(|other| other.name != name);
-            blocks.push(block);
+            blocks.retain(|other| other.name != self.name);
+            blocks.push(self);
         });
     }
 }
 
-/// A widget outside the window, which only the keyboard and its HTML element can reach.
-pub(crate) fn proxy(ui: &Ui, id: Id, sense: Sense) -> Response {
-    ui.interact(Rect::from_pos(pos2(-100.0, -100.0)), id, sense).with_node(|node| node.set_class_name(PROXY))
+pub(crate) fn show(ui: &Ui, name: &'static str, rect: Rect, content: Element) {
+    show_keyed(ui, name, Id::new(name), rect, content);
 }
 
-/// The blocks of the pass that has just ended.
+/// See [`Block::key`].
+pub(crate) fn show_keyed(ui: &Ui, name: &'static str, key: Id, rect: Rect, content: Element) {
+    Block::new(ui, name, key, rect, content).add(ui.ctx());
+}
+
+/// Ends the frame, and returns its blocks.
 pub fn take_blocks(ctx: &Context) -> Vec<Block> {
     let mut blocks: Vec<Block> = ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default();
     for block in &mut blocks {
         block.holes = holes(ctx, block.layer, block.rect);
+        block.region.set_modality(ctx, block.layer);
     }
+    values::end_frame(ctx);
     blocks
 }
 

@@ -6,7 +6,7 @@ use switchyard_lessons::incident::{Clue, ClueKind, InvestigationView};
 use switchyard_view::layout::clues::CluePlaces;
 
 use super::{Layout, investigate};
-use crate::html::{Element, Html, group, text};
+use crate::html::{Element, group, text};
 
 /// The least distance between the centers of two pins.
 const PIN_SPACING: f32 = 26.0;
@@ -25,9 +25,10 @@ pub(super) fn badge(tag: &'static str, index: usize, clue: &Clue) -> Element {
 }
 
 /// A button that shows the clue's line.
-pub(super) fn clue_button(html: &mut Html<'_>, index: usize, clue: &Clue, about: String) -> Element {
+pub(super) fn clue_button(index: usize, clue: &Clue, about: String) -> Element {
     let parts = [badge("span.badge", index, clue), text("b", &clue.title), text("span.muted", about)];
-    html.sends(group("button.clue", parts), &investigate(InvestigateIntent::ShowClue(index)))
+    group("button.clue", parts)
+        .sends(&investigate(InvestigateIntent::ShowClue(index)))
         .set("data-clue", kind_name(clue.kind))
 }
 
@@ -35,12 +36,7 @@ fn at(element: Element, offset: Vec2) -> Element {
     element.set("--x", format!("{}px", offset.x as i32)).set("--y", format!("{}px", offset.y as i32))
 }
 
-pub(super) fn side(
-    html: &mut Html<'_>,
-    view: &InvestigationView,
-    places: &CluePlaces,
-    layout: &Layout,
-) -> Element {
+pub(super) fn side(view: &InvestigationView, places: &CluePlaces, layout: &Layout) -> Element {
     let clues = &view.notebook.clues;
     let mut list = text("div.scroller", "");
     for (index, clue) in clues.iter().enumerate() {
@@ -51,18 +47,18 @@ pub(super) fn side(
         };
         let is_newest = index + 1 == clues.len() && !view.is_answered;
         list.children
-            .push(clue_button(html, index, clue, about).set_some("data-reveal", is_newest.then_some(index)));
+            .push(clue_button(index, clue, about).set_some("data-reveal", is_newest.then_some(index)));
     }
     list.children
         .extend((!view.is_answered).then(|| text("p.empty", "Pin any line that looks like a clue.")));
     let tag = if layout.picture.width() < layout.side.width() { "div.clues.strip" } else { "div.clues" };
     let list = group("div.list", [text("h3", "Your clues"), list]);
-    group(tag, [list, picture(html, view, places, layout.picture)])
+    group(tag, [list, picture(view, places, layout.picture)])
         .set("--width", format!("{}px", layout.picture.width()))
         .set("--height", format!("{}px", layout.picture.height()))
 }
 
-fn picture(html: &mut Html<'_>, view: &InvestigationView, places: &CluePlaces, rect: Rect) -> Element {
+fn picture(view: &InvestigationView, places: &CluePlaces, rect: Rect) -> Element {
     let (mut pins, mut taken) = (text("div", ""), Vec::new());
     let room = rect.shrink(PIN_SPACING / 2.0);
     for (index, (clue, place)) in view.notebook.clues.iter().zip(&places.pins).enumerate() {
@@ -74,8 +70,8 @@ fn picture(html: &mut Html<'_>, view: &InvestigationView, places: &CluePlaces, r
             .find(|spot| taken.iter().all(|other| spot.distance(*other) > PIN_SPACING - 1.0))
             .unwrap_or(place);
         taken.push(spot);
-        let pin = html
-            .sends(badge("button.badge", index, clue), &investigate(InvestigateIntent::ShowClue(index)))
+        let pin = badge("button.badge", index, clue)
+            .sends(&investigate(InvestigateIntent::ShowClue(index)))
             .set("aria-label", format!("Clue {}: {}", index + 1, clue.title))
             .set("title", &clue.title);
         let lead = text("span.lead", "").set("data-leads-to", index).set("--lane", index % 4);
@@ -84,7 +80,7 @@ fn picture(html: &mut Html<'_>, view: &InvestigationView, places: &CluePlaces, r
     let zoom = view
         .subject
         .as_ref()
-        .map(|_| html.sends(text("button.zoom", "Zoom out"), &investigate(InvestigateIntent::LookAt(None))));
+        .map(|_| text("button.zoom", "Zoom out").sends(&investigate(InvestigateIntent::LookAt(None))));
     let label = places.label.as_ref().map(|(label, top)| (label, pos2(top.x, top.y)));
     let label = label
         .filter(|(_, top)| rect.contains(*top))

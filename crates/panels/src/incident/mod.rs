@@ -4,7 +4,7 @@ mod cards;
 mod clues;
 mod panel;
 
-use egui::{Align2, Context, FontId, Frame, Id, Rect, Response, Stroke, StrokeKind, Ui, UiBuilder, vec2};
+use egui::{Align2, Context, FontId, Frame, Id, Rect, Stroke, StrokeKind, Ui, UiBuilder, vec2};
 use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_actions::words::counted;
 use switchyard_lessons::incident::{InvestigationView, Panel, Place};
@@ -13,9 +13,9 @@ use switchyard_terminal::{PROMPT, Session, TerminalView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::layout::clues::CluePlaces;
 
-use self::cards::{CardState, Cards};
+use self::cards::Cards;
 use crate::control::{take_bottom, take_left, take_right, take_top};
-use crate::html::{Element, Html, group, text};
+use crate::html::{self, Element, group, text};
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::terminal::{LineStyle, line_ui};
@@ -30,10 +30,8 @@ pub struct IncidentUi {
     places: CluePlaces,
     /// The command line shares the terminal's history and completion. The number counts the terminal's changes.
     terminal: (u32, TerminalView),
-    cards: CardState,
-    /// The last request to scroll that the keyboard's focus has followed.
-    followed: u32,
-    had_focus: bool,
+    /// The card that was copied last, and when.
+    copied: Option<(usize, f64)>,
 }
 
 struct Layout {
@@ -91,9 +89,6 @@ impl IncidentUi {
         out: &mut Outbox,
     ) -> Rect {
         let (layout, colors) = (Layout::of(room), UiColours::of_context(ctx));
-        if view.notebook.cards.is_empty() {
-            self.cards = CardState::default();
-        }
         area(ctx, "evidence", layout.main, Frame::NONE, |ui| {
             // The scene is drawn all over the canvas, so everything but the picture has to cover it.
             let (painter, picture) = (ctx.layer_painter(ui.layer_id()), layout.picture);
@@ -108,43 +103,34 @@ impl IncidentUi {
             let mut rest = layout.evidence;
             let height = if rest.height() >= 360.0 { 48.0 } else { 38.0 };
             let line = (!view.checks.is_empty()).then(|| take_bottom(&mut rest, height));
-            self.evidence_ui(Html::new(ui, Id::new(("evidence", &lab.title)), out), lab, view, rest);
+            self.evidence_ui(ui, lab, view, rest);
             if let Some(line) = line {
                 self.command_ui(ui, line.with_min_y(line.top() + 8.0), out);
             }
         });
         area(ctx, "clues", layout.list, Frame::NONE, |ui| {
-            let mut html = Html::new(ui, Id::new("clues"), out);
-            let content = clues::side(&mut html, view, &self.places, &layout);
-            self.had_focus |= html.proxies.iter().any(Response::has_focus);
-            html.show("clues", layout.side, content);
+            let content = clues::side(view, &self.places, &layout);
+            html::show(ui, "clues", layout.side, content.set("data-focus-group", "evidence"));
         });
         layout.picture
     }
 
-    fn evidence_ui(&mut self, mut html: Html<'_>, lab: &LabView, view: &InvestigationView, rect: Rect) {
-        let checks = panel::starting_checks(&mut html, view);
-        let mut cards = Cards { view, state: &mut self.cards, revealed: None };
-        let top = panel::panel(&mut html, &mut cards).set_some("data-reveal", cards.reveal_mark(Place::Top));
+    fn evidence_ui(&mut self, ui: &Ui, lab: &LabView, view: &InvestigationView, rect: Rect) {
+        let checks = panel::starting_checks(view);
+        let mut cards = Cards { ctx: ui.ctx(), view, copied: &mut self.copied };
+        let top = panel::panel(&mut cards).set_some("data-reveal", cards.reveal_mark(Place::Top));
         let mut list = group("div.scroller", [top]);
         for card in &view.notebook.cards {
-            list.children.push(cards.card(&mut html, card));
+            list.children.push(cards.card(card));
         }
         if view.notebook.cards.is_empty() && view.panel == Panel::None {
             list.children.push(text("p.empty", "Run a check, and its output will appear here."));
         }
-        // The keyboard's focus goes to the card or line that was asked for.
-        if std::mem::replace(&mut self.followed, view.reveal.0) != view.reveal.0
-            && self.had_focus
-            && let Some(control) = cards.revealed.and_then(|index| html.proxies.get(index))
-        {
-            control.request_focus();
-        }
         let content =
             group("div.evidence", [checks, list, text("p.unseen", &view.news).set("role", "status")])
-                .with(advice(&mut html, lab, view));
-        self.had_focus = html.proxies.iter().any(Response::has_focus);
-        html.show("evidence", rect, content);
+                .with(advice(lab, view))
+                .set("data-focus-group", "evidence");
+        html::show_keyed(ui, "evidence", Id::new(("evidence", &lab.title)), rect, content);
     }
 
     fn command_ui(&self, ui: &mut Ui, rect: Rect, out: &mut Outbox) {
@@ -165,16 +151,13 @@ impl IncidentUi {
 }
 
 /// The note that the clock is before the report, or else the hint.
-fn advice(html: &mut Html<'_>, lab: &LabView, view: &InvestigationView) -> Option<Element> {
+fn advice(lab: &LabView, view: &InvestigationView) -> Option<Element> {
     if let Some((note, back)) = &lab.note {
-        return Some(group(
-            "div.hint",
-            [text("p", *note), html.sends(text("button", &back.text), &back.intent)],
-        ));
+        return Some(group("div.hint", [text("p", *note), text("button", &back.text).sends(&back.intent)]));
     }
     let hint = view.hint.as_ref()?;
-    let check = hint.check.as_ref().map(|check| html.sends(text("button", &check.name), &check.intent()));
-    let close = html.sends(text("button.quiet", "Close"), &investigate(InvestigateIntent::CloseHint));
+    let check = hint.check.as_ref().map(|check| text("button", &check.name).sends(&check.intent()));
+    let close = text("button.quiet", "Close").sends(&investigate(InvestigateIntent::CloseHint));
     Some(
         group("div.hint", [text("p", &hint.text)])
             .with(check)

@@ -9,23 +9,24 @@ use switchyard_lessons::lab::Control;
 use super::cards::Cards;
 use super::clues::clue_button;
 use super::investigate;
-use crate::html::{Element, Html, group, text};
+use crate::html::{Element, group, text};
 
-pub(super) fn starting_checks(html: &mut Html<'_>, view: &InvestigationView) -> Element {
+pub(super) fn starting_checks(view: &InvestigationView) -> Element {
     if view.checks.is_empty() {
         return text("div.checks", "");
     }
-    let checks = check_buttons(html, &view.checks, &view.notebook);
-    let more = html
-        .sends(text("button.quiet", "More checks"), &investigate(InvestigateIntent::MoreChecks))
+    let checks = check_buttons(&view.checks, &view.notebook);
+    let more = text("button.quiet", "More checks")
+        .sends(&investigate(InvestigateIntent::MoreChecks))
         .set("aria-expanded", matches!(view.panel, Panel::MoreChecks(_)));
     group("div.checks", [text("p.muted", "Run a check"), checks, more])
 }
 
-fn check_buttons(html: &mut Html<'_>, checks: &[Tool], notebook: &Notebook) -> Element {
+fn check_buttons(checks: &[Tool], notebook: &Notebook) -> Element {
     let buttons = checks.iter().map(|check| {
         let has_run = notebook.has_run(&check.command);
-        html.sends(text("button.check", &check.name), &check.intent())
+        text("button.check", &check.name)
+            .sends(&check.intent())
             .set("title", &check.command)
             .set_some("aria-label", has_run.then(|| format!("{} (done)", check.name)))
             .set_some("data-done", has_run.then_some(""))
@@ -33,9 +34,9 @@ fn check_buttons(html: &mut Html<'_>, checks: &[Tool], notebook: &Notebook) -> E
     group("div.options", buttons)
 }
 
-fn options(html: &mut Html<'_>, label: &str, controls: &[Control]) -> Element {
+fn options(label: &str, controls: &[Control]) -> Element {
     let buttons = controls.iter().map(|control| {
-        html.sends(text("button", &control.text), &control.intent).set("aria-pressed", control.is_main)
+        text("button", &control.text).sends(&control.intent).set("aria-pressed", control.is_main)
     });
     group("div.options", buttons).set("role", "group").set("aria-label", label)
 }
@@ -44,18 +45,18 @@ fn row(label: &str, buttons: Element) -> Element {
     group("div.row", [text("p.muted", label), buttons])
 }
 
-pub(super) fn panel(html: &mut Html<'_>, cards: &mut Cards<'_>) -> Element {
+pub(super) fn panel(cards: &mut Cards<'_>) -> Element {
     let (view, mut parts) = (cards.view, Vec::new());
     let notebook = &view.notebook;
     match &view.panel {
         Panel::None => return text("div.step", ""),
         Panel::MoreChecks(groups) => {
-            let rows = groups.iter().map(|(label, checks)| row(label, check_buttons(html, checks, notebook)));
+            let rows = groups.iter().map(|(label, checks)| row(label, check_buttons(checks, notebook)));
             let tip = text("p.muted", "To get checks for another node, select it in the picture.");
             parts.push(group("div.sheet", rows).with([tip]));
         }
         Panel::Causes(rows, meaning) => {
-            let rows = rows.iter().map(|(label, controls)| row(label, options(html, label, controls)));
+            let rows = rows.iter().map(|(label, controls)| row(label, options(label, controls)));
             parts.push(group("div.sheet", rows).with([text("p.meaning", *meaning).set("role", "status")]));
         }
         Panel::Verdict(reply, hops) => {
@@ -65,11 +66,11 @@ pub(super) fn panel(html: &mut Html<'_>, cards: &mut Cards<'_>) -> Element {
                     [text("p.small", format!("Your answer: {answer}")), text("p", why)],
                 )
             }));
-            parts.push(chain(html, hops, notebook));
+            parts.push(chain(hops, notebook));
         }
         Panel::Choices(label, controls, result) => {
-            parts.push(group("div.sheet", [text("h3", *label), options(html, label, controls)]));
-            parts.extend(result.as_ref().map(|card| cards.card(html, card)));
+            parts.push(group("div.sheet", [text("h3", *label), options(label, controls)]));
+            parts.extend(result.as_ref().map(|card| cards.card(card)));
         }
     }
     if view.checks.is_empty() && !notebook.cards.is_empty() {
@@ -78,22 +79,22 @@ pub(super) fn panel(html: &mut Html<'_>, cards: &mut Cards<'_>) -> Element {
     group("div.step", parts)
 }
 
-fn chain(html: &mut Html<'_>, hops: &[HopView], notebook: &Notebook) -> Element {
+fn chain(hops: &[HopView], notebook: &Notebook) -> Element {
     let found = hops.iter().filter(|hop| matches!(hop.finding, Finding::Found(_))).count();
     let title = match hops.iter().filter(|hop| hop.finding != Finding::NotVisible).count() {
         0 => "What happened".to_owned(),
         all => format!("You found {found} of {}", counted(all as u64, "key clue")),
     };
-    let score = html.sends(text("button.quiet", "Score details"), &Intent::OpenTab(Tab::Events));
+    let score = text("button.quiet", "Score details").sends(&Intent::OpenTab(Tab::Events));
     let items = hops.iter().map(|hop| {
         let story = group("div", [text("b", &hop.title), text("p", &hop.text)]);
-        group("li", [text("samp.muted", &hop.time), story, finding(html, hop.finding, notebook)])
+        group("li", [text("samp.muted", &hop.time), story, finding(hop.finding, notebook)])
             .set_some("aria-current", hop.is_current.then_some("step"))
     });
     group("div.sheet", [group("div.summary", [text("h3", title), score]), group("ol.chain", items)])
 }
 
-fn finding(html: &mut Html<'_>, finding: Finding, notebook: &Notebook) -> Element {
+fn finding(finding: Finding, notebook: &Notebook) -> Element {
     let (index, words) = match finding {
         Finding::Found(index) => (index, "Found in"),
         Finding::Overlooked(index) => (index, "Missed: you didn't pin it in"),
@@ -101,5 +102,5 @@ fn finding(html: &mut Html<'_>, finding: Finding, notebook: &Notebook) -> Elemen
         Finding::NotVisible => return text("p.muted", "No check showed this at the time of your answer."),
     };
     let clue = &notebook.clues[index];
-    clue_button(html, index, clue, format!("{words} “{}”", notebook.card(clue.card).map_or("", Card::title)))
+    clue_button(index, clue, format!("{words} “{}”", notebook.card(clue.card).map_or("", Card::title)))
 }

@@ -3,8 +3,8 @@
 use egui::{Rect, Ui};
 use switchyard_lessons::lab::{LabView, Quiz};
 
-use crate::html::{Element, Html, group, text};
-use crate::outbox::Outbox;
+use super::steps::step_button;
+use crate::html::{self, Element, group, text};
 
 /// The visitor's guess and the reply to it.
 pub(super) fn reply(view: &LabView) -> Option<Element> {
@@ -21,17 +21,17 @@ pub(super) fn reply(view: &LabView) -> Option<Element> {
 }
 
 /// The verdict in its own strip, above the action bar.
-pub(crate) fn verdict_ui(ui: &Ui, view: &LabView, place: Rect, out: &mut Outbox) {
+pub(crate) fn verdict_ui(ui: &Ui, view: &LabView, place: Rect) {
     if let Some(verdict) = reply(view).filter(|_| view.verdict.is_some()) {
-        Html::new(ui, ui.id(), out).show("verdict", place, verdict);
+        html::show(ui, "verdict", place, verdict);
     }
 }
 
 /// A large button for each answer. Afterward, the same cards show which was chosen and which is correct.
-pub(super) fn quiz_cards(html: &mut Html<'_>, view: &LabView, quiz: &Quiz) -> Vec<Element> {
+pub(super) fn quiz_cards(view: &LabView, quiz: &Quiz) -> Vec<Element> {
     let cards = quiz.choices.iter().enumerate().map(|(index, choice)| {
         if let Some(answer) = view.answers.get(index) {
-            return html.sends(text("button.choice", &choice.text), &answer.intent);
+            return step_button("button.choice", &choice.text, &answer.intent, view);
         }
         let (tag, note) = match (choice.is_given, choice.is_correct) {
             (true, true) => ("div.choice.verdict.right", "Your answer"),

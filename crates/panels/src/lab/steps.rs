@@ -1,13 +1,11 @@
 //! A lab's answers and buttons, which replace the four actions in the action bar.
 
-use egui::{Align, FontId, Id, Rect, Response, Sense, Ui, pos2, vec2};
+use egui::{Rect, Sense, Ui, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::LabView;
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, put_text, take_right, wrapped};
-use crate::html::{Html, group, text};
-use crate::outbox::Outbox;
+use crate::html::{self, Element, group, text};
 use crate::ui_colours::UiColours;
 
 /// From this height on, there is room for two rows of buttons.
@@ -26,27 +24,25 @@ pub(crate) fn has_many_buttons(view: &LabView) -> bool {
     !view.answers.is_empty() && answers_fit_in_bar(view) || view.buttons.len() > 3
 }
 
-pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
-    let mut html = Html::new(ui, step_id(view), out);
+pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect) {
     let back = view
         .can_go_back
-        .then(|| html.sends(text("button.quiet", view.phrases.get("Back")), &Intent::Lab(LabIntent::Back)));
+        .then(|| text("button.quiet", view.phrases.get("Back")).sends(&Intent::Lab(LabIntent::Back)));
     let answers = view.answers.iter().filter(|_| answers_fit_in_bar(view));
     let answers =
-        group("div.answers", answers.map(|answer| html.sends(text("button", &answer.text), &answer.intent)));
+        group("div.answers", answers.map(|answer| step_button("button", &answer.text, &answer.intent, view)));
     let buttons = view.buttons.iter().map(|button| {
         let tag = match button.is_main {
             true => "button.gold",
             false if view.answers.is_empty() => "button",
             false => "button.quiet",
         };
-        html.sends(text(tag, view.phrases.get(&button.text)), &button.intent)
+        step_button(tag, view.phrases.get(&button.text), &button.intent, view)
             .set_some("aria-keyshortcuts", button.key.as_ref())
     });
     let tag = if room.height() >= TWO_ROWS { "div.steps.two-rows" } else { "div.steps" };
-    let content = group(tag, back).with([answers]).with(buttons);
-    pass_focus(ui, view, &html.proxies, usize::from(view.can_go_back));
-    html.show("steps", room, content);
+    let content = group(tag, back).with([answers]).with(buttons).set("data-focus-group", "step");
+    html::show(ui, "steps", room, content.set("data-key", &view.step));
     if let Some(progress) = view.progress {
         let line =
             Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
@@ -59,62 +55,31 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
 }
 
 /// Undo and Start over, in the place of the playback controls.
-pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
-    let mut html = Html::new(ui, Id::new("lab tools"), out);
+pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect) {
     let buttons = view.tools.iter().enumerate().map(|(index, tool)| {
-        html.sends(
-            text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.get(&tool.text)),
-            &tool.intent,
-        )
+        text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.get(&tool.text))
+            .sends(&tool.intent)
     });
-    let content = group("div.steps.tools", buttons);
-    html.show("tools", room, content);
+    let content = group("div.steps.tools", buttons).repeats();
+    html::show(ui, "tools", room, content);
 }
 
-/// The buttons of the last step are gone, so if one of them had the keyboard's focus, the control at `first` takes it.
-pub(super) fn pass_focus(ui: &Ui, view: &LabView, controls: &[Response], first: usize) {
-    let (memory, step, pass) = (Id::new("lab focus"), step_id(view), ui.ctx().cumulative_pass_nr());
-    let focused = ui.data(|data| data.get_temp::<(Id, u64)>(memory));
-    if focused.is_some_and(|(last_step, last_pass)| last_step != step && last_pass + 1 == pass)
-        && let Some(control) = controls.get(first)
-    {
-        control.request_focus();
-    }
-    if controls.iter().any(Response::has_focus) {
-        ui.data_mut(|data| data.insert_temp(memory, (step, pass)));
-    }
-}
-
-fn step_id(view: &LabView) -> Id {
-    Id::new((&view.title, &view.step))
+/// The first of these takes the keyboard's focus from the buttons of the previous step.
+pub(super) fn step_button(tag: &'static str, label: &str, intent: &Intent, view: &LabView) -> Element {
+    text(tag, label).sends(intent).set("data-takes-focus", &view.step)
 }
 
 /// The way out of a lab, and its title if there is room.
-pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
+pub(crate) fn exit_ui(ui: &Ui, view: &LabView, row: Rect) {
     let label = if view.investigation.is_some() { "Exit" } else { view.phrases.get("Exit lab") };
-    Control::new(label, Look::Quiet).sends(
-        ui,
-        take_right(&mut row, 72.0),
-        Intent::Lab(LabIntent::Leave),
-        "",
-        out,
-    );
-    if row.width() >= 100.0 {
-        let title = match view.step_number {
-            Some((number, all)) if view.phrases.is_empty() => {
-                format!("{}, step\u{a0}{number}\u{a0}of\u{a0}{all}", view.title)
-            }
-            Some((number, all)) => format!("{} {number}/{all}", view.title),
-            None => view.title.clone(),
-        };
-        let title = wrapped(
-            ui,
-            &title,
-            FontId::proportional(13.0),
-            UiColours::of(ui).muted,
-            row.size() - vec2(4.0, 0.0),
-            Align::Min,
-        );
-        put_text(ui, pos2(row.right() - title.size().x - 4.0, row.center().y - title.size().y / 2.0), title);
-    }
+    let title = match view.step_number {
+        Some((number, all)) if view.phrases.is_empty() => {
+            format!("{}, step\u{a0}{number}\u{a0}of\u{a0}{all}", view.title)
+        }
+        Some((number, all)) => format!("{} {number}/{all}", view.title),
+        None => view.title.clone(),
+    };
+    let title = group("div", (row.width() >= 172.0).then(|| text("p.muted", title)));
+    let exit = text("button.quiet", label).sends(&Intent::Lab(LabIntent::Leave));
+    html::show(ui, "exit", row, group("div.exit", [title, exit]));
 }

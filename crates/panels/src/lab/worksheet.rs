@@ -1,10 +1,11 @@
 //! What a lab's step has besides its caption and its buttons: the reply to a guess, settings, tables and goals.
 
+use egui::{Id, Ui};
 use switchyard_lessons::lab::{Control, LabView, Measured, Phrases};
 
 use super::answers::{quiz_cards, reply};
-use super::steps::{answers_fit_in_bar, pass_focus};
-use crate::html::{Element, Html, group, text};
+use super::steps::{answers_fit_in_bar, step_button};
+use crate::html::{self, Element, group, text};
 
 /// `has_strip` says that the verdict on a guess has a place of its own, above the buttons.
 pub(crate) fn has_worksheet(view: &LabView, has_strip: bool) -> bool {
@@ -19,55 +20,52 @@ pub(crate) fn has_worksheet(view: &LabView, has_strip: bool) -> bool {
             && view.goals.is_empty())
 }
 
-pub(crate) fn worksheet_ui(mut html: Html<'_>, view: &LabView, has_strip: bool) {
+pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
     let mut parts = Vec::new();
     if let Some((note, back)) = &view.note {
         parts.push(group(
             "div.well",
             [
                 text("p", view.phrases.get(note)),
-                html.sends(text("button", view.phrases.get(&back.text)), &back.intent),
+                text("button", view.phrases.get(&back.text)).sends(&back.intent),
             ],
         ));
     }
-    let first_answer = html.proxies.len();
     if let Some(quiz) = &view.quiz {
-        parts.extend(quiz_cards(&mut html, view, quiz));
+        parts.extend(quiz_cards(view, quiz));
     } else if !answers_fit_in_bar(view) {
         parts.extend(
-            view.answers.iter().map(|answer| html.sends(text("button.answer", &answer.text), &answer.intent)),
+            view.answers
+                .iter()
+                .map(|answer| step_button("button.answer", &answer.text, &answer.intent, view)),
         );
     }
-    pass_focus(html.ui, view, &html.proxies[first_answer..], 0);
     if view.quiz.is_none() {
         // The settings are above the reply, so that they don't move when choosing one changes it.
-        parts.extend(view.settings.iter().map(|(label, options)| setting(&mut html, label, options)));
+        parts.extend(view.settings.iter().map(|(label, options)| setting(label, options)));
         parts.extend(reply(view).filter(|_| !has_strip || view.verdict.is_none()));
         parts.extend(table(&view.columns, &view.rows));
         parts.extend(view.goals.iter().map(|(words, is_met)| goal(words, *is_met)));
-        parts.extend(view.measured.as_ref().map(|figures| measured(&mut html, figures, &view.phrases)));
+        parts.extend(view.measured.as_ref().map(|figures| measured(ui, figures, &view.phrases)));
     }
-    parts.extend(reading(&mut html, &view.reading, &view.phrases));
+    parts.extend(reading(&view.reading, &view.phrases));
     parts.extend((!view.hint.is_empty()).then(|| text("p.small", view.hint)));
-    let rect = html.ui.max_rect();
-    html.show(
-        "worksheet",
-        rect,
-        group(if view.quiz.is_some() { "div.worksheet.quiz" } else { "div.worksheet" }, parts),
-    );
+    let content = group(if view.quiz.is_some() { "div.worksheet.quiz" } else { "div.worksheet" }, parts);
+    html::show_keyed(ui, "worksheet", key, ui.max_rect(), content.set("data-focus-group", "step"));
 }
 
-fn reading(html: &mut Html<'_>, sources: &[(String, String)], phrases: &Phrases) -> Option<Element> {
+fn reading(sources: &[(String, String)], phrases: &Phrases) -> Option<Element> {
     // Anyone can share a lab, so the reader sees where each link leads.
     let links = sources.iter().flat_map(|(title, url)| {
-        [html.external_link(text("a", title), url), text("p.small", url.split('/').nth(2).unwrap_or(url))]
+        [text("a", title).external_link(url), text("p.small", url.split('/').nth(2).unwrap_or(url))]
     });
     (!sources.is_empty()).then(|| group("div.well", [text("h3", phrases.get("Further reading"))]).with(links))
 }
 
-fn setting(html: &mut Html<'_>, label: &str, options: &[Control]) -> Element {
+fn setting(label: &str, options: &[Control]) -> Element {
     let buttons = options.iter().map(|option| {
-        html.sends(text("button", &option.text), &option.intent)
+        text("button", &option.text)
+            .sends(&option.intent)
             .set("aria-label", format!("{label}: {}", option.text))
             .set("aria-pressed", option.is_main)
     });
@@ -89,10 +87,11 @@ fn goal(words: &str, is_met: bool) -> Element {
     group("div.goal", [text(tag, "").set("role", "img").set("aria-label", state), text("p", words)])
 }
 
-fn measured(html: &mut Html<'_>, measured: &Measured, phrases: &Phrases) -> Element {
+fn measured(ui: &Ui, measured: &Measured, phrases: &Phrases) -> Element {
     let rows: Vec<_> =
         measured.rows.iter().map(|(label, value, _)| vec![label.clone(), value.clone()]).collect();
-    let (button, is_open) = html.disclosure(text("button.link", phrases.get("Show the command")));
+    let (button, is_open) =
+        text("button.link", phrases.get("Show the command")).disclosure(ui.ctx(), "command");
     group("div.well", [text("h3", phrases.get("Measured")), text("p", &measured.text)])
         .with(table(&[], &rows))
         .with([button])

@@ -105,7 +105,7 @@ pub(super) fn gaps_ui(ui: &mut Ui, view: &CheckView, results: &Results, out: &mu
     }
     Frame::new().inner_margin(Margin::symmetric(INSET as i8, 2)).show(ui, |ui| {
         ui.spacing_mut().item_spacing.y = 6.0;
-        if let Some(nodes) = view.size.and_then(|size| real_size_ui(ui, &size, Some("Replay"))) {
+        if let Some(nodes) = view.size.and_then(|size| real_size_ui(ui, &size, "Replay")) {
             out.extend(
                 [ImportIntent::SetNodes(nodes), ImportIntent::Run(FleetChoice::Derived)].map(Intent::Import),
             );

@@ -6,9 +6,9 @@ use egui::{Pos2, Vec2, pos2};
 use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{FaultsView, Toggle};
 
-use crate::html::{Element, Html, group, text};
+use crate::html::{Element, group, text};
 
-pub(super) fn board(html: &mut Html<'_>, view: &FaultsView, is_open: bool) -> Element {
+pub(super) fn board(view: &FaultsView, is_open: bool) -> Element {
     let (mut wires, mut parts) = (Vec::new(), Vec::new());
     let position = |index| position(index, view.hosts.len());
     for (index, host) in view.hosts.iter().enumerate() {
@@ -16,7 +16,7 @@ pub(super) fn board(html: &mut Html<'_>, view: &FaultsView, is_open: bool) -> El
         let element = group(tag, [text("b", &host.name), text("span", &host.status)])
             .with(host.has_job.then(|| text("em", "Stored your job")))
             .set("data-leader", host.is_leader);
-        parts.push(toggle(html, at(element, position(index)), &host.down, &format!("Kill {}", host.name)));
+        parts.push(toggle(at(element, position(index)), &host.down, &format!("Kill {}", host.name)));
     }
     for ((one, other), cut) in &view.links {
         let (middle, way) = (position(*one).lerp(position(*other), 0.5), position(*other) - position(*one));
@@ -25,7 +25,7 @@ pub(super) fn board(html: &mut Html<'_>, view: &FaultsView, is_open: bool) -> El
             text("div.wire", "").set("--length", way.length()).set("--angle", format!("{}rad", way.angle()));
         wires.push(at(wire, middle).set("data-off", cut.is_on));
         if cut.flip.is_some() {
-            parts.push(toggle(html, at(text("button.cut", ""), middle), cut, &format!("Cut the {name}")));
+            parts.push(toggle(at(text("button.cut", ""), middle), cut, &format!("Cut the {name}")));
         } else if cut.is_on {
             parts.push(
                 at(text("div.cut", ""), middle)
@@ -51,13 +51,8 @@ fn at(element: Element, position: Pos2) -> Element {
     element.set("--x", position.x).set("--y", position.y)
 }
 
-fn toggle(html: &mut Html<'_>, element: Element, state: &Toggle, name: &str) -> Element {
+fn toggle(element: Element, state: &Toggle, name: &str) -> Element {
     let element = element.set("data-off", state.is_on);
     let Some(flip) = &state.flip else { return element };
-    let (button, is_pressed) =
-        html.control(element.set("aria-label", name).set("aria-pressed", state.is_on), name);
-    if is_pressed {
-        html.out.push(Intent::Lab(flip.clone()));
-    }
-    button
+    element.set("aria-label", name).set("aria-pressed", state.is_on).sends(&Intent::Lab(flip.clone()))
 }

@@ -4,23 +4,21 @@ mod faults;
 mod packing;
 mod schedule;
 
-use egui::{Id, Ui};
+use egui::Ui;
 use switchyard_lessons::lab::{BoardContent, BoardView};
 
 use crate::colours::ACCOUNTS;
-use crate::html::{Element, Html, group, text};
-use crate::outbox::Outbox;
+use crate::html::{self, Element, group, text};
 use crate::ui_colours::{UiColours, ink_on};
 
-pub(crate) fn board_ui(ui: &Ui, view: &BoardView, out: &mut Outbox) {
-    let mut html = Html::new(ui, Id::new("board"), out);
+pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
     let content = match &view.content {
-        BoardContent::Schedule(schedule) if view.is_open => schedule::editor(&mut html, schedule),
+        BoardContent::Schedule(schedule) if view.is_open => schedule::editor(ui, schedule),
         BoardContent::Schedule(schedule) => schedule::results(ui, schedule),
-        BoardContent::Packing(packing) => packing::board(&mut html, packing, view.is_open),
-        BoardContent::Faults(faults) => faults::board(&mut html, faults, view.is_open),
+        BoardContent::Packing(packing) => packing::board(ui, packing, view.is_open),
+        BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
-    html.show("board", ui.max_rect(), content);
+    html::show(ui, "board", ui.max_rect(), content.repeats());
 }
 
 /// Gives an element the color that the job with this index has in the scene, when that is colored by job.

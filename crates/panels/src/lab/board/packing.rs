@@ -6,10 +6,9 @@ use switchyard_actions::words::counted;
 use switchyard_lessons::lab::{PackingView, Pod, place_piece};
 
 use super::{colored, job_label};
-use crate::html::{Element, Html, group, text};
+use crate::html::{Element, group, text};
 
-pub(super) fn board(html: &mut Html<'_>, view: &PackingView, is_open: bool) -> Element {
-    let ui = html.ui;
+pub(super) fn board(ui: &Ui, view: &PackingView, is_open: bool) -> Element {
     let next = view.next.map(|next| pod(ui, next).set_some("data-piece", is_open.then_some(next.index)));
     let (label, left) = match view.next {
         Some(_) if !is_open => ("Pending", String::new()),
@@ -27,11 +26,7 @@ pub(super) fn board(html: &mut Html<'_>, view: &PackingView, is_open: bool) -> E
         let parts = [text("span", name), gpus, text("span", format!("{free} free"))];
         let Some(next) = view.next.filter(|_| is_open) else { return group("div.node", parts) };
         let button = group("button.node", parts).set("aria-label", format!("Place on {name}: {free} free"));
-        let (button, is_pressed) = html.control(button, name);
-        if is_pressed {
-            html.out.push(Intent::Lab(place_piece(next.index, index + 1)));
-        }
-        button
+        button.sends(&Intent::Lab(place_piece(next.index, index + 1)))
     });
     group("div.board.packing", [queue])
         .with(nodes)

@@ -8,10 +8,10 @@ use switchyard_actions::words::counted;
 use switchyard_lessons::lab::{Block, BlockKind, Chart, MINUTES_PER_COLUMN, QueuedJob, ScheduleView};
 
 use super::{colored, job_label};
-use crate::html::{Element, Html, group, text};
+use crate::html::{Element, group, text};
 
-pub(super) fn editor(html: &mut Html<'_>, view: &ScheduleView) -> Element {
-    let jobs = group("div.jobs", view.queue.iter().map(|job| queued_job(html, view, job)));
+pub(super) fn editor(ui: &Ui, view: &ScheduleView) -> Element {
+    let jobs = group("div.jobs", view.queue.iter().map(|job| queued_job(ui, view, job)));
     let (head, last) = (view.head.0 + 1, view.head.0 + 1 + view.queue.len());
     let help = match view.held {
         Some(_) => "Click a place or use the arrow keys. Enter places the job, and Esc cancels.",
@@ -24,7 +24,7 @@ pub(super) fn editor(html: &mut Html<'_>, view: &ScheduleView) -> Element {
     ];
     let parts = [
         group("div.queue", [text("p", "Queue"), jobs]),
-        gantt(html.ui, view, &view.charts[0], true),
+        gantt(ui, view, &view.charts[0], true),
         group("div.scores", scores),
     ];
     sized(group("div.board.schedule", parts), view).set_some("data-held", view.held)
@@ -59,7 +59,7 @@ fn at(element: Element, columns: &Range<u32>, rows: &Range<u32>) -> Element {
 }
 
 /// The button stays in the queue after its job is placed, so that it keeps the keyboard's focus.
-fn queued_job(html: &mut Html<'_>, view: &ScheduleView, job: &QueuedJob) -> Element {
+fn queued_job(ui: &Ui, view: &ScheduleView, job: &QueuedJob) -> Element {
     let (nodes, minutes) = (counted(job.nodes.into(), "node"), job.columns * MINUTES_PER_COLUMN);
     let button = group("button.job", [job_label(job.index, &format!("{minutes} min\n{nodes}"))])
         .set(
@@ -73,8 +73,8 @@ fn queued_job(html: &mut Html<'_>, view: &ScheduleView, job: &QueuedJob) -> Elem
         .set("aria-pressed", view.held == Some(job.index))
         .set("data-piece", job.index)
         .set_some("data-placed", job.place.as_ref().map(|_| ""));
-    let button = colored(html.ui, at(button, &(0..job.columns), &(0..job.nodes)), job.index);
-    html.sends(button, &Intent::Lab(LabIntent::Board(BoardIntent::Pick(job.index))))
+    let button = colored(ui, at(button, &(0..job.columns), &(0..job.nodes)), job.index);
+    button.sends(&Intent::Lab(LabIntent::Board(BoardIntent::Pick(job.index))))
 }
 
 fn gantt(ui: &Ui, view: &ScheduleView, chart: &Chart, is_open: bool) -> Element {

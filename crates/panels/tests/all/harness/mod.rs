@@ -10,6 +10,7 @@ use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimDuration;
+use switchyard_panels::html::{Block, Element, take_blocks};
 use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_terminal::Session;
@@ -45,6 +46,43 @@ pub(crate) struct Shown {
     /// What was requested last.
     pub(crate) sent: Vec<Intent>,
     pub(crate) drawn: Option<Drawn>,
+    pub(crate) blocks: Vec<Block>,
+}
+
+impl Shown {
+    /// The last HTML element with this text or label.
+    pub(crate) fn element(&self, name: &str) -> Option<&Element> {
+        fn find<'a>(element: &'a Element, name: &str) -> Option<&'a Element> {
+            let is_label = |child: &Element| element.tag == "button" && child.text == name;
+            if element.text == name
+                || attribute(element, "aria-label") == Some(name)
+                || element.children.iter().any(is_label)
+            {
+                return Some(element);
+            }
+            element.children.iter().rev().find_map(|child| find(child, name))
+        }
+        self.blocks.iter().rev().find_map(|block| find(&block.content, name))
+    }
+
+    pub(crate) fn intents_of(&self, name: &str) -> Vec<Intent> {
+        serde_json::from_str(attribute(self.element(name).unwrap(), "data-intents").unwrap()).unwrap()
+    }
+}
+
+fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
+    element.attributes.iter().rfind(|(other, _)| *other == name).map(|(_, value)| value.as_str())
+}
+
+/// Reports a value as the browser does: what was typed into a field, or else the value of a button.
+pub(crate) fn set(page: &Harness<'_, Shown>, name: &str, typed: Option<&str>) {
+    let control = page.state().element(name).unwrap();
+    let value = typed.or(attribute(control, "value")).unwrap();
+    switchyard_panels::html::set_value(
+        &page.ctx,
+        attribute(control, "data-sets").unwrap().into(),
+        value.into(),
+    );
 }
 
 /// What of the page is open.
@@ -86,6 +124,7 @@ pub(crate) fn until_entries(world: &mut World) -> u64 {
     loop {
         world.step();
         let flights = world.raft_flights();
+        shown.blocks = take_blocks(&ctx);
         let sent = |body: &switchyard_raft::Body| matches!(body, switchyard_raft::Body::Append { entries, .. } if !entries.is_empty());
         if let Some((flight, _)) = flights.iter().find(|(_, message)| sent(&message.body)) {
             return flight.number;
@@ -155,6 +194,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
         out: Outbox::default(),
         sent: Vec::new(),
         drawn: None,
+        blocks: Vec::new(),
     };
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
         let (ctx, Screen { view, caption }) = (ui.ctx().clone(), &shown.screen);

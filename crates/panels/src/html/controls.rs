@@ -1,0 +1,44 @@
+//! Buttons and links. Each carries its intents as JSON, which the browser sends back when it is clicked.
+
+use switchyard_actions::intent::{FullPage, Intent, LabIntent};
+use switchyard_actions::keymap::key_for;
+
+use super::Element;
+
+impl Element {
+    pub(crate) fn sends(self, intent: &Intent) -> Self {
+        self.sends_all(std::slice::from_ref(intent))
+    }
+
+    /// The control's keyboard shortcut is that of the last intent.
+    pub(crate) fn sends_all(self, intents: &[Intent]) -> Self {
+        let json = serde_json::to_string(intents).unwrap_or_default();
+        debug_assert_eq!(serde_json::from_str::<Vec<Intent>>(&json).ok().as_deref(), Some(intents));
+        let key = intents.last().and_then(key_for).map(|key| key.replace("Esc", "Escape"));
+        self.set("data-intents", json).set_some("aria-keyshortcuts", key)
+    }
+
+    /// Accepts both clicks of a double-click, here or on the controls within. Other controls ignore the second one.
+    pub(crate) fn repeats(self) -> Self {
+        self.set("data-repeats", "")
+    }
+
+    /// A link within the app. A plain click sends the intent, and the address serves to open a new tab.
+    pub(crate) fn link(self, fragment: &str, intent: &Intent) -> Self {
+        self.sends(intent).set("href", format!("#{fragment}"))
+    }
+
+    pub(crate) fn page_link(self, page: FullPage) -> Self {
+        self.link(page.link(), &Intent::ShowPage(Some(page)))
+    }
+
+    pub(crate) fn lab_link(self, name: &str) -> Self {
+        let name = switchyard_lessons::lab::latest_edition(name);
+        self.link(&format!("v=1&lab={name}"), &Intent::Lab(LabIntent::Open(name)))
+    }
+
+    /// A link that the browser opens in a new tab.
+    pub(crate) fn external_link(self, url: &str) -> Self {
+        self.set("href", url).set("target", "_blank").set("rel", "noreferrer")
+    }
+}

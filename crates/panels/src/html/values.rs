@@ -1,0 +1,76 @@
+//! State that only a panel cares about, such as a field's text or whether a menu is open.
+//!
+//! The browser reports each value by name. It is kept for as long as a panel reads it, so a form starts over when it reopens.
+
+use std::fmt::Display;
+
+use egui::{Context, Id};
+
+use super::{Element, text};
+
+#[derive(Clone)]
+struct Value {
+    name: String,
+    text: String,
+    is_new: bool,
+    is_read: bool,
+}
+
+fn with_values<R>(ctx: &Context, access: impl FnOnce(&mut Vec<Value>) -> R) -> R {
+    ctx.data_mut(|data| access(data.get_temp_mut_or_default(Id::NULL)))
+}
+
+pub fn set_value(ctx: &Context, name: String, text: String) {
+    with_values(ctx, |values| {
+        values.retain(|value| value.name != name);
+        values.push(Value { name, text, is_new: true, is_read: false });
+    });
+}
+
+pub(crate) fn value(ctx: &Context, name: &str) -> Option<String> {
+    with_values(ctx, |values| {
+        let value = values.iter_mut().find(|value| value.name == name)?;
+        value.is_read = true;
+        Some(value.text.clone())
+    })
+}
+
+pub(crate) fn number(ctx: &Context, name: &str) -> Option<usize> {
+    value(ctx, name)?.parse().ok()
+}
+
+/// Whether the value arrived in this frame. Unlike egui's input, this holds in every pass of the frame.
+pub(crate) fn was_set(ctx: &Context, name: &str) -> bool {
+    with_values(ctx, |values| values.iter().any(|value| value.name == name && value.is_new))
+}
+
+pub(super) fn end_frame(ctx: &Context) {
+    with_values(ctx, |values| {
+        values.retain_mut(|value| {
+            value.is_new = false;
+            std::mem::take(&mut value.is_read)
+        });
+    });
+}
+
+/// A field whose value is named after its label. The browser keeps what is typed over `initial`.
+pub(crate) fn input(label: &str, initial: impl Display) -> Element {
+    text("input", "")
+        .set("aria-label", label)
+        .set("autocomplete", "off")
+        .set("autocapitalize", "off")
+        .sets(label, initial)
+}
+
+impl Element {
+    /// Makes a click set a value.
+    pub(crate) fn sets(self, name: &str, value: impl Display) -> Self {
+        self.set("data-sets", name).set("value", value)
+    }
+
+    /// Makes this a button that shows or hides something. Returns it with whether that is shown.
+    pub(crate) fn disclosure(self, ctx: &Context, name: &str) -> (Self, bool) {
+        let is_open = value(ctx, name).is_some_and(|value| value.parse() == Ok(true));
+        (self.sets(name, !is_open).set("aria-expanded", is_open), is_open)
+    }
+}

@@ -1,0 +1,106 @@
+// The HTML controls: clicks, double-clicks, the tab order, and dialogs.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
+import { AXE, axeFindings } from './harness/figures.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+const PAUSED = 'v=1&scene=cluster&paused=1';
+
+/** @param {Visit} visited */
+const focused = ({ page }) => page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent);
+
+/**
+ * The page changes between the two clicks. Their timestamps are 100 ms apart, however slow the machine is.
+ * @param {Visit} visited
+ * @param {string | RegExp} name
+ */
+async function doubleClick(visited, name) {
+  const [x, y] = await visited.locate(name);
+  const [devtools, start] = [await visited.devtools(), Date.now() / 1000];
+  for (const clickCount of [1, 2]) {
+    await visited.page.mouse.move(x, y);
+    await visited.frames(2);
+    for (const type of /** @type {const} */ (['mousePressed', 'mouseReleased'])) {
+      await devtools.send('Input.dispatchMouseEvent', { type, x, y, button: 'left', clickCount, timestamp: start + clickCount / 10 });
+    }
+    await visited.frames(12);
+  }
+}
+
+test('a double-click does not press the control that replaces the first', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&lab=backfill' });
+  await doubleClick(visited, 'Next');
+  assert.match(await visited.text('Actions'), /step\s2\s/);
+  // The painted Cluster button takes the place of this one, and opens a page with another button there.
+  await doubleClick(visited, 'Exit lab');
+  assert.match(await visited.text(), /Kill a node/);
+  await visited.click(640, 5);
+  await doubleClick(visited, /^Cluster/);
+  assert.match(await visited.text(), /Choose a scene/);
+  assertNoErrors(visited);
+});
+
+test('a click counts even if its control is gone in the next frame', async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  await visited.page.getByRole('button', { name: 'Learn' }).evaluate((/** @type {HTMLElement} */ learn) => {
+    window.wasmBindings.switchyard_act('"toggle_projector"');
+    learn.click();
+  });
+  await visited.untilText(/Glossary/, 'Learn');
+});
+
+test('a selection holds the caption, but a resting pointer does not', async (t) => {
+  const { page } = await visitReady(t, { hash: PAUSED });
+  const isHeld = () => page.evaluate(() => window.switchyardShell.text.isCaptionSelected());
+  await page.locator('.caption h2').click();
+  assert.equal(await isHeld(), false);
+  await page.locator('.caption h2').dblclick();
+  assert.equal(await isHeld(), true);
+});
+
+test('Tab goes through HTML and painted controls, and the focus follows the steps of a lab', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&lab=backfill' });
+  await visited.locate('Next');
+  const stops = [];
+  do {
+    await visited.key('Tab');
+    stops.push(await focused(visited));
+  } while (stops.lastIndexOf('Next') < 1 && stops.length < 30);
+  assert.match(stops.join(), /^Next,(Play|Pause),Restart,Speed[^,]*,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
+  await visited.key('Enter');
+  await visited.untilText(/step\s2\s/);
+  assert.equal(await focused(visited), await visited.page.locator('.steps button:not(.quiet)').first().textContent());
+  assertNoErrors(visited);
+});
+
+test('menus and dialogs work by keyboard, return the focus, and pass axe-core', async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  const { page } = visited;
+  await page.evaluate(AXE);
+  for (const name of ['Export', 'Your files', 'Shortcuts and legend']) {
+    await page.getByRole('button', { name: 'Menu' }).focus();
+    await visited.key('Space');
+    assert.deepEqual(await page.evaluate(axeFindings), []);
+    for (let item = 0; item < 15 && (await focused(visited)) !== name; item += 1) await page.keyboard.press('ArrowDown');
+    await visited.key('Enter');
+    await visited.untilText(/Close/, name);
+    assert.deepEqual(await page.evaluate(axeFindings), [], name);
+    await visited.key('Escape');
+    assert.equal(await focused(visited), 'Menu', name);
+  }
+  const { jobs } = await visited.state();
+  await visited.act({ show_submit_job: true });
+  await visited.fill('Size', 'k b');
+  await page.locator('.dialog .warning').waitFor();
+  assert.deepEqual(await page.evaluate(axeFindings), []);
+  await visited.fill('Size', '8\n');
+  const state = await visited.until('the new job', (state) => state.jobs === jobs + 1);
+  assert.ok(state.backfill && state.replicas.every((replica) => replica.up), 'letters in a field are not shortcuts');
+  assertNoErrors(visited);
+});

@@ -1,0 +1,105 @@
+// Sends the app what the visible HTML controls carry: their intents, or a named value. See crates/panels/src/html/.
+
+import { element } from '../elements.mjs';
+import { focusCanvas, focusOpener } from '../focus.mjs';
+import { topDialog } from '../regions.mjs';
+
+/** The canvas acts on pointer events, which have no click count, so these limits define a double-click there. */
+const DOUBLE_CLICK = { milliseconds: 500, pixels: 5 };
+const PRESSABLE = '.text :is(button, a, .backdrop)';
+
+const controls = element('controls');
+const canvas = element('switchyard-canvas');
+
+/**
+ * @param {Event} event
+ * @param {string} selector
+ */
+function closest({ target }, selector) {
+  const found = target instanceof Element && target.closest(selector);
+  return found instanceof HTMLElement ? found : null;
+}
+
+/** Call this before anything else listens for keys or pointers on the window. */
+export function watchInput() {
+  ignoreSecondClicks();
+  controls.addEventListener('click', onClick);
+  controls.addEventListener('input', ({ target }) => target instanceof HTMLInputElement && send(target, target.value));
+  // As with a painted button, a click leaves the focus on the canvas, so that Space still pauses.
+  controls.addEventListener('mousedown', (event) => {
+    if (!closest(event, PRESSABLE)) return;
+    event.preventDefault();
+    focusCanvas();
+  });
+  controls.addEventListener('contextmenu', (event) => closest(event, '.backdrop, .popup') && event.preventDefault());
+  controls.addEventListener('auxclick', (event) => closest(event, '.backdrop')?.click());
+  addEventListener('keydown', onDialogKey, true);
+}
+
+/** The first click of a double-click often puts another control under the pointer, which must not get the second one. */
+function ignoreSecondClicks() {
+  /** @type {{ control: HTMLElement | null, event: PointerEvent }[]} the last two presses, latest first */
+  let presses = [];
+  addEventListener('pointerdown', (event) => {
+    if (!event.isTrusted) return;
+    const [first] = presses;
+    presses = [{ control: closest(event, PRESSABLE), event }, first];
+    const isSecond = first?.control && event.timeStamp - first.event.timeStamp < DOUBLE_CLICK.milliseconds
+      && Math.hypot(event.x - first.event.x, event.y - first.event.y) < DOUBLE_CLICK.pixels;
+    if (isSecond && event.target === canvas) event.stopImmediatePropagation();
+  }, true);
+  for (const kind of /** @type {const} */ (['mousedown', 'click'])) {
+    addEventListener(kind, (event) => {
+      const [second, first] = presses;
+      if (event.detail !== 2 || !first) return;
+      const involvesControl = first.control || second.control || first.event.target === canvas;
+      const repeats = second.control === first.control && second.control?.closest('[data-repeats]');
+      if (!involvesControl || repeats) return;
+      event.preventDefault();
+      event.stopPropagation();
+    }, true);
+  }
+}
+
+/** @param {MouseEvent} event */
+function onClick(event) {
+  const control = closest(event, '[data-intents], [data-sets]:not(input)');
+  // With a modifier, the browser opens a link in a new tab or window.
+  if (!control || (control.matches('a') && (event.ctrlKey || event.metaKey || event.shiftKey))) return;
+  event.preventDefault();
+  // This closes the header's menu, so a dialog that it opens must return the focus to the menu's button.
+  if (control.matches('.popup [data-sets]:focus')) focusOpener();
+  send(control, control.getAttribute('value') ?? '');
+}
+
+/**
+ * @param {HTMLElement} control
+ * @param {string} value
+ */
+function send({ dataset: { sets, intents } }, value) {
+  const app = window.wasmBindings;
+  if (sets) app.switchyard_html('value', sets, value);
+  if (intents && !app.switchyard_html('intents', '', intents)) console.error(`A control has invalid intents: ${intents}`);
+}
+
+/** Escape closes a dialog, Enter submits its form, and the arrows move within a menu. @param {KeyboardEvent} event */
+function onDialogKey(event) {
+  const dialog = topDialog();
+  const close = dialog?.querySelector('[data-closes]');
+  if (!dialog || !(close instanceof HTMLElement) || event.isComposing || document.querySelector('dialog[open], #stage[inert]')) return;
+  const items = [...dialog.querySelectorAll('.popup :is(button, input)')];
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const submit = dialog.querySelector('[type="submit"]');
+  if (event.key === 'Escape') {
+    if (!event.repeat) close.click();
+  } else if (event.key === 'Enter' && closest(event, 'input') && submit instanceof HTMLElement) {
+    submit.click();
+  } else if (step && items.length > 0) {
+    const next = items[items.findIndex((item) => item.matches(':focus')) + step];
+    if (next instanceof HTMLElement) next.focus();
+  } else {
+    return;
+  }
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
