@@ -72,7 +72,7 @@ test('Tab goes through HTML and painted controls, and the focus follows the step
     await visited.key('Tab');
     stops.push(await focused(visited));
   } while (stops.lastIndexOf('Next') < 1 && stops.length < 30);
-  assert.match(stops.join(), /^Next,(Play|Pause),Restart,Speed[^,]*,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
+  assert.match(stops.join(), /^Next,Try[^,]*,(Play|Pause),Restart,Speed[^,]*,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
   await visited.key('Enter');
   await visited.untilText(/step\s2\s/);
   assert.equal(await focused(visited), await visited.page.locator('.steps button:not(.quiet)').first().textContent());

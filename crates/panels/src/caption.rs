@@ -4,7 +4,7 @@ use egui::{Rangef, Rect, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_view::captions::{Caption, LabLink};
 
-use crate::html::{self, Element, group, text};
+use crate::html::{self, group, text};
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -20,16 +20,6 @@ pub(crate) struct CaptionRoom {
     pub(crate) is_stacked: bool,
 }
 
-/// A verdict at the start of the title is colored.
-fn heading(title: &str) -> Element {
-    let colored =
-        |(verdict, tag)| Some(group("h2", [text(tag, verdict), text("span", title.strip_prefix(verdict)?)]));
-    [("Goal met:", "span.met"), ("Not yet:", "span.unmet")]
-        .into_iter()
-        .find_map(colored)
-        .unwrap_or_else(|| text("h2", title))
-}
-
 pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {
     let buttons = caption.offers.iter().map(|offer| {
         let button = text(if offer.is_main { "button.gold" } else { "button" }, &offer.label);
@@ -40,7 +30,7 @@ pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room:
     let offers = group("div.offers", buttons).with(lab.map(|lab| {
         text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
     }));
-    let title = group("div.title", (!caption.title.is_empty()).then(|| heading(&caption.title)));
+    let title = group("div.title", (!caption.title.is_empty()).then(|| text("h2", &caption.title)));
     let body = group("div.body", [text("p", &caption.body), offers]);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);

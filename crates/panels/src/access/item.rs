@@ -42,11 +42,9 @@ impl Item {
         let toggled = node.toggled().map(|toggled| if toggled == Toggled::True { "true" } else { "false" });
         item.set(if role == "button" { "aria-pressed" } else { "aria-checked" }, toggled);
         // The browser moves the focus, so its tab stops must be the widgets that egui can focus.
+        let is_control = node.supports_action(Action::Click) && !item.is_text();
         let is_stop = node.supports_action(Action::Focus) && !node.is_disabled();
-        item.set(
-            "tabindex",
-            if is_stop { Some("0") } else { node.supports_action(Action::Click).then_some("-1") },
-        );
+        item.set("tabindex", if is_stop { Some("0") } else { is_control.then_some("-1") });
         item.set("aria-autocomplete", node.auto_complete().map(|_| "inline"));
         item.set_value(node);
         Some(item)
