@@ -2,6 +2,7 @@
 // update to the next, so that a screen reader keeps its place.
 
 import { fillRegions } from './regions.mjs';
+import { setChildren } from './text/render.mjs';
 
 /**
  * @typedef {object} Item
@@ -44,26 +45,13 @@ export function mirrorRegions(regions) {
  * @param {number[]} origin the parent's place
  */
 function mirror(parent, items, origin) {
-  const tags = new Map(items.map((item) => [item.id, tagOf(item)]));
-  /** @type {Map<string | undefined, HTMLElement>} */
-  const kept = new Map();
-  for (const child of [...parent.children]) {
-    if (child instanceof HTMLElement && tags.get(child.dataset.id ?? '') === child.localName) kept.set(child.dataset.id, child);
-    else child.remove();
-  }
-  let next = parent.firstElementChild;
-  for (const item of items) {
-    const element = kept.get(item.id) ?? document.createElement(tagOf(item));
+  const kept = new Map([...parent.children].map((child) => [child.getAttribute('data-id'), child]));
+  setChildren(parent, items.map((item) => {
+    const [old, tag] = [kept.get(item.id), TAGS[item.role] ?? 'div'];
+    const element = old instanceof HTMLElement && old.localName === tag ? old : document.createElement(tag);
     update(element, item, origin);
-    // Moving an element takes its focus away, so the others move around it.
-    if (element === next || element.contains(document.activeElement)) next = element.nextElementSibling;
-    else parent.insertBefore(element, next);
-  }
-}
-
-/** @param {Item} item */
-function tagOf(item) {
-  return TAGS[item.role] ?? 'div';
+    return element;
+  }));
 }
 
 /**
