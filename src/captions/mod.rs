@@ -171,7 +171,7 @@ fn narrate(
     let captions = &mut *captions;
     let headline = headline(world, controls, window.width() < MIDDLE);
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
-    let is_selected = browser.is_caption_hovered();
+    let is_selected = browser.is_caption_selected();
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {
         *left -= wall_secs;
     }

@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::resolve::{Action, Situation, known, resolve};
+use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
@@ -191,7 +191,7 @@ fn carry_out(
         Intent::Import(intent) => simulation.intake.apply(browser, intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
-            let action = resolve(intent, &Situation { world, selection: &selected.0, playing, speed })?;
+            let action = resolve(intent, &IntentContext { world, selection: &selected.0, playing, speed })?;
             debug_assert!(action.is_some(), "{intent:?} was routed to the driver, which doesn't handle it");
             if let Some(action) = action {
                 act(simulation, action, notices);

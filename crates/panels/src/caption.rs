@@ -1,10 +1,10 @@
 //! The caption band at the top: a title, a supporting line, and up to three buttons.
 
-use egui::{Id, Rangef, Rect, Ui};
+use egui::{Rangef, Rect, Ui};
+use switchyard_actions::intent::Intent;
 use switchyard_view::captions::{Caption, LabLink};
 
-use crate::html::{Element, Html, group, text};
-use crate::outbox::Outbox;
+use crate::html::{self, group, text};
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -20,34 +20,17 @@ pub(crate) struct CaptionRoom {
     pub(crate) is_stacked: bool,
 }
 
-/// A verdict at the start of the title is colored.
-fn heading(title: &str) -> Element {
-    let colored =
-        |(verdict, tag)| Some(group("h2", [text(tag, verdict), text("span", title.strip_prefix(verdict)?)]));
-    [("Goal met:", "span.met"), ("Not yet:", "span.unmet")]
-        .into_iter()
-        .find_map(colored)
-        .unwrap_or_else(|| text("h2", title))
-}
-
-pub(crate) fn caption_ui(
-    ui: &Ui,
-    caption: &Caption,
-    lab: Option<LabLink>,
-    room: CaptionRoom,
-    out: &mut Outbox,
-) {
-    let mut html = Html::new(ui, Id::new("caption"), out);
+pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {
     let buttons = caption.offers.iter().map(|offer| {
-        html.sends(text(if offer.is_main { "button.gold" } else { "button" }, &offer.label), &offer.intent)
+        let button = text(if offer.is_main { "button.gold" } else { "button" }, &offer.label);
+        // The key keeps a button that is pressed or focused from turning into another one.
+        let button = button.sends(&offer.intent).set("data-key", &offer.label);
+        if offer.intent == Intent::Undo { button.repeats() } else { button }
     });
     let offers = group("div.offers", buttons).with(lab.map(|lab| {
-        html.lab_link(
-            text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)),
-            lab.name,
-        )
+        text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
     }));
-    let title = group("div.title", (!caption.title.is_empty()).then(|| heading(&caption.title)));
+    let title = group("div.title", (!caption.title.is_empty()).then(|| text("h2", &caption.title)));
     let body = group("div.body", [text("p", &caption.body), offers]);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);
@@ -60,5 +43,5 @@ pub(crate) fn caption_ui(
     ] {
         content = content.set(name, format!("{}px", length.max(0.0)));
     }
-    html.show("caption", room.rect, content);
+    html::show(ui, "caption", room.rect, content);
 }

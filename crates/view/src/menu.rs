@@ -2,7 +2,7 @@
 
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, MenuPlace, Tab};
-use switchyard_actions::resolve::{Action, Situation, resolve, side_of};
+use switchyard_actions::resolve::{Action, IntentContext, resolve, side_of};
 use switchyard_actions::slots::Slots;
 use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
@@ -82,7 +82,7 @@ impl MenuView {
 
 /// Whether an intent would be granted: a copy of the world is asked.
 fn works(world: &World, intent: &Intent) -> bool {
-    let now = Situation { world, selection: &[], playing: true, speed: 1.0 };
+    let now = IntentContext { world, selection: &[], playing: true, speed: 1.0 };
     match resolve(intent, &now) {
         Ok(Some(Action::Apply(commands))) => {
             let mut copy = world.clone();

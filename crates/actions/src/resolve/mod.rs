@@ -52,7 +52,7 @@ pub enum Action {
 
 /// What an intent is measured against.
 #[derive(Clone, Copy, Debug)]
-pub struct Situation<'a> {
+pub struct IntentContext<'a> {
     pub world: &'a World,
     /// What is selected; the last is the one that is explained.
     pub selection: &'a [Thing],
@@ -66,7 +66,7 @@ pub struct Situation<'a> {
 ///
 /// # Errors
 /// When it makes no sense here; the refusal says why.
-pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
+pub fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>, IntentError> {
     match action_of(intent, now) {
         // Even a refusal could tell what is broken.
         Ok(Some(Action::Apply(_) | Action::ApplyAt(..))) | Err(_)
@@ -83,7 +83,7 @@ pub const fn only_looks(intent: &Intent) -> bool {
     matches!(intent, Intent::Do(Command::Submit { .. } | Command::SubmitJob(_)) | Intent::SetSpeed(_))
 }
 
-fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
+fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>, IntentError> {
     Ok(Some(match intent {
         Intent::PlayPause => Action::SetPlaying(!now.playing),
         Intent::Play => Action::SetPlaying(true),

@@ -7,11 +7,11 @@ use super::cut::everyone;
 use super::*;
 use crate::testing::{job, pass, world};
 
-fn at<'a>(world: &'a World, selection: &'a [Thing]) -> Situation<'a> {
-    Situation { world, selection, playing: true, speed: 60.0 }
+fn at<'a>(world: &'a World, selection: &'a [Thing]) -> IntentContext<'a> {
+    IntentContext { world, selection, playing: true, speed: 60.0 }
 }
 
-fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Action, IntentError> {
+fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Action, IntentError> {
     super::resolve(intent, now).map(Option::unwrap)
 }
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
-use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
@@ -218,7 +218,7 @@ impl Player {
 
     /// The commands for an intent, or `None` if the page handles it.
     pub(super) fn commands_of(&self, intent: &Intent) -> Result<Option<Vec<Command>>, String> {
-        let situation = Situation { world: &self.world, selection: &[], playing: false, speed: 1.0 };
+        let situation = IntentContext { world: &self.world, selection: &[], playing: false, speed: 1.0 };
         Ok(match resolve(intent, &situation).map_err(|error| error.to_string())? {
             Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) => Some(commands),
             _ => None,

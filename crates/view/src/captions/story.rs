@@ -69,8 +69,8 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
 fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Option<Caption> {
     let done = |body: String| {
         let last = now.action.last()?;
-let done = attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
-Some(Caption::of_parts(Topic::Done, &done, &body))
+        let done = attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
+        Some(Caption::of_parts(Topic::Done, &done, &body))
     };
     Some(match fact {
         Fact::ShowsBaseline => {

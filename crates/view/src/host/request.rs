@@ -3,7 +3,7 @@
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::policy::policy_wanted;
-use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_actions::selection;
 use switchyard_actions::switch::backfill_wanted;
 use switchyard_model::SimTime;
@@ -93,7 +93,7 @@ fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
     if let Intent::LookAt(Some(thing)) = intent {
         selection::visible(world, *thing)?;
     }
-    let situation = Situation { world, selection: &[], playing: false, speed: 1.0 };
+    let situation = IntentContext { world, selection: &[], playing: false, speed: 1.0 };
     if let Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) = resolve(intent, &situation)? {
         let mut copy = world.clone();
         for command in commands {

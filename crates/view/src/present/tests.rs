@@ -1,7 +1,7 @@
 //! The slides of each demonstration on the first screen's cluster.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 
@@ -14,7 +14,7 @@ fn after(intents: &[Intent]) -> (World, Option<Slides>) {
     world.run_until(FIRST_MOMENT, u64::MAX);
     for intent in intents {
         world.run_until(world.now() + switchyard_model::SimDuration::from_secs(20), u64::MAX);
-        let situation = Situation { world: &world, selection: &[], playing: false, speed: 1.0 };
+        let situation = IntentContext { world: &world, selection: &[], playing: false, speed: 1.0 };
         if let Some(Action::Apply(commands)) = resolve(intent, &situation).unwrap() {
             commands.into_iter().for_each(|command| world.apply(command).unwrap());
         }

@@ -13,7 +13,7 @@ use check::assert_laid_out;
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::intent::{Intent, LaneOf, Tab};
 use switchyard_actions::queue::QueueFilter;
-use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
@@ -28,7 +28,7 @@ fn first_screen() -> World {
 }
 
 fn press(world: &mut World, intent: &Intent) {
-    let now = Situation { world, selection: &[], playing: true, speed: 60.0 };
+    let now = IntentContext { world, selection: &[], playing: true, speed: 60.0 };
     let Some(Action::Apply(commands)) = resolve(intent, &now).unwrap() else { unreachable!("{intent:?}") };
     commands.into_iter().for_each(|command| world.apply(command).unwrap());
 }
