@@ -1,4 +1,9 @@
 //! Derives the situation from the world. The caption, the panels and the screen reader follow it in the same frame.
+//!
+//! The caption, its labels and the metrics describe the same instant, and update ten times per second. A sentence
+//! leaves as soon as it stops being true, so at speeds up to 600×, the clock slows down for five seconds when a
+//! short-lived one appears. While you select text in the caption, the run plays in real time. After 30 simulated
+//! minutes, a finished recovery gives way to whatever is still broken.
 
 use bevy::prelude::*;
 use switchyard_model::{Price, SimTime};

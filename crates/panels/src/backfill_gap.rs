@@ -1,4 +1,8 @@
 //! The time strip of backfill below the scene, and the names that tie its rows to the nodes in the racks.
+//!
+//! Toggling backfill opens a strip of the reserved nodes over time. When a job enters the gap, the clock slows down and
+//! the other nodes dim. Nodes that become free at similar times share a row, so there are at most four rows. With
+//! backfill off, there is no strip for a job that can only use certain nodes.
 
 use egui::{Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_actions::intent::Palette;

@@ -1,4 +1,9 @@
 //! `scontrol create reservation` and `scontrol delete`.
+//!
+//! A reservation needs `StartTime`, either `Duration` or `EndTime`, either `Nodes` or `NodeCnt`, and `Users` or
+//! `Accounts`. `NodeCnt` picks the nodes that will be free first. If a running job's time limit extends past the start,
+//! the request is refused unless it has `Flags=IGNORE_JOBS` or `MAINT`. Those jobs keep running. Reservations can't
+//! overlap, and one that a job still needs can't be deleted.
 
 use std::sync::Arc;
 

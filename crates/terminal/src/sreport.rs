@@ -1,4 +1,7 @@
 //! `sreport cluster utilization`: the usage ledger in the layout of Slurm's `src/sreport/cluster_reports.c`.
+//!
+//! Down and Idle are the ledger's `down` and `idle`, Allocated is the rest, and Reported is the capacity. Planned and
+//! PLND Down are always 0.
 
 use switchyard_sim::ResourceTime;
 

@@ -18,7 +18,10 @@ pub(super) fn dead(released: &str, book: &str, pages: &BTreeMap<String, String>)
         let moved = redirects.get(page).unwrap_or(&name);
         for fragment in [String::new()].into_iter().chain(words.map(|anchor| format!("#{anchor}"))) {
             let old = format!("{page}{fragment}");
-            let new = redirects.get(old.as_str()).map_or(format!("{moved}{fragment}"), |&new| new.to_owned());
+            // If a page became a section, the reader's anchor replaces that of the section.
+            let target = moved.split('#').next().unwrap_or(moved);
+            let new =
+                redirects.get(old.as_str()).map_or(format!("{target}{fragment}"), |&new| new.to_owned());
             if let Some(problem) = links::problem(pages, page, &new, |_| false) {
                 lines.push(format!("{old} was released, but {new} {problem}; add a redirect to book.toml"));
             }
@@ -35,7 +38,7 @@ mod tests {
     fn an_anchor_follows_its_page_unless_it_has_its_own_redirect() {
         let pages = [("x/a.html", r#"<h2 id="kept">"#), ("y/b.html", r#"<h2 id="new">"#)];
         let pages = pages.map(|(name, page)| (name.to_owned(), page.to_owned())).into();
-        let book = "\"/a.html\" = \"x/a.html\"\n\"/a.html#moved\" = \"y/b.html#new\"";
+        let book = "\"/a.html\" = \"x/a.html#kept\"\n\"/a.html#moved\" = \"y/b.html#new\"";
         assert_eq!(
             dead("# comment\na.html kept moved lost\ny/b.html new\nc.html", book, &pages),
             [

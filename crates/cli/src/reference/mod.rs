@@ -136,14 +136,14 @@ fn keys_and_terminal_commands() {
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
     let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
     let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
-    assert_current("reference/page.md", &parts);
+    assert_current("open/page.md", &parts);
     let options = switchyard_terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
         ("commands", table(["command", "description"], tools)),
         ("options", table(["command", "options"], options)),
     ];
-    assert_current("reference/terminal.md", &parts);
+    assert_current("open/terminal.md", &parts);
 }
 
 #[test]

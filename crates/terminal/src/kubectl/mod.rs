@@ -1,4 +1,15 @@
 //! `kubectl`: shows the simulated nodes and jobs as Kubernetes objects.
+//!
+//! For the resources of Kueue, Volcano and KAI:
+//!
+//! - `get` has the columns of the projects' CustomResourceDefinitions. `describe` is a summary of the GPU settings
+//!   rather than the whole object, and its event reasons are our own.
+//! - Jobs that have ended aren't listed.
+//! - In a simulation, a ClusterQueue without a LocalQueue in your manifests gets one of the same name. Its workloads
+//!   are all listed under its first LocalQueue.
+//! - With a dump open, these commands start from the state when it was taken, without earlier events, and follow the
+//!   simulation. Names are `namespace/name`, and the namespace is optional. The name of a Job finds its Workload or
+//!   PodGroup too. If you switch to a scheduler without queues, they show the state at the time of the dump.
 
 mod namespaces;
 mod nodes;

@@ -1,4 +1,4 @@
-//! Runs the examples of the manual. `docs/about.md` says how they are marked.
+//! Runs the examples of the manual. `CONTRIBUTING.md` says how they are marked.
 #![cfg(unix)]
 
 use std::path::Path;
@@ -96,7 +96,7 @@ fn run(block: &Block<'_>, page: &str, folder: &Path) -> Result<(), String> {
         }
         (_, "sh") => shell(&block.text, folder).map(drop),
         (_, "console") => session(&block.text, folder),
-        _ => Err("nothing tests this block; docs/about.md lists the marks".to_owned()),
+        _ => Err("nothing tests this block; CONTRIBUTING.md lists the marks".to_owned()),
     }
 }
 
