@@ -148,7 +148,7 @@ test("the list begins one; the manual's file plays when it is dropped, and its m
   await visited.press('Learn');
   await visited.press('Diagnose an incident');
   await reach(visited, 'look');
-  const example = (await readFile(new URL('../../docs/reference/incidents.md', import.meta.url), 'utf8')).split('```json\n')[1].split('```')[0];
+  const example = (await readFile(new URL('../../docs/teach/incidents.md', import.meta.url), 'utf8')).split('```json\n')[1].split('```')[0];
   await visited.dropBytes('mine.json', example.replace('"credit": 1', '"credit": 0.5'));
   await visited.untilText(/mine.json can't be opened: scoring: exactly one component/);
   await visited.dropBytes('mine.json', example);

@@ -126,7 +126,7 @@ test('a missing lab and a mistake are told; a dropped lab plays until another ru
   const visited = await visitReady(t);
   await visited.act({ lab: { open: 'nowhere' } });
   await visited.untilText(/nowhere can't be opened: the server responded with status 404/);
-  const example = (await readFile(new URL('../../docs/reference/labs.md', import.meta.url), 'utf8')).split(/```(?:json\n)?/)[1];
+  const example = (await readFile(new URL('../../docs/teach/labs.md', import.meta.url), 'utf8')).split(/```(?:json\n)?/)[1];
   await visited.dropBytes('mine.json', example.replace('{since_act}', '{since}'));
   await visited.untilText(/mine.json can't be opened: line 13, column \d+: unknown metric "since"/);
   await visited.page.locator('#live', { hasText: "mine.json can't be opened" }).waitFor({ state: 'attached' });

@@ -56,7 +56,7 @@ test("the lesson plans' links open what they name, and the partition heals", asy
   await visited.locate('Quorums');
   assert.doesNotMatch(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /&[iz]=/);
 
-  const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/tasks/lesson-${name}.md`, import.meta.url), 'utf8')));
+  const plans = await Promise.all(['raft', 'scheduling'].map((name) => readFile(new URL(`../../docs/teach/lesson-${name}.md`, import.meta.url), 'utf8')));
   for (const link of new Set(plans.join().match(/v=1&[^)]*/g))) {
     const keys = new URLSearchParams(link);
     await visited.page.evaluate((hash) => { location.hash = hash; }, link);

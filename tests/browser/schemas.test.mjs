@@ -24,7 +24,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
     assert.ok(names.length > 1, folder);
     for (const name of names) assert.equal(errors(read(folder + name)), '', folder + name);
   }
-  for (const page of ['reference/scenario.md', 'reference/labs.md', 'evidence/checking.md']) assert.equal(errors(example(page)), '', page);
+  for (const page of ['reference/scenario.md', 'teach/labs.md', 'evidence/checking.md']) assert.equal(errors(example(page)), '', page);
 });
 
 test('the hardware presets are valid, and a mistake in one is found', () => {
@@ -48,11 +48,11 @@ test('a mistake is found at its place', () => {
     ['reference/scenario.md', '"n0"', '"n0", "restart_node": "n0"', 'interventions/0/do'],
     ['reference/scenario.md', '"crash_node": "n0"', '"cut_link": "A to B"', 'do/cut_link'],
     ['reference/scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],
-    ['reference/labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
-    ['reference/labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
-    ['reference/labs.md', ', "Job 1"]', ']', 'point/0'],
-    ['reference/labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
-    ['reference/labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
+    ['teach/labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
+    ['teach/labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
+    ['teach/labs.md', ', "Job 1"]', ']', 'point/0'],
+    ['teach/labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
+    ['teach/labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
   ]) {
     assert.match(errors(example(page).replace(right, wrong)), new RegExp(place), wrong);
   }

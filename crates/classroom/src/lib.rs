@@ -1,4 +1,28 @@
-//! What a teacher needs besides the labs, without a server: assignments, submissions and recorded labs. See `docs/tasks/teaching.md`.
+//! What a teacher needs besides the labs, without a server: assignments, submissions and recorded labs. See `docs/teach/class.md`.
+//!
+//! # Stored formats
+//!
+//! An assignment's link is `#assignment=DATA&v=1`. `DATA` is JSON, compressed like `z`, with `version` (1 if it is
+//! missing), `title` and `labs`. Each lab is `{"name": "backfill.2"}` or `{"file": TEXT}`. A name without an edition
+//! means the first one. A link to a student's work adds `work`, which is a submission's `labs` with empty files,
+//! compressed in the same way.
+//!
+//! A submission has its format version in the attribute `data-switchyard-hand-in`. Its only `<script>` element holds
+//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Each lab has these
+//! keys:
+//!
+//! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs.
+//! - **`attempts`:** Lists of moves, as in a link's `path`.
+//! - **`outcomes`:** For each attempt, its digest and its number of correct answers.
+//! - **`times`:** Version 2: when each attempt was last played, in milliseconds since 1970.
+//! - **`scripts`:** Version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
+//!   the goal. A script that missed isn't run again.
+//! The last line is a checksum of everything before `</script>`. A change of line endings or encoding doesn't affect
+//! it. Attempts that differ only in predictions are the same run, which is replayed once.
+//!
+//! The text form is the same JSON, compressed with zlib and encoded as Base64, between the lines
+//! `BEGIN-SWITCHYARD-SUBMISSION` and `END-SWITCHYARD-SUBMISSION`. It must start within a file's first 16 KiB. HTML tags
+//! and white space in it are ignored, so a course site's export of a text box works as it is.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod assignment;

@@ -1,4 +1,14 @@
 //! Lessons: plays labs and incidents step by step, on the page and on the command line.
+//!
+//! # The built-in labs
+//!
+//! Each lab in the course sets a goal within its first two steps, and states its rule afterward.
+//!
+//! `cargo test -p switchyard-cli --test command labs::` checks that the commands under `measured` print each row's
+//! output, and that its value is rounded from it (`h` converts minutes to hours).
+//!
+//! The time limit lab's KTH results aren't tested, because they need that trace. To reproduce them, run
+//! `switchyard replay KTH-SP2-1996-2.1-cln.swf --policy easy` with and without `--limits exact`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod incident;

@@ -1,4 +1,4 @@
-// The tools for teachers and students (docs/tasks/teaching.md). They are HTML, because they need text fields, the clipboard and files.
+// The tools for teachers and students (docs/teach/class.md). They are HTML, because they need text fields, the clipboard and files.
 
 export { assign } from './assign.mjs';
 export { record } from './recorder.mjs';

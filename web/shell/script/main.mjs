@@ -44,7 +44,7 @@ const runButton = make('button', { type: 'button', className: 'first run', title
 runButton.setAttribute('aria-keyshortcuts', 'Control+Enter Meta+Enter');
 const done = make('button', { type: 'button', className: 'done', onclick: () => setTyping(false) }, 'Done');
 const names = make('p', {});
-const manual = manualPage('reference/scripts.html');
+const manual = manualPage('teach/schedulers.html');
 const help = make('a', { href: manual ?? RHAI_BOOK, target: '_blank', rel: 'noopener' }, manual ? 'Help' : 'Rhai help');
 const board = make('div', { className: 'scoreboard' });
 const heading = make('h2', {});

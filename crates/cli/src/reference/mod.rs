@@ -4,6 +4,7 @@
 mod catalogs;
 mod command_line;
 mod json;
+mod schemas;
 
 use std::{env, fs};
 
@@ -155,5 +156,5 @@ fn silent_faults_and_the_guard_s_examples() {
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
     let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);
-    assert_current("reference/agents.md", &[("examples", table(["example"], examples))]);
+    assert_current("teach/incidents.md", &[("examples", table(["example"], examples))]);
 }

@@ -1,4 +1,12 @@
 //! Compares the student's pins with the evidence in the incident's file, for hints and for the verdict.
+//!
+//! Whether a pinned line matches a check depends on what the check has:
+//!
+//! - **`shows`:** It contains that text and comes from the same program. Text of 10 or more bytes counts from any
+//!   program, and text of up to 3 only from the same command.
+//! - **`lacks`, ending in a number:** It comes from the same program, and has that text with another number.
+//! - **Any other `lacks`:** It comes from the same command, and the output lacks that text.
+//! - **`hangs`:** The same program hung.
 
 use std::sync::Arc;
 

@@ -1,4 +1,11 @@
 //! An incident on the page: the student runs checks, pins clues, names the cause, watches the replay and makes the repair.
+//!
+//! A student can pin up to 12 lines. A card shows up to 120 lines of 400 characters, and **Copy** takes the whole
+//! output. Beyond 400 lines in all, the oldest cards without a pin are removed. Typing `clear` removes all cards
+//! without a pin.
+//!
+//! Without `topic`, a symptom with `{node}` or `job {job}` gets checks for that node or job. A few phrases, such as
+//! "sacct" and "sbatch fails", have checks of their own, and any other symptom gets general ones.
 
 mod clue;
 #[cfg(test)]

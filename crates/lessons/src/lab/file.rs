@@ -1,4 +1,4 @@
-//! A lab file: its shape, and what is checked as it is read. `docs/reference/labs.md` explains each key.
+//! A lab file: its shape, and what is checked as it is read. `docs/teach/labs.md` explains each key.
 
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
@@ -305,7 +305,7 @@ impl Lab {
         let problem = if self.index_of(&step.id) != Some(index) {
             "another step has the same id; step ids must be unique"
         } else if !intents.all(is_allowed) {
-            "\"do\" contains an intent that a lab can't send; see docs/reference/labs.md for the allowed intents"
+            "\"do\" contains an intent that a lab can't send; see docs/teach/labs.md for the allowed intents"
         } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
             "an answer has no reply; add \"reply\", or use \"then\" to name a step that responds to it"
         } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {

@@ -202,12 +202,12 @@ fn the_challenges_are_judged() {
 }
 
 fn documented_lab() -> String {
-    text_of("docs/reference/labs.md").split("```").nth(1).unwrap().trim_start_matches("json\n").to_owned()
+    text_of("docs/teach/labs.md").split("```").nth(1).unwrap().trim_start_matches("json\n").to_owned()
 }
 
 #[test]
 fn the_documentation_lists_every_variable() {
-    let docs = text_of("docs/reference/labs.md");
+    let docs = text_of("docs/teach/labs.md");
     for name in Variable::names() {
         assert!(docs.contains(&format!("`{name}`")) || docs.contains(&format!("`{name} ")), "{name}");
     }

@@ -22,6 +22,28 @@
 //! assert!(policy.has_backfill());
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! # Limits on wake-ups
+//!
+//! A scheduler could keep itself busy forever, so the calls that its own wake-ups and preemptions cause are limited. In
+//! every language, it is an error when they:
+//!
+//! - Preempt the same job 20 times in a row, and the job saves no work in between.
+//! - Use up a reserve of 100 million operations, to which each arrival or end of a job adds one million. A call costs
+//!   at least 100, and at least one for each pending or running job. A Rhai script also pays 1,000 for each job that it
+//!   preempts.
+//!
+//! If no job is running, a call costs at least 1,000, and the wake-ups just stop when the reserve is used up. The
+//! pending jobs then count as never started.
+//!
+//! Each value, operator and call is about one operation. Using an array or a map costs another for every five numbers
+//! in it, or for about every job. Each call of a closure also pays for the variables that it has copied.
+//!
+//! # Grace periods
+//!
+//! The script sees each decision take effect at once, so it doesn't have to track grace periods. A job that needs a
+//! preempted job's GPUs counts as running, and really starts when they are released. In the live cluster, every
+//! preemption is an entry in the Raft log. A new leader completes it, and calls the script to decide the starts again.
 
 mod allowance;
 mod cluster_view;

@@ -16,12 +16,12 @@ fn text_of(path: &str) -> String {
 
 /// The paths of the Markdown files in `docs/` and its folders, relative to `docs/`.
 fn pages() -> impl Iterator<Item = String> {
-    let paths = ["", "open/", "start/", "tasks/", "models/", "reference/", "evidence/"].into_iter().flat_map(
-        |folder| {
+    let paths = ["", "open/", "start/", "tasks/", "teach/", "models/", "reference/", "evidence/"]
+        .into_iter()
+        .flat_map(|folder| {
             let entries = fs::read_dir(root().join("docs").join(folder)).unwrap();
             entries.map(move |entry| format!("{folder}{}", entry.unwrap().file_name().display()))
-        },
-    );
+        });
     paths.filter(|path| path.ends_with(".md") && path != "SUMMARY.md")
 }
 

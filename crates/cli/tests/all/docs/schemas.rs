@@ -158,10 +158,9 @@ fn the_lab_schema_follows_the_parser() {
 fn the_references_name_every_key_and_word() {
     // Other pages describe these.
     let elsewhere = ["policy", "multifactor", "slurm", "rule", "invariant", "site", "limits"];
-    for (file, page) in [
-        ("scenario.schema.json", "docs/reference/scenario.md"),
-        ("lab.schema.json", "docs/reference/labs.md"),
-    ] {
+    for (file, page) in
+        [("scenario.schema.json", "docs/reference/scenario.md"), ("lab.schema.json", "docs/teach/labs.md")]
+    {
         let (root, text) = (schema(file), text_of(page));
         let parts = root["definitions"].as_object().unwrap().iter();
         let parts = parts.filter(|(name, _)| !elsewhere.contains(&name.as_str())).map(|(_, part)| part);

@@ -1,0 +1,48 @@
+//! The tables of keys for labs, scenarios and sites, from the descriptions in their JSON schemas.
+//!
+//! A description is Markdown, and its links are relative to `docs/`, where the schemas are.
+
+use std::fs;
+
+use serde_json::Value;
+
+use super::{assert_current, table};
+
+/// A row for each key of `object`: the required ones first, and then the others in alphabetical order.
+fn keys(object: &Value) -> String {
+    let place = |key: &str| object["required"].as_array()?.iter().position(|other| other == key);
+    let mut fields: Vec<_> = object["properties"].as_object().unwrap().iter().collect();
+    fields.retain(|(key, _)| *key != "$schema");
+    fields.sort_by_key(|&(key, _)| (place(key).unwrap_or(usize::MAX), key));
+    let rows = fields.into_iter().map(|(key, field)| {
+        let description = field["description"].as_str().unwrap_or_default().replace("](", "](../");
+        assert!(!description.is_empty(), "{key} needs a description in its schema");
+        let prefix = if place(key).is_some() { "Required. " } else { "" };
+        [format!("`{key}`"), format!("{prefix}{description}")]
+    });
+    table(["Key", "Description"], rows)
+}
+
+/// `tables` has each table's name on the page, and the JSON pointer to its object in the schema.
+fn assert_tables(page: &str, schema: &str, tables: &[(&str, &str)]) {
+    let text = fs::read_to_string(format!("{}/../../docs/{schema}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let root: Value = serde_json::from_str(&text).unwrap();
+    let parts: Vec<_> =
+        tables.iter().map(|&(name, pointer)| (name, keys(root.pointer(pointer).unwrap()))).collect();
+    assert_current(page, &parts);
+}
+
+#[test]
+fn lab_keys() {
+    let tables = [
+        ("lab", ""),
+        ("step", "/definitions/step"),
+        ("button", "/definitions/button"),
+        ("run", "/definitions/run"),
+        ("box", "/definitions/box"),
+        ("sweep", "/definitions/sweep"),
+        ("tuning", "/definitions/tuning"),
+        ("challenge", "/definitions/challenge"),
+    ];
+    assert_tables("teach/labs.md", "lab.schema.json", &tables);
+}
