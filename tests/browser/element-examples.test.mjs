@@ -1,4 +1,4 @@
-// The examples for plain HTML, React and Vue, and the snippets of docs/reference/embedding.md.
+// The examples for plain HTML, React and Vue, and the snippets of docs/embed/element.md.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -57,7 +57,7 @@ for (const [name, contents] of Object.entries(ENTRIES)) {
 }
 
 test('the snippets of the manual do what it says', async (t) => {
-  const manual = await readFile(new URL('../../docs/reference/embedding.md', import.meta.url), 'utf8');
+  const [manual] = (await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8')).split('\n## Messages\n');
   const [quickStart, moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
   assert.deepEqual(untested, []);
   const host = await visitHost(t, quickStart, {

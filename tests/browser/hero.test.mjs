@@ -1,7 +1,6 @@
 // <switch-yard hero> on a home page, with Switchyard on another origin.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import PLACES from '../../web/embed/still-places.js';
@@ -9,11 +8,12 @@ import { useBrowser } from './harness/browser.mjs';
 import { assertSentence, yardAt } from './harness/element.mjs';
 import { HOME_PAGE } from './harness/hero.mjs';
 import { visitHost } from './harness/host.mjs';
+import { documented } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
 
-const [, EXAMPLE] = readFileSync(new URL('../../docs/reference/hero.md', import.meta.url), 'utf8').split(/```\w*/);
+const [EXAMPLE] = documented('The hero', 'embed/choose.md');
 
 /** @param {import('playwright-core').Page} page */
 const untilStill = (page) => page.locator('switch-yard canvas[width]').waitFor();

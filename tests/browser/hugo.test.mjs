@@ -47,7 +47,7 @@ test('the steps of the manual give a live figure', WITH_HUGO, async (t) => {
 });
 
 test('the post in the manual gives a light figure, whatever the defaults of the 3D element are', WITH_HUGO, async (t) => {
-  const post = (await readFile(new URL('../../docs/reference/figures.md', import.meta.url), 'utf8')).match(/^```markdown\n(.*?)^```/ms)?.[1] ?? '';
+  const post = (await readFile(new URL('../../docs/embed/figures.md', import.meta.url), 'utf8')).match(/^```markdown\n(.*?)^```/ms)?.[1] ?? '';
   const address = await publish(t, `${post}\n{{< switchyard figure="raft" >}}`, '[params.switchyard]\ncontrols = "full"\n');
   const { page, errors } = await preparedTab(t, { settings: { reducedMotion: 'reduce' } });
   await page.goto(address);

@@ -45,10 +45,24 @@ test('a search leads to a formula, in the fonts and colours of the page', PUBLIS
 
 test('the chapter on embedding runs its example', PUBLISHED, async (t) => {
   const page = await newTab(t);
-  await page.goto(`${await siteAddress()}manual/reference/embedding.html`);
+  await page.goto(`${await siteAddress()}manual/embed/element.html`);
   await page.locator('switch-yard').scrollIntoViewIfNeeded();
   await untilStatus(page, 'ready');
   assert.equal(await (await yardAt(page)).evaluate((yard) => yard.current?.t), 1800);
+});
+
+test('each kind of embed runs below its code', PUBLISHED, async (t) => {
+  const page = await newTab(t);
+  await page.goto(`${await siteAddress()}manual/embed/choose.html`);
+  await page.locator('switch-yard').first().getByRole('button', { name: 'Start' }).waitFor();
+  for (const kind of ['figure', 'hero', 'story']) {
+    const yard = page.locator(`switch-yard[${kind}]`);
+    await yard.scrollIntoViewIfNeeded();
+    await page.waitForFunction((element) => Object(element).status === 'ready', await yard.elementHandle());
+  }
+  await page.locator('#outage > p').nth(2).evaluate((step) => step.scrollIntoView());
+  const box = await page.locator('switch-yard[story]').boundingBox();
+  assert.ok(box && box.y > 0, 'the cluster stays in view while the story scrolls');
 });
 
 test('an old address leads to its section, without inline scripts', PUBLISHED, async (t) => {
@@ -56,11 +70,14 @@ test('an old address leads to its section, without inline scripts', PUBLISHED, a
   const problems = await open(page);
   await page.goto(`${await siteAddress()}manual/hardware.html#presets`, { waitUntil: 'commit' });
   await page.waitForURL(/manual\/models\/hardware\.html#presets$/);
+  await page.goto(`${await siteAddress()}manual/reference/hero.html#pins`, { waitUntil: 'commit' });
+  await page.waitForURL(/manual\/embed\/choose\.html#pins$/);
   assert.deepEqual(problems, []);
 });
 
 test('every chapter loads without errors and fits a phone', PUBLISHED, async (t) => {
-  const page = await newTab(t, { viewport: PHONE.viewport });
+  // With reduced motion, a live example doesn't start the app, which needs a wider policy.
+  const page = await newTab(t, { viewport: PHONE.viewport, reducedMotion: 'reduce' });
   const problems = await open(page);
   const chapters = await page.locator('.chapter a[href$=".html"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
   assert.ok(chapters.length > 20);

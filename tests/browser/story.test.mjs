@@ -1,15 +1,15 @@
 // Paragraphs that drive the cluster: the manual's example, and the essay's finale.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { Host, visitHost } from './harness/host.mjs';
+import { documented } from './harness/published.mjs';
 import { assertNoErrors, preparedTab } from './harness/visit.mjs';
 
 useBrowser();
 
-const [, EXAMPLE, , SCRIPT] = readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8').split(/```\w*/);
+const [EXAMPLE, SCRIPT] = documented('A story', 'embed/choose.md');
 
 /** @param {import('playwright-core').Locator} step */
 const scrollTo = (step) => step.evaluate((step) => scrollBy({ top: step.getBoundingClientRect().top - 0.66 * innerHeight, behavior: 'instant' }));

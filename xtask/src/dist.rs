@@ -17,10 +17,7 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     step("Packing the npm package", "a few seconds", || {
         run(command("node").arg("xtask/publish/npm.mjs").arg(paths::site()).arg(paths::target().join("npm")))
     })?;
-    println!(
-        "\nCopy {} to any static host. See docs/reference/publishing.md for details.",
-        paths::site().display()
-    );
+    println!("\nCopy {} to any static host. See docs/embed/hosting.md for details.", paths::site().display());
     Ok(())
 }
 

@@ -69,16 +69,17 @@ fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     let in_site = |path: &str| folder.join("..").join(path).is_file();
     let in_repository = |path: &str| paths::root().join(path).exists();
     let mut pages = BTreeMap::new();
-    let mut scripts = BTreeMap::new();
+    let mut files = BTreeMap::new();
     for name in page_names(folder)? {
         let site = "../".repeat(name.split('/').count());
         let page = html::with_captions(&fs::read_to_string(folder.join(&name))?);
-        let page = html::without_inline_scripts(&html::without_inline_styles(&page), &site, &mut scripts);
+        let page = html::without_inline_scripts(&html::without_inline_styles(&page), &site, &mut files);
         let page = html::without_repository_links(&page, &site, in_site, in_repository);
-        let page = if in_site("embed.js") { html::with_live_examples(&page, &site) } else { page };
+        let page =
+            if in_site("embed.js") { html::with_live_examples(&page, &site, &mut files) } else { page };
         pages.insert(name, if in_site("index.html") { html::with_link_to_app(&page, &site) } else { page });
     }
-    pages.iter().chain(&scripts).try_for_each(|(name, text)| fs::write(folder.join(name), text))?;
+    pages.iter().chain(&files).try_for_each(|(name, text)| fs::write(folder.join(name), text))?;
     Ok(pages)
 }
 

@@ -4,7 +4,7 @@ use crate::palette::{self, Themed, themed};
 
 /// A color by its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "docs/reference/figures.md lists the roles")]
+#[allow(missing_docs, reason = "docs/embed/figures.md lists the roles")]
 pub enum Color {
     Ink,
     Muted,

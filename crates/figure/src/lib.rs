@@ -1,4 +1,4 @@
-//! Small figures that show one idea, laid out as plain shapes. `docs/reference/figures.md` describes them for authors.
+//! Small figures that show one idea, laid out as plain shapes. `docs/embed/figures.md` describes them for authors.
 //!
 //! A [`Figure`] reads the attributes of a `<switch-yard>` element, simulates the cluster that they describe, and lays out a
 //! [`Frame`] for any moment and size. The element draws the [`Changes`] between frames, and [`still`] writes one as a file.

@@ -1,4 +1,27 @@
 //! Formats a link as readable keys, plus one compressed key for values that are long or need escaping.
+//!
+//! The manual lists the keys that people write by hand. The page also writes these, which are just as stable:
+//!
+//! - **`end`:** The latest time reached, if `t` is earlier.
+//! - **`event`:** The count of events and interventions, if paused between two in the same microsecond.
+//! - **`path`:** Lab moves: `n` next, `a1` answer, `b0` button, `s0.2` setting and option, `x{"script":"…"}` script for
+//!   a challenge, `t90` wait until, `e` end of step, `r` restart, or an intervention.
+//! - **`from`, `from_limits`:** The start time and limit model of a run opened from Compare.
+//! - **`compare_yard`:** 1 if only the comparison uses the built-in workload.
+//! - **`lease`:** The node lease in seconds, if not 300 or the file's.
+//! - **`scenario`, `lab_file`:** File contents.
+//! - **`trace`, `trace_conf`, `trace_scenario`, `trace_snapshot`, `trace_queues`:** File checksums.
+//! - **`trace_calibrate`:** 1 adds the outages and holds that the recorded waits suggest.
+//! - **`trace_exclude`:** The inferred outages to leave out, counted from 0.
+//! - **`trace_guess`:** 1 to guess the cluster as the command does. Without it, the cluster is that of a scenario
+//!   without a `fleet`.
+//! - **`trace_nodes`:** The real number of nodes, for a trace whose cluster is guessed.
+//! - **`trace_yard`:** 1 scales the trace to the built-in cluster.
+//! - **`trace_now`:** With 1, `trace` covers all of a snapshot's files.
+//! - **`trace_clock`:** The sender's Unix time and UTC offset in seconds, for a snapshot without them.
+//! - **`trace_instant`:** With 1, jobs start as in `replay`, and `trace_conf` covers all cluster files. Otherwise,
+//!   latency delays starts, and `slurm.conf` supplies only nodes and scheduler.
+//! - **`z`:** Keys whose values exceed 200 characters or need escaping, as zlib in base64url. Keys outside `z` win.
 
 use switchyard_engine::what_if::Question;
 

@@ -42,12 +42,12 @@ export function manifest() {
 }
 
 /**
- * The code blocks of a section of docs/reference/publishing.md.
+ * The code blocks of a section of the manual.
  * @param {string} heading
  */
-export function documented(heading) {
-  const section = readFileSync(new URL('../../../docs/reference/publishing.md', import.meta.url), 'utf8').split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
-  assert.ok(section, `docs/reference/publishing.md has no section ${heading}`);
+export function documented(heading, page = 'embed/hosting.md') {
+  const section = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8').split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+  assert.ok(section, `docs/${page} has no section ${heading}`);
   return [...section.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, code]) => code);
 }
 

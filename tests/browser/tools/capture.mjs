@@ -170,10 +170,10 @@ async function sceneCards(browser, address) {
   }
 }
 
-/** @type {Record<string, string>} The commands that draw the examples of docs/tasks/, run in docs/samples/. */
+/** @type {Record<string, string>} The commands that draw the examples of the manual, run in docs/samples/. */
 const DRAWINGS = {
   'schedule.svg': 'replay jobs.txt --slurm-conf slurm.conf --gantt ../images/schedule.svg',
-  'figure.svg': 'figure ../tasks/share.md --theme dark -o ../images/figure.svg',
+  'figure.svg': 'figure ../embed/choose.md --theme dark -o ../images/figure.svg',
 };
 
 const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes');

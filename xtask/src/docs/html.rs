@@ -31,12 +31,18 @@ pub(super) fn with_captions(page: &str) -> String {
 }
 
 /// Runs each HTML example that follows the comment `<!-- live -->`, right below its code.
-pub(super) fn with_live_examples(page: &str, site: &str) -> String {
+///
+/// The site's own script replaces the example's, and its styles move into `files` like inline scripts.
+pub(super) fn with_live_examples(page: &str, site: &str, files: &mut BTreeMap<String, String>) -> String {
     replace(page, "<!-- live -->", "</code></pre>", |block| {
         let (_, code) = block.rsplit_once('>')?;
         let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
         let markup =
             entities.iter().fold(code.to_owned(), |text, (entity, plain)| text.replace(entity, plain));
+        let markup = replace(&markup, "<script", "</script>", |_| Some(String::new()));
+        let markup = replace(&markup, "<style>", "</style>", |style| {
+            Some(format!("<link rel=\"stylesheet\" href=\"{}\">", add_file(style, "css", site, files)?))
+        });
         Some(format!("{block}</code></pre><script src=\"{site}embed.js\"></script>{markup}"))
     })
 }
@@ -44,13 +50,17 @@ pub(super) fn with_live_examples(page: &str, site: &str) -> String {
 /// Moves inline scripts into `files`, since a host may send the page's content security policy for the whole folder.
 pub(super) fn without_inline_scripts(page: &str, site: &str, files: &mut BTreeMap<String, String>) -> String {
     replace(page, "<script>", "</script>", |script| {
-        let mut hasher = DefaultHasher::new();
-        script.hash(&mut hasher);
-        let name = format!("setup-{:08x}.js", hasher.finish() >> 32);
-        files.insert(name.clone(), script.to_owned());
-        let manual = site.strip_prefix("../")?;
-        Some(format!("<script src=\"{manual}{name}\"></script>"))
+        Some(format!("<script src=\"{}\"></script>", add_file(script, "js", site, files)?))
     })
+}
+
+/// Adds a file that is named after its contents, and returns its address relative to the page.
+fn add_file(text: &str, extension: &str, site: &str, files: &mut BTreeMap<String, String>) -> Option<String> {
+    let mut hasher = DefaultHasher::new();
+    text.hash(&mut hasher);
+    let name = format!("setup-{:08x}.{extension}", hasher.finish() >> 32);
+    files.insert(name.clone(), text.to_owned());
+    Some(format!("{}{name}", site.strip_prefix("../")?))
 }
 
 /// The same policy forbids `style` attributes, of which mdBook writes two kinds.
@@ -121,8 +131,22 @@ mod tests {
         let block = "<pre><code>&lt;switch-yard t=&quot;1&quot;&gt;</code></pre>";
         let live = r#"<script src="../embed.js"></script><switch-yard t="1">"#;
         assert_eq!(
-            with_live_examples(&format!("{block}<!-- live -->{block}"), "../"),
+            with_live_examples(&format!("{block}<!-- live -->{block}"), "../", &mut BTreeMap::new()),
             format!("{block}{block}{live}")
+        );
+    }
+
+    #[test]
+    fn a_live_example_loses_its_script_and_links_to_its_styles() {
+        let block =
+            "<pre><code>&lt;script src=a&gt;&lt;/script&gt;&lt;style&gt;p {}&lt;/style&gt;</code></pre>";
+        let mut files = BTreeMap::new();
+        let page = with_live_examples(&format!("<!-- live -->{block}"), "../", &mut files);
+        let (name, style) = files.pop_first().unwrap();
+        assert_eq!(style, "p {}");
+        assert_eq!(
+            page,
+            format!(r#"{block}<script src="../embed.js"></script><link rel="stylesheet" href="{name}">"#)
         );
     }
 

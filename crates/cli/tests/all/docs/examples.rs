@@ -7,16 +7,10 @@ use std::{env, fs};
 
 use crate::docs::{root, text_of};
 
-/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and three more by browser tests.
+/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and two more by browser tests.
 /// The last has commands that measure time.
-const OTHER_PAGES: [&str; 6] = [
-    "reference/links.md",
-    "reference/figures.md",
-    "reference/embedding.md",
-    "reference/messages.md",
-    "reference/publishing.md",
-    "evidence/performance.md",
-];
+const OTHER_PAGES: [&str; 5] =
+    ["embed/links.md", "embed/figures.md", "embed/element.md", "embed/hosting.md", "evidence/performance.md"];
 
 struct Block<'a> {
     line: usize,
