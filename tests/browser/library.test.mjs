@@ -1,4 +1,4 @@
-// The JavaScript library in Node.js and in a browser, and the examples of docs/reference/library.md with the npm package.
+// The JavaScript library in Node.js and in a browser, and the examples of docs/cluster/library.md with the npm package.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -164,7 +164,7 @@ test("the manual's examples type-check and run with the installed package", PUBL
   await run('npm', ['install', '--offline', '--no-audit', '--no-fund', tarball], { cwd, env });
   await symlink(join(CHECKOUT, 'traces'), join(cwd, 'traces'));
 
-  const page = await readFile(join(CHECKOUT, 'docs/reference/library.md'), 'utf8');
+  const page = await readFile(join(CHECKOUT, 'docs/cluster/library.md'), 'utf8');
   const examples = [...page.matchAll(/```js\n(.*?)```\n(?:\n<!--[^\n]*\n```text\n(.*?)```)?/gs)];
   assert.ok(examples.length > 0);
   for (const [index, [, code, shown]] of examples.entries()) {

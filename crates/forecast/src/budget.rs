@@ -3,6 +3,23 @@
 //! On a large cluster, nearly all the work is in Slurm's backfill cycles and priority updates. A run simulates all of them
 //! until its first allowance is spent, and after that only as many as it can afford. Main passes have their own
 //! allowance, after which they are spaced out too.
+//!
+//! With a policy other than Slurm's, a simulation skips nothing. It stops when its budget is spent, or after a
+//! simulated day if it has used an eighth of it.
+//!
+//! Under KAI, the search for victims has a budget of its own. A simulation gives up on a search that takes too long,
+//! and stops searching once that budget is spent. The headline then says that jobs may preempt others sooner than
+//! forecast.
+//!
+//! | pending jobs × nodes | samples (`--draws`) |
+//! |---|--:|
+//! | under 100,000 | 15 |
+//! | under 2 million | 7 |
+//! | under 8 million | 3 |
+//! | more | 1 |
+//!
+//! When that product is below 10 million, the budget grows as the snapshot shrinks, up to 128 times, so a smaller
+//! snapshot can take longer than a large one. Each what-if and remedy repeats all the simulations.
 
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Discipline, StepwiseReplay, Throttle};

@@ -1,4 +1,12 @@
 //! Checks the simulation against what the real scheduler reported, and words what the files don't explain.
+//!
+//! A reported reason counts as unexplained in these cases:
+//!
+//! - The job would start before any running job ends. A job with the reason `Priority` may just be waiting for a
+//!   backfill cycle, so it counts only after five minutes, or if its submit time is unknown.
+//! - The files list the limits, and the job is within them.
+//! - The files lack the reservation, unavailable nodes or array throttle that the reason refers to.
+//! - The simulation could never run the job, although Slurm accepted it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

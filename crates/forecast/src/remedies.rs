@@ -1,5 +1,13 @@
 //! Suggests changes that could help one job or the whole queue, and measures the gain from each by simulating
 //! it.
+//!
+//! Each remedy is simulated separately, and suggested if it saves at least two minutes.
+//!
+//! | for | remedies tried |
+//! |---|---|
+//! | one job | two shorter limits, two other partitions that are open to the job, top priority, releasing a hold |
+//! | the queue | shortest limit first |
+//! | both | resuming nodes, turning on reclaim, backfill, a `bf_window` covering the longest limit, twice the `bf_max_job_test`, no `bf_max_job_user` |
 
 use switchyard_format::capital;
 use switchyard_model::{Destination, JobOption, SharedSort, SimDuration, SimTime};

@@ -1,4 +1,16 @@
 //! What a simulated world needs in order to start from a snapshot and agree with its forecast.
+//!
+//! The scene of a dump with queues differs from its forecast in these ways:
+//!
+//! - A job that loses any pod is requeued whole, even if it is elastic. Pods that an elastic job gains while it runs
+//!   take room and quota, but aren't drawn.
+//! - Pods that were already terminating are gone at once, and a victim that ends during its grace period frees its
+//!   nodes then.
+//! - A GPU that several pods share is drawn as the first one's. A job that gets a GPU fraction later has no tile.
+//!
+//! In a dump without queues, if a service without a deadline requests less than one CPU and no GPUs, its requests are
+//! subtracted from its node's capacity. Without a node list, only GPUs and rounded CPUs count, and a node's small
+//! services become one job.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

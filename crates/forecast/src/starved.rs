@@ -1,4 +1,8 @@
 //! Reports starvation: the users whose jobs wait longest, and the jobs that never start.
+//!
+//! The forecast lists the five users with the longest single wait, from submit or begin time to likely start, ignoring
+//! jobs behind a dependency, begin time or array throttle. Jobs that never start are grouped by reason and ranked by
+//! wait, with user holds and dependencies last.
 
 use std::collections::BTreeMap;
 

@@ -22,7 +22,7 @@ def output_of(code, names):
 
 
 @pytest.mark.parametrize(
-    "page", ["docs/reference/library.md", "README.md", "crates/python/README.md"]
+    "page", ["docs/cluster/library.md", "README.md", "crates/python/README.md"]
 )
 def test_documented_examples(page, monkeypatch):
     monkeypatch.chdir(CHECKOUT)

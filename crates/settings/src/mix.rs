@@ -2,6 +2,11 @@
 //!
 //! Links store only a mix's name, so the jobs that it gives must never change. All mixes start from the draws of the `yard`
 //! generator.
+//!
+//! A mix has 2,000 jobs for every 256 GPUs outside the training run, up to 10,000. Beyond that, from 1,280 GPUs, the
+//! jobs get longer instead, so that the mix covers as many days on a large cluster as on a small one. The first ones
+//! fill the cluster within three minutes, and the rest arrive at random. No job but the training run takes more than
+//! half of the remaining nodes.
 
 use std::fmt;
 use std::str::FromStr;

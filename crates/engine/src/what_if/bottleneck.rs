@@ -1,4 +1,9 @@
 //! Names what holds the jobs back when a change can't help them.
+//!
+//! To find a bottleneck after adding nodes or speed, What if replays the changed cluster without its team quotas, its
+//! QOS and account limits, its licenses, its partitions' node lists, and its outages, one at a time. It names the first
+//! of these whose removal at least halves the mean wait. It also says when jobs mostly wait for dependencies or holds,
+//! hardly wait at all, or are limited by their own runtime. It names no bottleneck if the replay fits its trace poorly.
 
 use std::sync::Arc;
 

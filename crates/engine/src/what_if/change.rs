@@ -1,4 +1,9 @@
 //! Applies a change to a cluster.
+//!
+//! The order of several changes doesn't matter: files are replaced first, and then the settings apply in the order of
+//! their table. A search can't be combined with other changes. The scheduler settings in another `slurm.conf` only
+//! apply if the policy is `slurm-conf`, and its nodes replace those of `--nodes`, `--fleet` and `--resize`. Both sides
+//! keep the jobs, the load and the recorded node events of the baseline.
 
 use std::sync::Arc;
 

@@ -1,4 +1,11 @@
 //! Searches for the fewest nodes that meet a wait target, and for the best checkpoint interval.
+//!
+//! The search for nodes assumes that more nodes never lengthen the wait. It skips sizes at which a job can no longer
+//! start or a run is stopped, and gives up at eight times the current size. The best interval is the one with the
+//! shortest training time, or with the fewest wasted GPU-hours if there is no training run. If the cluster has no
+//! failure rate, this search assumes that of Meta's RSC-1 and says so. If the best interval is longer than every job,
+//! or no checkpoints beat the longest interval, the answer is not to checkpoint. If the best one's lead over the
+//! current setting is within the noise, the answer says so.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,9 @@
 //! Questions about inference services: what sharing the cluster gains over a fixed split, and how late they can scale up.
+//!
+//! These answers show the share of demand that is served, the minutes with too few replicas, the mean wait, and the
+//! GPU-hours that training gains and loses. The gain is what training holds on GPUs that a fixed split would reserve. A
+//! fixed split only delays that work, so the headline gives the change in the wait. Other questions also show the share
+//! that is served, and their load includes the GPUs that replicas hold.
 
 use switchyard_format::{capital, count, counted};
 use switchyard_inputs::{Error, refuse};

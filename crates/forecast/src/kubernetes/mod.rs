@@ -2,6 +2,19 @@
 //!
 //! The snapshot also has each pod as a job, which gives it an ID, a time limit and a place in the scene. Where and when
 //! a pod runs is decided here, from the pod's own spec.
+//!
+//! # How an answer is found under Kueue, Volcano or KAI
+//!
+//! - **The reason and the steps:** One cycle of the scheduler on the dump.
+//! - **What must end first:** Running jobs are ended in a copy of the cluster: the 32 likeliest one at a time, and then
+//!   up to 16 together. Other pending jobs compete for the room.
+//! - **The scheduler's own message:** It is quoted, and checked against the model for each job. If the model starts a
+//!   job that the real scheduler refused, or the message names an obstacle that the model doesn't know, the reason is
+//!   reported as unknown and there is no start time. The check is skipped for a job that only waits for terminating
+//!   pods, or whose queue a manifest may have changed.
+//! - **An earlier eviction:** Its time, and the job that needed the room, come from a Workload's `Evicted` condition or
+//!   a PodGroup's `Evict` event. The time pending counts from then.
+//! - **Eviction loops:** If a pod is evicted four times while no job ends, scheduling pauses until one does.
 
 mod causes;
 mod evidence;

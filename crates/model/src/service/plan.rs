@@ -2,6 +2,11 @@
 //!
 //! The number of replicas that a service asks for depends only on its demand, and never on how many it gets. All
 //! submissions are therefore known before the run begins, and are the same under every scheduler.
+//!
+//! The replicas that are needed at time zero have the model loaded already, if they start within a minute. A replica
+//! that is evicted or loses a node is requeued, and loads the model again. One that is canceled, by hand or by
+//! `PreemptMode=CANCEL`, isn't replaced. If the time limit of its partition is too short for the service, it runs in a
+//! copy of that partition without a limit.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

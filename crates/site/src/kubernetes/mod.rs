@@ -1,4 +1,50 @@
 //! Kubernetes files: the objects that `kubectl get` prints as JSON or YAML, and a scheduler's configuration.
+//!
+//! # Why a pod doesn't start
+//!
+//! A forecast's headline names the following in each situation:
+//!
+//! - **No node would take the pod:** A resource that no node offers, a taint, a cordoned or NotReady node, a selector,
+//!   a volume's zone, a request that is too large, or the services that hold the room.
+//! - **A claim can't be used:** The PersistentVolumeClaim that is missing, unbound or being deleted, its storage class,
+//!   and its latest event.
+//! - **A new pod would be rejected:** The LimitRange or ResourceQuota, and its limit.
+//! - **A ResourceQuota is used up:** The quota and the pods that use it. The new pod starts once enough of them have
+//!   ended, or has no start time if the cluster has queues.
+//! - **A Job, Deployment or StatefulSet lacks pods:** That it is suspended, or its `FailedCreate` event.
+//! - **The pod has a node, but isn't running:** The container's state, such as `ImagePullBackOff`, and the latest
+//!   warning. The forecast assumes that the pod keeps its resources.
+//!
+//! # Dumps with queues
+//!
+//! | scheduler | a job is | also read |
+//! |---|---|---|
+//! | Kueue (v1beta1 or v1beta2) | A Workload that hasn't finished | Its admission and topology assignment, the requests that Kueue computed, its backoff, `spec.active`, and the execution time that it has already used |
+//! | Volcano | A PodGroup | Its phase, and the tasks of its Volcano Job for pods that don't exist yet |
+//! | KAI | A PodGroup | GPU fractions, which pods share a GPU, and resource claims. Reservation pods aren't counted a second time |
+//!
+//! These obstacles are recognized:
+//!
+//! - **All three:** A queue that doesn't exist, a scheduling gate, a selector, affinity or taint that rules out every
+//!   node, a missing or unbound volume claim, and pods that a LimitRange or ResourceQuota would reject.
+//! - **Kueue:** A stopped or inactive queue, the namespace selector, a hold or admission gate, an admission check, an
+//!   admitted Job that is still suspended, a resource that the queue doesn't cover, and a flavor that matches no node.
+//! - **Volcano:** A closed queue, a new Volcano Job in a parent queue, and a PodGroup without pods.
+//! - **KAI:** A queue whose parent is missing, a queue that has children, and a PodGroup without pods.
+//! Under Volcano and KAI, the headline names a job's required `podAffinity` or `podAntiAffinity`, its
+//! `topologySpreadConstraints` with `DoNotSchedule`, and another pod's required anti-affinity against it. If the
+//! scheduler reports a problem with a volume, the answer quotes it and asks for `kubectl get pvc,pv`.
+//!
+//! A pod that doesn't exist yet gets the node selector and tolerations of its RuntimeClass, if the files have that
+//! class. A `nodeName` in a pod template restricts the pods to that node. The headline names that field, because such
+//! pods bypass the scheduler, and it also names a `schedulerName` that isn't simulated.
+//!
+//! A broken object in a dump affects only the jobs that use it. If a job is still running after its queue was deleted,
+//! its pods take room but no quota. An object that can't be read at all is named as the reason for its own jobs, and as
+//! a caveat for the others if it is a queue.
+//!
+//! In a manifest that you haven't applied, a missing queue, an unknown flavor or a cycle in the queue tree is an error
+//! that names the object and field.
 
 mod configuration;
 mod devices;

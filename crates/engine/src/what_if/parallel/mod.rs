@@ -6,6 +6,13 @@
 //! answer.
 //!
 //! The [`Dispatcher`] lives in the page and an [`Answerer`] in each worker.
+//!
+//! The page runs the replays in several web workers: one for each core, up to ten, and fewer if your files are large.
+//! If the answer takes longer than a second, the page shows a preliminary one as soon as the first run has finished on
+//! both sides. The final answer is the same as the command's, however many workers there are.
+//!
+//! A preliminary answer names no bottleneck. The searches for nodes and for the latest scale-up have none, because each
+//! step depends on all runs of the step before. In a background tab, these searches pause after the current step.
 
 mod answerer;
 mod dispatcher;

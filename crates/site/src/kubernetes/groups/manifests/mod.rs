@@ -2,6 +2,61 @@
 //!
 //! Every kind is first turned into a list of pod sets. The pods, and the Workload or PodGroup, are then derived from that
 //! list as the controllers would create them, so that the rest of the reader can't tell them from dumped objects.
+//!
+//! # Gangs
+//!
+//! The table shows which pods must start together.
+//!
+//! | Kind | Kueue | Volcano | KAI |
+//! |---|---|---|---|
+//! | Job | All, or `job-min-parallelism` | `group-min-member`, or 1 | `batch-min-member`, or 1 |
+//! | [JobSet](https://jobset.sigs.k8s.io) | All | Each Job separately, as above | All, unless `batch-min-member` or `InOrder` lowers that |
+//! | [Kubeflow](https://www.kubeflow.org) TrainJob | All | All if its runtime has a `podGroupPolicy` for Volcano | As its JobSet |
+//! | PyTorchJob, MPIJob, TFJob and the like | All | `minAvailable`, or all | `minAvailable`, an elastic job's `minReplicas`, or all |
+//! | [Ray](https://github.com/ray-project/kuberay)'s RayJob, RayCluster and RayService | All, including a RayJob's submitter and suspended worker groups | All, or `minReplicas` with the autoscaler. A RayJob's submitter counts toward `minResources` | The head and each group's `minReplicas`, or else its `replicas` |
+//! | [LeaderWorkerSet](https://lws.sigs.k8s.io) | Each group | Each group | Each group |
+//! | Volcano Job | | `minAvailable`, or all | 1 |
+//! | StatefulSet | All | `group-min-member`, or 1 | 1 |
+//! | Deployment | Each pod | `group-min-member`, or 1 | Each pod |
+//! | Pod | Its `pod-group-name` group, once that is complete | Its PodGroup, or itself | Its PodGroup, or itself |
+//!
+//! A CronJob counts as one run of its Job, and an AppWrapper as the sum of its components. A component of another kind
+//! needs `podSets`.
+//!
+//! As in Trainer 2.3, `runtimePatches` are applied to the runtime, and `resourcesPerNode` is merged into the trainer
+//! step's resources key by key. In an MPI runtime that step is the launcher, so the workers only get those resources
+//! with `runLauncherAsNode`. The Volcano queue comes from the runtime's template or a patch, and not from the
+//! TrainJob's own annotations.
+//!
+//! Kueue rejects a RayJob without `shutdownAfterJobFinishes`, and Ray's autoscaler in a job that isn't elastic. The
+//! answer says so.
+//!
+//! # Names
+//!
+//! - A job with `generateName: train-` is called `train-`. The next one with that prefix is `train-2`.
+//! - If two manifests of different kinds share a name, the second gets its kind as a suffix, as in `train-jobset`.
+//! - If a manifest has several parts that start separately, they are numbered from `train-0`. `--job train` lists them
+//!   all, and the headline also says when the last one starts.
+//! - A manifest is ignored if the dump has an unfinished job of the same name. The assumptions list it, and also any
+//!   dumped job whose pods can't be determined.
+//!
+//! # Queues and priorities
+//!
+//! The first of these that is set applies.
+//!
+//! | Scheduler | Queue | Priority |
+//! |---|---|---|
+//! | Kueue | The job's `queue-name` label; the LocalQueue named `default` in its namespace | The job's `priority-class` label; the pods' `priorityClassName`; the `globalDefault` class |
+//! | Volcano | A Volcano Job's `queue`, the operator's own setting, or the pods' `queue-name` annotation; that annotation on the Namespace, except for a Volcano Job; `default` | The job's or the pods' `priorityClassName`; the `globalDefault` class |
+//! | KAI | The `queue` label of the job, then of its pods; their `runai/queue` or `project` label; `default-queue` | For Ray, the `ray.io/priority-class-name` label; the `priorityClassName` label of the job, then of its pods; the pods' `priorityClassName`; the `globalDefault` class; `inference` for a Deployment, and otherwise `train` |
+//!
+//! If the files include Kueue's configuration, `integrations.frameworks`, `managedJobsNamespaceSelector` and
+//! `manageJobsWithoutQueueName` decide which jobs Kueue manages. A suspended job that Kueue doesn't manage never
+//! starts.
+//!
+//! The headline points out common keys that are in a place where the scheduler doesn't read them, such as
+//! `podset-required-topology` on a Job instead of its pod template. It also says when a job names a queue of Volcano or
+//! KAI but lacks the `schedulerName`.
 
 mod controllers;
 mod kinds;
