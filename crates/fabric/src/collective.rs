@@ -1,4 +1,27 @@
 //! How long a collective takes: a condensed form of NCCL's own cost model, fitted to published measurements.
+//!
+//! A collective of size S runs on n GPUs in k domains, with g of them in the domain that has the fewest. A PCIe node
+//! counts as a domain.
+//!
+//! ```text
+//! m    = 2 for all-reduce, otherwise 1
+//! f    = m (n − 1) / n                  bus bandwidth = f S / T
+//!
+//! link = S / nvls                       all-reduce with NVLS, g > 4, k ≤ 2
+//!      = f S / ring                     otherwise
+//! net  = 0                              k = 1
+//!      = ((n − g) / n) S / N            all-to-all
+//!      = S / (g N)                      all-reduce, k = 2
+//!      = f S / (g N)                    otherwise
+//! N    = 0.96 × the network bandwidth of one GPU
+//!
+//! W    = max(link, net)
+//! A    = 8 µs + m ((n − k) × 0.8 µs + (k − 1) × hop)
+//! T    = A + W + 1.3 sqrt(A W)
+//! ```
+//!
+//! The square root approximates the effect of NCCL switching protocols at medium sizes. `hop` is NCCL's own 2.7 µs for
+//! InfiniBand and RoCE, and a fitted 45 µs for AWS EFA. Reduce-scatter costs the same as all-gather.
 
 use std::fmt;
 use std::str::FromStr;

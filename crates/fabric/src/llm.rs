@@ -1,4 +1,18 @@
 //! Estimates the step time of training a large language model from its shape and its parallelism.
+//!
+//! ```text
+//! F    = 6 params + 12 layers hidden seq       × 4/3 with recompute; or set flops_per_token
+//! C    = F batch seq / (GPUs × peak × efficiency)
+//! d    = GPUs / (tp pp cp)
+//! u    = batch / (d micro_batch)
+//! X    = u (layers / pp) × 4 × all-reduce(2 micro_batch seq hidden / cp, tp GPUs)      6 with recompute
+//! busy = (C + X) (1 + (pp − 1) / (vp u))
+//! D    = all-reduce(2 params / (tp pp), d cp GPUs)
+//!      = 3 u × all-gather(the same)            sharding=full_shard; 2 u with shard_grad_op
+//! step = sqrt(busy² + D²)
+//! ```
+//!
+//! Pipeline and context traffic are ignored.
 
 use std::str::FromStr;
 

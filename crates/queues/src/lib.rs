@@ -2,7 +2,7 @@
 //! [KAI Scheduler](https://github.com/kai-scheduler/KAI-Scheduler), which share a Kubernetes cluster among teams.
 //!
 //! A [`QueueScheduler`] is told about nodes and jobs, and returns its [`Decision`]s one cycle at a time. It knows no
-//! runtimes. `docs/models/queues.md` describes what is modeled and how it compares with the real schedulers.
+//! runtimes. `docs/models/kubernetes.md` describes what is modeled and how it compares with the real schedulers.
 
 mod cluster;
 mod decision;

@@ -1,4 +1,4 @@
-//! A comparison of configurations as one JSON object; docs/models/kubernetes.md describes it.
+//! A comparison of configurations as one JSON object, which defines each of its metrics.
 
 use serde_json::{Map, Value, json};
 use switchyard_report::legacy::configuration::Configuration;

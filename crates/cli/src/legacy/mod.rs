@@ -1,4 +1,11 @@
 //! The comparison form of `switchyard lab`. It is hidden from the help, and only kept for older scripts: use `compare`.
+//!
+//! - It accepts the inputs of `compare`, `--generate`, `--seed`, `--repeats`, `--html`, `--json`, and a sweep's
+//!   `--output` and `--shard`. `switchyard lab TABLE` reports on a finished table.
+//! - Here `kubernetes` means `K0`, and `slurm` means `S0`, which takes `+policy=NAME` and `+limits=MODEL`. `K0-own`
+//!   uses the profile that most pods name.
+//! - Its JSON defines each metric. To declare a winner, it also needs a minimum difference (30 s for a wait), and
+//!   standard deviations that are below that minimum or within 5% of the mean.
 
 mod json;
 mod rows;
@@ -27,7 +34,7 @@ use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
 use crate::{output, paths, show};
 
-/// docs/models/kubernetes.md describes them.
+/// The module's comment describes them.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ComparisonArgs {
     #[arg(long, value_delimiter = ',')]

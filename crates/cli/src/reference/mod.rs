@@ -128,7 +128,7 @@ fn invariants_and_rules() {
         ("invariants", table(["invariant", "statement"], invariants)),
         ("rules", table(["rule", "statement"], rules)),
     ];
-    assert_current("reference/invariants.md", &parts);
+    assert_current("models/control-plane.md", &parts);
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn silent_faults_and_the_guard_s_examples() {
     let row =
         |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
     assert_current(
-        "models/automation.md",
+        "models/failures.md",
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
     let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);

@@ -1,7 +1,42 @@
-//! KAI Scheduler 0.17.0. `docs/models/kai.md` has its rules.
+//! KAI Scheduler 0.17.0. `docs/models/kubernetes.md` lists its limits.
 //!
 //! A cycle computes fair shares and then runs its actions in a `Session`. `allocate` starts pods. The three actions in
 //! `evict` share one `search` for victims, which grows a `pile` of candidates and runs a `trial` on parts of it.
+//!
+//! # Rules
+//!
+//! Each cycle computes fair shares and then runs five actions: allocate, consolidation, reclaim, preempt and stale gang
+//! eviction. A job's **next pods** are those it lacks for its `minMember`, or else one extra pod. They are placed
+//! together or not at all.
+//!
+//! - **Fair share:** GPUs, CPUs and memory are divided separately, from the top of the tree down. A queue first gets
+//!   its request up to its quota. The rest goes by queue priority, and then by `overQuotaWeight`.
+//! - **What blocks a start:** The limit of the job's queue or of an ancestor. A **non-preemptible** job must also fit
+//!   in their quotas. That is any job with a priority of 100 or more, unless its `preemptibility` says otherwise.
+//! - **Order of queues:** Queues that stay within their quota go first, then those with higher priority, then those
+//!   that use the smallest part of their quota or fair share, whichever is larger.
+//! - **Order of jobs:** Higher priority goes first, then jobs below their minimum, then older jobs. Victims are taken
+//!   in the reverse order.
+//! - **Nodes:** A pod goes to the node with the fewest free GPUs that has room, or with `spread` to the emptiest. Ties
+//!   go to the first name. A pod that needs the resources of terminating pods holds them for one cycle, and doesn't
+//!   start.
+//! - **Topology:** A job goes to the fullest domain that fits. KAI tries its preferred level first, and then each wider
+//!   level up to the required one.
+//! - **Shared GPUs:** A pod with `gpu-fraction` or `gpu-memory` takes the fullest shared GPU with room, or else an
+//!   unused one. Pods that need whole GPUs can't use a shared one.
+//! - **DRA:** GPUs in ResourceSlices count toward the same quotas and scores, but only pods with claims can use them.
+//! - **Stale gangs:** A gang that has some pods, but fewer than its minimum, is evicted after 60 seconds.
+//! Three actions evict preemptible jobs for a pending one:
+//!
+//! | Action | Which jobs may ask | Victims | Condition |
+//! |---|---|---|---|
+//! | Consolidation | Preemptible jobs, if the cluster has enough free GPUs in total | A random sample of 17 running jobs | Every victim fits somewhere else |
+//! | Reclaim | Jobs whose queue stays within its fair share | Jobs of other queues, of any priority | Before each eviction, the victim's queue is over both its quota and its fair share. Being over its quota is enough if the asking queue stays within its own. |
+//! | Preempt | All jobs | Jobs of the same queue with lower priority | The job fits |
+//!
+//! The search adds one victim at a time, and the first set that works wins, however many pods it evicts. A victim that
+//! still fits where it is gets spared. `preemptMinRuntime` and `reclaimMinRuntime` protect jobs that have just started,
+//! and `preemptionDelay` makes a job wait before it asks.
 
 mod allocate;
 mod amount;

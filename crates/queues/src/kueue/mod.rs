@@ -2,7 +2,71 @@
 //!
 //! One [`cycle`](QueueScheduler::cycle) runs both until neither can do more. Jobs that didn't fit are parked, and are only
 //! tried again a second after quota is freed, so call it again at [`wake_at`](QueueScheduler::wake_at). An evicted job gives
-//! up its quota after a second, and returns to its queue when every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended. `docs/models/kueue.md` has the rules.
+//! up its quota after a second, and returns to its queue when every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended.
+//! `docs/models/kubernetes.md` lists the model's limits.
+//!
+//! # Rules
+//!
+//! **Quota.** A job needs quota for every resource that it requests, by name: GPUs, CPUs and memory, but also TPUs, MIG
+//! devices, RDMA devices and `ephemeral-storage`. Pods count if the queue lists them. A job that requests a resource
+//! outside the queue's `coveredResources` is never admitted, unless `excludeResourcePrefixes` or
+//! `quotaCheckStrategy: IgnoreUndeclared` exempts it. `resources.transformations` apply. GPU jobs from a trace without
+//! CPU counts need no CPU quota. A queue may borrow unused quota from its tree of cohorts, within `borrowingLimit` and
+//! the lenders' `lendingLimit`. A pod that succeeds returns its part.
+//!
+//! **Order.** Each queue is ordered by priority, then by age, and offers one job per cycle. Among these heads, the one
+//! that borrows from the nearest cohort, or not at all, goes first. BestEffortFIFO sets aside a head that can neither
+//! fit nor preempt until one second after quota is freed. StrictFIFO retries its head all the time, and admits nothing
+//! behind it.
+//!
+//! **Flavors.** Each pod set gets one flavor for each resource group that it uses. Flavors are tried in order, skipping
+//! those whose taints or labels exclude the job. By default, a job takes the first flavor where it fits, even by
+//! borrowing, and preempts only if there is none. `flavorFungibility` changes both. If the whole job can't be admitted,
+//! an elastic job gets the most pods that can, and never grows.
+//!
+//! **Preemption.** Victims come from queues that are borrowing (`reclaimWithinCohort`), and then from the job's own
+//! queue (`withinClusterQueue`). The lowest priority goes first, then the most recently admitted. Kueue takes victims
+//! until the job fits, and then spares those that it doesn't need. A job that has to borrow can reclaim only with
+//! `borrowWithinCohort`. A victim is evicted whole.
+//!
+//! **Quota after an eviction.** A Job, and most other kinds, gives up its quota once its pods are terminating, which
+//! takes a second here. The preemptor is then admitted and waits for their nodes, while Kueue goes on to the next one,
+//! so grace periods overlap. Plain Pods, including those of a Deployment, StatefulSet or LeaderWorkerSet, keep their
+//! quota until they are gone. A dump says which kind each job is, and all other jobs count as Jobs. This rule comes
+//! from Kueue's source, because the recordings have no grace periods. A victim returns to its queue when its pods are
+//! gone, whereas real Kueue requeues it as soon as it has given up its quota.
+//!
+//! **Fair sharing.** A queue's share is what it borrows, as a fraction of what its cohort can lend, divided by its
+//! weight. The head with the lowest share after admission goes first, and victims come from the highest share, as far
+//! as `preemptionStrategies` allows.
+//!
+//! **Topology.** If a flavor has a Topology, Kueue picks the nodes itself, and admits a job only if all its pods have
+//! one. It takes the tightest domain of the required or preferred level. A job without a request takes the tightest
+//! node that holds it, or else fills the smallest gaps first.
+//!
+//! **waitForPodsReady** is on by default. A job whose pods haven't all started 30 minutes after admission is evicted.
+//! It returns to the back of its queue after a backoff that doubles from 1 minute to 1 hour. `blockAdmission`,
+//! `backoffLimitCount` and the other settings of `requeuingStrategy` apply.
+//!
+//! # What keeps a job from being admitted
+//!
+//! A forecast checks these for each job in a dump or manifest:
+//!
+//! - **`stopPolicy` on the LocalQueue or ClusterQueue:** The job isn't considered. Running jobs go on, and
+//!   `HoldAndDrain` is named as a caveat for them.
+//! - **An inactive ClusterQueue: a missing flavor or Topology, a cycle of cohorts, or an `Active` condition that is
+//!   false:** The same. The queue still lends its quota, and its running jobs aren't preempted.
+//! - **`namespaceSelector`:** A missing selector accepts no namespace. A selector by labels needs `namespaces` in the
+//!   dump, unless Kueue's messages or admissions already show the result.
+//! - **The annotation `kueue.x-k8s.io/admission-gated-by`, the reason `OnHold`, or the condition
+//!   `WaitingForReplacementPods`:** The job isn't considered, and takes no quota.
+//! - **A LimitRange:** Its defaults are added to the requests, and a job outside its `min` or `max` is refused.
+//! - **An admission check that isn't `Ready`:** The job keeps its quota, and has no start time. For a job that doesn't
+//!   have quota yet, the time is when it gets quota.
+//! - **A `FailedCreate` event:** The admitted job keeps its quota, and has no start time.
+//! A Workload's requests come from `status.resourceRequests` or its admission where those are present, since they
+//! include defaults that the files may lack. Without a `Configuration`, a resource that Kueue has admitted without a
+//! flavor is assumed to be excluded from quota.
 
 mod admission;
 mod admitted;

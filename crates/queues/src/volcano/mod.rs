@@ -1,6 +1,55 @@
-//! A model of the [Volcano](https://volcano.sh) 1.15 scheduler. `docs/models/volcano.md` has its rules.
+//! A model of the [Volcano](https://volcano.sh) 1.15 scheduler. `docs/models/kubernetes.md` lists its limits.
 //!
 //! Each cycle opens a `Session`, runs the configured actions on it (`enqueue`, `allocate` and `evict`), and closes it.
+//!
+//! # Rules
+//!
+//! A cycle runs the configured actions in order. Queues go by `spec.priority`, then by lower share, then by age. Jobs
+//! in a queue go by the plugins in order: `priority`, `gang` (jobs below `minMember` first), `drf` (lower dominant
+//! share) and `sla` (earlier deadline), and then by age.
+//!
+//! - **Enqueue:** Moves a job from Pending to Inqueue if its `minResources` fit within 1.2 times the cluster and within
+//!   its queue's limit. A job without `minResources` always passes. A Volcano Job has no pods until then.
+//! - **Allocate:** Places pods on the best-scoring nodes until the job reaches `minMember`, or undoes them all. Further
+//!   pods get one turn each. A pod that fits only once terminating pods are gone is *pipelined*: it holds that room for
+//!   this cycle.
+//! - **Backfill:** Places pods that request nothing. Unlike Slurm's backfill, it never places a pod that requests a
+//!   GPU.
+//! - **Preempt:** Evicts pods in the same queue until a job reaches `minMember`, on the best-scoring node where that
+//!   works.
+//! - **Reclaim:** Does the same with pods in other queues, on any node where that works.
+//! | Plugin | A queue deserves | It may use |
+//! |---|---|---|
+//! | proportion | Its part of the cluster by weight, up to what it requests. What one queue doesn't need goes to the others. | What it deserves |
+//! | capacity | `spec.deserved` | Its capability, less other queues' guarantees. With `enableHierarchy`, every ancestor's limit applies too. |
+//!
+//! The plugins of a tier each name possible victims on a node, and their answers are intersected. The first tier with
+//! any victims decides.
+//!
+//! | Plugin | Names | For |
+//! |---|---|---|
+//! | priority | Pods of jobs with a lower priority | preempt |
+//! | drf | Pods of jobs that would keep at least the preemptor's share | preempt |
+//! | gang | Pods above their job's `minMember` | both |
+//! | conformance | All but system-critical pods | both |
+//! | proportion, capacity | Pods of queues that have more than they deserve | reclaim |
+//!
+//! The **sla** plugin lets an overdue job be enqueued, and lets it keep a partial placement if sla is in a tier before
+//! gang. The **network-topology-aware** plugin puts a job with `networkTopology` in the fullest HyperNode of the lowest
+//! tier that has room for all its pods.
+//!
+//! Ties between nodes, and the order in which victims are looked at, are drawn from the run's seed.
+//!
+//! # An example of scores
+//!
+//! Here is how the two policies score two 8-GPU nodes for a pod with 1 GPU and 1 CPU:
+//!
+//! | Policy | The node holds | Least requested | Balanced | Taints | Binpack | Total |
+//! |---|---|---|---|---|---|---|
+//! | `volcano` | nothing | 98 | 94 | 300 | 1.04 | **493.04** |
+//! | `volcano` | one such pod | 98 | 88 | 300 | 2.08 | 488.08 |
+//! | `volcano-binpack` | nothing | 98 | 94 | 300 | 102.08 | 594.08 |
+//! | `volcano-binpack` | one such pod | 98 | 88 | 300 | 204.17 | **690.17** |
 
 mod allocate;
 mod config;

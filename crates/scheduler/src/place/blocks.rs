@@ -1,6 +1,24 @@
 //! Slurm's `topology/block`: a job, or each of its segments, goes into the smallest block that holds it, or waits.
 //!
-//! `docs/models/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
+//! These rules reproduce recordings of Slurm 26.05. `docs/models/slurm.md` lists the ones that are assumed.
+//!
+//! 1. The job needs a block of the smallest size that holds it, or the whole cluster if no size does. Larger blocks are
+//!    aligned runs of base blocks: with `BlockSizes=18,36,72`, a job of 19 nodes waits when only the second and third
+//!    blocks are free.
+//! 2. Within that block, it may use only as many blocks of the next smaller size as its node count requires. With
+//!    `BlockSizes=18`, 20 nodes get at most two racks.
+//! 3. Of the blocks that fit, it takes the one with the lowest-weight node, and then the one with the fewest free
+//!    nodes. Ties go to the last.
+//! 4. Inside that block, it takes the tightest base block that holds the rest of the job, or else the one with the most
+//!    free nodes, and repeats. Nodes are taken in order of weight, and then by number.
+//! 5. With `--segment`, these rules apply to one segment at a time. A segment that is larger than the job is ignored.
+//! 6. With `--consolidate-segments`, the first segment chooses a block that is large enough for the whole job. If the
+//!    other segments don't fit there, the next block is tried. Together with `--spread-segments`, each segment counts
+//!    as whole base blocks.
+//!
+//! In Rust, set an option with `terms.set_option(JobOption::SEGMENT, 8)`, and read it from `terms.extras().options`.
+//! Set a cluster's topology with `FleetSpec::set_topology` once its classes are in place, and read it from
+//! `Fleet::topology`.
 
 use std::cmp::Reverse;
 

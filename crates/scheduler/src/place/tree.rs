@@ -1,6 +1,18 @@
 //! Slurm's `topology/tree`: one leaf switch after the other, each as near as possible to those that the job already has.
 //!
-//! `docs/models/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
+//! These rules reproduce recordings of Slurm 26.05. `docs/models/slurm.md` lists the ones that are assumed.
+//!
+//! Slurm picks one leaf switch at a time, and takes its free nodes. It may therefore cross spines even though one spine
+//! could hold the whole job. For each pick, it goes through the leaves in order, and keeps the best so far:
+//!
+//! 1. A leaf that is farther from those already picked never wins.
+//! 2. At equal distance, a leaf that holds the rest of the job beats one that doesn't. If both do, the one with fewer
+//!    free nodes wins.
+//! 3. If neither does, the one with more free nodes wins. If they are under different spines, the spines are compared
+//!    instead, by rules 2 and 3. Ties keep the earlier leaf.
+//! 4. A nearer leaf wins only if it holds the rest of the job, or if its spine does in the comparison of rule 3.
+//!
+//! Weights override the tree: nodes with a lower weight are taken first, however scattered they are.
 
 use std::cmp::Reverse;
 

@@ -1,5 +1,7 @@
 //! Attributes a fabric port's counters to a job. As in ib-slurm-exporter, a job gets them only while it is the port's
 //! sole user.
+//!
+//! The `ports` daemon samples each port every 15 s, and alerts above 100 sequence errors per second over 5 minutes.
 
 use switchyard_model::JobId;
 

@@ -1,4 +1,23 @@
 //! Finds jobs that hold GPUs and do no work, by the rules of gpu-reaper (9344a5e): alert, then drain their nodes, then cancel.
+//!
+//! It watches each job that is the only GPU job on its nodes. It takes a sample every 2 minutes and evaluates the last
+//! 20 minutes. It checks these conditions in order, and gives no verdict if one holds:
+//!
+//! 1. The job is younger than 15 min. Those samples are dropped, so the first verdict takes 32 min.
+//! 2. A node has fewer than 8 readable samples.
+//! 3. Samples are over 3 min apart, or the newest is that old. Escalation starts over.
+//! 4. Any GPU reached 15% utilization.
+//! 5. A node's samples span less than 17 min.
+//!
+//! | signature | evidence | strongest action |
+//! |---|---|---|
+//! | idle | under 5% of memory, no process, under 60 W | cancel |
+//! | hung | memory held, processes, peak under 1% | drain |
+//! | starved | memory held, peak from 1 to 15% | alert |
+//! | unknown | none of these | alert |
+//!
+//! It alerts first, and drains the nodes 1 h after the first bad sample. It cancels after 4 h, once the nodes have been
+//! drained for 20 min. In the real tool, canceling is a separate option.
 
 use std::collections::BTreeMap;
 

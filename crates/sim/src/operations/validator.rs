@@ -1,4 +1,13 @@
 //! The check of a job's GPUs when it ends, by the rules of epilog-gpu-validator (ec8d24f). A failed epilog drains the node.
+//!
+//! It fails if a GPU is *degraded* or worse:
+//!
+//! | severity | finding |
+//! |---|---|
+//! | fatal | a missing GPU; uncorrectable errors since boot; a failed row remap |
+//! | degraded | over 1,000 corrected errors; remapped rows; hardware slowdown; over 5% of memory still held |
+//! | transient | errors only before boot; a pending remap; software throttling; 90 °C |
+//! | unknown | a degraded PCIe link, since idle links downshift; an unreadable GPU |
 
 use super::{GPU_MEMORY_MIB, GpuReading};
 

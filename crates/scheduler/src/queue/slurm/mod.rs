@@ -17,6 +17,29 @@
 //!
 //! The sources are Slurm's Scheduling Configuration Guide and `slurm.conf(5)`, and the public repository
 //! slurm-scheduler-lab for what they leave open.
+//!
+//! # Special cases in backfill
+//!
+//! - At most `bf_max_job_array_resv` tasks of an array (default 20) get a reservation per cycle. After those, or after
+//!   a task that neither starts nor gets one, the rest are skipped and don't count toward `bf_max_job_test` or
+//!   `default_queue_depth`. With 0, tasks can still start immediately.
+//! - A job that is blocked by licenses, or by a partition, QOS or association limit, is skipped. With `bf_licenses`,
+//!   backfill reserves licenses like nodes. Main passes honor that too, although Slurm's manual doesn't say so.
+//! - Main passes skip a job whose nodes are in someone else's advance reservation, and backfill plans around that
+//!   reservation.
+//! - Plans respect exclusive jobs, maximum node counts, NVSwitch domains and the topology.
+//! - A job with several partitions or a magnetic reservation is tried in each of them at its place in the queue: the
+//!   reservation first, then higher tiers. It starts in the first that has room.
+//! - Backfill plans a job with `--time-min` for that time. When it starts the job, it raises the limit again in whole
+//!   minutes, as far as reservations allow.
+//! - Only backfill starts a heterogeneous job, and only all components at once. A component that could start keeps its
+//!   nodes reserved until the others can start too.
+//!
+//! # Preemption in backfill
+//!
+//! 1. The cycle plans the job as if every job that it may preempt were gone.
+//! 2. If the job could then start now, it picks victims on nodes that no earlier job has reserved.
+//! 3. It reserves the first busy nodes that would hold the job, and moves on.
 
 #[cfg(test)]
 mod against_plain;

@@ -1,4 +1,15 @@
 //! Timers on a grid: they fire at the first submission and at whole periods after it.
+//!
+//! The model follows these behaviors, which come from Slurm's source code and debug log:
+//!
+//! - A backfill reservation blocks whole nodes, even if it needs only one CPU. It also blocks a job that ends in the
+//!   second in which it begins (`backfill.c`).
+//! - To predict a start, Slurm ends running jobs in batches (`_will_run_test`). The first batch extends 30 s past the
+//!   next multiple of 30 s on the clock, and each further batch doubles that window. The job starts at the batch's last
+//!   end, on nodes chosen from all that are then free.
+//! - Slurm picks the tightest sufficient run of consecutive nodes, also when it chooses jobs to preempt (`_run_now`).
+//! - No pass follows an event immediately. The main and backfill loops each poll once a second. A job holds its nodes
+//!   0.05 to 0.2 s longer than it runs.
 
 use switchyard_model::{SimDuration, SimTime};
 
