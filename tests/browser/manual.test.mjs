@@ -34,7 +34,7 @@ test('a search leads to a formula, in the fonts and colours of the page', PUBLIS
   const problems = await open(page);
   await page.getByRole('button', { name: 'Toggle Searchbar' }).click();
   await page.getByRole('searchbox').pressSequentially('correlation');
-  await page.getByRole('link', { name: /Metrics » Fairness/ }).press('Enter');
+  await page.getByRole('link', { name: /Metrics and JSON » Fairness/ }).press('Enter');
   await page.waitForURL(/metrics\.html/);
   await page.getByRole('row', { name: /size_wait_rho Spearman/ }).waitFor();
   assert.equal(await page.evaluate(async () => (await document.fonts.load('1em "Switchyard Sans Condensed"')).length), 1);

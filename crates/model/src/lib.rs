@@ -25,6 +25,40 @@
 //! assert_eq!(cluster.capacity().times(&job.shape.total()), 4);
 //! # Ok::<(), switchyard_model::FleetError>(())
 //! ```
+//!
+//! # Newer data in released structs
+//!
+//! A new field would break struct literals, so some fields of this crate and the other stable ones also store newer
+//! data. Use these methods instead of reading them directly:
+//!
+//! | field | also stores | read it with | change it with |
+//! |---|---|---|---|
+//! | `JobConstraints::features` | named resources, job options | `extras` | `JobSpec::add_resources`, `set_option`, `retain_features`, `retain_resources` |
+//! | `NodeClass::features` | named resources, the topology | `plain_features`, `resources`, `FleetSpec::topology` | `add_resources`, `FleetSpec::set_topology` |
+//! | `Site::qos` | quotas | `qos_table`, `find_qos`, `qos_count` | `set_quotas` |
+//! | `labels` of a pod or node | extended resources | `extended` | `add_extended` |
+//! | `SpreadConstraint::selector` | spread policies | `policies` | `set_policies` |
+//! | `Workload::swf` | the rows of the input table | `input_table` | |
+//! | `Scenario::workload` | environment, hardware, profiles, reliability, queues, services, price, the input table | `jobs`, and the method of each name | `jobs_mut`, and the `with_` method of each name |
+//!
+//! Assigning to one of these fields removes what else it stores. Feature names of the form `gres/NAME=COUNT`,
+//! `option/NAME=VALUE` and `topology/KEY=VALUE`, labels that start with `gres/`, and reservation names that start with
+//! `outage:` or `recorded:` are reserved.
+//!
+//! The encodings are stable, and only the `compat` module of each crate knows them. The schedulers and the simulated
+//! world decode their input when they receive it. `cargo xtask tidy` rejects code in them that reads an encoded field.
+//!
+//! # Named resources
+//!
+//! `NamedResources` holds a count for each name.
+//!
+//! | for | add them with | read them with |
+//! |---|---|---|
+//! | a job | `JobSpec::add_resources` | `spec.terms.extras().resources` |
+//! | a class of nodes | `NodeClass::add_resources` | `Fleet::resources` |
+//! | a pod or node of `switchyard-kube` | `add_extended` | `extended` |
+//!
+//! They are stored in `features` or labels, so a serialized cluster shows them as `gres/rdma/ib=2`.
 
 pub mod calendar;
 mod checkpoints;

@@ -3,6 +3,19 @@
 //!
 //! Both are tables with a header, in parsable or fixed-width form, and with any choice of columns. Timestamps are read as
 //! UTC, like those of sacct.
+//!
+//! A job runs in the reservation that its `Reservation` column names. If it is late in the replay, it can still use
+//! those nodes after the reservation ends. If no job names a reservation, an `Accounts` column of the reservations
+//! decides instead. Slurm prints `Associations` as IDs, which can't be matched. A job that doesn't fit on its
+//! reservation's nodes runs outside it, and is counted.
+//!
+//! | nodes | what the simulated cluster loses |
+//! |---|---|
+//! | The names are those of `slurm.conf` or `--fleet` | Those nodes. Other names are skipped and counted. |
+//! | No name matches, or the cluster is generated or sized to fit the jobs | The same number of nodes. If the real cluster was larger, judging by the names and the cluster events' `TRES`, it loses the same share. |
+//! | No name matches those of `slurm.conf` or `--fleet`, and there are only reservations without a `Cluster` column | Nothing, because they are probably another cluster's |
+//! | A reservation has no `NodeNames`, as in the default format | The first unreserved nodes with as many CPUs as its `TRES` |
+//! | A reservation has less than half of its nodes' CPUs | That share of its nodes, rounded up |
 
 use std::sync::Arc;
 

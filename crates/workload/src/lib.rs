@@ -48,6 +48,17 @@
 //!
 //! See [`openb`] for tables of pods and GPU nodes, [`slurm_conf`] for a cluster's `slurm.conf`, and [`kubernetes`] for
 //! `kubectl` output and scheduler configurations.
+//!
+//! # Public GPU traces
+//!
+//! | trace | file | how it is read |
+//! |---|---|---|
+//! | [Philly](https://github.com/msr-fiddle/philly-traces) | `cluster_job_log` | GPUs go on the fewest nodes. The runtime is the sum of the attempts, and the wait ends when the first one starts. Jobs without a finished last attempt are skipped |
+//! | [Alibaba PAI](https://github.com/alibaba/clusterdata/tree/master/cluster-trace-gpu-v2020) | `pai_task_table.csv`, with or without a header | Each task is a job, with one task per instance. The table has no submit times, so jobs are submitted when they started |
+//! | | the simulator's `pai_job_*.csv` | An ordinary table, with amounts per job |
+//! | [Alibaba spot GPUs](https://github.com/alibaba/clusterdata/tree/master/cluster-trace-v2026-spot-gpu) | `job_info_df.csv` | One task per worker, with the requested GPU model. `job_type` is the QOS. `node_info_df.csv` isn't read, so describe the nodes with `--fleet` |
+//! | [Acme](https://github.com/InternLM/AcmeTrace) | `trace_seren.csv`, `trace_kalos.csv` | Ordinary tables. In Kalos's sample rows, `duration` includes the wait, so the start and end are used |
+//! | [MIT Supercloud](https://dcc.mit.edu/) | `slurm-log.csv` | Slurm's database table. The TRES IDs 1001 and 1002 are GPUs |
 
 mod assumed_cpus;
 mod batsim;

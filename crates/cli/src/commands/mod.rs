@@ -38,7 +38,7 @@ const EXPLAIN_USAGE: &str =
 pub(crate) enum Command {
     /// Replay a workload under one scheduling policy
     ///
-    /// Only the scheduler is simulated: there is no network, no consensus and no faults.
+    /// Only the scheduler is simulated: there is no control plane, but nodes can fail.
     Replay(replay::ReplayArgs),
     /// Explain why a job is pending, running or finished, in a replay or a snapshot
     #[command(override_usage = EXPLAIN_USAGE)]

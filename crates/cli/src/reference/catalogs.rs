@@ -30,7 +30,7 @@ fn policies_and_their_parts() {
         table(["`--discipline`", "backfill rule"], discipline_rows().map(row)),
         table(["`--placement`", "which nodes a job gets"], placement_rows().map(row)),
     ];
-    assert_current("reference/policies.md", &[("named", named), ("parts", tables.join("\n"))]);
+    assert_current("reference/settings.md", &[("named", named), ("parts", tables.join("\n"))]);
 }
 
 /// The label and the value of each row in a preset's column.

@@ -1,4 +1,4 @@
-//! The tables of `docs/reference/json.md`, from the schemas of the structs that `--json` serializes.
+//! The tables of `docs/reference/metrics.md`, from the schemas of the structs that `--json` serializes.
 //!
 //! A field's doc comment describes its key. Two `schemars` attributes shape the tables:
 //!
@@ -62,5 +62,5 @@ fn json_keys() {
         ("explain", keys::<explanation_json::Told<'_>>()),
         ("compare", keys::<compare_json::Page<'_>>()),
     ];
-    assert_current("reference/json.md", &parts);
+    assert_current("reference/metrics.md", &parts);
 }

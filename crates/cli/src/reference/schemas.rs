@@ -46,3 +46,26 @@ fn lab_keys() {
     ];
     assert_tables("teach/labs.md", "lab.schema.json", &tables);
 }
+
+#[test]
+fn scenario_keys() {
+    let tables = [
+        ("scenario", ""),
+        ("job", "/definitions/listed_job"),
+        ("class", "/definitions/node_class"),
+        ("reliability", "/definitions/reliability"),
+        ("queues", "/definitions/queues"),
+        ("timing", "/definitions/timing"),
+    ];
+    assert_tables("reference/scenario.md", "scenario.schema.json", &tables);
+}
+
+#[test]
+fn site_keys() {
+    let tables = [
+        ("partition", "/definitions/site/properties/partitions/items"),
+        ("qos", "/definitions/site/properties/qos/items"),
+        ("limits", "/definitions/limits"),
+    ];
+    assert_tables("reference/sites.md", "scenario.schema.json", &tables);
+}

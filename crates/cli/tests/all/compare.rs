@@ -166,12 +166,13 @@ fn a_report_that_can_not_be_written_is_an_error_of_its_own() {
     assert!(said.err.contains("can't write "), "{}", said.err);
 }
 
-/// As docs/reference/json.md lists them: a field may be added there and here, none may go.
+/// As docs/reference/metrics.md lists them: a field may be added there and here, none may go.
 #[test]
 fn the_object_has_the_documented_fields() {
     let page = figures(&[&LAB[..], &["--policies", "seed-lab-off,seed-lab-easy"]].concat());
-    let docs = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/json.md"))
-        .unwrap();
+    let docs =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/metrics.md"))
+            .unwrap();
     let (_, docs) = docs.split_once("## `compare`").unwrap();
     let keys = |value: &Value| value.as_object().unwrap().keys().cloned().collect::<Vec<_>>();
     let figure = &page["figures"][0];

@@ -1,4 +1,4 @@
-//! docs/reference/json.md lists the fields of each JSON object: one may be added there and here, none may go.
+//! docs/reference/metrics.md lists the fields of each JSON object: one may be added there and here, none may go.
 
 use crate::common::figures;
 use serde_json::Value;
@@ -23,8 +23,9 @@ fn keys(value: &Value, all: &mut Vec<String>) {
 }
 
 fn documented(title: &str, page: &Value, least: usize) {
-    let docs = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/json.md"))
-        .unwrap();
+    let docs =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/metrics.md"))
+            .unwrap();
     let (_, part) = docs.split_once(title).unwrap();
     let part = part.split("\n## ").next().unwrap();
     let mut all = Vec::new();

@@ -2,6 +2,16 @@
 //!
 //! zstd is decompressed as a stream. Parquet, xlsx and JSON records become CSV, so that one set of rules finds the
 //! columns and units of every table.
+//!
+//! - **[Parquet](https://parquet.apache.org/):** Uncompressed, or with Snappy, gzip, zstd, LZ4 or Brotli. Timestamps,
+//!   dates, decimals and the durations of [pandas](https://pandas.pydata.org/) and [Polars](https://pola.rs/) keep
+//!   their units. A data set that is a directory of files must be merged first.
+//! - **Excel (xlsx):** The first visible sheet that has jobs. A warning names any other sheet with jobs. Dates and
+//!   durations keep their meaning, including the days that pandas writes. If those are all whole, the column's name
+//!   must end in a word such as `time` or `limit`. Formulas have their saved values, and one without a value is an
+//!   error if its column is used.
+//! - **JSON records:** An array of objects, or one object per line (JSON Lines). Records can have different keys.
+//! - **[zstd](https://facebook.github.io/zstd/):** Any input file, including snapshots and dumps.
 
 #[cfg(feature = "parquet")]
 mod arrow_schema;

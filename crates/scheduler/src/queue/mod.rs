@@ -6,6 +6,14 @@
 //! head.
 //!
 //! When jobs may use different nodes, a job that can't conflict with any earlier head becomes another head.
+//!
+//! Once a job needs a named resource, the disciplines change as follows:
+//!
+//! - **FCFS, EASY, conservative:** A reservation holds its GPUs and named resources. All EASY variants reserve nodes,
+//!   as `easy-machine` does. Conservative reservations are made again once, when that first job arrives.
+//! - **Slurm:** Backfill still reserves whole nodes, but finds start times from exact job ends, without the rounding of
+//!   `select/cons_tres`. Preemption frees named resources.
+//! - **Kubernetes:** They are extended resources of each pod, and `millicpu` adds to its CPU request.
 
 mod conservative;
 mod easy;

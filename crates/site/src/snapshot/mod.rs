@@ -1,7 +1,52 @@
-//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/reference/snapshots.md` has the
-//! rules.
+//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/reference/snapshots.md` lists the
+//! inputs and assumptions.
 //!
 //! `input` converts every form to records with the keys of `scontrol show`, and the other modules only read those.
+//!
+//! # QOS and association limits
+//!
+//! - **Limits:** `GrpTRES`, `GrpJobs`, `MaxJobs`, `MaxWall`, `MaxTRESMins`; `MaxTRES` per job, node, user and account;
+//!   `GrpTRESRunMins` and `MaxTRESRunMins`.
+//! - **Resources:** CPUs, memory, nodes, GPUs, one GPU model, other GRES, licenses and billing.
+//! - **Precedence:** A limit of the partition's QOS overrides the same limit of the job's QOS (or the reverse, with
+//!   `OverPartQOS`), which overrides that of its associations.
+//! - **Associations:** `Grp` limits apply all the way up the tree, and users inherit the others. An association for one
+//!   partition replaces the user's general one there.
+//! - **Nodes:** A node that several jobs share counts once.
+//! - **One GPU model:** A job that accepts any model isn't held back by the limit, but counts toward it once it runs.
+//! - **`Flags=Relative`:** Percentages of the cluster, or of the partition whose QOS it is.
+//! - **Run-minutes:** They fall as jobs run, and are checked again at least every five minutes.
+//! - **`MinTRES`:** It applies if Slurm reports it, or if a job without a reason requests too few CPUs, GPUs or nodes.
+//!
+//! # When a partition's limits apply
+//!
+//! - **`MaxNodes`, `MaxTime`, `State=DOWN` or `INACTIVE`, no nodes at all:** Always. A partition that has scaled to
+//!   zero is assumed to stay empty.
+//! - **`MinNodes`, `AllowQos`, `DenyQos`, `AllowAccounts`, `DenyAccounts`:** If Slurm reports a partition's limit as
+//!   the reason, or hasn't checked the job yet. In the second case, the job must have a maximum node count for
+//!   `MinNodes`, and the files must list the associations for accounts.
+//! - **The partition's total nodes and CPUs, `MaxCPUsPerNode`, `MaxMemPerNode`, `MaxMemPerCPU`, `ReqResv`, a node range
+//!   that ends above `MaxNodes`:** If Slurm reports a partition's limit as the reason, such as `PartitionConfig` or
+//!   `MaxMemPerLimit`.
+//! The QOS flag `PartitionMinNodes` lifts `MinNodes`. With `PartitionTimeLimit`, or if Slurm reports `Priority` or
+//! `Resources`, a longer time limit is capped at `MaxTime`. `AllowGroups` and `RootOnly` only affect which partitions a
+//! remedy may suggest.
+//!
+//! # Partial pastes
+//!
+//! A job gets no start time in these cases:
+//!
+//! | the files | as from |
+//! |---|---|
+//! | don't list the nodes, or only some nodes of the job's partition | `squeue` alone, `sinfo -R`, `sinfo -o "%P %a %F"` |
+//! | account for at most half of the partition's busy nodes, or have only one user's jobs and don't account for all | `squeue --me` or `squeue --start`, with `sinfo` |
+//! | have nodes without states, and at most one user's jobs | `squeue --me` with `slurm.conf` |
+//! | lack the jobs ahead of one that reports `Priority`, or jobs that `sprio` lists | `scontrol show job 7` |
+//! | have no time limit for a running job or for its partition | the default columns of `squeue` |
+//! | lack the job's dependency or begin time | the same |
+//!
+//! `sinfo -s` only counts nodes. Those that run listed jobs count as allocated, and the remaining counts go to the
+//! others in order.
 
 mod access;
 mod assemble;

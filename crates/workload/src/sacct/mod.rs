@@ -3,6 +3,15 @@
 //! A job takes what it was *allocated* (whole cores, whole nodes), or what it requested if no allocation is
 //! recorded. The runtime is `Elapsed`, and the limit is `Timelimit`. Timestamps have no zone and are read as
 //! UTC, so write the dump with `TZ=UTC`.
+//!
+//! - **Fixed-width output:** Split by the dashes under the header. A truncated (`+`) ID, time or resource list is an
+//!   error.
+//! - **Separators in text:** sacct doesn't quote. A row is repaired if only one reading is valid, or only one has a
+//!   known cluster, partition and QOS.
+//! - **Amounts:** `1K` nodes is 1024. Memory is per CPU with `c`, per node with `n`, otherwise per job. A leaked 2^31
+//!   flag is removed.
+//! - **Heterogeneous and resized jobs:** Each part is a job. Later parts of a resized job wait for the first, except in
+//!   arrays.
 
 mod columns;
 mod fields;

@@ -2,6 +2,26 @@
 //!
 //! A [`Layout`] says where the header is and what separates cells. A [`Sheet`] yields the rows below it, with numbers, dates
 //! and durations rewritten in one plain form. A row with a cell that has two readings waits until later rows decide.
+//!
+//! # What is accepted
+//!
+//! These rules cover tables and sacct output. Separators, titles and numbers also cover SWF.
+//!
+//! - **Separators:** `,` `;` `|`, tabs, spaces, `sep=`, `--delimiter`; quoted cells or lines. An unclosed quote affects
+//!   one row.
+//! - **Extra lines:** titles (100 lines or 8,000 characters), extra headers, `#` comments, empty rows and columns,
+//!   rules, totals, footnotes.
+//! - **Units:** in the header (`Run time (min)`, `mem_gb`), below it, or in cells (`1h 30m`, `16G`). A GB is 1024 MiB.
+//! - **Numbers:** `16.0`, `2E+00`, `12,5`, `1,234.5`, `1.234,5`, `1 234`. `NA`, `NaN`, `null` and `-` are empty.
+//! - **Dates:** `2026-01-05`, `2026/01/05`, `5 Jan 2026` (English or German), `05.01.2026`, `1/5/26`, `20260105`,
+//!   optionally with a time (or time column), AM or PM, and an offset, UTC or GMT; serial dates; Unix seconds to
+//!   nanoseconds.
+//! - **Durations:** `[D-]HH:MM:SS`, `D+HH:MM:SS`, `12:30:00 AM`, `PT30M`, `90 second(s)`; fractions of a day in dated
+//!   files. `1:30` is minutes and seconds unless the header ends in `(hh:mm)`. Submit, start and end dates determine
+//!   the unit of runtimes, waits and a table's limits.
+//! - **Step IDs:** a step `123.0` saved as `123`, and the reverse.
+//! The file's other values resolve ambiguities: `3.600` next to `60` (or in SWF) is 3600 if nothing has decimals and
+//! the separator is a tab or semicolon.
 
 mod cells;
 pub(crate) mod date;

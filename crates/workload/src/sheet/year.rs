@@ -1,4 +1,8 @@
 //! Gives a year to dates that have none, as LSF and HTCondor print them.
+//!
+//! Dates without a year, such as `Mar  9 08:00`, are assumed to span less than a year and to begin after their longest
+//! gap, so December comes before January. A first line such as `year=2026` gives the year of the earliest date. Without
+//! it, February has 29 days only if a date falls on the 29th, and dates in all twelve months are an error.
 
 use crate::sacct::values::stamp;
 

@@ -1,4 +1,42 @@
 //! Tables of jobs: a header, and one job in each row. Columns are found by their names, or named as `MEANING=COLUMN`.
+//!
+//! # Columns
+//!
+//! - `crates/workload/src/table/names.rs` lists all names. If standard names cover the submit time, runtime and size,
+//!   common names count only for processors, GPUs and memory. The report suggests the rest, including an ambiguous
+//!   `cpu` or `gpu`.
+//! - Next to a node count, an amount is per job if either name is a common one (`node_num,gpu_num`). So are `num_gpus`
+//!   and `mem_gb` next to `procs`. `per_node`, `per_task` or `total` in a name overrides this.
+//! - In a scheduler's export, `cpus` and `gpus` are totals too, unless their values rule that out. Such a table has a
+//!   node list or an exit status, and doesn't use the standard names for both its submit time and runtime. Other tables
+//!   get a warning if their amounts per node look like totals.
+//! - The report says when a runtime or wait contradicts the times by more than a minute. The column is used, unless the
+//!   runtime is exactly the end minus the submit time: then it includes the wait, and the time from start to end
+//!   replaces it.
+//! - Rows can be in any order. Philly-style and slurm_sim_tools traces work. In k8s-gpu-scheduler-lab traces, the
+//!   priority becomes a QOS, and the limit is the duration rounded up to a minute.
+//!
+//! # Units
+//!
+//! Numbers are seconds and MiB unless the column's name has a unit, as in `runtime_ms`, `limit (min)` or `mem_gb`, or
+//! the table shows another one:
+//!
+//! - If a table has start and end times, as dates or Unix times, they determine the unit of its durations. This works
+//!   even if those columns aren't otherwise used.
+//! - If submit times are Unix milliseconds or finer, durations have the same unit if they are all whole seconds in it,
+//!   and one would otherwise exceed 31 days. pandas writes JSON like this.
+//! - If over a quarter of the jobs ran for more than twice their limits, the limits are read in the smallest unit in
+//!   which 95% of the jobs fit, with a warning. A table in the standard names only gets the warning.
+//! - A value with its own unit, such as `PT1H` or `01:00:00`, keeps it in any column.
+//!
+//! The report names each unit that it inferred. It has a warning if a runtime contradicts the start and end, and for
+//! values that are probably in the wrong unit:
+//!
+//! | jobs | warning |
+//! |---|---|
+//! | any | a runtime over a year, a wait over two years, or a submission over 25 years after the first |
+//! | most | a time limit over two years, or over 31 days and 1,000 times the runtime; over 8 TiB of memory per node or task |
+//! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second (under 32 seconds if the trace spans hours or has dates, and under 168 if it has dates and fractions) |
 
 mod columns;
 mod job;

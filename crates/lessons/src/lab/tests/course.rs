@@ -73,7 +73,7 @@ fn mistakes_in_a_question_a_diagram_or_an_address_are_explained() {
 fn the_manual_has_the_glossary_of_the_page() {
     let (list, glossary) = (list(), Glossary::read(text_of("traces/labs/glossary.json").as_bytes()).unwrap());
     assert!(glossary.0.is_sorted_by_key(|(term, ..)| term.to_lowercase()));
-    let (manual, header) = (text_of("docs/start/glossary.md"), "|---|---|---|\n");
+    let (manual, header) = (text_of("docs/reference/glossary.md"), "|---|---|---|\n");
     let mut expected = manual.split_once(header).unwrap().0.to_owned() + header;
     for (term, meaning, name) in &glossary.0 {
         let title = &list.find(name).unwrap_or_else(|| panic!("{term}: no lab {name}")).title;
@@ -82,7 +82,7 @@ fn the_manual_has_the_glossary_of_the_page() {
     }
     if std::env::var_os("UPDATE_DOCS").is_some() {
         return std::fs::write(
-            concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/start/glossary.md"),
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/glossary.md"),
             expected,
         )
         .unwrap();
