@@ -2,6 +2,12 @@
 //!
 //! Browsers report neither the display's refresh rate nor how much of a frame they need themselves, so both are inferred
 //! from the time between frames. All times are in seconds.
+//!
+//! The page and the simulation together may use three quarters of the time between frames, on displays of up to 120 Hz.
+//! That share shrinks when frames arrive late, and is a third below 25 frames per second.
+//!
+//! During playback without input, the panels are laid out about ten times per second. From 30× on, the scene usually
+//! follows the simulation in every fourth frame, while animations run in every frame.
 
 use crate::render::SLOW_FRAME_SECS;
 

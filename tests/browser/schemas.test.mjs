@@ -24,7 +24,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
     assert.ok(names.length > 1, folder);
     for (const name of names) assert.equal(errors(read(folder + name)), '', folder + name);
   }
-  for (const page of ['reference/scenario.md', 'teach/labs.md', 'evidence/checking.md']) assert.equal(errors(example(page)), '', page);
+  for (const page of ['reference/scenario.md', 'teach/labs.md', 'evidence/raft.md']) assert.equal(errors(example(page)), '', page);
 });
 
 test('the hardware presets are valid, and a mistake in one is found', () => {

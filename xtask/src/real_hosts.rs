@@ -1,4 +1,4 @@
-//! One run of the control plane on five real hosts under faults. See `docs/evidence/real-hosts.md`.
+//! One run of the control plane on five real hosts under faults. See `docs/evidence/raft.md`.
 
 use crate::paths;
 use crate::problem::Outcome;

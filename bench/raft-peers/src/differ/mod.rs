@@ -1,4 +1,16 @@
 //! Both cores play the same schedules; whenever no message is left, their replicas must be alike.
+//!
+//! The test works around these intended differences:
+//!
+//! | subject | our core | the `raft` crate |
+//! |---|---|---|
+//! | Elections | Grants no votes for one timeout after a restart, remembers its leader across terms, and can campaign right after stepping down | Grants a pre-vote for its current term if it has not voted |
+//! | Commit index | Is saved to disk at different times | Is included in votes |
+//! | Reads | Returns a read once its index is applied | Drops reads until the leader has committed in its term, forwards those of a deposed leader, confirms them with heartbeats, and repeats duplicated replies |
+//! | Leadership transfers | Retries with each heartbeat, and appends an empty entry when it gives up | Candidates ignore them |
+//!
+//! `--batch` shows a bug in the crate's `batch_append` option: entries to resend are added to an empty append with a
+//! later index, which the follower rejects.
 
 mod cluster;
 mod core;

@@ -99,8 +99,7 @@ fn the_documented_table_of_broken_rules_is_what_the_tool_prints() {
         serde_json::from_str(&switchyard(&[&["check", "--json", "--sabotage"], args].concat()).out).unwrap()
     };
     let page =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/evidence/checking.md"))
-            .unwrap();
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/evidence/raft.md")).unwrap();
     let table = page.lines().skip_while(|line| !line.starts_with("| rule |")).skip(2);
     let documented: Vec<&str> = table.take_while(|line| line.starts_with('|')).collect();
     let rules = check(&["all", "--seeds", "1", "--steps", "1"]);
@@ -113,10 +112,6 @@ fn the_documented_table_of_broken_rules_is_what_the_tool_prints() {
         let mut found =
             check(&[rule, "--from", &from.to_string(), "--seeds", &(seeds - from).to_string()]).remove(0);
         found["seeds"] = found["seeds"].as_u64().map(|tried| from + tried).into();
-        assert_eq!(
-            line,
-            row(&found),
-            "update docs/evidence/checking.md from `switchyard check --sabotage all`"
-        );
+        assert_eq!(line, row(&found), "update docs/evidence/raft.md from `switchyard check --sabotage all`");
     }
 }

@@ -92,7 +92,7 @@ fn calibration_leaves_a_log_of_our_own_alone() {
     assert_eq!(calibrated["recorded"]["fit"], "good");
 }
 
-/// docs/evidence/fidelity.md reports these ratios.
+/// docs/evidence/predictions.md reports these ratios.
 #[test]
 #[ignore = "needs KTH-SP2-1996-2.1-cln.swf, theta_2022.swf, CEA-Curie-sample.swf"]
 fn calibration_brings_real_logs_within_30_percent() {

@@ -1,4 +1,13 @@
 //! The cluster at a past moment, from only what was known then.
+//!
+//! - **Running jobs:** Those that had started and not ended, with their time limits. They are placed by first fit,
+//!   since their real nodes aren't read. The output counts any that don't fit.
+//! - **Pending jobs:** Those that were submitted and eligible, but hadn't started. Jobs that were later canceled
+//!   without running are missing.
+//! - **Runtimes:** Sampled from the jobs that had ended in the 30 days before.
+//! - **Missing time limits:** The partition's, or else one day or twice the runtime so far.
+//! - **The cluster:** `slurm.conf` and a site file. Without them, Slurm's default settings on a cluster whose size
+//!   comes from the whole history.
 
 use std::sync::Arc;
 

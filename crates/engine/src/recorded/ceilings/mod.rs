@@ -1,4 +1,13 @@
-//! Limits that a trace doesn't list but shows, such as 64 GPUs per account. docs/evidence/fidelity.md describes the method.
+//! Limits that a trace doesn't list but shows, such as 64 GPUs per account. docs/evidence/predictions.md has the results.
+//!
+//! The evidence is a job that waited although the cluster had room, would have taken its group above that group's peak,
+//! and started within two minutes after another job of the group ended. Having room means that the cluster and the
+//! partition would have stayed within 90% of their own peaks. A limit needs four such jobs, with 1% of the total wait.
+//! They must also be a third of the group's jobs that waited and started that way at any level.
+//!
+//! A limit that only binds while the cluster is busy leaves no such jobs, so a replay whose mean wait is within a
+//! factor of two is also compared with the recorded peaks. If it takes the groups of one kind above them at least 12
+//! times, and twice per group on average, those peaks count as limits too.
 
 mod enforce;
 mod overshoot;
