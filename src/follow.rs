@@ -1,4 +1,7 @@
 //! Takes the page into the replay that follows a script's longest-waiting job, and back to the script.
+//!
+//! The driver parks the visitor's timeline and shows another. Any intent that does more than watch brings the parked
+//! one back first, so links, labs and exports only see the visitor's run.
 
 use bevy::platform::time::Instant;
 use bevy::prelude::*;

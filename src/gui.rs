@@ -1,4 +1,4 @@
-//! Connects egui to the window, through bevy_egui. That crate needs winit, so native tests use `tests/gui.rs` instead.
+//! Connects egui to the window, through bevy_egui. That crate needs winit, so native tests use `src/tests/gui.rs` instead.
 
 use bevy::camera::RenderTargetInfo;
 use bevy::prelude::*;

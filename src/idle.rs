@@ -1,6 +1,9 @@
 //! Skips most frames while the page is paused and nothing is happening.
 //!
 //! Input ends that in the same frame. Anything else, such as a download, is noticed by the frames that still run.
+//!
+//! Two seconds after its last change, a paused page stops drawing. Unless it is embedded, it then runs only ten frames
+//! per second. A function that JavaScript calls must wake it with `request_frames`.
 
 use std::cell::Cell;
 

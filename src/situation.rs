@@ -4,6 +4,9 @@
 //! leaves as soon as it stops being true, so at speeds up to 600×, the clock slows down for five seconds when a
 //! short-lived one appears. While you select text in the caption, the run plays in real time. After 30 simulated
 //! minutes, a finished recovery gives way to whatever is still broken.
+//!
+//! The scene, the metrics and the captions all learn which GPUs are stuck from `World::stalls`.
+//! `crates/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
 
 use bevy::prelude::*;
 use switchyard_model::{Price, SimTime};

@@ -1,5 +1,9 @@
 //! Hands the page's text to the browser: blocks of HTML, and painted text that needs a system font.
 //! Receives what the controls in those blocks send.
+//!
+//! `web/shell/regions.mjs` puts those blocks in reading order, along with an invisible mirror of the painted controls.
+//! The browser moves the focus through both, and `web/shell/focus.mjs` tells egui when a painted control has it. The
+//! browser also draws painted text that our fonts don't cover (`crates/panels/src/system_text.rs`).
 
 use std::cell::RefCell;
 

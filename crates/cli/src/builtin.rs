@@ -1,5 +1,5 @@
 //! The files behind `--example`. They are copies of files in `traces/`, because a packaged crate can't include anything
-//! from outside its own directory. `tests/readme.rs` checks that the copies are current.
+//! from outside its own directory. `tests/all/readme.rs` checks that the copies are current.
 
 /// An input file that is compiled into the command.
 pub(crate) struct Builtin {

@@ -13,6 +13,9 @@
 //! LineChart { lines: vec![busy], areas: Vec::new() }.draw(&mut canvas, &plot);
 //! assert!(svg::picture("Utilization", canvas, svg::Theme::Light).contains("30 min"));
 //! ```
+//!
+//! Add the labels that matter most first, because earlier labels win. Hover, clicks and text for screen readers belong
+//! to the caller, and `Plot::values` converts the pointer's position.
 
 mod axis;
 mod canvas;

@@ -9,6 +9,15 @@
 //!
 //! The time limit lab's KTH results aren't tested, because they need that trace. To reproduce them, run
 //! `switchyard replay KTH-SP2-1996-2.1-cln.swf --policy easy` with and without `--limits exact`.
+//!
+//! # Adding a lab or an incident
+//!
+//! Add a lab's file to `traces/labs/`, list it in `traces/labs/index.json`, and add its steps to
+//! `tests/browser/harness/labs.mjs`. If it has a board, add moves that win and lose to `crates/lessons/src/testing.rs`.
+//! A board's rules are in `crates/lessons/src/lab/board/`, and its HTML in `crates/panels/src/lab/board/`. New terms go
+//! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the
+//! manual. Add an incident to `crates/incident/incidents/`, and to the `index.json` there. Update the counts in
+//! `README.md`, and for an incident, those in `docs/teach/incidents.md`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod incident;

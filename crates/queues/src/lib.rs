@@ -3,6 +3,14 @@
 //!
 //! A [`QueueScheduler`] is told about nodes and jobs, and returns its [`Decision`]s one cycle at a time. It knows no
 //! runtimes. `docs/models/kubernetes.md` describes what is modeled and how it compares with the real schedulers.
+//!
+//! # Adding a rule of a Kubernetes scheduler
+//!
+//! kube-scheduler's plugins are in `crates/kube/src/`. Kueue, Volcano and KAI each have a folder in
+//! `crates/queues/src/` that reads, applies and explains a field. Kueue's `lendingLimit`, for example, is in
+//! `crates/queues/src/kueue/config/queue.rs`, `crates/queues/src/kueue/quota.rs` and
+//! `crates/queues/src/kueue/wording.rs`. List a job's label or field in `crates/site/src/kubernetes/groups/known.rs`,
+//! and the rule in the comment of the scheduler's module. Then regenerate the manual's tables.
 
 mod cluster;
 mod decision;

@@ -1,4 +1,9 @@
 //! Every policy that has a name. To add one, add an entry here.
+//!
+//! To offer it on the page, list it in `crates/scheduler/src/policy.rs` and give it a title in
+//! `crates/actions/src/policy.rs`. A new order, backfill rule or placement goes in `crates/scheduler/src/order/`,
+//! `crates/scheduler/src/queue/` or `crates/scheduler/src/place/`, and in `docs/scenario.schema.json`. Then regenerate
+//! the manual's tables.
 
 use switchyard_kube::Profile;
 use switchyard_queues::Kind;

@@ -1,4 +1,12 @@
 //! External inputs: fault injection and operator requests. They are part of a run's identity.
+//!
+//! # Adding a command to the world
+//!
+//! Add the variant to this file, check it in `crates/sim/src/world/requests.rs`, and apply it in
+//! `crates/sim/src/world/mod.rs` or `crates/sim/src/world/commands.rs`. If it goes through the log, it also needs an
+//! `Op` in `crates/sim/src/cluster_state/entry.rs`, which is applied in that folder and worded in
+//! `crates/actions/src/entry.rs`. Word the command in `crates/actions/src/commands.rs` and
+//! `crates/actions/src/events.rs`, and list it in `docs/scenario.schema.json` and `docs/reference/scenario.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,13 @@
 //! How the page shows a run: choices that intents change and that labs and links store.
+//!
+//! # Adding a view or an object on the page
+//!
+//! A view in Details needs a variant in this file, its data in `crates/view/src/`, its drawing in `crates/panels/src/`,
+//! and an arm in `crates/panels/src/tab.rs`. Name it in `web/shell/messages-requests.mjs`, `web/embed.d.ts`,
+//! `docs/messages.schema.json`, `docs/lab.schema.json`, `docs/embed/element.md`, `docs/embed/links.md` and
+//! `docs/open/page.md`. If it needs data from outside the world, pass that in `src/panels/mirror.rs`. An object in the
+//! scene has its state in `crates/view/src/scene_state.rs`, its place in `crates/view/src/layout/`, its shape in
+//! `src/scene/` and its color in `src/theme/palette.rs`. What a screen reader finds is in `crates/panels/src/access/`.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,13 @@
 //! What a visitor may ask for: a closed list that keys, buttons, menus, tests and the host page all send.
+//!
+//! # Adding an action on the page
+//!
+//! Add the intent to this file, turn it into commands in `crates/actions/src/resolve/`, and route it in
+//! `src/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
+//! `src/intents/reactions.rs`. Its button goes in `crates/panels/src/action_bar.rs`, its key in
+//! `crates/actions/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
+//! `crates/view/src/captions/story.rs`. To allow it in labs, edit `crates/lessons/src/lab/file.rs` and
+//! `docs/lab.schema.json`. Then regenerate the manual's tables.
 
 mod display;
 mod parts;

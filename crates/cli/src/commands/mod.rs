@@ -1,4 +1,12 @@
 //! The subcommands. Each has one file, with its arguments and what it does.
+//!
+//! # Adding a subcommand
+//!
+//! Add its file to this folder, and its variant to this file. Dispatch it in `crates/cli/src/main.rs`, and give it
+//! examples in `crates/cli/src/help/examples.rs`. If `-h` doesn't fit on one screen, list its common options in
+//! `crates/cli/src/help/mod.rs`. Its output goes in `crates/cli/src/show/`. Describe its JSON in
+//! `docs/reference/metrics.md`, or derive `JsonSchema` for its struct and list it in `crates/cli/src/reference/json.rs`
+//! to generate a table there from the doc comments. Then regenerate the manual's tables.
 
 use clap::{Parser, Subcommand};
 

@@ -3,6 +3,10 @@
 //! A row has the metric's ID, name, unit and better direction, then the [places](Place) where it appears, its definition, and how
 //! to read it from a replay. `[Export 3]` makes it the third exported column. Released output keeps its order, so a new metric
 //! takes the next free position in each place.
+//!
+//! Add any data that a new metric needs to `crates/engine/src/trial.rs`. To make it the subject of a What if question,
+//! name it in `crates/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
+//! `crates/scheduler/src/metrics/definition.rs` instead. Then regenerate the manual's tables.
 
 use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::Better::{self, Higher, Lower};

@@ -2,6 +2,14 @@
 //!
 //! A [`Service`] is what the user describes. A [`ServicePlan`] turns services into ordinary jobs, one for each model replica, and
 //! an [`Autoscaler`] tells a simulation when to submit and cancel them.
+//!
+//! # Adding a field of a service
+//!
+//! Add it to this file, parse and print it in `text.rs`, and apply it in `plan.rs` next to it. List it in
+//! `crates/settings/src/table/inference.rs` and `docs/cluster/inference.md`. `crates/scheduler/src/replay/services.rs`
+//! and `crates/sim/src/world/services.rs` follow the plan, and `crates/scheduler/src/metrics/serving.rs` measures both.
+//! Demand files are read in `crates/workload/src/demand/`, with the table reader of `crates/workload/src/sheet/`. Then
+//! regenerate the manual's tables.
 
 mod autoscaler;
 mod clock;

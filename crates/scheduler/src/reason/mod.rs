@@ -1,4 +1,11 @@
 //! Pending reasons: the main reason that a job hasn't started, with evidence that can be checked.
+//!
+//! # Adding a pending reason
+//!
+//! Add the variant to this file, and word it in `sentence.rs`, `evidence.rs`, `remedy.rs` and `slurm.rs` next to it.
+//! `crates/scheduler/src/pass/explain.rs` detects it, and `crates/actions/src/queue/cause.rs` groups it for the page.
+//! If it can keep a job from ever starting, also see `crates/sim/src/world/never_starting.rs` and
+//! `crates/forecast/src/play.rs`.
 
 mod evidence;
 mod remedy;

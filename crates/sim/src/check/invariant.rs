@@ -2,6 +2,12 @@
 //!
 //! In the formulas, a replica `r` has a log `log(r)`, of which `disk(r)` would survive a loss of power now. `chosen` is
 //! the log as leaders have committed it, and a quorum is more than half of the replicas.
+//!
+//! # Adding an invariant
+//!
+//! Add it to this file, and check it in this folder. Add a rule that it must catch to `crates/sim/src/sabotage.rs`, and
+//! break that rule where it is enforced. List the words in `docs/scenario.schema.json`, and the search's result in
+//! `docs/evidence/raft.md`. Then regenerate the manual's tables.
 
 use std::str::FromStr;
 

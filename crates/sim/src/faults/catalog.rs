@@ -3,6 +3,8 @@
 //! To add a fault, add an entry at the end of `injected`, and its word to `docs/scenario.schema.json`. Scenario files, the
 //! terminal, the page and the fault search all read this table. Set `announced` if the cluster reports the fault. If the fields
 //! of [`FaultEntry`] can't express what it does, write a method in `world/injection.rs` and name it in `effect`.
+//!
+//! List a part fault in `docs/reference/scenario.md`. Then regenerate the manual's tables.
 
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::Health::{Degraded, Failed};

@@ -1,4 +1,13 @@
 //! The keys of a scenario file.
+//!
+//! # Adding a key of scenarios or links
+//!
+//! A scenario's key is read in this file, written in `crates/sim/src/scenario/text.rs` and applied in
+//! `crates/sim/src/world/setup.rs`. If a released struct has no field for it, store it through
+//! `crates/sim/src/compat.rs`. Describe it in `docs/scenario.schema.json`, and regenerate the manual's tables.
+//!
+//! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`, `src/link/`
+//! and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
 
 use std::sync::Arc;
 

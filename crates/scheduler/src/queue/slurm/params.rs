@@ -1,4 +1,12 @@
 //! The parameters of Slurm's two schedulers, with its defaults.
+//!
+//! # Adding a Slurm parameter
+//!
+//! Add the field to `SlurmOptions` in this file, since a new field in `SlurmParams` would break released struct
+//! literals. Parse it in `crates/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
+//! `crates/terminal/src/show_config.rs`, `docs/scenario.schema.json` and `docs/reference/settings.md`. Other keys of
+//! `slurm.conf` go in `crates/site/src/slurm_conf/keys.rs`, `crates/site/src/slurm_conf/read.rs` and
+//! `docs/cluster/slurm.md`.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
