@@ -124,7 +124,6 @@ pub(crate) fn until_entries(world: &mut World) -> u64 {
     loop {
         world.step();
         let flights = world.raft_flights();
-        shown.blocks = take_blocks(&ctx);
         let sent = |body: &switchyard_raft::Body| matches!(body, switchyard_raft::Body::Append { entries, .. } if !entries.is_empty());
         if let Some((flight, _)) = flights.iter().find(|(_, message)| sent(&message.body)) {
             return flight.number;
@@ -210,6 +209,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
         shown.out.clear();
         shown.drawn =
             Some(shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out));
+        shown.blocks = take_blocks(&ctx);
         let sent = std::mem::take(&mut shown.out);
         if !sent.is_empty() {
             shown.sent = sent;
