@@ -73,7 +73,8 @@ function isAppTab({ target, shiftKey }, last) {
   const completes = target instanceof HTMLInputElement && target.hasAttribute('aria-autocomplete');
   // A frame must not trap the focus, so a second Tab moves on.
   if (options.framed) return completes && last.length === 1;
-  return (completes && target.value !== '') || (last.length === 1 && updatesDue > 0 && target.matches('canvas, input.mirror'));
+  const wasForApp = last.length === 1 && !target.matches(last === ' ' ? '.text *' : '.text input');
+  return (completes && target.value !== '') || (wasForApp && updatesDue > 0);
 }
 
 /**
