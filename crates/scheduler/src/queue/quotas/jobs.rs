@@ -74,8 +74,12 @@ impl Translator {
             return dumped;
         }
         let (needs, mut pods) = (Rules::named(&job.rules), Vec::new());
+        // A placement drops the GPUs that break, but the job's pods still request them, so they count toward its quota.
+        let mut dropped = job.spec.shape.total().gpus.saturating_sub(job.placement.total().gpus);
         for share in &job.placement.0 {
-            let held = share.resources();
+            let (mut held, broken) = (share.resources(), dropped.min(cluster.broken(share.node).len()));
+            held.gpus += broken;
+            dropped -= broken;
             // Several pods of a job can be on one node, where they make up one share.
             let (size, count) = match job.spec.shape {
                 Shape::Nodes { nodes, per_node } if per_node.scaled(held.times(&per_node)) == held => {

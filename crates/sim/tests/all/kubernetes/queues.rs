@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_queues::{Action, Cause, StepKind};
 use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
+use switchyard_sim::faults::{Fault, FaultKind};
 use switchyard_sim::{Command, Event, Invariant, JobState, Sabotage, Scenario, World};
 
 /// Two nodes of 8 GPUs, and two teams that own 8 GPUs each.
@@ -186,4 +187,21 @@ fn queues_survive_being_written_and_read() {
     let scenario = scenario("volcano", LIMITED, BORROWING);
     assert_eq!(scenario.queues().unwrap().teams[1].borrow, Some(0));
     assert_eq!(Scenario::from_json(&scenario.to_json()).unwrap(), scenario);
+}
+
+#[test]
+fn a_job_that_survives_a_failed_nvswitch_still_counts_toward_its_quota() {
+    // A job on one GPU doesn't use NVLink, so job 1 keeps running, and job 2 keeps waiting for its quota.
+    let job = r#"{"at": "10 s", "account": "climate", "nodes": 1, "gpus": 1, "runs": "1 h", "limit": "2 h"}"#;
+    let scenario = Scenario::from_json(&format!(
+        r#"{{"version": 1, "name": "teams", "policy": "kueue", "hardware": "dgx-h100", "nodes": 2,
+            "workload": {{"jobs": [{job}, {job}]}},
+            "queues": {{"teams": [{{"name": "climate", "quota": 1, "borrow": 0}}]}}}}"#
+    ));
+    let mut world = world_of(&scenario.unwrap());
+    run_to(&mut world, 60);
+    let node = world.cluster_state().job(JobId(1)).unwrap().placement.nodes().next().unwrap();
+    world.apply(Command::Inject(Fault::on(FaultKind::NvSwitchFailed, node, 0, JobId(1), ""))).unwrap();
+    run_to(&mut world, 120);
+    assert_eq!(running(&world), [1]);
 }
