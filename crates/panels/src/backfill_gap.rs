@@ -115,7 +115,12 @@ fn strip_ui(ui: &Ui, mut rect: Rect, gap: &BackfillGap, palette: Palette) -> Vec
             row: names.left_center(),
         }));
         paint_names(painter, names, &places[first..], colors);
-        paint_row(painter, lane.shrink2(vec2(3.0, 0.0)), row, palette, colors);
+        let mut painter = painter.clone();
+        if gap.filler_row.is_some_and(|filler| filler != index) {
+            painter.multiply_opacity(0.6);
+        }
+        let overhang = if index < gap.reserved_rows { 0.0 } else { reserved_width };
+        paint_row(&painter, lane.shrink2(vec2(3.0, 0.0)), overhang, row, palette, colors);
     }
     painter.vline(time.left(), time.y_range(), Stroke::new(2.0, colors.accent));
     places
@@ -148,11 +153,19 @@ fn paint_names(painter: &Painter, room: Rect, nodes: &[GapPlace], colors: &UiCol
     }
 }
 
-fn paint_row(painter: &Painter, mut lane: Rect, row: &GapRow, palette: Palette, colors: &UiColours) {
+fn paint_row(
+    painter: &Painter,
+    mut lane: Rect,
+    overhang: f32,
+    row: &GapRow,
+    palette: Palette,
+    colors: &UiColours,
+) {
     let (whole, outline) = (lane, Stroke::new(1.0, colors.muted));
     let mut gap = whole;
     if let Some(bar) = &row.bar {
-        let mut rect = take_left(&mut lane, (bar.share * whole.width()).max(6.0));
+        let width = (bar.share * whole.width()).min(whole.width() + overhang).max(6.0);
+        let mut rect = take_left(&mut lane, width).with_max_x(whole.left() + width);
         let color = bar.color.map_or(colors.line_strong, |color| colors.job(palette, color));
         match bar.kind {
             BarKind::Backfilled | BarKind::WouldFit if rect.height() >= 22.0 => rect = rect.shrink(3.0),
@@ -180,7 +193,7 @@ fn paint_row(painter: &Painter, mut lane: Rect, row: &GapRow, palette: Palette, 
             first_fitting(painter, rect, Align2::LEFT_CENTER, &[&long, &short, &bar.name], ink);
         }
     }
-    if gap.width() > 4.0 {
+    if gap.width() > 4.0 && (overhang == 0.0 || row.spare.is_some()) {
         paint_dashed_rect(painter, gap, outline, 4.0, 3.0);
     }
     if let Some(time) = &row.spare {

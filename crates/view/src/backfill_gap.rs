@@ -17,6 +17,8 @@ use crate::inference::running_jobs;
 const MOST_ROWS: usize = 4;
 /// Smaller differences in time come from launching and reporting, not from the schedule.
 const TOLERANCE: SimDuration = SimDuration::from_secs(30);
+/// For this long after backfill is turned on, single jobs are followed. Then its overall effect matters more.
+const FOLLOWED: SimDuration = SimDuration::from_secs(600);
 
 #[derive(Clone, Debug)]
 pub struct Gap {
@@ -39,6 +41,8 @@ pub struct BackfillGap {
     pub rows: Vec<GapRow>,
     /// How many of the rows are reserved. One more may follow, for a job that runs beside the reservation.
     pub reserved_rows: usize,
+    /// The row of the job that the caption follows.
+    pub filler_row: Option<usize>,
 }
 
 /// Some of the reserved nodes.
@@ -56,7 +60,7 @@ pub struct GapBar {
     pub kind: BarKind,
     /// Several jobs have no common color.
     pub color: Option<u8>,
-    /// How much of the time until the start it takes.
+    /// How much of the time until the start it takes. Beside the reservation, that can be more than all of it.
     pub share: f32,
     pub name: String,
     /// What follows the name where there is room, and what follows that where there is more.
@@ -238,7 +242,11 @@ impl Gap {
         let in_gap: Vec<JobId> =
             groups(world, &reservation).iter().flat_map(Group::jobs).map(|job| job.spec.id).collect();
         let filler = running_jobs(world)
-            .filter(|job| job.started_at >= since && has_skipped(world, job, reservation.job))
+            .filter(|job| {
+                job.started_at >= since
+                    && world.now().since(since) < FOLLOWED
+                    && has_skipped(world, job, reservation.job)
+            })
             .min_by_key(|job| {
                 (!in_gap.contains(&job.spec.id), job.started_at, Reverse(job.placement.total().gpus))
             })
@@ -283,6 +291,12 @@ impl BackfillGap {
             times: [0, 1, 2, 3].map(time),
             rows,
             reserved_rows,
+            filler_row: gap.filler.map(|filler| {
+                groups
+                    .iter()
+                    .position(|group| group.jobs().iter().any(|job| job.spec.id == filler))
+                    .unwrap_or(reserved_rows)
+            }),
         })
     }
 
@@ -306,9 +320,8 @@ impl GapRow {
         color_of: &dyn Fn(&JobRecord) -> u8,
     ) -> Self {
         let (now, mut end) = (world.now(), group.free_at);
-        let share = |end: SimTime| {
-            (end.since(now).as_secs_f64() / reservation.at.since(now).as_secs_f64()).min(1.0) as f32
-        };
+        let share =
+            |end: SimTime| (end.since(now).as_secs_f64() / reservation.at.since(now).as_secs_f64()) as f32;
         let bar = |job: &JobRecord, kind, end, detail| GapBar {
             kind,
             color: Some(color_of(job)),

@@ -125,7 +125,8 @@ fn play(seed: u64) {
             3 | 4 => visit.press(Intent::KillLeader),
             5 | 6 => visit.press(Intent::PartitionDuringWrite),
             7 | 8 => {
-                visit.press(switchyard_actions::switch::SwitchView::of(visit.app.simulation().world()).intent);
+                visit
+                    .press(switchyard_actions::switch::SwitchView::of(visit.app.simulation().world()).intent);
             }
             9 => visit.press(Intent::Kill(thing)),
             10 => visit.press(Intent::Do(Command::Inject(Fault::on_part(kind, part)))),

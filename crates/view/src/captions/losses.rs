@@ -40,7 +40,7 @@ pub(super) fn lost_work(world: &World, damage: &Damage) -> Option<Cost> {
         value: hours(total),
         unit: hours_unit(world, total),
         detail,
-        about: "What faults have cost in this run: the work since each job's last checkpoint, the time that it was stuck, and its restart. Without checkpoints, a job loses all of its work.",
+        about: "What faults have cost in this run: the work since each job's last checkpoint, the time that it was stuck, and its restart. Without checkpoints, a job loses all of its work. The chart shows when that time was spent.",
         tone: Tone::Bad,
         chart: CostChart::total(&times.map(|at| (at, damage.hours_by(at))).collect::<Vec<_>>()),
     })

@@ -89,6 +89,7 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                 Ink::Light,
             ));
         }
+        let newest = replica.last_index.min(scene.first_index + replica.log.len() as u64 - 1);
         for (cell, (index, entry)) in (scene.first_index..).zip(replica.log).enumerate() {
             let Some((entry, (at, width))) = entry.zip(seen(sight, &replica.pose, cell_middle(cell), CELL.x))
             else {
@@ -110,7 +111,8 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                     format!("term {}", entry.term),
                     ink,
                 ));
-            } else if width >= needed {
+            } else if width >= needed * if index == newest { 0.85 } else { 1.1 } {
+                // In tight cells, only the newest entry is numbered, so that the numbers don't run together.
                 let size = (0.8 * width / needed).max(1.0) * SMALLEST_INDEX;
                 all.extend(Inscription::new(at, size, text, ink));
             }

@@ -18,8 +18,6 @@ use crate::summary::RunSummary;
 const BOOT: SimTime = SimTime::from_secs(60);
 /// An aborted job is back in the queue within this time. One that is requeued later has another reason.
 const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
-/// For this long after backfill is turned on, single jobs are followed. Then its overall effect matters more.
-const BACKFILL_SHOWN: SimDuration = SimDuration::from_secs(600);
 
 pub(super) fn choose(world: &World, now: &Situation, context: Context<'_>) -> Option<Fact> {
     // The caption would give an incident away.
@@ -95,9 +93,7 @@ impl Candidates<'_> {
             .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
             Command::RestartNode(_) | Command::RestartReplica(_) => self.after_repair(at),
             Command::Inject(fault) => self.aborted(fault.part()?, at),
-            Command::SetBackfill(true) if self.world.now().since(at) < BACKFILL_SHOWN => {
-                self.now.gap.as_ref()?.filler.map(Fact::Backfilled)
-            }
+            Command::SetBackfill(true) => self.now.gap.as_ref()?.filler.map(Fact::Backfilled),
             Command::SetReclaim(true)
             | Command::SetQueues(_)
             | Command::Submit { .. }
