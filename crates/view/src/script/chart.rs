@@ -56,6 +56,7 @@ pub fn draw_chart(request: &str) -> Option<String> {
     if let Some((at, waits)) = current {
         let excess = |axis: usize| Some(waits[axis] - request.goals[axis]?).filter(|excess| *excess > 0.0);
         if let Some(excess) = excess(1).or(excess(0)) {
+            canvas.reserve(chart.goal);
             chart.mark_miss(&mut canvas, *at, &format!("{} over the goal", rounded(excess.ceil())));
         }
     } else if let [at] = starting {
