@@ -101,6 +101,8 @@ FORECASTS: Cases = [
     ("Slurm, first in the queue", "now snapshot.txt --job 100001"),
     ("Slurm, 50th", "now snapshot.txt --job 100050"),
     ("Slurm, 5,000th", "now snapshot.txt --job 105000"),
+    ("7,000 array tasks with `--no-remedies`", "now arrays.txt --job 203 --no-remedies"),
+    ("70,000 array tasks with `--no-remedies`", "now long-arrays.txt --job 203 --no-remedies"),
     ("Kueue", "now kueue.json --job pending-21"),
     ("Kueue with `--no-remedies`", "now kueue.json --job pending-21 --no-remedies"),
     ("Volcano", "now volcano.json --job pending-21"),

@@ -52,6 +52,8 @@ GENERATORS: dict[str, Callable[[Path], object]] = {
     "teams.csv": printed_by("large-queues.py"),
     "gpu-jobs.csv": printed_by("peers/gpu_jobs.py"),
     "snapshot.txt": printed_by("large-snapshot.py"),
+    "arrays.txt": printed_by("large-arrays.py", "7000"),
+    "long-arrays.txt": printed_by("large-arrays.py", "70000"),
     "kueue.json": printed_by("large-dump.py", "kueue"),
     "volcano.json": printed_by("large-dump.py", "volcano"),
     "kai.json": printed_by("large-dump.py", "kai"),

@@ -33,6 +33,8 @@ impl Work {
     pub(crate) const EXAMINED_JOB: u64 = 100;
     pub(crate) const CYCLE_ENTRY: u64 = 60;
     pub(crate) const RANKED_JOB: u64 = 120;
+    /// A task that gets its rank, or its place in the queue, from the one before it.
+    pub(crate) const BATCHED_TASK: u64 = 8;
     pub(crate) const PASS: u64 = 1_500;
     pub(crate) const SEARCH: u64 = 1_000;
     /// For each node of the cluster: in a pass, in a search for one job's start, and in a count of the nodes outside advance

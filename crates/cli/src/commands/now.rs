@@ -15,7 +15,7 @@ use switchyard_workload::snapshot::SCRIPT;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::show::progress::Bar;
+use crate::show::progress::Runs;
 use crate::show::{self, now_page};
 use crate::{builtin, session};
 
@@ -132,14 +132,15 @@ pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
 
 /// Plays the runs that a question needs, and shows their progress.
 fn answer(forecaster: &mut Forecaster, question: &Question) -> Result<Answer, Failure> {
-    let mut bar = (0, Bar::new("runs", 0));
+    let mut bar = (0, Runs::new(0));
     loop {
         match forecaster.step(question)? {
             Step::Working(done, runs) => {
                 if bar.0 != runs {
-                    std::mem::replace(&mut bar, (runs, Bar::new("runs", runs as u64))).1.clear();
+                    let left = Runs::new(runs.saturating_sub(done) + 1);
+                    std::mem::replace(&mut bar, (runs, left)).1.clear();
                 }
-                bar.1.at(done as u64);
+                bar.1.tick();
             }
             Step::Done(answer) => {
                 bar.1.clear();

@@ -186,6 +186,17 @@ impl Ranker {
         std::mem::take(&mut self.ticked)
     }
 
+    /// Whether Slurm's factors alone decide the ranks. Unlike a custom priority, they don't depend on a job's ID.
+    pub(crate) fn is_multifactor(&self) -> bool {
+        self.custom.is_none() && self.order.multifactor().is_some()
+    }
+
+    /// Whether recalculating priorities can't change them, because neither age nor fair share has any weight.
+    pub(crate) fn has_fixed_ranks(&self) -> bool {
+        let is_fixed = |rules: &Multifactor| rules.weights.age == 0 && rules.weights.fairshare == 0;
+        self.custom.is_none() && self.order.multifactor().is_some_and(is_fixed)
+    }
+
     /// The time of the next priority recalculation, if any job is pending.
     pub(crate) fn wake_at(&self, cluster: &Cluster) -> Option<SimTime> {
         let rules = self.order.multifactor().filter(|_| cluster.waiting() > 0)?;

@@ -1,5 +1,6 @@
 //! One scheduling pass: what it sees, what it has decided so far.
 
+pub(crate) mod batch;
 pub(crate) mod booked_backfill;
 mod bookings;
 pub(crate) mod eligibility;
@@ -177,9 +178,9 @@ impl<'a> Pass<'a> {
         let fixed =
             if self.room.bookings.is_some() { Work::NODE_IN_DETAILED_PASS } else { Work::NODE_IN_PASS };
         let per_node = fixed + self.unreserved.misses * Work::NODE_IN_COUNT;
-        let ranked = if self.changes.reordered { self.ranking.len() as u64 } else { 0 };
+
         Work {
-            timers: self.work.timers + ranked * Work::RANKED_JOB,
+            timers: self.work.timers + self.changes.ranking_work,
             passes: self.work.passes + Work::PASS + per_node * self.room.nodes().len() as u64,
             ..self.work
         }

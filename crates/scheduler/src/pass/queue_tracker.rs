@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{JobId, SharedSort, SimTime};
 
-use crate::Cluster;
 use crate::cluster::{Bookmark, Change, Handle};
 use crate::order::Ranker;
+use crate::pass::batch::Batches;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::ranking::{Entry, Key, Ranking};
+use crate::{Cluster, Work};
 
 /// What the scheduler knows of a live job.
 #[derive(Clone, Copy, Debug)]
@@ -38,6 +39,8 @@ pub(crate) struct Changes {
     pub(crate) reordered: bool,
     /// Recomputing the ranks changed the queue order.
     pub(crate) overtaken: bool,
+    /// What recomputing the ranks cost, in units of [`Work`].
+    pub(crate) ranking_work: u64,
     /// The number of consecutive passes, including this one, in which only ranks changed.
     pub(crate) calm_passes: u64,
     /// A job may have become eligible, because its time has come or a job that it depends on has started.
@@ -81,6 +84,7 @@ pub(crate) struct QueueTracker {
     bookmark: Option<Bookmark>,
     known: BTreeMap<JobId, Known>,
     ranking: Ranking,
+    batches: Batches,
     /// Each pending job's key in the ranking, indexed by handle.
     keys: Vec<Key>,
     /// The moment of the last pass.
@@ -162,7 +166,8 @@ impl QueueTracker {
         self.jobs_changed(cluster, ranker, now);
         self.has_stale_ranks |= ranker.begin_pass(cluster, now);
         self.changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
-        self.changes.overtaken = self.changes.reordered && self.rank_all(cluster, ranker, now);
+        self.changes.overtaken =
+            self.changes.reordered && !ranker.has_fixed_ranks() && self.rank_all(cluster, ranker, now);
 
         let changes = &mut self.changes;
         changes.switch_timeout = switch_timeout.is_some_and(|at| at <= now);
@@ -173,7 +178,7 @@ impl QueueTracker {
     }
 
     fn jobs_changed(&mut self, cluster: &Cluster, ranker: &mut Ranker, now: SimTime) {
-        let QueueTracker { known, ranking, keys, changes, touched, .. } = self;
+        let QueueTracker { known, ranking, keys, batches, changes, touched, .. } = self;
         // Each job once, with the position of its first change.
         touched.sort_unstable();
         touched.dedup_by_key(|(job, _)| *job);
@@ -207,13 +212,15 @@ impl QueueTracker {
         for &job in &changes.ended {
             ranker.ended(job, now);
         }
+        let mut previous = None;
         // Only now, because a new job may have the handle of one that has left.
         for pending in touched.iter().filter_map(|&(job, _)| cluster.pending_job(job)) {
             let key = Key::new(ranker.arrived(cluster, pending, now), pending);
             known.insert(pending.spec.id, Known::Pending(pending.handle));
             keys.resize(keys.len().max(pending.handle.index() + 1), key);
             keys[pending.handle.index()] = key;
-            ranking.insert(Entry::new(key, pending, cluster));
+            let batch = batches.assign(pending, previous.replace(pending));
+            ranking.insert(Entry::new(key, pending, batch, cluster));
             changes.arrived.push(key);
         }
         changes.arrived.shared_sort();
@@ -221,18 +228,27 @@ impl QueueTracker {
 
     /// Recomputes all ranks, and returns whether the order changed.
     fn rank_all(&mut self, cluster: &Cluster, ranker: &Ranker, now: SimTime) -> bool {
-        let mut entries: Vec<Entry> = self.ranking.entries().copied().collect();
-        for entry in &mut entries {
-            let Some(job) = cluster.pending_by(entry.handle) else { continue };
-            entry.key = entry.key.with(ranker.rank(entry.key.job, job, now));
-            self.note(entry.handle, entry.key);
+        let QueueTracker { ranking, keys, changes, .. } = self;
+        let (shares_ranks, mut previous) = (ranker.is_multifactor(), None);
+        let overtaken = ranking.rekey(|entry| {
+            let kind = entry.batch.filter(|_| shares_ranks).map(|batch| (batch, entry.nice));
+            let (rank, work) = match previous {
+                Some((same, rank)) if Some(same) == kind => (rank, Work::BATCHED_TASK),
+                _ => match cluster.pending_by(entry.handle) {
+                    Some(job) => (ranker.rank(entry.key.job, job, now), Work::RANKED_JOB),
+                    None => return entry.key,
+                },
+            };
+            previous = kind.map(|kind| (kind, rank));
+            changes.ranking_work += work;
+            let key = entry.key.with(rank);
+            keys.get_mut(entry.handle.index()).into_iter().for_each(|known| *known = key);
+            key
+        });
+        if overtaken {
+            // Sorting costs the same for every task.
+            changes.ranking_work = ranking.len() as u64 * Work::RANKED_JOB;
         }
-        let overtaken = !entries.is_sorted_by_key(|entry| entry.key);
-        self.ranking = Ranking::of(entries);
         overtaken
-    }
-
-    fn note(&mut self, handle: Handle, key: Key) {
-        self.keys.get_mut(handle.index()).into_iter().for_each(|known| *known = key);
     }
 }

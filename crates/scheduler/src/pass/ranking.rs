@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 use switchyard_model::{JobId, Resources, SimDuration, SimTime};
 
 use crate::cluster::Handle;
+use crate::pass::batch::{Batch, Skip};
 use crate::queue::Partitions;
 use crate::{Cluster, Pending};
 
@@ -113,14 +114,18 @@ pub(crate) struct Entry {
     partition: u32,
     /// The array of which it is a task.
     pub(crate) array: Option<JobId>,
+    pub(crate) batch: Option<Batch>,
+    pub(crate) nice: i32,
     pub(crate) limit: SimDuration,
     /// Its handle in the cluster's queue.
     pub(crate) handle: Handle,
 }
 
 impl Entry {
-    pub(crate) fn new(key: Key, job: &Pending, cluster: &Cluster) -> Entry {
+    pub(crate) fn new(key: Key, job: &Pending, batch: Option<Batch>, cluster: &Cluster) -> Entry {
         Entry {
+            batch,
+            nice: job.spec.terms.nice,
             partition: Partitions::of_site(cluster.site()).of(&job.spec) as u32,
             array: job.spec.terms.array.map(|task| task.array),
             ..Entry::of(key, job.request.total, job.spec.limit, job.handle, &cluster.capacity())
@@ -139,6 +144,8 @@ impl Entry {
             class: Unit::of(&total).class(&total, fleet) as u8,
             partition: 0,
             array: None,
+            batch: None,
+            nice: 0,
             limit,
             handle,
         }
@@ -172,11 +179,15 @@ struct Block {
     entries: Vec<Entry>,
     /// By unit: the shortest limit among the jobs of each class and those below, or [`NO_JOB`].
     shortest: [[SimDuration; CLASSES]; 2],
+    /// Set only if all entries belong to this batch.
+    batch: Option<Batch>,
 }
 
 impl Block {
     fn of(entries: Vec<Entry>) -> Block {
-        let mut block = Block { entries, shortest: [[NO_JOB; CLASSES]; 2] };
+        let first = entries.first().and_then(|entry| entry.batch);
+        let batch = first.filter(|_| entries.iter().all(|entry| entry.batch == first));
+        let mut block = Block { entries, batch, shortest: [[NO_JOB; CLASSES]; 2] };
         block.survey();
         block
     }
@@ -239,6 +250,7 @@ impl Ranking {
         };
         let at = block.entries.partition_point(|other| other.key < entry.key);
         block.entries.insert(at, entry);
+        block.batch.take_if(|batch| entry.batch != Some(*batch));
         if block.entries.len() > BLOCK_MAX {
             // Queues mostly grow at the end: a full last block is left as it is.
             let at_end = at == BLOCK_MAX;
@@ -268,6 +280,29 @@ impl Ranking {
     /// All jobs in order.
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.blocks.iter().flat_map(|block| &block.entries)
+    }
+
+    /// All jobs in order, except those that `skip` covers when their turn comes.
+    pub(crate) fn entries_except<'a>(&'a self, skip: &'a Skip) -> impl Iterator<Item = &'a Entry> {
+        let entries = |block: &'a Block| block.entries.iter().take_while(|_| !skip.covers(block.batch));
+        self.blocks.iter().flat_map(entries).filter(|entry| !skip.covers(entry.batch))
+    }
+
+    /// Replaces each job's key, in queue order. Returns whether that changed the order.
+    pub(crate) fn rekey(&mut self, mut key_of: impl FnMut(&Entry) -> Key) -> bool {
+        let (mut previous, mut is_sorted) = (None, true);
+        for block in &mut self.blocks {
+            for entry in &mut block.entries {
+                entry.key = key_of(entry);
+                is_sorted &= previous.replace(entry.key) <= Some(entry.key);
+            }
+        }
+        if !is_sorted {
+            let mut entries = Vec::with_capacity(self.len);
+            self.blocks.iter().for_each(|block| entries.extend_from_slice(&block.entries));
+            *self = Ranking::of(entries);
+        }
+        !is_sorted
     }
 
     /// All keys in order.

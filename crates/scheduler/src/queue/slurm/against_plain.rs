@@ -66,6 +66,23 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
     })
 }
 
+/// A few jobs, of which every other one is an array of identical tasks. Some fill several blocks of the ranking.
+fn arrays() -> impl Strategy<Value = Vec<Job>> {
+    let sizes = prop::collection::vec((prop::sample::select(vec![3u32, 40, 150]), 0u32..4), 6);
+    (jobs(), sizes).prop_map(|(jobs, sizes)| {
+        let mut all = Vec::new();
+        for (job, (tasks, throttle)) in jobs.into_iter().zip(sizes) {
+            let is_array = job.spec.id.0 % 2 == 0;
+            for index in 0..if is_array { tasks } else { 1 } {
+                let mut spec = JobSpec { id: JobId(all.len() as u64), ..JobSpec::clone(&job.spec) };
+                spec.terms.array = is_array.then_some(ArrayTask { array: job.spec.id, index, throttle });
+                all.push(Job { spec: Arc::new(spec), ..job.clone() });
+            }
+        }
+        all
+    })
+}
+
 fn params() -> impl Strategy<Value = SlurmParams> {
     let caps = prop::sample::select(vec![0u32, 0, 0, 2]);
     let timers =
@@ -142,6 +159,19 @@ fn preempt() -> impl Strategy<Value = Option<Preempt>> {
             ..Preempt::default()
         },
     ))
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+    #[test]
+    fn skipping_identical_tasks_changes_no_start(
+        fleet in fleets(), jobs in arrays(), params in params(), order in orders(), preempt in preempt(),
+    ) {
+        let policy = Policy { order, discipline: Discipline::Slurm(params), preempt, ..Policy::named("slurm").unwrap() };
+        let options = || ReplayOptions { site: site(&[]), ..ReplayOptions::default() };
+        let fast = replay(Arc::clone(&fleet), &jobs, &policy, options()).unwrap();
+        prop_assert_eq!(fast, replay_plainly(fleet, &jobs, &policy, options()).unwrap());
+    }
 }
 
 proptest! {

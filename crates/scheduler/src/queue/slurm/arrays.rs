@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 
 use switchyard_model::JobId;
 
+use super::SlurmParams;
+use crate::pass::Pass;
+use crate::pass::batch::Skip;
 use crate::pass::ranking::Entry;
 
 /// The arrays that one pass has met.
@@ -34,6 +37,27 @@ impl Arrays {
             let left = self.left.entry(key).or_insert(most);
             *left = left.saturating_sub(1);
         }
+    }
+}
+
+/// Returns a function to call with each entry in queue order. It skips the tasks that a backfill cycle can't get to, because
+/// each task before them has to start or get one of the array's reservations.
+pub(super) fn limit_tasks<'s>(
+    pass: &Pass<'_>,
+    params: &SlurmParams,
+    skip: &'s Skip,
+) -> impl FnMut(&Entry) + use<'s> {
+    let (started, tested) = (pass.starts.len(), params.bf_max_job_test);
+    let reserved = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
+    // A task may have another size in another partition.
+    let free_cpus = (!pass.cluster.options_seen().variants).then(|| pass.room.free().cpus);
+    let (mut batch, mut seen) = (None, 0);
+    move |entry| {
+        seen = if std::mem::replace(&mut batch, entry.batch) == entry.batch { seen + 1 } else { 1 };
+        skip.set(batch.filter(|_| {
+            let fitting = free_cpus.and_then(|cpus| cpus.checked_div(entry.total.cpus)).unwrap_or(tested);
+            seen > started.saturating_add(fitting.saturating_add(reserved).min(tested) as usize)
+        }));
     }
 }
 

@@ -3,31 +3,54 @@
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 
-use switchyard_model::Qos;
+use switchyard_model::{Qos, SharedSort};
 
 use crate::pass::Pass;
-use crate::pass::ranking::Entry;
-use crate::{Preempt, PreemptBy};
+use crate::pass::batch::Skip;
+use crate::pass::ranking::{Entry, Ranking};
+use crate::{Preempt, PreemptBy, Work};
 
 /// The jobs of one QOS, identified by its index in the site if it is known.
 type Group = Option<usize>;
+
+/// The jobs of `line` if there is one, and otherwise those of the ranking, except what `skip` covers.
+pub(super) fn entries<'a>(
+    ranking: &'a Ranking,
+    line: Option<&'a [Entry]>,
+    skip: &'a Skip,
+) -> impl Iterator<Item = Entry> {
+    let lined = line.unwrap_or_default().iter().filter(|entry| !skip.covers(entry.batch));
+    lined.chain(ranking.entries_except(skip).take_while(move |_| line.is_none())).copied()
+}
 
 /// The queue in its order, or `None` where that is the order of the ranking.
 ///
 /// "May preempt" isn't transitive: if c may preempt b and b may preempt a, c and a are still compared by tier
 /// and priority. So this repeatedly takes the best job that no remaining job may preempt.
-pub(super) fn line_up(pass: &Pass<'_>) -> Option<Vec<Entry>> {
+pub(super) fn line_up(pass: &mut Pass<'_>) -> Option<Vec<Entry>> {
     let qos = &pass.cluster.qos_table().levels;
     // The ranking already has the right order for preemption by partition or by priority.
     let by_lists = |rules: &Preempt| rules.by == PreemptBy::Qos && !rules.priority;
     if !pass.policy.preempt.as_ref().is_some_and(by_lists) || qos.iter().all(|qos| qos.preempt.is_empty()) {
         return None;
     }
-    let mut groups: BTreeMap<Group, Vec<Entry>> = BTreeMap::new();
-    for entry in pass.ranking.entries() {
-        let Some(job) = pass.job_of(entry) else { continue };
-        let named = job.spec.terms.qos.as_ref();
-        let group = named.and_then(|name| qos.iter().position(|qos| qos.name == *name));
+    let (cluster, ranking, skip) = (pass.cluster, pass.ranking, Skip::default());
+    let group_of = |entry: &Entry| {
+        let name = cluster.pending_by(entry.handle)?.spec.terms.qos.as_ref()?;
+        qos.iter().position(|qos| qos.name == *name)
+    };
+    let mut of_batches = ranking.entries_except(&skip).inspect(|entry| skip.set(entry.batch)).map(group_of);
+    let mut group = of_batches.next()?;
+    if of_batches.all(|other| other == group) {
+        return None;
+    }
+    let (mut groups, mut batch) = (BTreeMap::<Group, Vec<Entry>>::new(), None);
+    for entry in ranking.entries() {
+        if batch.is_some() && batch == entry.batch {
+            pass.work.passes += Work::BATCHED_TASK;
+        } else {
+            (group, batch) = (group_of(entry), entry.batch);
+        }
         groups.entry(group).or_default().push(*entry);
     }
     Some(merge(groups, qos))
@@ -44,8 +67,12 @@ fn merge(groups: BTreeMap<Group, Vec<Entry>>, qos: &[Qos]) -> Vec<Entry> {
         let none_free = free.iter().all(|free| !free);
         let heads = left.iter_mut().zip(free).enumerate().filter(|(_, (_, free))| *free || none_free);
         let heads = heads.filter_map(|(place, ((_, jobs), _))| Some((jobs.peek()?.key, place)));
-        let Some((_, place)) = heads.min() else { return line };
-        line.extend(left.get_mut(place).and_then(|(_, jobs)| jobs.next()));
+        let mut heads: Vec<_> = heads.collect();
+        heads.shared_sort();
+        let Some((_, jobs)) = heads.first().and_then(|&(_, place)| left.get_mut(place)) else { return line };
+        // The same groups stay free until one runs out, so the best one goes on until it meets the runner-up.
+        let is_ahead = |entry: &Entry| heads.get(1).is_none_or(|&(key, _)| entry.key <= key);
+        line.extend(std::iter::from_fn(|| jobs.next_if(is_ahead)));
     }
 }
 

@@ -9,6 +9,7 @@ use crate::Work;
 use crate::cluster::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
 use crate::pass::Pass;
+use crate::pass::batch::Skip;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::{Entry, Key};
 
@@ -37,10 +38,11 @@ struct Progress<'a> {
 }
 
 /// Runs a main pass, over the whole queue if `full` and otherwise to the default depth. Calls `told` for each
-/// job that it tries.
+/// job that it tries. `queue` may leave out what `skip` covers.
 pub(super) fn main_pass<'a>(
     pass: &mut Pass<'a>,
     queue: impl Iterator<Item = Entry>,
+    skip: &Skip,
     params: &SlurmParams,
     full: bool,
     mut told: impl FnMut(&mut Pass<'a>, Turn<'a, '_>),
@@ -52,6 +54,8 @@ pub(super) fn main_pass<'a>(
     let has_variants = cluster.options_seen().variants;
     for entry in queue {
         pass.work.passes += Work::SKIPPED_ENTRY;
+        // If this task isn't tried, the identical ones right behind it won't be either.
+        skip.set(entry.batch);
         if full && !has_variants && progress.is_blocked(entry.partition()) || arrays.is_closed(&entry) {
             continue;
         }
@@ -71,6 +75,7 @@ pub(super) fn main_pass<'a>(
                 return;
             }
             depth += 1;
+            skip.set(None);
             if is_blocked {
                 arrays.close(&entry);
                 continue;

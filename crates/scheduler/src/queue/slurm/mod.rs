@@ -64,6 +64,7 @@ use switchyard_model::{JobConstraints, JobId, Limits, SimDuration, SimTime};
 use crate::Cluster;
 use crate::cluster::Pending;
 use crate::pass::Pass;
+use crate::pass::batch::Skip;
 use crate::pass::ranking::Entry;
 
 use crate::pass::standstill::Standstill;
@@ -150,13 +151,14 @@ impl Slurm {
             .into_iter()
             .flatten()
             .for_each(|timer| timer.rejoin(back_at));
-        let line = line::line_up(pass);
         let is_due = |timer: &Option<Timer>| timer.is_some_and(|timer| timer.is_due(now));
         let full = is_due(&timers.full_pass) || self.params.sched_interval == 0;
-        if self.params.has_main_passes()
+        let runs_main_pass = self.params.has_main_passes()
             && (full || eventful && !ticks)
-            && self.main_settled.max(pass.throttle.passes_resume) <= now
-        {
+            && self.main_settled.max(pass.throttle.passes_resume) <= now;
+        let may_cycle = is_due(&timers.cycle) && now >= pass.throttle.timers_resume;
+        let line = if runs_main_pass || may_cycle || pass.explains { line::line_up(pass) } else { None };
+        if runs_main_pass {
             self.main_pass(pass, line.as_deref(), full);
             if full && self.may_settle(pass) && !self.preemptor.waits_for_time(pass) {
                 self.main_settled = pass.next_turn();
@@ -165,7 +167,7 @@ impl Slurm {
         // Nodes that are given up at once are free in the pass that follows.
         let frees_nodes = pass.preemptions.iter().any(|preemption| preemption.grace.is_zero());
         if is_due(&timers.cycle) && !frees_nodes {
-            if now >= pass.throttle.timers_resume {
+            if may_cycle {
                 self.cycle(pass, line.as_deref());
             }
             timers.cycle.iter_mut().for_each(|timer| timer.rewind(now));
@@ -294,13 +296,11 @@ impl Slurm {
     }
 
     fn main_pass(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>, full: bool) {
-        let ranking = pass.ranking;
-        let mut ranked = ranking.entries().copied();
-        let mut lined = line.unwrap_or_default().iter().copied();
-        let queue: &mut dyn Iterator<Item = Entry> = if line.is_some() { &mut lined } else { &mut ranked };
+        let (skip, unused) = (&Skip::default(), &Skip::default());
+        let queue = line::entries(pass.ranking, line, if self.is_plain_cycle() { unused } else { skip });
         let preemptor = &mut self.preemptor;
         let preempts = pass.policy.preempt.is_some();
-        main_pass::main_pass(pass, queue, &self.params, full, |pass, turn| match turn {
+        main_pass::main_pass(pass, queue, skip, &self.params, full, |pass, turn| match turn {
             _ if !preempts => {}
             Turn::Starts(key) => preemptor.note_start(key),
             Turn::Blocked { job, key, cap } => {
@@ -376,8 +376,9 @@ impl Slurm {
     /// The jobs in order, as far as a cycle could get.
     fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
         let ranking = pass.ranking;
-        let queue =
-            line.unwrap_or_default().iter().chain(ranking.entries().take_while(|_| line.is_none())).copied();
+        let (skip, unused) = (&Skip::default(), &Skip::default());
+        let queue = line::entries(ranking, line, if self.is_plain_cycle() { unused } else { skip })
+            .inspect(arrays::limit_tasks(pass, &self.params, skip));
         let most = self.params.bf_max_job_test as usize + pass.starts.len();
         let mut entries = Vec::with_capacity(most.min(ranking.len()));
         if ranking.len() <= most || Caps::exist(&self.params) || self.is_plain_cycle() {
