@@ -3,7 +3,8 @@
 use switchyard_model::SimDuration;
 
 use super::header::{Header, is_date};
-use super::{DAY, HOUR, SECOND, Sample, length, regular_step};
+use super::{DAY, HOUR, MINUTE, SECOND, Sample, length, regular_step};
+use crate::error::shown;
 
 const MAX_POINTS: usize = 100_000;
 const MAX_DAYS: u64 = 1_000;
@@ -22,6 +23,12 @@ pub(super) fn check_times(times: &[u64], header: &Header, notes: &mut Vec<String
         notes.push(
             "The file has no header, so any numbers next to the times are read as requests.".to_owned(),
         );
+    }
+    if header.is_guessed {
+        let name = shown(header.layout.name(header.time));
+        notes.push(format!(
+            "The times are read from the column {name}. To use another, rename that one to time."
+        ));
     }
     if has_bare_seconds && times.len() > 1 && last <= 24 * SECOND {
         return Err(
@@ -69,10 +76,50 @@ pub(super) fn note_gaps(samples: &[Sample], notes: &mut Vec<String>) {
     }
 }
 
+/// Adds a zero for each period in which a series has no sample, and for the rest of the first and the last day.
+pub(super) fn fill_with_zeros(parts: &mut [Vec<Sample>], notes: &mut Vec<String>) {
+    let steps = parts.iter().flat_map(|samples| samples.array_windows()).map(|[from, to]| to.0 - from.0);
+    let times = || parts.iter().flatten().map(|(at, _)| *at);
+    let (Some(step @ MINUTE..), Some(mut first), Some(mut last)) =
+        (steps.min(), times().min(), times().max())
+    else {
+        return;
+    };
+    if whole_days_between(first, last, step).is_none() {
+        (first, last) = (first - first % DAY / step * step, last - last % DAY + DAY - 1);
+    }
+    let mut has_gaps = false;
+    for samples in parts {
+        let mut filled: Vec<Sample> = Vec::new();
+        for sample in samples.iter().copied().map(Some).chain([None]) {
+            let from = filled.last().map_or(first, |(at, _)| at + step);
+            let until = sample.map_or(last + 1, |(at, _)| at.saturating_sub(step / 2));
+            // One zero holds for the whole gap, but evenly spaced samples are easier to add up and to wrap around.
+            let room = (MAX_POINTS / 2).saturating_sub(filled.len()).max(1);
+            filled.extend(
+                (0..room as u64)
+                    .map(|index| from + index * step)
+                    .take_while(|at| *at < until)
+                    .map(|at| (at, 0.0)),
+            );
+            filled.extend(sample);
+        }
+        has_gaps |= filled.len() > samples.len();
+        *samples = filled;
+    }
+    if has_gaps {
+        notes.push("CloudWatch reports nothing while there are no requests, so the demand is zero wherever the file has no value.".to_owned());
+    }
+}
+
 /// The length of samples at a fixed rate that cover a whole number of days, starting at any time.
 fn whole_days(samples: &[Sample]) -> Option<u64> {
     let (first, last) = (samples.first()?.0, samples.last()?.0);
     let step = regular_step(samples.iter().map(|(at, _)| *at)).filter(|step| *step <= 12 * HOUR)?;
+    whole_days_between(first, last, step)
+}
+
+fn whole_days_between(first: u64, last: u64, step: u64) -> Option<u64> {
     let period = (last - first + DAY / 2) / DAY * DAY;
     (is_date(first) && period > 0 && period.abs_diff(last - first) <= (2 * step).min(step + HOUR))
         .then_some(period)

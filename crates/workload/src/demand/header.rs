@@ -15,6 +15,11 @@ const TIME_NAMES: [&str; 4] = [
     "hour hours hourofday minute minutes t",
 ];
 const TIME_WORDS: &str = "time timestamp date datetime";
+const ARRIVAL_WORDS: &str = "at arrival arrived arrive sent received submitted offset";
+const COUNT_WORDS: &str =
+    "id index idx value count total requests replicas tokens length len size latency duration inter";
+/// A header without a usual name for its times has to be within this many lines.
+const GUESSED_LINES_MAX: usize = 8;
 const EXAMPLE: &str = "the header time,requests or time,replicas, with rows such as 07:00,1200";
 
 pub(super) struct Header {
@@ -23,6 +28,8 @@ pub(super) struct Header {
     pub(super) time: usize,
     /// Whether the first row has no names above it.
     pub(super) is_missing: bool,
+    /// Whether the times are bare numbers in a column without a usual name.
+    pub(super) is_guessed: bool,
 }
 
 impl Header {
@@ -32,8 +39,10 @@ impl Header {
                         sum(rate(vllm:request_success_total[5m])), as CSV from Grafana or as JSON from /api/v1/query_range"
                 .to_owned());
         }
-        let mut header =
-            Header::by_name(head).or_else(|| Header::by_content(head)).ok_or_else(|| why_not(head))?;
+        let mut header = Header::by_name(head)
+            .or_else(|| Header::by_content(head))
+            .or_else(|| Header::by_order(head))
+            .ok_or_else(|| why_not(head))?;
         let names = &header.layout.names;
         let has_size =
             names.iter().any(|name| is_among(&key(name), "gpus gpu cpus ncpus nodes nnodes jobid"));
@@ -65,7 +74,7 @@ impl Header {
                 2 * values.iter().filter(|cell| is_time(cell)).count() >= values.len().max(1)
             };
             let time = columns.into_iter().map(|(_, column)| column).find(has_times)?;
-            Some(Header { layout, time, is_missing: false })
+            Some(Header { layout, time, is_missing: false, is_guessed: false })
         };
         [Some(b','), Some(b';'), Some(b'\t'), Some(b'|'), None].into_iter().find_map(with)
     }
@@ -92,16 +101,41 @@ impl Header {
                 layout: Layout::new(head, at, height, split, names),
                 time,
                 is_missing: height == 0,
+                is_guessed: false,
             })
         };
         (0..lines.len()).find_map(|index| Split::USUAL.into_iter().find_map(|split| with(index, split)))
     }
 
+    /// Takes a column of numbers that is named after an arrival, or else the first one that keeps rising.
+    fn by_order(head: &str) -> Option<Header> {
+        let with = |title_lines: usize| {
+            let line = head.lines().nth(title_lines)?;
+            // Titles can have any names too, so each line is tried in turn.
+            let is_this_line = |names: &[String]| {
+                key(&names.concat()) == key(line) && !names.iter().any(|name| is_time(name))
+            };
+            let with_several = Layout::find(head, None, &|names| names.len() > 1 && is_this_line(names));
+            let layout = with_several.or_else(|| Layout::find(head, None, &is_this_line))?;
+            // A column that is called "time" but has something else deserves its own error.
+            let is_named = layout.names.iter().any(|name| rank(name) == Some(0));
+            let candidates =
+                (0..layout.names.len()).filter(|&column| !is_named && may_be_offsets(&layout, column));
+            let time =
+                candidates.min_by_key(|&column| !names::has_word(layout.name(column), ARRIVAL_WORDS))?;
+            Some(Header { layout, time, is_missing: false, is_guessed: true })
+        };
+        let has_no_numbers = |line: &&str| !line.starts_with(char::is_numeric);
+        (0..head.lines().take(GUESSED_LINES_MAX).take_while(has_no_numbers).count()).rev().find_map(with)
+    }
+
     /// Whether a name leaves no doubt that the file holds demand.
     pub(super) fn names_demand(&self) -> bool {
         let names = &self.layout.names;
-        let is_plain_series =
-            names.len() == 2 && !self.is_missing && self.layout.values(1).all(amount::is_quantity);
+        let is_plain_series = names.len() == 2
+            && !self.is_missing
+            && !self.is_guessed
+            && self.layout.values(1).all(amount::is_quantity);
         !crate::table::recognises(names)
             && !crate::table::resembles(names)
             && (is_plain_series
@@ -128,6 +162,26 @@ impl Header {
         };
         offset().unwrap_or(0)
     }
+}
+
+/// Whether a column could hold the time since the start of a trace.
+fn may_be_offsets(layout: &Layout, column: usize) -> bool {
+    let name = layout.name(column);
+    let value = |cell| number::any(cell).or_else(|| Some(offset(cell)?.as_secs_f64()));
+    let values: Vec<f64> = layout.values(column).filter_map(value).collect();
+    if values.len() < 3 || key(name).is_empty() || names::is_rate(name) || names::has_word(name, COUNT_WORDS)
+    {
+        return false;
+    }
+    let steps = || values.array_windows().map(|[from, to]| to - from);
+    let numbers_the_rows =
+        steps().all(|step| (step - 1.0).abs() < 1e-9) && heading::parse(name).1 == Unit::None;
+    let keeps_rising = values.is_sorted() && steps().any(|step| step > 0.0);
+    // A log that is written as requests finish is only roughly in order.
+    let (early, late) = values.split_at(values.len() / 2);
+    let mostly_rises =
+        10 * early.iter().zip(late).filter(|(early, late)| early < late).count() >= 9 * early.len();
+    keeps_rising && !numbers_the_rows || mostly_rises && names::has_word(name, ARRIVAL_WORDS)
 }
 
 /// How good a name is for the column of times. Lower is better.

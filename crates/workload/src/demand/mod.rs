@@ -58,9 +58,13 @@ impl Demand {
     /// When the file has no times or no demand, or a cell is invalid. The message says how to fix the file.
     pub fn read(name: &str, bytes: &[u8]) -> Result<Demand, TableError> {
         let mut source = Source::open(name, Box::new(bytes))?;
-        let Some(format) = exports::Format::of(source.head()) else { return Demand::of_table(&mut source) };
+        let Some(format) = exports::Format::of(source.head()) else {
+            return Demand::of_table(&mut source, false);
+        };
         let csv = format.to_csv(&source.whole()?)?;
-        Demand::of_table(&mut Source::open(name, Box::new(csv.as_bytes()))?)
+        let is_from_cloudwatch =
+            matches!(format, exports::Format::CloudWatchStatistics | exports::Format::CloudWatchData);
+        Demand::of_table(&mut Source::open(name, Box::new(csv.as_bytes()))?, is_from_cloudwatch)
     }
 
     /// Whether a file that begins like this is meant as demand, and not as jobs.
@@ -68,7 +72,7 @@ impl Demand {
         exports::Format::of(head).is_some() || Header::find(head).is_ok_and(|header| header.names_demand())
     }
 
-    fn of_table(source: &mut Source<'_>) -> Result<Demand, TableError> {
+    fn of_table(source: &mut Source<'_>, is_from_cloudwatch: bool) -> Result<Demand, TableError> {
         let header = Header::find(source.head())?;
         let (mut table, mut notes) = Table::read(source, &header)?;
         // The curve follows the file's own clock, and its date says when that clock showed midnight.
@@ -79,7 +83,7 @@ impl Demand {
             let (samples, is_whole_days) = request_log::rates(table.times, &mut notes);
             (if is_whole_days { curve::wrapped(samples, &mut notes) } else { samples }, PER_SECOND.to_owned())
         } else {
-            let (samples, unit) = series::total(&table, &mut notes)?;
+            let (samples, unit) = series::total(&table, is_from_cloudwatch, &mut notes)?;
             curve::note_gaps(&samples, &mut notes);
             (curve::wrapped(samples, &mut notes), unit)
         };

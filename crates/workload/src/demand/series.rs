@@ -7,7 +7,7 @@ use switchyard_model::{CollectTree, SharedSort};
 use super::header::is_date;
 use super::names::{self, listed};
 use super::rows::{Column, Table};
-use super::{HOUR, MINUTE, PER_SECOND, REPLICAS, SECOND, Sample, usual_step};
+use super::{HOUR, MINUTE, PER_SECOND, REPLICAS, SECOND, Sample, curve, usual_step};
 use crate::sheet::heading::{is_among, key};
 
 /// Prometheus also lets a sample stand in for missing ones for this long.
@@ -25,7 +25,11 @@ struct Series<'a> {
 }
 
 /// The total demand in order of time, and its unit.
-pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sample>, String), String> {
+pub(super) fn total(
+    table: &Table,
+    is_from_cloudwatch: bool,
+    notes: &mut Vec<String>,
+) -> Result<(Vec<Sample>, String), String> {
     if table.columns.is_empty() {
         return Err(
             "found times, but no column of numbers; add a column named requests or replicas".to_owned()
@@ -61,7 +65,7 @@ pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sampl
     if periods.len() > 1 {
         return Err(format!("{} have different units; export them all per second", listed(&chosen)));
     }
-    let gaps: usize = all.iter().map(|series| series.gaps).sum();
+    let mut gaps: usize = all.iter().map(|series| series.gaps).sum();
     let mut parts = without_repeats(all.into_iter().map(|series| series.samples).collect(), notes)?;
     parts.retain(|samples| !samples.is_empty());
 
@@ -71,6 +75,9 @@ pub(super) fn total(table: &Table, notes: &mut Vec<String>) -> Result<(Vec<Sampl
     } else if periods.is_empty() && are_counters(&chosen, &parts, notes) {
         PER_SECOND.clone_into(&mut unit);
         parts = parts.iter().map(|samples| rates(samples)).collect();
+    } else if chosen.iter().all(|metric| names::is_cloudwatch_count(metric, is_from_cloudwatch)) {
+        curve::fill_with_zeros(&mut parts, notes);
+        gaps = 0;
     }
     if parts.len() > 1 {
         let (count, names) =

@@ -172,3 +172,47 @@ fn a_table_of_jobs_is_not_taken_for_demand() {
             && !Demand::recognizes("Arrival Time,Burst Time\n0,6\n1,4\n")
     );
 }
+
+#[test]
+fn a_column_of_times_is_found_by_its_values() {
+    let rows = (0..120).map(|row| format!("{row},{}.{},{}\n", 2 * row, row * row % 10, 200 + row * 53 % 90));
+    let rows: String = rows.collect();
+    for (title, name) in [("", "arrived_at"), ("", "when"), ("sep=,\nChat trace,,\n\n", "when")] {
+        check(
+            &format!("{title}n,{name},num_prefill_tokens\n{rows}"),
+            "0s:0.5/1min:0.5/2min:0.5/3min:0.5/4min:0",
+            &format!("from the column {name}"),
+        );
+    }
+    assert!(applied("n,requests\n1,5\n2,60\n3,700\n").unwrap_err().contains("no column of times"));
+}
+
+#[test]
+fn ordinary_prometheus_rates_are_demand() {
+    let count = "rate(vllm:e2e_request_latency_seconds_count[5m])";
+    check(&hourly(&format!("Time,sum({count})"), &[(0, "100"), (12, "400")]), HALF_DAYS, "");
+    let mean = format!("Time,{} / {count}", count.replace("count", "sum"));
+    assert!(applied(&hourly(&mean, &[(0, "1"), (12, "4")])).is_err());
+    let rows = [(0, "80,15,5"), (12, "300,60,40")];
+    for names in ["stop,length,abort", "chat stop,chat tool_calls,chat error", "qwen-max,qwen-plus,qwen3-max"]
+    {
+        check(&hourly(&format!("Time,{names}"), &rows), HALF_DAYS, "sum of 3 series");
+    }
+    check(&hourly("Time,chat-max,chat-avg,chat-min", &rows), "0s:15/12h:60", "and not from");
+}
+
+#[test]
+fn a_gap_in_cloudwatchs_counts_is_zero() {
+    let export = |label: &str| {
+        let points =
+            [8, 12, 32, 36].map(|hour| format!(r#"{{"Timestamp":{},"Sum":400}}"#, MIDNIGHT + 3_600 * hour));
+        format!(r#"{{"Label":"{label}","Datapoints":[{}]}}"#, points.join(","))
+    };
+    let points = |label| applied(&export(label)).unwrap().0.demand.to_string();
+    assert!(
+        points("RequestCount").starts_with("0s:0/4h:0/8h:400/12h:400/16h:0/20h:0"),
+        "{}",
+        points("RequestCount")
+    );
+    assert!(!points("HealthyHostCount").contains(":0"));
+}
