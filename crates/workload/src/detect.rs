@@ -81,8 +81,9 @@ fn by_header(head: &str, separator: Option<u8>) -> Option<Format> {
     let first = first.and_then(|text| number::any(text).or_else(|| duration::parse(text)));
     // Less than any date, even as a spreadsheet's serial number.
     let counts_seconds = first.is_some_and(|secs| secs < 25_000.0);
+    let lacks_ids = !layout.names.iter().any(|name| sacct::names_a_job(name));
     let is_table = table::is_standard(&layout.names)
-        || sacct::is_from_other_scheduler(&layout.names) && table::recognises(&layout.names);
+        || (lacks_ids || sacct::is_from_other_scheduler(&layout.names)) && table::recognises(&layout.names);
     let is_dump = sacct::recognises(&layout.names) && !is_table && !counts_seconds;
     Some(if is_dump { Format::Sacct } else { Format::Csv })
 }

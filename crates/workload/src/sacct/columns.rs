@@ -383,7 +383,7 @@ pub(crate) fn resembles(names: &[String]) -> bool {
         && !is_from_other_scheduler(names)
 }
 
-fn names_a_job(name: &str) -> bool {
+pub(crate) fn names_a_job(name: &str) -> bool {
     is_among(&key(name), "jobid jobidraw")
 }
 

@@ -40,7 +40,7 @@ use row::{Attempt, Fault, FoundJob, Meaning, Remarks, interpret, quirks};
 use steps::Steps;
 use vocabulary::Vocabulary;
 
-pub(crate) use columns::{is_from_other_scheduler, recognises, resembles};
+pub(crate) use columns::{is_from_other_scheduler, names_a_job, recognises, resembles};
 pub(crate) use row::status_of;
 pub(crate) use saved::layout;
 

@@ -154,7 +154,7 @@ pub(super) fn throttle(range: &str) -> Option<u32> {
 
 /// What an amount of memory is meant for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Per {
+pub(crate) enum Per {
     /// Each CPU of the job.
     Cpu,
     Node,
@@ -163,16 +163,16 @@ pub(super) enum Per {
 
 /// Requested memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Memory {
+pub(crate) struct Memory {
     /// How much, rounded up.
-    pub(super) mib: u64,
-    pub(super) per: Per,
+    pub(crate) mib: u64,
+    pub(crate) per: Per,
     /// Whether the flag "per CPU" was still in the number.
     pub(super) had_flag: bool,
 }
 
 /// `3000Mc` per CPU, `48000Mn` per node, `16G` for the job, as releases since 21.08 print it.
-pub(super) fn memory(text: &str) -> Option<Memory> {
+pub(crate) fn memory(text: &str) -> Option<Memory> {
     let (amount, per) = match text.strip_suffix('c') {
         Some(amount) => (amount, Per::Cpu),
         None => match text.strip_suffix('n') {
@@ -257,7 +257,9 @@ pub(super) fn gpu_models(text: &str) -> impl Iterator<Item = &str> + Clone {
 pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
     let mut gpus = None;
     for item in text.split(',') {
-        let mut parts = item.split('(').next().unwrap_or("").split(':');
+        // Later releases write `gres:gpu:2`, `gres/gpu:2` or `gres/gpu=2`.
+        let mut parts =
+            item.split('(').next().unwrap_or("").split([':', '/', '=']).filter(|part| *part != "gres");
         if parts.next() != Some("gpu") {
             continue;
         }

@@ -5,7 +5,7 @@ use switchyard_model::{Profile, ProfileError, SharedSort};
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use super::scope::{AMOUNTS, Scope};
 use super::textbook::Textbook;
-use super::{pbs, values};
+use super::{pbs, slurm, values};
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
 use crate::sheet::{Dialect, Layout, Role, date, number};
@@ -40,6 +40,8 @@ pub(super) struct Columns<'l> {
     has_foreign_profiles: bool,
     /// The scopes of the CPU, GPU and memory columns.
     pub(super) scopes: [Scope; 3],
+    /// Whether the GPU column lists Slurm's generic resources.
+    pub(super) has_gres: bool,
     /// The job table of Slurm's database: limits are minutes, and states are numbers.
     pub(super) is_slurm_database: bool,
     /// Whether it is a [`Textbook`]'s table.
@@ -84,6 +86,7 @@ impl<'l> Columns<'l> {
             gpu_ids: if has_all(&layout.names, SUPERCLOUD) { SUPERCLOUD_GPUS.into() } else { Vec::new() },
             has_foreign_profiles: false,
             scopes: [Scope::Part; 3],
+            has_gres: false,
             is_slurm_database: has_all(&layout.names, "id_job time_submit"),
         };
         let (file, line) = (file.to_owned(), layout.line);
@@ -117,6 +120,7 @@ impl<'l> Columns<'l> {
                 found: shown(&layout.header),
             });
         }
+        columns.has_gres = slurm::gres_scope(columns.column_name(Meaning::Gpus)).is_some();
         columns.scopes = AMOUNTS.map(|meaning| columns.scope(meaning));
         Ok(columns)
     }
@@ -281,13 +285,21 @@ impl<'l> Columns<'l> {
         let fits = |text: &str| match meaning {
             // HTCondor's `RequestMemory` is in MiB.
             Meaning::MemoryMib => {
-                unit != Unit::None || key == "requestmemory" || number::memory(text).is_some()
+                unit != Unit::None
+                    || key == "requestmemory"
+                    || number::memory(text).is_some()
+                    || slurm::scoped_memory(text).is_some()
+                    || self.layout.name(place) == "ReqMem"
             }
             Meaning::Partition => key != "queue" || number::any(text).is_none(),
             Meaning::Profile => resembles_profile(text),
             Meaning::Segment => values::count(text).is_some(),
             Meaning::Switches => values::switches(text).is_some(),
             Meaning::Gpus if text.starts_with("gpu:") => true,
+            // Some releases print a number in place of the name, as in `7696487:2`.
+            Meaning::Gpus if slurm::gres_scope(&key).is_some() => {
+                !text.split_once(':').is_some_and(|(name, _)| number::is_digits(name))
+            }
             Meaning::Tres => key.contains("tres") || pbs::is_request(text) || text.contains("cpu="),
             // It may also be the time that a job spent in the queue.
             Meaning::Submit if key == "queued" => {
@@ -428,6 +440,9 @@ impl<'l> Columns<'l> {
         }
         if self.place(Meaning::Tres).is_some_and(|place| self.layout.values(place).any(pbs::is_request)) {
             notes.push("Each chunk of a PBS resource request is read as one node.".to_owned());
+        }
+        if self.is_sacct_without_ids() && !self.has(Meaning::User) && !self.has(Meaning::Partition) {
+            notes.push("There are no job IDs, so job steps may be counted as jobs. To avoid that, export with sacct -X.".to_owned());
         }
         if !self.gpu_ids.is_empty() {
             let ids: Vec<String> = self.gpu_ids.iter().map(u64::to_string).collect();

@@ -145,7 +145,7 @@ impl JobReader {
         names: &mut Names,
         report: &mut Report,
     ) -> Result<Outcome, ReadError> {
-        if self.is_step(row.text(Meaning::Id)) {
+        if self.is_step(row.text(Meaning::Id)) || row.is_unnumbered_step() {
             return Ok(Err(SkipReason::Step));
         }
         let is_negative = |meaning| row.negative(meaning).is_some() && !row.is_none(meaning);

@@ -6,6 +6,7 @@ mod names;
 mod pbs;
 mod scope;
 mod size;
+mod slurm;
 mod textbook;
 mod values;
 

@@ -68,7 +68,8 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 27] = [
          requestednumberofresources resourcelistncpus requestcpus slots nslots nallocslot nreqslot cpu"),
     (Meaning::Gpus, Role::Count, "gpus num_gpus gpus_per_node",
         "ngpus numgpu gpunum gpucount numberofgpus totalgpus gpustotal numgpusalloc allocgpus numgpusreq reqgpus gpusreq gpusrequested \
-         requestedgpus requestgpus resourcelistngpus gpuspertask gresused gresalloc gpu"),
+         requestedgpus requestgpus resourcelistngpus gpuspertask gresused gresalloc gpu allocgres reqgres gresreq \
+         trespernode gres tresperjob"),
     (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib",
         "memorypernode mempernode totalmemory memorytotal memtotal reqmem memreq requestedmemory requestmemory resourcelistmem rmem ram"),
     (Meaning::Tres, Role::List, "", "tres tresalloc alloctres tresreq reqtres select resourcelistselect resourcelistnodes neednodes resourcelist resources"),

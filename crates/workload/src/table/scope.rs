@@ -2,7 +2,7 @@
 
 use super::columns::Columns;
 use super::names::{Fit, Meaning, meaning_of};
-use super::values;
+use super::{slurm, values};
 use crate::error::shown;
 use crate::sheet::Dialect;
 use crate::sheet::heading::{self, is_among};
@@ -29,6 +29,7 @@ impl Columns<'_> {
         let key = heading::parse(self.column_name(meaning)).0;
         let (is_named, are_parts_named) = (self.is_named(meaning), self.is_named(parts));
         match meaning {
+            _ if let Some(scope) = slurm::gres_scope(&key) => scope,
             _ if key.contains("pertask") => Scope::Task,
             _ if key.contains("pernode") || key == "ppn" => Scope::Part,
             _ if self.has(Meaning::Procs) && self.column_name(meaning) != meaning.name() => Scope::Job,
@@ -88,7 +89,10 @@ impl Columns<'_> {
         let is_below_nodes = |meaning| self.amounts(meaning).any(|(nodes, amount)| amount < nodes);
         for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
             let name = shown(self.column_name(meaning));
-            if name.is_empty() || name == "ppn" || heading::parse(&name).0.contains("per") {
+            let mut values = self.place(meaning).into_iter().flat_map(|place| self.layout.values(place));
+            let is_slurms =
+                slurm::gres_scope(&name).is_some() || values.any(|text| slurm::scoped_memory(text).is_some());
+            if name.is_empty() || is_slurms || name == "ppn" || heading::parse(&name).0.contains("per") {
                 continue;
             }
             let is_memory = meaning == Meaning::MemoryMib;

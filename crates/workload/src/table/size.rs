@@ -5,10 +5,10 @@ use switchyard_model::{Resources, Shape};
 use super::job::TableRow;
 use super::names::Meaning;
 use super::scope::Scope;
-use super::values;
+use super::{slurm, values};
 use crate::error::ReadError;
 use crate::report::ChangeKind;
-use crate::sacct::values::gres_gpus;
+use crate::sacct::values::{self as sacct, Per, gres_gpus};
 use crate::sheet::Notes;
 use crate::sheet::heading::is_among;
 
@@ -34,7 +34,16 @@ pub(super) fn shape(
     let [own_procs, own_cpus, own_gpus] = [Meaning::Procs, Meaning::Cpus, Meaning::Gpus].map(&mut rounded_up);
     let tres =
         row.read(Meaning::Tres, "resources like cpu=8,mem=4000M,node=1", values::tres)?.unwrap_or_default();
-    let (nodes, tasks) = (count(Meaning::Nodes)?.or(tres.nodes), count(Meaning::Tasks)?);
+    let (mut nodes, tasks) = (count(Meaning::Nodes)?.or(tres.nodes), count(Meaning::Tasks)?);
+    let [of_cpus, of_gpus, of_memory] = row.columns.scopes;
+    let scoped_memory = slurm::scoped_memory(row.text(Meaning::MemoryMib));
+    let is_per_node =
+        row.columns.has_gres && of_gpus == Scope::Part && gres_gpus(row.text(Meaning::Gpus)).is_some()
+            || scoped_memory.is_some_and(|memory| memory.per == Per::Node);
+    if nodes.is_none() && is_per_node {
+        remarks.push(ChangeKind::NodesUnknown);
+        nodes = Some(1);
+    }
     let total = |amount: Option<u64>, scope| {
         let parts = match scope {
             Scope::Part => nodes.or(tasks),
@@ -43,7 +52,6 @@ pub(super) fn shape(
         };
         amount.map(|amount| amount.saturating_mul(parts.unwrap_or(1)))
     };
-    let [of_cpus, of_gpus, of_memory] = row.columns.scopes;
     let procs = tres.cpus.or(own_procs?);
     let cpus = total(own_cpus?, of_cpus);
     if cpus.is_some() && (procs.is_some() && procs != cpus || nodes.is_some() && tasks > cpus) {
@@ -54,7 +62,11 @@ pub(super) fn shape(
         );
     }
     let cpus = cpus.max(procs).max(nodes.and(tasks));
-    let gpus = own_gpus.or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
+    let gpus = own_gpus.or_else(|error| match row.text(Meaning::Gpus) {
+        // A trailing `+` means that sacct has cut off the count.
+        text if text.ends_with('+') => Err(error),
+        text => gres_gpus(text).or(row.columns.has_gres.then_some(0)).map(Some).ok_or(error),
+    })?;
     let of_site = || values::site_resources(row.text(Meaning::Tres));
     let by_id = of_site().filter(|(id, _)| row.columns.gpu_ids.contains(id)).map(|(_, amount)| amount);
     let gpus = tres.gpus.or(by_id.reduce(u64::saturating_add)).or(total(gpus, of_gpus)).unwrap_or(0);
@@ -63,8 +75,14 @@ pub(super) fn shape(
              with gres/gpu in the file, or pass --columns gpu_tres=ID on the command line";
         notes.add(sentence, row.line, row.text(Meaning::Tres));
     }
-    let memory = row.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", values::count)?;
-    let memory_mib = tres.memory_mib.or(total(memory, of_memory)).unwrap_or(0);
+    let mebibytes = |text: &str| values::count(text).or_else(|| Some(sacct::memory(text)?.mib));
+    let memory = row.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", mebibytes)?;
+    let memory = match scoped_memory.map(|memory| memory.per) {
+        Some(Per::Cpu) => memory.map(|each| each.saturating_mul(cpus.or(tasks).or(nodes).unwrap_or(1))),
+        Some(_) => total(memory, Scope::Part),
+        None => total(memory, of_memory),
+    };
+    let memory_mib = tres.memory_mib.or(memory).unwrap_or(0);
     let given = nodes.or(tasks);
     let parts = given
         .or(Some(gpus).filter(|gpus| *gpus > 0))

@@ -231,3 +231,24 @@ fn a_duration_with_a_unit_keeps_it_in_any_column() {
         assert_eq!((jobs(&dump), limits(&dump)), (vec!["1 0 600 1x1+0".to_owned()], vec![3600]));
     }
 }
+
+#[test]
+fn slurms_columns_mean_the_same_without_job_ids() {
+    let times = TIMES.replace(' ', "T").replace(',', "|");
+    for (names, values, gpus, gib) in [
+        ("ReqCPUS|ReqMem|ReqGRES", "1|16Gn|gpu:2", 2, 16),
+        ("NNodes|ReqCPUS|ReqMem|ReqGRES", "2|8|2Gc|gpu:v100:4", 8, 16),
+        ("NNodes|NCPUS|ReqMem|AllocGRES", "2|8|48Gn|gpu:4", 4, 96),
+        ("NNodes|AllocCPUS|ReqMem|ReqGRES", "2|8|4G|mic:1", 0, 4),
+        ("AllocTRES", "cpu=8,gres/gpu=2,mem=4G,node=1", 2, 4),
+    ] {
+        let shape = |name: &str, id: &str| {
+            read_text(&format!("{name}Submit|Start|End|{names}\n{id}{times}|{values}\n")).unwrap().0.jobs[0]
+                .spec
+                .shape
+        };
+        assert_eq!(shape("", ""), shape("JobID|", "7|"), "{names}");
+        assert_eq!((shape("", "").total().gpus, shape("", "").total().memory_mib), (gpus, gib * 1024));
+    }
+    assert_eq!(jobs(&format!("Submit|Start|End|User|NCPUS\n{times}|ann|4\n{times}||4\n")).len(), 1);
+}
