@@ -176,6 +176,11 @@ impl<'a> Findings<'a> {
             _ if evidence.is_dump_without_nodes() => Range::UNKNOWN,
             // The job was only held because nothing says when its obstacle goes away.
             Some(UnknownKind::Reason) if is_never && !evidence.is_kubernetes => Range::UNKNOWN,
+            Some(UnknownKind::Reason)
+                if is_never && self.live.pods.as_ref().is_some_and(|pods| pods.may_get_node(job)) =>
+            {
+                Range::UNKNOWN
+            }
             // A what-if has freed a job that was stuck.
             None if !is_never && evidence.is_incomplete(job) => Range::UNKNOWN,
             _ if self.is_unexplained(job) => range.or_later(),
@@ -191,7 +196,9 @@ impl<'a> Findings<'a> {
         let affects = |run: &Played, after: SimTime| {
             let is_later = |one: &Queued| {
                 let start = run.start(one.spec.id);
-                start != super::Start::Never && start.bound() > after
+                start != super::Start::Never
+                    && start.bound() > after
+                    && self.range(one.spec.id) != Range::UNKNOWN
             };
             self.focus.map_or_else(|| self.found.iter().any(|(_, one)| is_later(one)), is_later)
         };
@@ -246,8 +253,10 @@ impl<'a> Findings<'a> {
         };
         let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
         let approximate_after = self.approximate_after(all_runs.clone());
-        let reached =
-            all_runs.filter_map(|run| run.stopped).min().filter(|at| *at < self.live.initial.at + HORIZON);
+        let reached = all_runs
+            .filter_map(|run| run.stopped)
+            .min()
+            .filter(|at| *at < self.live.initial.at + HORIZON && !sentences::has_no_times(self));
         Answer {
             job: self.focus.map(|one| one.spec.id),
             headline: with_warnings(self, sentences::headline(self)),

@@ -16,6 +16,8 @@ pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
 /// as much. All are in the units of [`switchyard_scheduler::Work`].
 const LARGE: u64 = 10_000_000;
 const MAX_SCALE: u64 = 128;
+/// A few arrays can keep a small cluster busy for weeks, so each task counts as a job on at least this many nodes.
+const NODES_PER_TASK: u64 = 700;
 /// For timers, from the start.
 const AT_FIRST: u64 = 30_000_000;
 /// For timers, earned as the pending jobs start.
@@ -72,7 +74,8 @@ pub(super) enum Verdict {
 impl Budget {
     pub(super) fn new(live: &LiveCluster, effort: u32) -> Self {
         let pending = live.jobs.len().saturating_sub(live.initial.running.len()).max(1) as u64;
-        let size = pending * live.fleet.nodes().len().max(1) as u64;
+        let tasks = live.pending_array_tasks() as u64;
+        let size = (pending * live.fleet.nodes().len().max(1) as u64).max(tasks * NODES_PER_TASK);
         let scale = (LARGE / size).clamp(1, MAX_SCALE) * u64::from(effort);
         let mut throttle = Throttle::default();
         throttle.cycle_limit = Some(CYCLE * scale);

@@ -112,6 +112,11 @@ impl LiveCluster {
         self.evidence.stuck_pods.about(name)
     }
 
+    /// Sentences about the jobs in the files that couldn't be read.
+    pub fn unread_jobs(&self) -> &[String] {
+        &self.evidence.unread_jobs
+    }
+
     /// Whether a job has its nodes, but one of its pods hasn't started.
     pub fn is_starting(&self, job: JobId) -> bool {
         self.evidence.stuck_pods.is_starting(job)
@@ -255,6 +260,10 @@ impl LiveCluster {
 
     pub(super) fn waiting(&self) -> impl Iterator<Item = &Arc<JobSpec>> {
         self.jobs.iter().map(|job| &job.spec).filter(|spec| self.started(spec.id).is_none())
+    }
+
+    pub(super) fn pending_array_tasks(&self) -> usize {
+        self.waiting().filter(|spec| spec.terms.array.is_some()).count()
     }
 
     /// A job's runtime in one run of a forecast. Run 0 uses the time limit. A job without a limit never ends.

@@ -100,6 +100,10 @@ pub(super) struct Evidence {
     /// Whether the nodes are made up from the jobs.
     pub(super) lacks_nodes: bool,
     pub(super) lacks_submit_times: bool,
+    /// Whether the files of a Slurm cluster have no queue at all.
+    pub(super) lacks_jobs: bool,
+    /// Sentences about the jobs in the files that couldn't be read.
+    pub(super) unread_jobs: Vec<String>,
     pub(super) stuck_pods: StuckPods,
     /// How many running jobs only stand for what unlisted jobs are using.
     pub(super) placeholders: usize,
@@ -142,6 +146,8 @@ impl Evidence {
             has_no_nodes: snapshot.has_no_nodes,
             lacks_nodes: snapshot.pods.as_ref().map_or(!snapshot.lists_nodes, |state| state.nodes.is_empty()),
             stuck_pods: StuckPods::default(),
+            lacks_jobs: !snapshot.lists_jobs && !snapshot.kubernetes,
+            unread_jobs: snapshot.unread_jobs.clone(),
             lacks_submit_times: !snapshot.lists_submit_times,
             placeholders: snapshot.reported.values().filter(|job| job.hidden).count(),
             assumed_sizes: jobs_where(|job| !job.size_given),
@@ -210,6 +216,11 @@ impl Evidence {
     pub(super) fn has_obstacle(&self, job: JobId) -> bool {
         let mut reasons = self.unknowns.iter().filter(|(unknown, _)| unknown.kind == UnknownKind::Reason);
         reasons.any(|(_, jobs)| jobs.binary_search(&job).is_ok())
+    }
+
+    /// Whether anything at all is unknown about the job.
+    pub(super) fn has_unknowns(&self, job: JobId) -> bool {
+        self.unknowns.iter().any(|(_, jobs)| jobs.binary_search(&job).is_ok())
     }
 
     pub(super) fn clear(&mut self) {

@@ -129,7 +129,9 @@ impl Forecaster {
             self.planned = Some((asked, keys, budget));
             return Ok(step);
         }
-        let usual = match self.queue.len() * self.live.fleet.nodes().len() {
+        // Tens of thousands of array tasks make every run slow, even on a few nodes.
+        let width = self.live.fleet.nodes().len().max(self.live.pending_array_tasks() / 1_000);
+        let usual = match self.queue.len().saturating_mul(width) {
             0..100_000 => 15,
             100_000..2_000_000 => 7,
             2_000_000..8_000_000 => 3,

@@ -29,10 +29,12 @@ pub(super) struct Candidate {
     pub(super) change: Change,
     /// Who can make the change, and under what conditions.
     how: String,
+    /// Whether it changes how far backfill cycles look.
+    tunes_backfill: bool,
 }
 
 fn candidate(kind: ChangeKind, text: String, how: &str) -> Candidate {
-    Candidate { change: Change(kind, text), how: how.to_owned() }
+    Candidate { change: Change(kind, text), how: how.to_owned(), tunes_backfill: false }
 }
 
 pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
@@ -76,12 +78,10 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
             ),
             (params.has_backfill() && params.bf_max_job_user > 0, "bf_max_job_user=0".to_owned(), BY_CONF),
         ];
-        all.extend(
-            settings
-                .into_iter()
-                .filter(|one| one.0)
-                .map(|(_, text, how)| candidate(ChangeKind::Policy, text, how)),
-        );
+        all.extend(settings.into_iter().filter(|one| one.0).map(|(_, text, how)| Candidate {
+            tunes_backfill: params.has_backfill(),
+            ..candidate(ChangeKind::Policy, text, how)
+        }));
     }
     if focus.is_none() {
         all.push(candidate(
@@ -107,7 +107,7 @@ pub(super) fn within(
     // Runs that skip backfill cycles can't tell what other backfill settings would do.
     let is_approximate = findings.approximate_after(findings.runs).is_some();
     let mut skipped: Vec<Candidate> =
-        all.extract_if(.., |one| is_approximate && one.how == BY_CONF).collect();
+        all.extract_if(.., |one| is_approximate && one.tunes_backfill).collect();
     let Some(job) = findings.focus.map(|one| one.spec.id) else { return (skipped, budget) };
     let spent: u64 = findings.runs.iter().map(|run| run.cost_of(job)).sum();
     let spent = spent / findings.runs.len().max(1) as u64;
@@ -188,7 +188,7 @@ const fn minutes(duration: SimDuration) -> u64 {
 /// One line for each change that helps, best first, and then one line for all that don't.
 pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])]) -> Vec<Line> {
     let (mut lines, mut useless) = (Vec::<Line>::new(), Vec::new());
-    for (Candidate { change, how }, runs) in tried {
+    for (Candidate { change, how, .. }, runs) in tried {
         let Some((secs, gain, detail)) = gain(findings, change, runs) else {
             useless.push(change.to_string());
             continue;

@@ -85,9 +85,7 @@ fn estimate(live: &LiveCluster, job: JobId) -> String {
 
 /// Slurm's reason and a space, if what is unknown about the job doesn't mention it.
 fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> String {
-    let is_missing = unknown.kind == UnknownKind::Incomplete
-        && !live.reported_reason(job).is_empty()
-        && !unknown.sentence.starts_with("Slurm reports");
+    let is_missing = unknown.kind == UnknownKind::Incomplete && !live.reported_reason(job).is_empty();
     if is_missing { reported_reason(live, job) + " " } else { String::new() }
 }
 
@@ -158,7 +156,9 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
         _ if queue.is_empty() && live.evidence.stuck_pods.count_starting() > 0 => {
             "No jobs are waiting for a node.".to_owned()
         }
-        _ if queue.is_empty() => "No jobs are pending.".to_owned(),
+        _ if queue.is_empty() && !live.unread_jobs().is_empty() => "The forecast can't tell whether any jobs are pending.".to_owned(),
+_ if queue.is_empty() && live.evidence.lacks_jobs => "These files have no list of jobs, so they don't show whether any are pending. Add the output of `squeue --long`.".to_owned(),
+_ if queue.is_empty() => "No jobs are pending.".to_owned(),
         (_, None) if queue.iter().any(|one| findings.is_unexplained(one.spec.id)) => {
             format!("Of {jobs}, none has a known start time.")
         }
@@ -221,6 +221,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let cause = match reason {
         _ if !findings.is_unexplained(spec.id) => simulated,
         Some(Reason::Held) => simulated,
+        _ if live.pods.as_ref().is_some_and(|pods| pods.may_get_node(spec.id)) => simulated,
         _ if live.evidence.is_kubernetes
             && (live.reported_reason(spec.id).is_empty() || live.pods.is_none()) =>
         {
@@ -253,14 +254,35 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
 }
 
 /// Whether the files show too little to give a time to the job in focus, or else to any pending job.
-fn has_no_times(Findings { live, queue, focus, .. }: &Findings<'_>) -> bool {
+pub(super) fn has_no_times(Findings { live, queue, focus, .. }: &Findings<'_>) -> bool {
     let is_incomplete = |one: &Queued| live.evidence.is_incomplete(one.spec.id);
     focus.map_or_else(|| !queue.is_empty() && queue.iter().all(is_incomplete), is_incomplete)
 }
 
+/// Whether the answer gives a simulated time for any of the jobs that it is about.
+fn shows_times(findings: &Findings<'_>) -> bool {
+    let Findings { live, question, focus, found, .. } = findings;
+    let has_time = |one: &Queued| match findings.range(one.spec.id).about {
+        Start::At(_) => true,
+        Start::After(at) => at > live.initial.at + AT_ONCE,
+        Start::Never | Start::Unknown => false,
+    };
+    let has_end = |job: JobId| {
+        live.started(job).is_some()
+            && !live.evidence.stuck_pods.contains(job)
+            && !live.pods.as_ref().is_some_and(|pods| pods.lacks_deadline(job))
+    };
+    let asked = || question.job.or(live.find(question.find.trim()).first().copied());
+    !question.what_ifs.is_empty()
+        || focus.map_or_else(
+            || found.iter().any(|(_, one)| has_time(one)) || asked().is_some_and(has_end),
+            has_time,
+        )
+}
+
 /// Where the range of times comes from, and the limit-based start of the job in focus, which the scene shows too.
 pub(super) fn spread(findings: &Findings<'_>) -> String {
-    if has_no_times(findings) {
+    if has_no_times(findings) || !shows_times(findings) {
         return String::new();
     }
     let by_limits = findings.focus.and_then(|one| findings.range(one.spec.id).by_limits.at());
@@ -339,7 +361,11 @@ pub(super) fn cautions(
         )
     }));
     // The headline of a job without times has already said what the files lack.
-    let is_relevant = findings.focus.is_none() || !has_no_times(findings);
+    let is_relevant = if live.evidence.is_kubernetes {
+        shows_times(findings)
+    } else {
+        findings.focus.is_none() || !has_no_times(findings)
+    };
     let of_files = live.assumptions.iter().filter(|said| is_relevant && is_caution(said)).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()
 }

@@ -104,7 +104,7 @@ fn nothing_that_is_made_up_gives_a_start_time() {
             format!("{SQUEUE}{first}PARTITION NODELIST\ngpu g[1-2]\n"),
             "what the nodes of the job's partition are running",
         ),
-        (format!("{SQUEUE}{}{BOBS_JOB}{SINFO}", my_job("Dependency")), "a dependency or begin time"),
+        (format!("{SQUEUE}{}{BOBS_JOB}{SINFO}", my_job("Dependency")), "job's dependency or begin time"),
     ] {
         let (_, answer) = forecast(&paste, &[]);
         assert_eq!(answer.rows[0].start, Range::UNKNOWN, "{paste}{}", answer.headline);
@@ -219,4 +219,65 @@ fn a_partition_in_json_has_its_preemption_mode_and_limits() {
         let headline = start(reason, settings);
         assert!(headline.contains(expected), "{settings}: {headline}");
     }
+}
+
+#[test]
+fn tabs_and_spaces_give_the_same_answer() {
+    let paste = format!("{SINFO}$ squeue\n{SQUEUE}{}{BOBS_JOB}", my_job("Resources"));
+    let only_tabs = |line: &str| line.split_whitespace().collect::<Vec<_>>().join("\t") + "\n";
+    for variant in [
+        paste.replace("    ", "\t"),
+        paste.replace("  ", " \t"),
+        paste.replace(' ', "\t"),
+        paste.replace(' ', "\u{a0}"),
+        paste.lines().map(only_tabs).collect(),
+        paste.replace(SQUEUE, &only_tabs(SQUEUE)),
+    ] {
+        assert_eq!(forecast(&variant, &[]).1, forecast(&paste, &[]).1, "{variant}");
+    }
+}
+
+#[test]
+fn the_headline_says_when_jobs_were_not_read() {
+    let of_queue = |paste: &str| {
+        let (live, _) = forecast(paste, &[]);
+        (
+            live.unread_jobs().to_vec(),
+            Forecaster::new(live).unwrap().answer(&Question::default()).unwrap().headline,
+        )
+    };
+    let (mine, read) = (my_job("Resources"), format!("{SINFO}{SQUEUE}{BOBS_JOB}"));
+    for paste in [
+        format!("{SINFO}{mine}"),
+        format!("NodeName=g1 CPUTot=8\n{mine}"),
+        format!("{SINFO}$ myqueue\nUser Job Status Time\nann 7 Pending 0:00\n"),
+        format!("{SINFO}JOBID NAME USER\n7 train ann\n"),
+        format!("{read}> {mine}"),
+        format!("{read}7 gpu PD\n"),
+    ] {
+        let (unread, headline) = of_queue(&paste);
+        assert!(
+            unread.len() == 1 && headline.contains(&unread[0]) && !headline.contains("No jobs"),
+            "{paste}{headline}"
+        );
+    }
+    for rest in ["", "Why is job 7 still pending?\n", "$ sacct -n\n5 train RUNNING\n4 train COMPLETED\n"] {
+        assert_eq!(of_queue(&format!("{read}{rest}")), (Vec::new(), "No jobs are pending.".to_owned()));
+    }
+    assert!(of_queue(SINFO).1.contains("no list of jobs"));
+}
+
+#[test]
+fn thousands_of_array_tasks_fit_the_work_budget() {
+    let paste = "NodeName=g1 CPUAlloc=64 CPUTot=64 Partitions=gpu\n\
+                 JOBID PARTITION USER ST TIME TIME_LIMIT CPUS NODES NODELIST(REASON)\n\
+                 5 gpu bob R 0:00 1:00:00 64 1 g1\n\
+                 6_[1-7000%20] gpu bob PD 0:00 1:00:00 1 1 (Resources)\n\
+                 7 gpu ann PD 0:00 1:00:00 64 1 (Priority)\n";
+    let (live, answer) = forecast(paste, &[]);
+    let wait = switchyard_model::SimDuration::from_secs((1 + 7_000 / 20) * 3_600);
+    assert_eq!(
+        (answer.rows[0].start.by_limits, answer.approximate_after),
+        (Start::At(live.initial.at + wait), None)
+    );
 }

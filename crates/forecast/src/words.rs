@@ -102,6 +102,10 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
         if live.evidence.has_obstacle(job) {
             return "The nodes have room for it, so something else is holding it back.".to_owned();
         }
+        if live.evidence.is_kubernetes && live.evidence.has_unknowns(job) {
+            return "The nodes have room for it, but the forecast can't check everything that it needs."
+                .to_owned();
+        }
         return "It fits now and will start in the next scheduling pass.".to_owned();
     };
     if let Some(text) = super::kubernetes::why(live, job, reason, with_evidence) {

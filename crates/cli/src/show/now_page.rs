@@ -1,6 +1,6 @@
 //! A forecast as text.
 
-use switchyard_forecast::{Answer, Line, LiveCluster, NO_NEW_JOBS, Row, TeamCost};
+use switchyard_forecast::{Answer, Line, LiveCluster, NO_NEW_JOBS, Row, Start, TeamCost};
 use switchyard_format::{left_aligned, wrap};
 use switchyard_queues::{JobState, QueueStatus};
 
@@ -129,6 +129,9 @@ fn table(live: &LiveCluster, answer: &Answer) -> String {
         0 => String::new(),
         more => format!("\nand {more} more (use --all to list them)"),
     };
+    if answer.rows.iter().all(|row| matches!(row.start.about, Start::Never | Start::Unknown)) {
+        return format!("{table}{more}");
+    }
     let bound = if is_calibrated { "\nThe end of the 80% range is also the 90% bound." } else { "" };
     format!("{table}{more}\n\"latest\" is the latest start in any run, {NO_NEW_JOBS}.{bound}")
 }

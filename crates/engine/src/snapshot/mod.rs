@@ -110,6 +110,9 @@ pub fn find_job(live: &LiveCluster, id: &str) -> Result<Vec<JobId>, String> {
         if let Some(problem) = live.stuck_pod(id) {
             return Err(format!("there is no start time to forecast, because {problem}"));
         }
+        if let Some(unread) = live.unread_jobs().first() {
+            return Err(format!("job {id} not found in {}. {unread}", live.name));
+        }
         return Err(format!(
             "job {id} not found in {}; use the ID that {} shows",
             live.name,

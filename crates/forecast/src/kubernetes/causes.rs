@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, JobId};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::Caveat;
+use switchyard_workload::kubernetes::{Caveat, PodState};
 
 use super::evidence::describe_command;
 use super::{Pods, is_named};
@@ -44,7 +44,7 @@ impl StuckPods {
         StuckPods { all, jobs }
     }
 
-    pub(super) fn contains(&self, job: JobId) -> bool {
+    pub(crate) fn contains(&self, job: JobId) -> bool {
         self.jobs.contains_key(&job)
     }
 
@@ -77,6 +77,42 @@ impl StuckPods {
     }
 }
 
+/// The pods of a job.
+fn pods_of(pods: &Pods, job: JobId) -> Vec<&PodState> {
+    match pods.queued_jobs.get(&job).zip(pods.state.queued.as_ref()) {
+        Some((&index, queued)) => queued.jobs[index].pods.iter().map(|&pod| &pods.state.pods[pod]).collect(),
+        None => pods
+            .pending_pod(job)
+            .or_else(|| Some(pods.all().find(|(_, own)| *own == Some(job))?.0))
+            .into_iter()
+            .collect(),
+    }
+}
+
+/// What the cluster itself reports about a pending job, and about the nodes that it is waiting for.
+pub(super) fn warnings(findings: &Findings<'_>, job: JobId) -> Option<String> {
+    let (live, pods) = (findings.live, pods_of(findings.live.pods.as_ref()?, job));
+    let is_waiting =
+        findings.is_unexplained(job) || findings.range(job).about.bound() > live.initial.at + AT_ONCE;
+    let own = pods.iter().find_map(|pod| pod.diagnosis.warning.as_deref());
+    let mut waiting =
+        pods.iter().filter(|pod| is_waiting && pod.diagnosis.blocker.is_none() && pod.gates.is_empty());
+    joined([own, waiting.find_map(|pod| pod.diagnosis.node_warning.as_deref())])
+}
+
+fn joined<const N: usize>(sentences: [Option<&str>; N]) -> Option<String> {
+    let sentences: Vec<&str> = sentences.into_iter().flatten().collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// What the cluster reports about the running job that the question names.
+pub(super) fn of_running_job(findings: &Findings<'_>) -> Option<String> {
+    let Findings { live, question, focus: None, .. } = findings else { return None };
+    let pods = live.pods.as_ref()?;
+    let job = question.job.or(live.find(question.find.trim()).first().copied())?;
+    pods_of(pods, job).iter().find_map(|pod| pod.diagnosis.warning.as_deref()).map(str::to_owned)
+}
+
 /// What keeps a pending pod outside all queues from starting, if it isn't just waiting for room.
 fn cause(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
     let job = queued.spec.id;
@@ -85,17 +121,14 @@ fn cause(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
     if let Some(blocker) = &diagnosis.blocker {
         return Some(blocker.to_string());
     }
-    let is_never = findings.range(job).about == Start::Never && pod.gates.is_empty();
+    let is_never = matches!(findings.range(job).about, Start::Never | Start::Unknown) && pod.gates.is_empty();
     let of_model = match &queued.reason {
         Some(Reason::PodsPending { message, .. }) if !findings.is_unexplained(job) => message.as_ref(),
         _ => None,
     };
-    let misfit = diagnosis.misfit.as_ref().filter(|_| is_never);
-    let sentences: Vec<&str> = misfit.into_iter().chain(&diagnosis.quota_wait).map(|text| &**text).collect();
-    match &sentences[..] {
-        [] => of_model.filter(|_| is_never).map(ToString::to_string),
-        _ => Some(sentences.join(" ")),
-    }
+    let misfit = diagnosis.stuck_rollout.as_deref().or(diagnosis.misfit.as_deref()).filter(|_| is_never);
+    joined([misfit, diagnosis.quota_wait.as_deref()])
+        .or_else(|| of_model.filter(|_| is_never).map(ToString::to_string))
 }
 
 /// The headline for the pod in focus, if the dump shows what holds it back or has no nodes. `unknowns` may be empty.
@@ -108,7 +141,8 @@ pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: 
     let pod = live.pods.as_ref()?.pending_pod(job)?;
     let is_waiting = range.about.bound() > live.initial.at + AT_ONCE;
     let idle_nodes = pod.diagnosis.idle_nodes.as_deref().filter(|_| is_waiting).map(str::to_owned);
-    let Some(cause) = cause(findings, queued).or(idle_nodes) else {
+    let cause = cause(findings, queued).or(idle_nodes);
+    let Some(cause) = joined([warnings(findings, job).as_deref(), cause.as_deref()]) else {
         // The ends of other pods say nothing about such an obstacle.
         return pod
             .caveats
@@ -129,8 +163,9 @@ pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: 
 /// Sentences for the headline of the whole queue: one pending pod that is held back, and one that is stuck on its node.
 pub(super) fn of_queue(findings: &Findings<'_>) -> Vec<String> {
     let live = findings.live;
-    let held_back = findings.queue.iter().find_map(|one| {
-        let cause = cause(findings, one)?;
+    let with_cause = findings.queue.iter().find(|one| cause(findings, one).is_some());
+    let held_back = with_cause.into_iter().chain(findings.queue).find_map(|one| {
+        let cause = joined([warnings(findings, one.spec.id).as_deref(), cause(findings, one).as_deref()])?;
         let is_never = findings.range(one.spec.id).about == Start::Never;
         Some(format!(
             "Job {} {}. {cause}",
@@ -142,5 +177,11 @@ pub(super) fn of_queue(findings: &Findings<'_>) -> Vec<String> {
     let first = stuck.jobs.keys().next().and_then(|job| stuck.headline(live, *job));
     let others = (stuck.jobs.len() > 1)
         .then(|| format!("In all, {} have pods that aren't running.", counted(stuck.jobs.len(), "job")));
-    [held_back, first, others].into_iter().flatten().collect()
+    let mut jobs =
+        live.pods.iter().flat_map(|pods| pods.all()).filter(|(pod, own)| pod.job.is_some() || own.is_some());
+    let troubled = jobs.find_map(|(pod, _)| {
+        let warning = pod.diagnosis.warning.as_ref().filter(|_| findings.queue.is_empty())?;
+        Some(format!("The pod {} is running, but there is a warning. {warning}", pod.label))
+    });
+    [held_back, first.or(troubled), others].into_iter().flatten().collect()
 }

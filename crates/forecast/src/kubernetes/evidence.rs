@@ -74,6 +74,9 @@ pub(super) fn unknowns(
         if let Some(quota) = pod.diagnosis.quota_wait.as_ref().filter(|_| outcome.is_none()) {
             found.add(UnknownKind::Reason, quota.to_string(), "", [job]);
         }
+        if let Some(warning) = pod.diagnosis.warning.as_ref().filter(|_| outcome.is_none()) {
+            found.add(UnknownKind::Reason, warning.to_string(), "", [job]);
+        }
         if outcome.is_none() && !pod.message.is_empty() {
             let message = pod.message.split(" preemption:").next().unwrap_or_default().trim_end_matches('.');
             found.add(
@@ -188,10 +191,12 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             && pod.nominated.is_none()
             && !pod.is_uncreated
             && !pod.caveats.iter().any(Caveat::is_obstacle)
-            && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at)
+            && (pod.diagnosis.warning.is_some()
+                || submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at))
         {
             let sentence = "The pod fits on a node, but no scheduler has placed it.";
-            found.add(UnknownKind::Reason, sentence.to_owned(), GET_EVENTS, [job]);
+            let command = if pod.diagnosis.warning.is_some() { "" } else { GET_EVENTS };
+            found.add(UnknownKind::Reason, sentence.to_owned(), command, [job]);
         } else if is_soon
             && outcome.preemptors.contains(&job)
             && pod.nominated.is_none()
@@ -201,7 +206,9 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
                 Preemption may be turned off.";
             found.add(UnknownKind::Reason, sentence.to_owned(), "", [job]);
         }
-        if pod.is_scaling_up || state.has_autoscaler && !is_soon {
+        // A pod that needs the new node already has that as its obstacle.
+        let may_start_sooner = |may_get_node| may_get_node && pod.diagnosis.misfit.is_none();
+        if pod.diagnosis.may_get_node.map_or(state.has_autoscaler && !is_soon, may_start_sooner) {
             let sentence = "An autoscaler may add a node for the pod, which the forecast doesn't model.";
             found.add(UnknownKind::Unmodeled, sentence.to_owned(), "", [job]);
         }
@@ -259,9 +266,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     }
     // Devices that uncounted claims hold look free to the claims that are counted.
     let mut bound = state.pods.iter().filter(|pod| pod.node.is_some());
-    if let Some(holder) =
-        bound.find(|pod| pod.caveats.iter().any(|caveat| caveat.what.starts_with("resource claims")))
-    {
+    if let Some(holder) = bound.find(|pod| pod.diagnosis.has_uncounted_claims) {
         let has_claims = |pod: &PodState| {
             pods.spec(pod).extended().iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX))
         };

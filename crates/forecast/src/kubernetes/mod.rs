@@ -62,6 +62,15 @@ impl Pods {
         )
     }
 
+    /// Whether an autoscaler may add a node for a pending pod that nothing else blocks.
+    pub(crate) fn may_get_node(&self, job: JobId) -> bool {
+        self.pending_pod(job).is_some_and(|pod| {
+            pod.diagnosis.may_get_node == Some(true)
+                && pod.diagnosis.blocker.is_none()
+                && pod.gates.is_empty()
+        })
+    }
+
     fn pending(&self) -> impl Iterator<Item = (&PodState, JobId)> {
         self.all().filter_map(|(pod, job)| Some((pod, job.filter(|_| pod.node.is_none())?)))
     }
@@ -234,7 +243,10 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence
             Some(format!("{message} It will preempt pods of lower priority to make room."))
         }
         Reason::PodsPending { message, .. } => {
-            let misfit = pods.pending_pod(job).and_then(|pod| pod.diagnosis.misfit.as_deref());
+            let diagnosis = pods.pending_pod(job).map(|pod| &pod.diagnosis);
+            let misfit = diagnosis.and_then(|one| {
+                one.misfit.as_deref().map(|misfit| one.stuck_rollout.as_deref().unwrap_or(misfit))
+            });
             misfit.or(message.as_deref()).map(str::to_owned)
         }
         Reason::Held if with_evidence => {
@@ -268,17 +280,24 @@ pub(super) fn jobs_of_manifest(live: &LiveCluster, name: &str) -> Vec<JobId> {
     jobs
 }
 
-/// Makes sure that a headline names stuck pods, what isn't simulated and any eviction loop, even if other doubts come first or no pod
-/// is pending.
+/// Makes sure that a headline names unread jobs, stuck pods, what isn't simulated and any eviction loop, even if other doubts come
+/// first or no pod is pending.
 pub(super) fn with_warnings(findings: &Findings<'_>, mut headline: String) -> String {
     let of_queues = QueuedCluster::of(findings.live).map(|cluster| cluster.warnings(findings));
     let other_schedulers = findings.live.pods.as_deref().and_then(evidence::other_schedulers);
     let is_about_queue = findings.focus.is_none()
         && findings.question.job.is_none()
         && findings.question.find.trim().is_empty();
-    let stuck = is_about_queue.then(|| causes::of_queue(findings)).into_iter().flatten();
-    for sentence in
-        stuck.chain(of_queues.into_iter().flatten()).chain(other_schedulers.map(|unknown| unknown.words()))
+    let stuck = if is_about_queue {
+        causes::of_queue(findings)
+    } else {
+        causes::of_running_job(findings).into_iter().collect()
+    };
+    let unread = findings.live.unread_jobs().iter().cloned();
+    for sentence in unread
+        .chain(stuck)
+        .chain(of_queues.into_iter().flatten())
+        .chain(other_schedulers.map(|unknown| unknown.words()))
     {
         if !headline.contains(&sentence) {
             headline = format!("{headline} {sentence}");

@@ -5,14 +5,26 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use switchyard_model::SimTime;
 
+use super::conditions::has_failed;
 use super::spec::namespace;
-use crate::parse::json::text;
+use crate::parse::json::{list, text};
 use crate::parse::{shown, stamp};
 
 /// A quoted message is cut to this length.
 const QUOTED_CHARS: usize = 300;
 
-/// A `v1` or `events.k8s.io/v1` Event.
+/// What reported an [`Event`]. Later ones tend to say more about the present.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Origin {
+    Scheduler,
+    Other,
+    /// A failed condition in the object's status.
+    Condition,
+    /// The cluster autoscaler or Karpenter.
+    Autoscaler,
+}
+
+/// A `v1` or `events.k8s.io/v1` Event, or a failed condition.
 #[derive(Clone, Debug)]
 pub(super) struct Event {
     /// The kind of the object that it is about; may be empty.
@@ -22,6 +34,7 @@ pub(super) struct Event {
     pub(super) reason: String,
     pub(super) message: String,
     pub(super) is_warning: bool,
+    pub(super) origin: Origin,
     /// When it was last seen.
     pub(super) time: Option<SimTime>,
 }
@@ -32,30 +45,92 @@ impl Event {
         let in_namespace = subject["namespace"].as_str().map_or_else(|| namespace(event), str::to_owned);
         let times = ["lastTimestamp", "eventTime", "series.lastObservedTime", "metadata.creationTimestamp"];
         let reason = text(event, "reason");
+        let message = text(event, if event["note"].is_string() { "note" } else { "message" });
+        let reporter = ["source.component", "reportingComponent", "reportingController"]
+            .map(|path| text(event, path))
+            .concat();
+        let origin = match &*reason {
+            "TriggeredScaleUp" | "NotTriggerScaleUp" | "FailedScaleUp" | "Nominated" => Origin::Autoscaler,
+            "FailedScheduling"
+                if reporter.contains("karpenter") || message.starts_with("Failed to schedule pod") =>
+            {
+                Origin::Autoscaler
+            }
+            "FailedScheduling" => Origin::Scheduler,
+            _ => Origin::Other,
+        };
         Event {
             kind: text(subject, "kind"),
             subject: (in_namespace, text(subject, "name")),
-            message: text(event, if event["note"].is_string() { "note" } else { "message" }),
+            message,
+            origin,
             is_warning: event["type"] == "Warning" || reason.starts_with("Failed"),
             reason,
             time: times.iter().filter_map(|path| stamp(&text(event, path))).max(),
         }
     }
 
+    /// Whether an autoscaler says that it is adding a node.
+    pub(super) fn announces_node(&self) -> bool {
+        matches!(&*self.reason, "TriggeredScaleUp" | "Nominated")
+    }
+
+    /// The kubelet repeats these after the event that has the cause, and often under the same reason.
+    fn is_echo(&self) -> bool {
+        self.reason == "BackOff"
+            || self.message.is_empty()
+            || self.message.starts_with("Unable to attach or mount")
+            || self.message.strip_prefix("Error: ").is_some_and(|rest| !rest.contains(' '))
+    }
+
+    /// The event with the highest value is the one to quote.
+    pub(super) fn informativeness(&self) -> impl Ord + use<> {
+        (!self.is_echo(), self.origin, self.time, self.message.len())
+    }
+
     /// `FailedMount: "the message"`.
     pub(super) fn quoted(&self) -> String {
-        format!("{}: {}", shown(&self.reason), quotation(&self.message))
+        with_message(&self.reason, &self.message)
     }
 }
 
-/// The latest event of each reason for each object.
+/// The latest event of each reason for each object. An echo doesn't replace its cause.
 #[derive(Debug, Default)]
 pub(super) struct EventLog(BTreeMap<(String, String), Vec<Event>>);
 
 impl EventLog {
-    pub(super) fn add(&mut self, event: Event) {
+    pub(super) fn add_conditions(&mut self, object: &Value) {
+        let kind = object["kind"].as_str().unwrap_or_default();
+        for condition in list(object, "status.conditions").iter().filter(|one| has_failed(kind, one)) {
+            let [name, status, reason, message] =
+                ["type", "status", "reason", "message"].map(|field| text(condition, field));
+            self.add(Event {
+                kind: kind.to_owned(),
+                subject: (namespace(object), text(object, "metadata.name")),
+                reason: if reason.is_empty() {
+                    format!("{name}={status}")
+                } else {
+                    format!("{name}={status} ({reason})")
+                },
+                message,
+                is_warning: true,
+                origin: Origin::Condition,
+                time: None,
+            });
+        }
+    }
+
+    pub(super) fn add(&mut self, mut event: Event) {
+        if event.kind == "Node" {
+            // A node has no namespace, but its events are stored in one.
+            event.subject.0.clear();
+        }
         let known = self.0.entry(event.subject.clone()).or_default();
-        match known.iter_mut().find(|one| one.kind == event.kind && one.reason == event.reason) {
+        match known.iter_mut().find(|one| {
+            one.kind == event.kind
+                && one.reason == event.reason
+                && (one.origin, one.is_echo()) == (event.origin, event.is_echo())
+        }) {
             Some(one) if one.time <= event.time => *one = event,
             Some(_) => {}
             None => known.push(event),
@@ -76,10 +151,19 @@ impl EventLog {
     }
 }
 
+/// A reason, followed by its message if there is one.
+pub(super) fn with_message(reason: &str, message: &str) -> String {
+    if message.is_empty() { shown(reason) } else { format!("{}: {}", shown(reason), quotation(message)) }
+}
+
 /// A message from the cluster in quotation marks, safe to print and without its final period.
 pub(super) fn quotation(message: &str) -> String {
-    let mut letters = message.trim().chars().map(|letter| if letter.is_control() { ' ' } else { letter });
-    let mut short: String = letters.by_ref().take(QUOTED_CHARS).collect();
-    short.extend(letters.next().map(|_| '…'));
+    let mut letters: Vec<char> =
+        message.trim().chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
+    if letters.len() > QUOTED_CHARS {
+        // Each layer wraps the error of the one below it, so the cause is at the end.
+        letters.splice(QUOTED_CHARS / 2..letters.len() - QUOTED_CHARS / 2, ['…']);
+    }
+    let short: String = letters.into_iter().collect();
     format!("\"{}\"", short.trim_end_matches('.'))
 }

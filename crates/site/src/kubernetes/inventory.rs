@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, NamedResources, SimTime};
 
 use super::devices::{Counted, Devices};
 use super::diagnosis::Storage;
-use super::events::{Event, EventLog};
+use super::events::{Event, EventLog, Origin};
 use super::object::KUEUE_PREFIX;
 use super::resources::{is_accelerator, is_gpu_share};
 use super::spec::{namespace, selector};
@@ -35,8 +35,8 @@ pub(crate) struct Inventory {
     /// The value of each priority class, and whether it preempts.
     priorities: BTreeMap<String, (i32, bool)>,
     pub(super) events: EventLog,
-    /// The pods for which an autoscaler is adding a node.
-    pub(super) scaling_up: BTreeSet<Key>,
+    /// Whether any priority class comes from the cluster, and not from a manifest.
+    pub(super) lists_priority_classes: bool,
     /// Whether Kueue holds a suspended Job, which has no pods yet.
     pub(super) has_kueue_jobs: bool,
     /// The time of the latest event.
@@ -47,7 +47,12 @@ impl Inventory {
     /// Takes note of an object, and returns whether it was of a kind that matters here.
     pub(crate) fn add(&mut self, object: &Value) -> bool {
         let key = (namespace(object), text(object, "metadata.name"));
+        self.events.add_conditions(object);
         match object["kind"].as_str() {
+            Some("StatefulSet") => {
+                self.storage.add_templates(object);
+                return false;
+            }
             Some("PersistentVolumeClaim") => self.storage.add_claim(object),
             Some("StorageClass") => self.storage.add_class(object),
             Some("PersistentVolume") => {
@@ -71,6 +76,7 @@ impl Inventory {
                 return is_applied;
             }
             Some("PriorityClass") => {
+                self.lists_priority_classes |= at(object, "metadata.creationTimestamp").is_string();
                 let value = text(object, "value").parse().unwrap_or(0);
                 self.priorities.insert(key.1, (value, object["preemptionPolicy"] != "Never"));
             }
@@ -83,9 +89,7 @@ impl Inventory {
     fn add_event(&mut self, object: &Value) {
         let event = Event::read(object);
         self.latest = self.latest.max(event.time);
-        if matches!(&*event.reason, "TriggeredScaleUp" | "Nominated") {
-            self.scaling_up.insert(event.subject);
-        } else if event.is_warning || event.kind == "PersistentVolumeClaim" {
+        if event.is_warning || event.origin == Origin::Autoscaler || event.kind == "PersistentVolumeClaim" {
             self.events.add(event);
         }
     }
@@ -113,7 +117,7 @@ impl Inventory {
             }
             let mut events = self.events.about("Pod", (&pod.namespace, &pod.name), pod.created);
             if let Some(event) =
-                events.find(|event| pod.message.is_empty() && event.reason == "FailedScheduling")
+                events.find(|event| pod.message.is_empty() && event.origin == Origin::Scheduler)
             {
                 pod.message.clone_from(&event.message);
             }
@@ -128,7 +132,9 @@ impl Inventory {
     fn resolve_claims(&self, pod: &mut ListedPod, users: &BTreeMap<Key, usize>) {
         for claim in std::mem::take(&mut pod.claims) {
             let is_shared = users.get(&(pod.namespace.clone(), claim.name.clone())) > Some(&1);
-            match self.devices.count(&pod.namespace, &claim) {
+            let counted = self.devices.count(&pod.namespace, &claim);
+            pod.diagnosis.has_uncounted_claims |= is_shared || !matches!(counted, Counted::Exactly(_));
+            match counted {
                 _ if is_shared => {
                     pod.caveats.push(Caveat::unmodeled("resource claims that several pods share"));
                 }

@@ -1,5 +1,6 @@
 //! Kubernetes files: the objects that `kubectl get` prints as JSON or YAML, and a scheduler's configuration.
 
+mod conditions;
 mod configuration;
 mod devices;
 mod diagnosis;

@@ -9,10 +9,10 @@ use switchyard_model::{CollectTree, NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
-use super::diagnosis::{Diagnosis, Startup, VolumeClaim};
+use super::diagnosis::{Diagnosis, Startup, StorageRequest, VolumeClaim};
 use super::groups::{JobName, Membership};
 use super::quotas::QuotaTraits;
-use super::resources::{allocatable, is_gpu_share, requests};
+use super::resources::{allocatable, is_gpu_share, requests, unhealthy_devices};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
 use crate::parse::{shown, stamp};
@@ -129,6 +129,8 @@ pub struct ListedNode {
     pub is_cordoned: bool,
     /// The resources that it lists with an allocatable amount of zero.
     pub(super) exhausted: Vec<String>,
+    /// The devices in its capacity that aren't allocatable.
+    pub(super) unhealthy: NamedResources,
 }
 
 /// A pod and what has happened to it.
@@ -173,6 +175,10 @@ pub struct ListedPod {
     pub(super) volume_affinity: Vec<(String, Vec<Selector>)>,
     pub(super) quota_traits: QuotaTraits,
     pub(super) startup: Startup,
+    /// Whether its `Ready` condition is true.
+    pub(super) is_ready: bool,
+    /// If its controller should have created it: the controller's message, and the caveat that says so.
+    pub(super) creation_failure: Option<(Option<String>, Caveat)>,
     /// Only a forecast fills this in.
     pub(crate) diagnosis: Diagnosis,
     pub(super) caveats: Vec<Caveat>,
@@ -226,6 +232,7 @@ impl Object {
                 is_ready: condition(object, "Ready")
                     .is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
                 is_cordoned: at(object, "spec.unschedulable") == true,
+                unhealthy: unhealthy_devices(object),
                 exhausted: (at(object, "status.allocatable").as_object().into_iter().flatten())
                     .filter(|(_, amount)| **amount == "0" || **amount == 0)
                     .map(|(name, _)| name.clone())
@@ -341,9 +348,12 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
     let volume_claim = |volume: &Value| match &volume["ephemeral"] {
         Value::Null => {
             let name = at(volume, "persistentVolumeClaim.claimName").as_str()?.to_owned();
-            Some(VolumeClaim { name, is_ephemeral: false })
+            Some(VolumeClaim { name, template: None })
         }
-        _ => Some(VolumeClaim { name: format!("{name}-{}", text(volume, "name")), is_ephemeral: true }),
+        ephemeral => Some(VolumeClaim {
+            name: format!("{name}-{}", text(volume, "name")),
+            template: Some(StorageRequest::of(&ephemeral["volumeClaimTemplate"])),
+        }),
     };
     let volumes = list(spec, "volumes").iter().filter_map(volume_claim).collect();
     Ok(ListedPod {
@@ -373,6 +383,8 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         volume_affinity: Vec::new(),
         quota_traits: QuotaTraits::of(spec),
         startup: Startup::of(pod),
+        is_ready: condition(pod, "Ready").is_some_and(|ready| ready["status"] == "True"),
+        creation_failure: None,
         diagnosis: Diagnosis::default(),
         caveats,
         is_gang: gang_of(pod).is_some(),

@@ -5,6 +5,7 @@ use serde_json::Value;
 use switchyard_kube::{Amounts, Operator, Requirement, quantity};
 
 use super::ListedPod;
+use super::diagnosis::{Storage, StorageRequest};
 use super::spec::selector;
 use crate::parse::json::{at, list, plain, text};
 use crate::parse::shown;
@@ -28,6 +29,7 @@ pub struct Quota {
 #[derive(Clone, Debug, Default)]
 pub(super) struct QuotaTraits {
     limits: Amounts,
+    ephemeral_storage_limit: u64,
     /// Whether some container doesn't set each of the [`REQUIRED`] values.
     is_unset: [bool; 4],
     has_deadline: bool,
@@ -64,6 +66,7 @@ impl QuotaTraits {
         };
         QuotaTraits {
             limits: Amounts { cpu_milli: limit("cpu"), memory_bytes: limit("memory"), gpus: 0 },
+            ephemeral_storage_limit: limit("ephemeral-storage"),
             is_unset: REQUIRED
                 .map(|key| !spec["resources"].is_object() && containers().any(|one| !sets(one, key))),
             has_deadline: !spec["activeDeadlineSeconds"].is_null() && spec[INHERITS_DEADLINE] != true,
@@ -109,19 +112,7 @@ impl QuotaRule {
     }
 
     fn covers(&self, pod: &ListedPod) -> bool {
-        let (traits, requests) = (&pod.quota_traits, pod.spec.requests);
-        let is_best_effort = requests.cpu_milli == 0 && requests.memory_bytes == 0;
-        self.scopes.iter().all(|scope| match &*scope.key {
-            "Terminating" => traits.has_deadline,
-            "NotTerminating" => !traits.has_deadline,
-            "BestEffort" => is_best_effort,
-            "NotBestEffort" => !is_best_effort,
-            "PriorityClass" => {
-                let class = pod.priority_class.as_deref().unwrap_or(&traits.priority_class);
-                scope.holds(Some(class).filter(|class| !class.is_empty()))
-            }
-            _ => false,
-        })
+        self.scopes.iter().all(|scope| is_in_scope(pod, scope) == Some(true))
     }
 
     /// How much of it a pod uses. An extended resource only counts under a key that starts with `requests.`.
@@ -133,10 +124,38 @@ impl QuotaRule {
             "memory" | "requests.memory" => pod.spec.requests.memory_bytes,
             "limits.cpu" => pod.quota_traits.limits.cpu_milli,
             "limits.memory" => pod.quota_traits.limits.memory_bytes,
-            "limits.ephemeral-storage" => pod.named.get("ephemeral-storage"),
+            "limits.ephemeral-storage" => pod.quota_traits.ephemeral_storage_limit,
             key if key == "ephemeral-storage" || key.starts_with("hugepages-") => pod.named.get(key),
             key => key.strip_prefix("requests.").map_or(0, |resource| pod.named.get(resource)),
         }
+    }
+
+    /// How much of it a PersistentVolumeClaim uses. `None` if that depends on a scope, or on an unknown default class.
+    pub(super) fn claim_charge(&self, claim: &StorageRequest) -> Option<u64> {
+        let (class, key) = self.key.split_once(".storageclass.storage.k8s.io/").unwrap_or(("", &self.key));
+        let amount = match key {
+            "requests.storage" => claim.bytes,
+            "persistentvolumeclaims" | "count/persistentvolumeclaims" => 1,
+            _ => return Some(0),
+        };
+        let applies = class.is_empty() || class == claim.class.as_ref()?;
+        self.scopes.is_empty().then_some(if applies { amount } else { 0 })
+    }
+
+    /// A sentence if it may apply to a new pod in a way that isn't modeled.
+    pub(super) fn doubt(&self, pod: &ListedPod, storage: &Storage) -> Option<String> {
+        let has_unknown_scope = self.scopes.iter().any(|scope| is_in_scope(pod, scope).is_none())
+            && self.scopes.iter().all(|scope| is_in_scope(pod, scope) != Some(false));
+        let limits_devices = self.key.contains("resource.k8s.io") && !pod.claims.is_empty();
+        let limits_claims =
+            storage.new_claims(pod).iter().any(|(_, claim)| self.claim_charge(claim).is_none());
+        (has_unknown_scope || limits_devices || limits_claims).then(|| {
+            format!(
+                "ResourceQuota {} limits {}, and the forecast can't tell whether the pod stays within that.",
+                self.name,
+                shown(&self.key)
+            )
+        })
     }
 
     /// Why it rejects a new pod, or the manifest that the pod comes from, no matter which other pods end.
@@ -198,6 +217,25 @@ impl QuotaRule {
     }
 }
 
+/// `None` if the scope isn't modeled.
+fn is_in_scope(pod: &ListedPod, scope: &Requirement) -> Option<bool> {
+    let (traits, requests) = (&pod.quota_traits, pod.spec.requests);
+    let is_best_effort = requests.cpu_milli == 0 && requests.memory_bytes == 0;
+    Some(match &*scope.key {
+        "Terminating" => traits.has_deadline,
+        "NotTerminating" => !traits.has_deadline,
+        "BestEffort" => is_best_effort,
+        "NotBestEffort" => !is_best_effort,
+        "PriorityClass" => {
+            let class = pod.priority_class.as_deref().unwrap_or(&traits.priority_class);
+            scope.holds(Some(class).filter(|class| !class.is_empty()))
+        }
+        "VolumeAttributesClass" => false,
+        "CrossNamespacePodAffinity" if pod.spec.affinity.is_empty() => false,
+        _ => return None,
+    })
+}
+
 /// A quantity in the unit of [`NamedResources`](switchyard_model::NamedResources), where CPUs are in millicores.
 pub(super) fn amount(resource: &str, value: &Value) -> Option<u64> {
     let number = value.as_f64().or_else(|| quantity(value.as_str()?))?;
@@ -206,7 +244,8 @@ pub(super) fn amount(resource: &str, value: &Value) -> Option<u64> {
 
 /// An [`amount`] as a Kubernetes quantity, such as `500m` or `16Gi`.
 pub(super) fn shown_amount(resource: &str, amount: u64) -> String {
-    let is_bytes = matches!(resource, "memory" | "ephemeral-storage") || resource.starts_with("hugepages-");
+    let is_bytes =
+        matches!(resource, "memory" | "storage" | "ephemeral-storage") || resource.starts_with("hugepages-");
     match amount {
         _ if resource == "cpu" && amount.is_multiple_of(1000) => (amount / 1000).to_string(),
         _ if resource == "cpu" => format!("{amount}m"),

@@ -201,3 +201,13 @@ pub fn add_to_job(job: &mut JobSpec, resources: &NamedResources) {
     debug_assert!(added.is_ok(), "only GPU models can be refused");
     job.terms.gpu_models.extend(accelerators.into_iter().map(|(name, _)| Arc::clone(name)));
 }
+
+/// The kubelet keeps a device that its plugin reports as unhealthy in the node's capacity, but not in its allocatable resources.
+pub(super) fn unhealthy_devices(node: &Value) -> NamedResources {
+    let count = |list: &str, name: &str| super::quotas::amount(name, &node["status"][list][name]);
+    let names = node["status"]["capacity"].as_object().into_iter().flat_map(|capacity| capacity.keys());
+    let lost = |name: &String| {
+        Some((name.clone(), count("capacity", name)?.checked_sub(count("allocatable", name)?)?))
+    };
+    names.filter(|name| name.contains('/')).filter_map(lost).filter(|(_, count)| *count > 0).collect()
+}

@@ -10,6 +10,8 @@ use switchyard_model::{CollectTree, NamedResources, SharedSort, SimTime};
 use switchyard_queues::kai::DRA_LABEL;
 
 use super::configuration::{has_profile, profile_of};
+use super::diagnosis::autoscaling;
+use super::events::Event;
 use super::{
     Assembly, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode, ListedPod,
     QueueState, Quota,
@@ -18,9 +20,6 @@ use crate::parse::shown;
 
 /// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
 const GPU: &str = "nvidia.com/gpu";
-/// Labels that Karpenter and the cluster autoscaler put on the nodes that they manage.
-const AUTOSCALER_LABELS: [&str; 3] =
-    ["karpenter.sh/", "cluster-autoscaler.kubernetes.io/", "k8s.io/cluster-autoscaler/"];
 
 /// The nodes of a dump, and the pods that hold or await resources.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -163,8 +162,7 @@ impl ClusterState {
             |named: &NamedResources| named.iter().filter(|(name, _)| scarce.get(name) > 0).collect();
         for listed in nodes.values() {
             let mut node = listed.node.clone();
-            let is_managed = |key: &str| AUTOSCALER_LABELS.iter().any(|prefix| key.starts_with(prefix));
-            state.has_autoscaler |= node.labels.0.iter().any(|(key, _)| is_managed(key));
+            state.has_autoscaler |= autoscaling::manages(&node);
             keep(&mut node.labels, &node_keys);
             node.allocatable.gpus = gpus(&listed.named);
             if node.allocatable.gpus > listed.named.get(GPU) {
@@ -215,7 +213,8 @@ impl ClusterState {
                 gates: pod.gates.clone(),
                 message: if node.is_none() { pod.message.clone() } else { String::new() },
                 container_problem: pod.container_problem.clone(),
-                is_scaling_up: inventory.scaling_up.contains(&(pod.namespace.clone(), pod.name.clone())),
+                is_scaling_up: autoscaling::decision(pod, &inventory.events)
+                    .is_some_and(Event::announces_node),
                 caveats,
                 manifest: pod.membership.manifest.clone(),
                 controller: controller(pod),

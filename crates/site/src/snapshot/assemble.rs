@@ -152,6 +152,8 @@ pub(super) fn snapshot(
         pods,
         assumptions: Vec::new(),
         gaps: Vec::new(),
+        unread_jobs: std::mem::take(&mut assumptions.unread_jobs),
+        lists_jobs: input.has_queue,
         lists_nodes: is_configured
             || input.kubernetes
             || nodes.is_placeholder

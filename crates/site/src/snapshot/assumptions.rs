@@ -26,6 +26,7 @@ pub fn is_caution(assumption: &str) -> bool {
 pub(super) struct Assumptions {
     all: Vec<Assumption>,
     pub(super) gaps: Gaps,
+    pub(super) unread_jobs: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -60,6 +61,11 @@ impl Assumptions {
     /// A fact that the files lack. `command` supplies it, and may be empty.
     pub(super) fn missing(&mut self, affects: Affects<'_>, sentence: &str, command: &'static str) {
         self.gap(GapKind::Missing, affects, sentence, command);
+    }
+
+    /// Records that some jobs in the files weren't read, which every headline has to say. Omit the final period.
+    pub(super) fn unread(&mut self, sentence: &str) {
+        self.unread_jobs.push(format!("{sentence}."));
     }
 
     /// A request or setting that the simulation doesn't follow. `what` continues "The simulation doesn't model".

@@ -329,7 +329,7 @@ impl Planner<'_> {
             () if reason == "dependency" && !row.record.has("Dependency")
                 || reason == "begintime" && !has_begin =>
             {
-                let sentence = "Slurm reports a dependency or begin time that these files don't list";
+                let sentence = "These files don't list the job's dependency or begin time";
                 self.assumptions.gap(
                     GapKind::Incomplete,
                     Affects::Job(&row.label),

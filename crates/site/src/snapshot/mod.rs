@@ -194,6 +194,10 @@ pub struct ClusterSnapshot {
     pub assumptions: Vec<String>,
     /// What may make the forecast wrong for particular pending jobs.
     pub gaps: Vec<Gap>,
+    /// A sentence for each part of the files that has jobs that couldn't be read.
+    pub unread_jobs: Vec<String>,
+    /// Whether the files include a list of jobs, even an empty one.
+    pub lists_jobs: bool,
     /// Whether the files or the configuration list the nodes; otherwise they are made up from the jobs.
     pub lists_nodes: bool,
     /// Whether the files have the submit time of every pending job.

@@ -39,6 +39,7 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
         1 => format!("One job can't be read and is left out ({first})"),
         count => format!("{count} jobs can't be read and are left out (the first: {first})"),
     };
+    assumptions.unread(&sentence);
     for (record, _) in &unreadable {
         assumptions
             .about("Jobs that can't be read are left out", &format!("{}:{}", record.file, record.line));

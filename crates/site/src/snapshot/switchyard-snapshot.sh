@@ -70,7 +70,7 @@ section nodes needed scontrol -a -d show node
 moment=$(date '+Time=%s Zone=%z')
 section jobs needed scontrol -a -d show job
 limits=GrpJobs,GrpTRES,GrpTRESMins,GrpTRESRunMins,GrpWall,MaxTRES,MaxTRESPerNode,MaxTRESMins,MaxWall
-of_qos=MaxTRESPU,MaxJobsPU,MaxTRESPA,MaxJobsPA
+of_qos=MaxTRESPU,MaxJobsPU,MaxTRESPA,MaxJobsPA,MinTRES
 # Older releases refuse these columns.
 for columns in LimitFactor MaxTRESRunMinsPU,MaxTRESRunMinsPA; do
   sacctmgr -P show qos "format=$columns" >/dev/null 2>&1 </dev/null && of_qos=$of_qos,$columns

@@ -2,7 +2,7 @@
 
 mod backtest;
 mod comparisons;
-mod dumps;
+pub(crate) mod dumps;
 mod gpu_traces;
 mod kubernetes;
 mod manifests;
@@ -10,6 +10,7 @@ mod misconfigured;
 mod operators;
 mod pod_templates;
 mod queues;
+mod reported;
 mod simulated;
 mod stuck_pods;
 mod views;

@@ -9,13 +9,13 @@ use crate::forecasts::manifests::{self, AT_ONCE, NEVER, in_kueue, labeled};
 
 const HOUR_AGO: &str = "2026-03-10T11:00:00Z";
 
-fn answer(items: &[Value]) -> Value {
+pub(super) fn answer(items: &[Value]) -> Value {
     figures(&["now", "--job", "train", "--draws", "1", "--no-remedies", &dump(items)])
 }
 
 /// `start` is `now`, `HH:MM` by the deadlines, `never`, or `unknown`.
 #[track_caller]
-fn assert_says(items: &[Value], start: &str, phrases: &[&str]) {
+pub(super) fn assert_says(items: &[Value], start: &str, phrases: &[&str]) {
     let answer = answer(items);
     let (headline, range) = (answer["sentence"].as_str().unwrap(), &answer["jobs"][0]["start"]);
     let found = match range["by_limits"].as_str() {
@@ -28,29 +28,29 @@ fn assert_says(items: &[Value], start: &str, phrases: &[&str]) {
     assert!(start == "now" || !answer.to_string().contains("fits now"), "{answer}");
 }
 
-fn spec(object: Value, more: Value) -> Value {
+pub(super) fn spec(object: Value, more: Value) -> Value {
     with(object, json!({"spec": more}))
 }
 
-fn g1() -> Value {
+pub(super) fn g1() -> Value {
     node("g1", gpus(4))
 }
 
-fn train() -> Value {
+pub(super) fn train() -> Value {
     pending("train", gpus(1))
 }
 
 /// The same object before it is applied.
-fn manifest(object: Value) -> Value {
+pub(super) fn manifest(object: Value) -> Value {
     with(object, json!({"metadata": {"creationTimestamp": null}, "status": null}))
 }
 
-fn object(api_version: &str, kind: &str, name: &str, more: Value) -> Value {
+pub(super) fn object(api_version: &str, kind: &str, name: &str, more: Value) -> Value {
     let metadata = json!({"name": name, "namespace": "ml", "creationTimestamp": HOUR_AGO});
     with(json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}), more)
 }
 
-fn event(kind: &str, name: &str, reason: &str, message: &str) -> Value {
+pub(super) fn event(kind: &str, name: &str, reason: &str, message: &str) -> Value {
     let subject = json!({"kind": kind, "name": name, "namespace": "ml"});
     object("v1", "Event", "event", json!({"involvedObject": subject, "reason": reason, "message": message}))
 }
@@ -59,16 +59,16 @@ fn tainted(node: Value, key: &str, value: &str) -> Value {
     spec(node, json!({"taints": [{"key": key, "value": value, "effect": "NoSchedule"}]}))
 }
 
-fn mounting(pod: Value) -> Value {
+pub(super) fn mounting(pod: Value) -> Value {
     spec(pod, json!({"volumes": [{"name": "home", "persistentVolumeClaim": {"claimName": "home"}}]}))
 }
 
-fn claim(spec: Value) -> Value {
+pub(super) fn claim(spec: Value) -> Value {
     let phase = if spec["volumeName"].is_string() { "Bound" } else { "Pending" };
     object("v1", "PersistentVolumeClaim", "home", json!({"spec": spec, "status": {"phase": phase}}))
 }
 
-fn quota(hard: Value, used: Value) -> Value {
+pub(super) fn quota(hard: Value, used: Value) -> Value {
     object("v1", "ResourceQuota", "cap", json!({"spec": {"hard": hard}, "status": {"used": used}}))
 }
 
@@ -76,7 +76,7 @@ fn gpu_quota(hard: u32, used: u32) -> Value {
     quota(json!({"requests.nvidia.com/gpu": hard}), json!({"requests.nvidia.com/gpu": used}))
 }
 
-fn controller(api_version: &str, kind: &str) -> Value {
+pub(super) fn controller(api_version: &str, kind: &str) -> Value {
     object(api_version, kind, "train", json!({"spec": {"template": manifests::template(1)}, "status": {}}))
 }
 

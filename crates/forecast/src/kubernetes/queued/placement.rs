@@ -44,12 +44,11 @@ impl QueuedCluster<'_> {
 
     /// Why no node would take one of a job's pods. The scheduler's own steps name taints and selectors, and know a flavor's.
     pub(super) fn misfit(self, queued: &QueuedJob) -> Option<String> {
-        let mut misfits =
-            queued.pods.iter().filter_map(|&pod| self.pods.state.pods[pod].diagnosis.misfit.as_deref());
-        let is_new = |misfit: &&str| {
-            ["the taint", "nodeSelector", "node affinity"].iter().all(|word| !misfit.contains(word))
-        };
-        misfits.find(is_new).map(str::to_owned)
+        let diagnoses = queued.pods.iter().map(|&pod| &self.pods.state.pods[pod].diagnosis);
+        diagnoses
+            .filter(|one| !one.is_misfit_by_rules)
+            .find_map(|one| one.misfit.as_deref())
+            .map(str::to_owned)
     }
 
     /// Names the host ports that a job's pods compete for, with each other or with running pods.

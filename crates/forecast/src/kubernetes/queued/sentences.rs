@@ -12,6 +12,7 @@ use super::QueuedCluster;
 use super::evidence::{GUESSED, is_about_volume, reported_obstacle};
 use super::prerequisites::Prerequisites;
 use crate::answer::Findings;
+use crate::kubernetes::causes;
 use crate::range::AT_ONCE;
 use crate::runtimes::UNLIMITED;
 use crate::words::{counted, grouped, span};
@@ -163,6 +164,7 @@ impl QueuedCluster<'_> {
             }
             _ => vec![format!("Job {name} is pending."), self.obstacle(queued)],
         };
+        sentences.splice(1..1, causes::warnings(findings, id));
         if !findings.is_unexplained(id) && !is_stuck && self.verdict(id) != StepKind::Start {
             sentences.extend(self.what_must_end(findings, id, "It"));
             if range.about != Start::Never && !Self::is_guessed(findings, id) {

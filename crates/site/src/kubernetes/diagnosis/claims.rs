@@ -6,6 +6,7 @@ use serde_json::Value;
 use switchyard_model::SimTime;
 
 use crate::kubernetes::events::EventLog;
+use crate::kubernetes::quotas::amount;
 use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{Caveat, ListedPod};
 use crate::parse::json::{at, list, text};
@@ -18,21 +19,43 @@ type Key = (String, String);
 #[derive(Clone, Debug)]
 pub(in crate::kubernetes) struct VolumeClaim {
     pub(in crate::kubernetes) name: String,
-    /// Whether the claim is created along with the pod.
-    pub(in crate::kubernetes) is_ephemeral: bool,
+    /// Set if the claim is created along with the pod.
+    pub(in crate::kubernetes) template: Option<StorageRequest>,
+}
+
+/// What a quota reads of a claim.
+#[derive(Clone, Debug)]
+pub(in crate::kubernetes) struct StorageRequest {
+    /// `None` stands for the default class.
+    pub(in crate::kubernetes) class: Option<String>,
+    pub(in crate::kubernetes) bytes: u64,
+}
+
+impl StorageRequest {
+    pub(in crate::kubernetes) fn of(claim: &Value) -> StorageRequest {
+        StorageRequest {
+            class: at(claim, "spec.storageClassName").as_str().map(str::to_owned),
+            bytes: amount("storage", at(claim, "spec.resources.requests.storage")).unwrap_or(0),
+        }
+    }
 }
 
 #[derive(Debug)]
 struct Claim {
     /// Empty if it isn't bound.
     volume: String,
-    /// `None` stands for the default class.
-    class: Option<String>,
+    request: StorageRequest,
     phase: String,
     access_modes: Vec<String>,
     /// `None` for a manifest.
     created: Option<SimTime>,
     is_terminating: bool,
+}
+
+impl Claim {
+    const fn exists(&self) -> bool {
+        self.created.is_some() || !self.phase.is_empty()
+    }
 }
 
 #[derive(Debug)]
@@ -50,6 +73,9 @@ pub(in crate::kubernetes) struct Storage {
     classes: BTreeMap<String, Class>,
     /// The classes that volumes name. A claim can bind to such a volume without a StorageClass.
     static_classes: BTreeSet<String>,
+    default_class: Option<String>,
+    /// The `volumeClaimTemplates` of each StatefulSet, with their names.
+    templates: BTreeMap<Key, Vec<(String, StorageRequest)>>,
 }
 
 impl Storage {
@@ -57,7 +83,7 @@ impl Storage {
         let modes = list(object, "spec.accessModes").iter().filter_map(Value::as_str);
         let claim = Claim {
             volume: text(object, "spec.volumeName"),
-            class: at(object, "spec.storageClassName").as_str().map(str::to_owned),
+            request: StorageRequest::of(object),
             phase: text(object, "status.phase"),
             access_modes: modes.map(str::to_owned).collect(),
             created: stamp(&text(object, "metadata.creationTimestamp")),
@@ -76,6 +102,9 @@ impl Storage {
             is_unrestricted: object["provisioner"] != "kubernetes.io/no-provisioner"
                 && list(object, "allowedTopologies").is_empty(),
         };
+        if at(object, "metadata.annotations")["storageclass.kubernetes.io/is-default-class"] == "true" {
+            self.default_class = Some(text(object, "metadata.name"));
+        }
         self.classes.insert(text(object, "metadata.name"), class);
     }
 
@@ -85,12 +114,57 @@ impl Storage {
         }
     }
 
+    pub(in crate::kubernetes) fn add_templates(&mut self, set: &Value) {
+        let templates = list(set, "spec.volumeClaimTemplates")
+            .iter()
+            .map(|one| (text(one, "metadata.name"), StorageRequest::of(one)));
+        self.templates.insert((namespace(set), text(set, "metadata.name")), templates.collect());
+    }
+
+    /// The claims that have to be created for a new pod, with their names.
+    pub(in crate::kubernetes) fn new_claims(&self, pod: &ListedPod) -> Vec<(String, StorageRequest)> {
+        let own = pod.volumes.iter().filter_map(|VolumeClaim { name, template }| match template {
+            // A pod from a template has no name yet when its volumes are read.
+            Some(template) => {
+                Some((format!("{}{}", pod.name, name.strip_prefix(&pod.name).unwrap_or(name)), template))
+            }
+            None => Some((name.clone(), &self.claim(pod, name)?.request)),
+        });
+        let of_set = self
+            .templates
+            .get(&(pod.namespace.clone(), pod.owner.1.clone()))
+            .filter(|_| pod.owner.0 == "StatefulSet");
+        let of_set =
+            of_set.into_iter().flatten().map(|(name, template)| (format!("{name}-{}", pod.name), template));
+        let with_class = |(name, request): (String, &StorageRequest)| {
+            (
+                name,
+                StorageRequest {
+                    class: request.class.clone().or_else(|| self.default_class.clone()),
+                    ..*request
+                },
+            )
+        };
+        own.chain(of_set)
+            .filter(|(name, _)| !self.claim(pod, name).is_some_and(Claim::exists))
+            .map(with_class)
+            .collect()
+    }
+
+    /// The requests of the claims that exist in a namespace.
+    pub(super) fn existing(&self, in_namespace: &str) -> impl Iterator<Item = &StorageRequest> {
+        self.claims
+            .iter()
+            .filter(move |(key, claim)| key.0 == in_namespace && claim.exists())
+            .map(|(_, claim)| &claim.request)
+    }
+
     fn claim(&self, pod: &ListedPod, name: &str) -> Option<&Claim> {
         self.claims.get(&(pod.namespace.clone(), name.to_owned()))
     }
 
     fn class(&self, claim: &Claim) -> Option<&Class> {
-        self.classes.get(claim.class.as_ref()?)
+        self.classes.get(claim.request.class.as_ref()?)
     }
 
     /// The volume of one of a pod's claims, which is empty if it isn't bound. `None` if the dump lacks the claim.
@@ -112,7 +186,7 @@ impl Storage {
     pub(super) fn blocker(&self, pod: &ListedPod, events: &EventLog) -> Option<String> {
         pod.volumes.iter().find_map(|volume| match self.claim(pod, &volume.name) {
             Some(claim) => self.why_unusable(pod, (&volume.name, claim), events),
-            None if volume.is_ephemeral => None,
+            None if volume.template.is_some() => None,
             None => self.why_missing(pod, &volume.name),
         })
     }
@@ -158,16 +232,17 @@ impl Storage {
         }
         let events = || events.about("PersistentVolumeClaim", (&pod.namespace, name), claim.created);
         let event = events().max_by_key(|event| (event.is_warning, event.time));
-        let class = claim.class.as_deref().filter(|class| !class.is_empty()).map(shown);
+        let class = claim.request.class.as_deref().filter(|class| !class.is_empty()).map(shown);
         let waits_for_pod = self.class(claim).is_some_and(|class| class.waits_for_pod)
             || events().any(|event| matches!(&*event.reason, "WaitForFirstConsumer" | "WaitForPodScheduled"));
-        let exists = claim.created.is_some() || !claim.phase.is_empty();
-        let has_free_volume = claim.class.as_ref().is_some_and(|class| self.static_classes.contains(class));
+
+        let has_free_volume =
+            claim.request.class.as_ref().is_some_and(|class| self.static_classes.contains(class));
         let cause = match class {
             Some(class) if !self.classes.is_empty() && self.class(claim).is_none() && !has_free_volume => {
                 format!("There is no StorageClass named {class}")
             }
-            _ if !exists => return None,
+            _ if !claim.exists() => return None,
             Some(class) if event.is_some_and(|event| event.is_warning) => {
                 format!("The claim is Pending, and its storage class is {class}")
             }

@@ -3,9 +3,12 @@
 //! A *blocker* is something outside the scheduler's model that has to be fixed first, such as an unbound claim. A forecast
 //! leaves such a pod out. The other findings only put into words what the simulation finds by itself.
 
+mod admission;
+pub(super) mod autoscaling;
 mod claims;
 mod nodes;
 mod startup;
+mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,17 +17,16 @@ use serde::{Deserialize, Serialize};
 use switchyard_kube::{Effect, Toleration};
 use switchyard_model::{CollectTree, SharedSort};
 
+use super::events::Event;
 use super::groups::Groups;
 use super::quotas::Quota;
 use super::{Assembly, Caveat, DEFAULT_SCHEDULER, Inventory, ListedNode, ListedPod};
 use crate::parse::{first_of, shown};
 
-pub(super) use claims::{Storage, VolumeClaim};
+pub(super) use admission::check_admission;
+pub(super) use claims::{Storage, StorageRequest, VolumeClaim};
 pub(super) use nodes::find_misfits;
 pub(super) use startup::Startup;
-
-/// Node labels of GKE, EKS and AKS, which all turn on the admission controller `ExtendedResourceToleration`.
-const MANAGED_LABELS: [&str; 3] = ["cloud.google.com/gke-", "eks.amazonaws.com/", "kubernetes.azure.com/"];
 
 /// What keeps a pod from starting. Each text is one or more sentences about "it".
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -44,6 +46,20 @@ pub struct Diagnosis {
     pub startup_problem: Option<Arc<str>>,
     /// Whether it has a node, but its phase is still Pending.
     pub is_starting: bool,
+    /// What the cluster reports about it or its owner, or about its node if it has one.
+    pub warning: Option<Arc<str>>,
+    /// What the cluster reports about a node that it needs, or about a pod that holds its accelerators.
+    pub node_warning: Option<Arc<str>>,
+    /// Set if it needs the room of a pod that it is meant to replace.
+    pub stuck_rollout: Option<Arc<str>>,
+    /// Whether an autoscaler may add a node for it. `None` if nothing in the dump says.
+    pub may_get_node: Option<bool>,
+    /// Whether its [`misfit`](Self::misfit) names a taint or a node's labels.
+    #[serde(default)]
+    pub is_misfit_by_rules: bool,
+    /// Whether it has resource claims whose devices can't be counted.
+    #[serde(default)]
+    pub has_uncounted_claims: bool,
 }
 
 impl ListedPod {
@@ -67,8 +83,8 @@ pub(super) fn add_implied_tolerations(
     nodes: &BTreeMap<Arc<str>, ListedNode>,
     pods: &mut [ListedPod],
 ) -> bool {
-    let mut labels = nodes.values().flat_map(|listed| &listed.node.labels.0);
-    if !labels.any(|(key, _)| MANAGED_LABELS.iter().any(|prefix| key.starts_with(prefix))) {
+    // GKE, EKS and AKS all turn on the admission controller `ExtendedResourceToleration`.
+    if !nodes.values().any(|listed| autoscaling::is_in_managed_cluster(&listed.node)) {
         return false;
     }
     let taints = nodes.values().flat_map(|listed| &listed.node.taints);
@@ -104,15 +120,24 @@ pub(super) fn find_blockers(pods: &mut [ListedPod], inventory: &Inventory, profi
         }
         pod.diagnosis.startup_problem = startup::problem(pod, &inventory.events).map(Arc::from);
         pod.diagnosis.is_starting = pod.startup.is_pending() && !pod.node.is_empty();
+        let events = &inventory.events;
         if !pod.is_pending() {
+            pod.diagnosis.warning = warnings::of_bound_pod(pod, events).map(Arc::from);
             continue;
         }
+        let own = warnings::of_pod(pod, events).or_else(|| warnings::of_owner(pod, events));
+        let all = own.into_iter().chain(warnings::of_autoscaler(pod, events));
+        pod.diagnosis.warning = all.reduce(|first, second| format!("{first} {second}")).map(Arc::from);
+        pod.diagnosis.may_get_node = autoscaling::decision(pod, events).map(Event::announces_node);
         let blocker = pod.rejection.clone().or_else(|| inventory.storage.blocker(pod, &inventory.events));
         pod.diagnosis.blocker = blocker.map(Arc::from);
         pod.caveats.extend(inventory.storage.contention(pod, &users));
-        let mut events = inventory.events.about("Pod", (&pod.namespace, &pod.name), pod.created);
-        if let Some(event) = events.find(|event| event.reason == "FailedResourceClaimCreation") {
-            pod.caveats.push(Caveat::obstacle(format!("Kubernetes reports {}.", event.quoted()), None));
+        let mut own = events.about("Pod", (&pod.namespace, &pod.name), pod.created);
+        if own.any(|event| event.reason == "FailedResourceClaimCreation") {
+            pod.caveats.push(Caveat::obstacle(
+                "It can't be scheduled until its resource claim is created.".to_owned(),
+                None,
+            ));
         }
         let is_known = pod.scheduler == DEFAULT_SCHEDULER
             || schedulers.contains(&pod.scheduler)
@@ -193,7 +218,10 @@ pub(super) fn apply_quotas(
             };
             // The quota explains the controller's failure.
             let explained = format!("exceeded quota: {},", rule.name);
-            let is_reported = pod.caveats.iter().any(|caveat| caveat.what.contains(&explained));
+            let failure = pod
+                .creation_failure
+                .take_if(|(message, _)| message.as_ref().is_none_or(|message| message.contains(&explained)));
+            let is_reported = failure.as_ref().is_some_and(|(message, _)| message.is_some());
             let effect = if is_reported {
                 "Until there is room, its controller can't create the pod, as its FailedCreate event says"
             } else if pod.owner.0.is_empty() {
@@ -202,9 +230,7 @@ pub(super) fn apply_quotas(
                 "Until there is room, its controller can't create the pod"
             };
             let sentence = format!("{} {holders}. {effect}.", rule.shortage(rule.charge(pod), *used));
-            pod.caveats.retain(|caveat| {
-                !caveat.what.contains(&explained) && caveat.what != super::groups::NOT_CREATED
-            });
+            pod.caveats.retain(|caveat| failure.as_ref().is_none_or(|(_, explained)| caveat != explained));
             // Only the model of kube-scheduler waits for quotas, and only for pods that it knows.
             if assembly.is_some() || users.is_empty() {
                 pod.caveats.push(Caveat::obstacle(sentence, None));

@@ -2,8 +2,9 @@
 
 use serde_json::Value;
 
+use super::warnings;
 use crate::kubernetes::ListedPod;
-use crate::kubernetes::events::{Event, EventLog, quotation};
+use crate::kubernetes::events::{EventLog, with_message};
 use crate::parse::json::{at, list, text};
 use crate::parse::shown;
 
@@ -72,10 +73,6 @@ impl Startup {
     }
 }
 
-fn with_message(reason: &str, message: &str) -> String {
-    if message.is_empty() { shown(reason) } else { format!("{}: {}", shown(reason), quotation(message)) }
-}
-
 /// The words that follow the name of a pod that has a node but isn't running.
 pub(super) fn problem(pod: &ListedPod, events: &EventLog) -> Option<String> {
     let node = shown(&pod.node);
@@ -92,18 +89,11 @@ pub(super) fn problem(pod: &ListedPod, events: &EventLog) -> Option<String> {
         Startup::Pending(detail) => ("hasn't started", detail),
         Startup::Restarting(detail) => ("isn't running", detail),
     };
-    let is_telling = |event: &&Event| event.is_warning && event.reason != "FailedScheduling";
-    let warnings = events.about("Pod", (&pod.namespace, &pod.name), pod.created).filter(is_telling);
-    // The kubelet repeats these after the event that has the cause.
-    let is_echo = |event: &Event| {
-        event.reason == "BackOff"
-            || ["Error: ", "Unable to attach or mount"].iter().any(|start| event.message.starts_with(start))
-    };
-    let warning = warnings.max_by_key(|event| (!is_echo(event), event.time));
+
     let sentences = [
         format!("{state}, although it is assigned to node {node}."),
         detail.clone(),
-        warning.map(|event| format!("Kubernetes reports {}.", event.quoted())).unwrap_or_default(),
+        warnings::of_bound_pod(pod, events).unwrap_or_default(),
     ];
     Some(sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" "))
 }

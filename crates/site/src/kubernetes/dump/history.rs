@@ -69,6 +69,8 @@ pub struct PastQueues {
     pub label_keys: BTreeSet<String>,
     /// What a replay leaves out, a noun phrase each.
     pub unmodeled: Vec<String>,
+    /// How many pods are left out because they are in none of the queues.
+    pub skipped_pods: usize,
 }
 
 impl PastJob {
@@ -154,13 +156,19 @@ impl Dump {
         }
         let skip =
             |listing: &mut Listing<'_>| listing.pods.extract_if(.., |_, pod| pod.queue.is_none()).count();
+        let skipped_pods = listings.iter_mut().map(skip).sum();
         let counts = [
-            (listings.iter_mut().map(skip).sum(), "pods outside the simulated queues, which are skipped"),
+            (skipped_pods, "pods outside the simulated queues, which are skipped"),
             (fractions, "fractional GPU requests, which are rounded up to whole GPUs"),
         ];
         let counts = counts.into_iter().filter(|(count, _)| *count > 0);
         let counts = counts.map(|(count, what)| format!("{what} (pods affected: {count})"));
-        Ok(PastQueues { queues, label_keys, unmodeled: counts.chain(self.groups.unmodeled(kind)).collect() })
+        Ok(PastQueues {
+            queues,
+            label_keys,
+            skipped_pods,
+            unmodeled: counts.chain(self.groups.unmodeled(kind)).collect(),
+        })
     }
 
     fn merge(&self, mut listings: Vec<Listing<'_>>) -> History {

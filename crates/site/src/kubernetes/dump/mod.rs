@@ -212,11 +212,12 @@ impl Dump {
         let has_implied_tolerations = !assembly.as_ref().is_some_and(Assembly::checks_taints_itself)
             && diagnosis::add_implied_tolerations(&nodes, &mut pods);
         diagnosis::find_blockers(&mut pods, &self.inventory, &is_profile);
+        diagnosis::check_admission(&mut pods, &self.inventory, &self.groups);
         let quotas = diagnosis::apply_quotas(&mut pods, &self.groups, assembly.as_ref());
         assembly.iter_mut().for_each(|assembly| assembly.apply_blockers(&pods));
         self.inventory.resolve(pods.iter_mut().filter(|pod| !pod.is_superseded));
         self.inventory.complete(&mut nodes, pods.iter());
-        diagnosis::find_misfits(&nodes, &mut pods);
+        diagnosis::find_misfits(&nodes, &mut pods, &self.inventory.events);
         let cluster =
             ClusterState::of(&nodes, &pods, assembly.as_ref(), budgets, &self.inventory, configuration)?;
         Ok(State {

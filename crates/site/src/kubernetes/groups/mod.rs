@@ -35,7 +35,7 @@ use crate::parse::{shown, stamp};
 
 pub(super) use history::JobName;
 pub use known::{KNOWN_SETTINGS, KnownSettings};
-pub(super) use manifests::NOT_CREATED;
+
 pub use manifests::SUSPENDED;
 use manifests::{Manifests, too_many_pods};
 pub(super) use membership::Membership;
@@ -271,6 +271,15 @@ impl Groups {
     /// The entries of a namespace's ResourceQuotas.
     pub(super) fn quota_rules(&self, in_namespace: &str) -> impl Iterator<Item = &QuotaRule> {
         self.namespaces.quota_rules(in_namespace)
+    }
+
+    /// Whether the files have this class, or a pod that was created with it.
+    pub(super) fn has_priority_class(&self, name: &str) -> bool {
+        self.priorities.contains_key(name)
+    }
+
+    pub(super) const fn runtime_classes(&self) -> &BTreeMap<String, Value> {
+        &self.namespaces.runtime_classes
     }
 
     /// Whether there are queues or jobs, which are of no use without nodes.

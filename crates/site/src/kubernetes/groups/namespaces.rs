@@ -21,7 +21,7 @@ pub(super) struct Namespaces {
     /// By namespace, and then by name.
     limit_ranges: BTreeMap<String, BTreeMap<String, Value>>,
     quotas: BTreeMap<String, BTreeMap<String, Vec<QuotaRule>>>,
-    runtime_classes: BTreeMap<String, Value>,
+    pub(super) runtime_classes: BTreeMap<String, Value>,
 }
 
 fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {

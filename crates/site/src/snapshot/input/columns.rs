@@ -45,7 +45,7 @@ impl Column {
     fn may_hold(&self, separator: char) -> bool {
         match self.key.as_str() {
             "JobName" | "Reason" | "NodesOrReason" | "Text" => true,
-            "Features" | "Licenses" => separator != ' ',
+            "Features" | "Licenses" => !separator.is_whitespace(),
             "Partition" | "NodeList" | "NodeName" | "Dependency" | "TRES" | "Gres" | "AvailableFeatures" => {
                 separator == ','
             }
@@ -69,7 +69,7 @@ impl Column {
                 !value.starts_with("cpu=")
                     || value.contains("node=") && value.split(',').all(|item| item.contains('='))
             }
-            "NodesOrReason" => value.starts_with('(') || !value.contains(' '),
+            "NodesOrReason" => value.starts_with('(') || !value.contains([' ', '\t']),
             _ => true,
         }
     }
@@ -87,7 +87,7 @@ fn words(line: &str) -> Vec<(usize, &str)> {
 }
 
 fn is_ruler(line: &str) -> bool {
-    line.starts_with('-') && line.bytes().all(|byte| matches!(byte, b'-' | b' '))
+    line.contains("--") && line.bytes().all(|byte| b"-|+: \t".contains(&byte))
 }
 
 /// What a line has in a column of fixed width.
@@ -102,14 +102,23 @@ impl Header {
         {
             return None;
         }
-        let separator = ['|', ';', ',', '\t'].into_iter().find(|&one| line.contains(one)).unwrap_or(' ');
+        // Editors and web pages turn some of the spaces between aligned columns into tabs.
+        let is_heading =
+            |text: &str| !text.is_empty() && (!text.contains(' ') || text.contains(char::is_lowercase));
+        let is_separator =
+            |&one: &char| line.contains(one) && (one != '\t' || line.trim().split(one).all(is_heading));
+        let separator = ['|', ';', ',', '\t'].into_iter().find(is_separator).unwrap_or(' ');
+        let expanded = paste::expand_tabs(line);
         let headings = match separator {
-            ' ' => words(line),
+            ' ' => words(&expanded),
             _ => line.split(separator).map(|heading| (0, heading.trim().trim_matches('"'))).collect(),
         };
         let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(_, heading)| heading == name));
         let of_queue = has("ST NODELIST(REASON) TIME_LEFT")
-            || has("STATE") && (separator == ' ' || has("TIME REASON NODELIST"))
+            || has("STATE")
+                && (separator == ' '
+                    || separator == '\t' && !has("END END_TIME")
+                    || has("TIME REASON NODELIST"))
             || has("NODELIST") && has("TIME");
         let (kind, keys) = match () {
             () if has("JobID JobIDRaw SUBMIT ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
@@ -142,6 +151,7 @@ impl Header {
         if !self.is_ruled() {
             return Ok(());
         }
+        let (line, next) = (&*paste::expand_tabs(line), &*paste::expand_tabs(next));
         if !is_ruler(next) {
             return Err(place
                 .error("the line of dashes under this header is missing; export the file with sacctmgr -P"));
@@ -220,12 +230,12 @@ impl Header {
             return Ok(());
         }
         let fields = match self.is_ruled() {
-            true if is_ruler(line) => return Ok(()),
-            true => Some(self.ruled_fields(line, assumptions)),
+            _ if is_ruler(line) => return Ok(()),
+            true => Some(self.ruled_fields(&paste::expand_tabs(line), assumptions)),
             false => self.fields(line),
         };
         let Some(fields) = fields else {
-            if self.separator == ' ' && paste::is_remark(line.trim()) {
+            if self.separator.is_whitespace() && paste::is_remark(line.trim()) {
                 assumptions.about(IGNORED, &format!("{}:{}", record.file, record.line));
                 return Ok(());
             }
@@ -267,9 +277,21 @@ impl Header {
 
     /// One value for each column. Values may be empty, and texts may have separators in them.
     fn fields(&self, line: &str) -> Option<Vec<String>> {
+        let by_words = || self.joined(&line.split_ascii_whitespace().collect::<Vec<_>>());
         if self.separator != ' ' {
             let plain: Vec<&str> = line.split(self.separator).collect();
-            return self.joined(&values::split_outside(line, self.separator)).or_else(|| self.joined(&plain));
+            let separated =
+                || self.joined(&values::split_outside(line, self.separator)).or_else(|| self.joined(&plain));
+            return match self.separator {
+                '\t' if plain.len() != self.columns.len() => by_words().or_else(separated),
+                '\t' => separated().or_else(by_words),
+                _ => separated(),
+            };
+        }
+        if line.contains('\t') {
+            // The tab stops are unknown, so the alignment is only a last resort.
+            let is_complete = line.split_ascii_whitespace().count() == self.columns.len();
+            return by_words().filter(|_| is_complete).or_else(|| self.fields(&paste::expand_tabs(line)));
         }
         let words = words(line);
         let mut plain: Vec<&str> = words.iter().map(|&(_, word)| word).collect();

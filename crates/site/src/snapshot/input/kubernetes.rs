@@ -89,6 +89,12 @@ impl Objects {
         for name in &unreadable_jobs {
             assumptions.about("A job is left out if the files don't say what its pods request", name);
         }
+        if !unreadable_jobs.is_empty() {
+            let names = crate::parse::first_of(&unreadable_jobs, 3);
+            assumptions.unread(&format!(
+                "Some jobs are left out, because the files don't say what their pods request ({names})"
+            ));
+        }
         if nodes.is_empty() && pods.is_empty() {
             return Err(SnapshotError(format!(
                 "the files have no nodes or pods; add the output of `{DUMP_COMMAND}`"

@@ -8,6 +8,7 @@ mod limits;
 mod pairs;
 mod paste;
 mod text;
+mod unread;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -75,6 +76,8 @@ pub(super) struct Input {
     pub(super) exact: Exact,
     pub(super) pods: Option<ClusterState>,
     bundle: Option<Arc<str>>,
+    /// The lines that look like jobs, but aren't part of a list.
+    unread: Vec<Record>,
 }
 
 impl Input {
@@ -137,6 +140,7 @@ impl Input {
             }
         }
         objects.finish(&mut input, assumptions)?;
+        input.report_unread(assumptions);
         input.add_jobs_of_sprio();
         input.interpret_over_subscribe();
         Ok(input)

@@ -1,5 +1,7 @@
 //! Recognizes what surrounds Slurm's output in text that was copied from a terminal.
 
+use std::borrow::Cow;
+
 use crate::snapshot::queue;
 
 const COMMANDS: [&str; 6] = ["squeue", "sinfo", "scontrol", "sacctmgr", "sprio", "sshare"];
@@ -9,6 +11,23 @@ const PROMPT_WORDS: usize = 6;
 
 /// The header that `squeue -h` omits and that `squeue | grep` drops.
 pub(super) const DEFAULT_SQUEUE: &str = "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)";
+
+/// Web pages keep columns aligned with no-break spaces.
+pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
+    if text.contains('\u{a0}') { text.replace('\u{a0}', " ").into() } else { text.into() }
+}
+
+/// The line as a terminal shows it, with a tab stop every eight columns.
+pub(super) fn expand_tabs(line: &str) -> Cow<'_, str> {
+    if !line.contains('\t') {
+        return line.into();
+    }
+    let pad = |part: &str| match part.strip_suffix('\t') {
+        Some(text) => text.to_owned() + &" ".repeat(8 - text.chars().count() % 8),
+        None => part.to_owned(),
+    };
+    line.split_inclusive('\t').map(pad).collect()
+}
 
 /// The Slurm command that a line runs, with or without a prompt.
 pub(super) fn command(line: &str) -> Option<&'static str> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::calendar;
 
 use super::columns::Header;
-use super::{Input, Kind, pairs, paste};
+use super::{Input, Kind, pairs, paste, unread};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
@@ -27,6 +27,7 @@ const FIRST_LINES: usize = 6;
 const FIRST_LINES_OF_PASTE: usize = 500;
 
 pub(super) fn part_of(head: &str) -> Option<Part> {
+    let head = &*paste::with_plain_spaces(head);
     let lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(FIRST_LINES_OF_PASTE).collect();
     let command = |line: &str| paste::command(line).filter(|_| !line.starts_with('#'));
@@ -74,6 +75,22 @@ enum Open {
     TopologyYaml,
 }
 
+impl Open {
+    /// Whether the list reads this line, or reports it as a damaged job.
+    fn takes(&self, whole: &str) -> bool {
+        let line = whole.trim();
+        match self {
+            Open::Table(header) if header.kind == Kind::Job => {
+                line.starts_with(char::is_numeric) || header.fits(whole)
+            }
+            Open::Table(header) => header.fits(whole),
+            Open::Pairs(kind, _) => line.contains('=') && (*kind == Kind::Job || !line.contains("JobState=")),
+            Open::Settings => line.contains('='),
+            _ => false,
+        }
+    }
+}
+
 pub(super) fn read(
     file: &Arc<str>,
     text: &str,
@@ -83,9 +100,12 @@ pub(super) fn read(
     let mut open = Open::Nothing;
     let mut unfinished = None;
     let mut cluster = None;
+    let mut are_jobs_announced = false;
+    let text = &*paste::with_plain_spaces(text);
     let mut lines = (1..).zip(text.lines()).peekable();
     while let Some((number, whole)) = lines.next() {
-        let line = whole.trim();
+        let spaced = whole.contains('\t').then(|| whole.replace('\t', " "));
+        let line = spaced.as_deref().unwrap_or(whole).trim();
         let mut record = Record::new(file, number);
         let following = lines.peek().map_or("", |(_, next)| next);
         let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
@@ -137,10 +157,15 @@ pub(super) fn read(
             input.add(Kind::Moment, record);
             continue;
         } else if line.starts_with("CLUSTER: ") {
-            if *cluster.get_or_insert(line) != line {
+            if *cluster.get_or_insert_with(|| line.to_owned()) != line {
                 return Err(record.error("a second cluster starts here; select one with --clusters"));
             }
             continue;
+        } else if !open.takes(whole) && unread::is_like_job(line, are_jobs_announced) {
+            input.add_unread(line, record);
+            continue;
+        } else if !open.takes(whole) && unread::announces_jobs(line) {
+            Open::Nothing
         } else if let Open::Table(header) = &open
             && (paste::is_prompt(line) || paste::is_header(line, following) && !header.is_ruled())
             && !header.fits(whole)
@@ -151,12 +176,13 @@ pub(super) fn read(
                 Open::Pairs(kind, record) => pairs::add(*kind, line, record)?,
                 _ if empty(line).is_some() => {}
                 Open::Table(header) => header.add_row(whole, record, input, assumptions)?,
-                _ if paste::is_prompt(line) => {}
+                _ if paste::is_prompt(line) => are_jobs_announced = false,
                 Open::Settings => add_setting(line, record, &mut input.settings),
                 _ => assumptions.about(IGNORED, &format!("{file}:{number}")),
             }
             continue;
         };
+        are_jobs_announced = matches!(next, Open::Nothing) && unread::announces_jobs(line);
         if let Open::Pairs(kind, record) = std::mem::replace(&mut open, next) {
             input.add(kind, record);
         }

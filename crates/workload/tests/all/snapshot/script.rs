@@ -146,3 +146,9 @@ fn unmodeled_partition_settings_are_reported() {
     let partitions = file("partitions.txt").replacen("LLN=NO", "LLN=YES", 1);
     assumes(&read(&[&partitions, &file("nodes.txt")]), "not modeled (LLN of cpu)");
 }
+
+#[test]
+fn the_minimum_of_each_qos_is_exported() {
+    let (_, text) = run("columns", r#"sacctmgr() { echo "${4#format=}" | tr , '|'; }"#, &[]);
+    assert!(text.lines().any(|line| line.starts_with("Name|") && line.contains("|MinTRES")), "{text}");
+}

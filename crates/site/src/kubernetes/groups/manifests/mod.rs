@@ -25,7 +25,6 @@ use crate::parse::json::{at, list, text};
 pub use controllers::SUSPENDED;
 pub(super) use kueue::workload;
 pub(super) use pod_group::of_pod;
-pub(in crate::kubernetes) use uncreated::NOT_CREATED;
 
 const KUEUE_QUEUE: &str = "kueue.x-k8s.io/queue-name";
 const KAI_QUEUE: &str = "kai.scheduler/queue";

@@ -15,8 +15,7 @@ use crate::parse::json::{at, list, text};
 use crate::parse::stamp;
 
 /// The sentence for a missing pod if nothing says why it is missing.
-pub(in crate::kubernetes) const NOT_CREATED: &str =
-    "Its controller hasn't created the pod, and the dump doesn't say why.";
+const NOT_CREATED: &str = "Its controller hasn't created the pod, and the dump doesn't say why.";
 
 /// For a Job, Deployment or StatefulSet from the cluster, how many pods it should have and how many its status counts.
 pub(super) fn pod_counts(object: &Value) -> Option<(u64, u64)> {
@@ -86,14 +85,19 @@ impl Groups {
             };
             (pod.queue_manager, pod.is_gang) = (None, false);
             pod.membership.manifest = Some(format!("{}/{}", namespace(&object), key.1));
-            match failure {
-                _ if job.is_suspended() => pod.gates.push(SUSPENDED.to_owned()),
+            let caveat = match &failure {
                 Some(message) => {
-                    let sentence = format!("Its controller can't create the pod: {}.", quotation(&message));
+                    let sentence = format!("Its controller can't create the pod: {}.", quotation(message));
                     let lacks_quota = message.contains("quota") && self.quota_rules(&key.0).next().is_none();
-                    pod.caveats.push(Caveat::obstacle(sentence, lacks_quota.then_some("resourcequotas")));
+                    Caveat::obstacle(sentence, lacks_quota.then_some("resourcequotas"))
                 }
-                None => pod.caveats.push(Caveat::obstacle(NOT_CREATED.to_owned(), Some("pods,events"))),
+                None => Caveat::obstacle(NOT_CREATED.to_owned(), Some("pods,events")),
+            };
+            if job.is_suspended() {
+                pod.gates.push(SUSPENDED.to_owned());
+            } else {
+                pod.caveats.push(caveat.clone());
+                pod.creation_failure = Some((failure, caveat));
             }
             let first = reported.max(counts.get(&key).copied().unwrap_or(0));
             let room = TEMPLATE_PODS_MAX.saturating_sub(pods.len() as u64);

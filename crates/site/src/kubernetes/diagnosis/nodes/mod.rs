@@ -1,5 +1,8 @@
 //! Why no node would take a pod, even after all jobs have ended.
 
+mod reported;
+mod rollout;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -8,14 +11,24 @@ use switchyard_kube::{
 };
 use switchyard_model::{CollectTree, NamedResources, SharedSort};
 
+use super::{Diagnosis, autoscaling};
+use crate::kubernetes::events::EventLog;
 use crate::kubernetes::quotas::shown_amount;
 use crate::kubernetes::resources::is_accelerator;
-use crate::kubernetes::{ListedNode, ListedPod};
+use crate::kubernetes::{Caveat, ListedNode, ListedPod};
 use crate::parse::{first_of, shown};
 
 /// How many problems, nodes or values are named.
 const NAMED: usize = 3;
-const AFFINITY: &str = "Its node affinity";
+
+/// What requires a label of a node.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Subject {
+    Affinity,
+    NodeSelector,
+    /// The volume of the claim with this name.
+    Volume(String),
+}
 
 /// What rules out a node for a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +38,9 @@ enum Problem {
     /// The taint, and whether it is named after a resource that the pod requests.
     Taint(String, bool),
     /// What requires a label, the requirement, and the label's key.
-    Label(String, String, Arc<str>),
+    Label(Subject, String, Arc<str>),
+    /// A resource that the node would have enough of if all its devices were healthy.
+    Unhealthy(String),
     /// A resource and the pod's request.
     TooSmall(String, u64),
     /// A resource that services leave too little of.
@@ -36,44 +51,116 @@ enum Problem {
 struct Candidate<'a> {
     listed: &'a ListedNode,
     allocatable: NamedResources,
-    services: Vec<(String, NamedResources)>,
+    services: Vec<(&'a ListedPod, NamedResources)>,
+    /// Its pods about which the cluster reports a problem.
+    troubled: Vec<&'a ListedPod>,
     /// What no pod holds right now.
     free: NamedResources,
 }
 
 /// Gives each pending pod that no node would take the reasons for that.
-pub(in crate::kubernetes) fn find_misfits(nodes: &BTreeMap<Arc<str>, ListedNode>, pods: &mut [ListedPod]) {
+pub(in crate::kubernetes) fn find_misfits(
+    nodes: &BTreeMap<Arc<str>, ListedNode>,
+    pods: &mut [ListedPod],
+    events: &EventLog,
+) {
     let candidate = |listed| Candidate {
         listed,
         allocatable: allocatable(listed),
         services: Vec::new(),
+        troubled: Vec::new(),
         free: allocatable(listed),
     };
     let mut candidates: BTreeMap<&str, Candidate<'_>> =
         nodes.iter().map(|(name, listed)| (&**name, candidate(listed))).collect_tree();
-    for pod in pods.iter().filter(|pod| pod.is_live()) {
+    let (pending, bound): (Vec<_>, Vec<_>) =
+        pods.iter_mut().filter(|pod| pod.is_live()).partition(|pod| pod.is_pending());
+    for pod in &bound {
         let Some(node) = candidates.get_mut(&*pod.node) else { continue };
         let held = requests(pod);
         node.free.remove_all(&held);
+        if pod.diagnosis.startup_problem.is_some() || pod.diagnosis.warning.is_some() {
+            node.troubled.push(pod);
+        }
         if pod.is_service && pod.deadline_secs.is_none() && !pod.is_terminating {
-            node.services.push((shown(&pod.label()), held));
+            node.services.push((pod, held));
         }
     }
     let candidates: Vec<Candidate<'_>> = candidates.into_values().collect();
-    let broken_plugin =
-        pods.iter().filter(|pod| pod.is_live() && pod.name.contains("device-plugin")).find_map(|pod| {
-            Some(format!(" The pod {} {}", shown(&pod.label()), pod.diagnosis.startup_problem.as_ref()?))
-        });
-    let mut known: BTreeMap<String, [Option<Arc<str>>; 2]> = BTreeMap::new();
-    for pod in pods.iter_mut().filter(|pod| pod.is_pending() && !candidates.is_empty()) {
-        let spec = &pod.spec;
+    let mut known: BTreeMap<String, Diagnosis> = BTreeMap::new();
+    for pod in pending.into_iter().filter(|_| !candidates.is_empty()) {
+        let (spec, own) = (&pod.spec, &pod.diagnosis);
         let rules = (&spec.node_selector, &spec.required_nodes, &spec.tolerations, &pod.volume_affinity);
-        let key = format!("{:?}", (rules, spec.requests, &pod.named, pod.is_uncreated()));
-        let find = || match misfit(pod, &candidates, broken_plugin.as_deref()) {
-            Some(misfit) => [Some(misfit.into()), None],
-            None => [None, idle_nodes(pod, &candidates).map(Arc::from)],
+        let key = format!(
+            "{:?}",
+            (rules, spec.requests, &pod.named, pod.is_uncreated(), own.may_get_node, own.warning.is_some())
+        );
+        let found = known.entry(key).or_insert_with(|| diagnose(pod, &candidates, events)).clone();
+        let Diagnosis { misfit, is_misfit_by_rules, idle_nodes, node_warning, may_get_node, .. } = found;
+        if misfit.is_some() && may_get_node == Some(true) {
+            let sentence = if own.may_get_node.is_some() {
+                "The dump doesn't say when the new node will be ready."
+            } else {
+                "If a node pool has scaled to zero, the autoscaler may add a node. Otherwise, add one, or check the device plugin."
+            };
+            pod.caveats.push(Caveat::obstacle(sentence.to_owned(), None));
+        }
+        let stuck_rollout = rollout::stuck_rollout(pod, &candidates).map(Arc::from);
+        pod.diagnosis = Diagnosis {
+            misfit,
+            is_misfit_by_rules,
+            idle_nodes,
+            node_warning,
+            may_get_node,
+            stuck_rollout,
+            ..std::mem::take(&mut pod.diagnosis)
         };
-        [pod.diagnosis.misfit, pod.diagnosis.idle_nodes] = known.entry(key).or_insert_with(find).clone();
+    }
+}
+
+/// The findings that all pods with the same requests and rules share.
+fn diagnose(pod: &ListedPod, all: &[Candidate<'_>], events: &EventLog) -> Diagnosis {
+    let mut found = Diagnosis {
+        may_get_node: pod.diagnosis.may_get_node,
+        node_warning: reported::node_warning(pod, all, events).map(Arc::from),
+        ..Diagnosis::default()
+    };
+    if let Some((resource, _)) =
+        pod.named.iter().find(|(name, _)| all.iter().all(|node| node.allocatable.get(name) == 0))
+    {
+        let nodes = || all.iter().map(|node| &node.listed.node);
+        let has_hardware = all.iter().any(|node| node.should_offer(resource));
+        let can_grow =
+            nodes().any(|node| autoscaling::manages(node) || autoscaling::is_in_managed_cluster(node));
+        if can_grow && !has_hardware && is_accelerator(resource) && found.node_warning.is_none() {
+            found.may_get_node.get_or_insert(true);
+        }
+        let is_explained = found.node_warning.is_some()
+            || !has_hardware && (found.may_get_node.is_some() || pod.diagnosis.warning.is_some());
+        found.misfit = Some(not_offered(resource, all, is_explained).into());
+    } else if let Some((misfit, is_by_rules)) = misfit(pod, all) {
+        (found.misfit, found.is_misfit_by_rules) = (Some(misfit.into()), is_by_rules);
+    } else {
+        found.idle_nodes = idle_nodes(pod, all).map(Arc::from);
+    }
+    found
+}
+
+impl Candidate<'_> {
+    /// Whether it has or once had this resource, or seems to have some accelerator if that is one.
+    fn should_offer(&self, resource: &str) -> bool {
+        let ListedNode { node, exhausted, .. } = self.listed;
+        self.allocatable.get(resource) > 0
+            || exhausted.iter().any(|name| name == resource)
+            || is_accelerator(resource)
+                && (node.allocatable.gpus > 0 || autoscaling::seems_to_have_gpus(node))
+    }
+
+    /// What would be free if all its devices were healthy.
+    fn free_if_healthy(&self) -> NamedResources {
+        let mut free = self.free.clone();
+        free.add_all(&self.listed.unhealthy);
+        free
     }
 }
 
@@ -93,16 +180,13 @@ fn requests(pod: &ListedPod) -> NamedResources {
     all
 }
 
-fn misfit(pod: &ListedPod, all: &[Candidate<'_>], broken_plugin: Option<&str>) -> Option<String> {
+/// Also returns whether the sentences name a taint or a selector.
+fn misfit(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<(String, bool)> {
     let (mut nodes, mut sentences): (Vec<&Candidate<'_>>, _) = (all.iter().collect(), Vec::new());
-    for (resource, _) in pod.named.iter() {
-        if all.iter().all(|node| node.allocatable.get(resource) == 0) {
-            return Some(not_offered(resource, all, broken_plugin));
-        }
-    }
+
     // The nodes without its accelerator aren't worth explaining.
     if let Some((resource, _)) = pod.named.iter().find(|(name, _)| is_accelerator(name)) {
-        nodes.retain(|node| node.allocatable.get(resource) > 0);
+        nodes.retain(|node| node.allocatable.get(resource) > 0 || node.listed.unhealthy.get(resource) > 0);
         if nodes.len() < all.len() {
             let verb = if nodes.len() == 1 { "has" } else { "have" };
             sentences.push(format!("Only {} {verb} {}.", names(&nodes), resource_name(resource)));
@@ -125,21 +209,31 @@ fn misfit(pod: &ListedPod, all: &[Candidate<'_>], broken_plugin: Option<&str>) -
     let mut problems: Vec<_> = problems.into_iter().collect();
     problems.shared_sort_by_key(|(_, (fewest, _))| *fewest);
     sentences.extend(problems.iter().take(NAMED).map(|(problem, (_, nodes))| problem.sentence(pod, nodes)));
-    Some(sentences.join(" "))
+    let is_rule = |problem: &Problem| match problem {
+        Problem::Label(subject, ..) => !matches!(subject, Subject::Volume(_)),
+        problem => matches!(problem, Problem::Taint(..)),
+    };
+    Some((sentences.join(" "), problems.iter().take(NAMED).any(|(problem, _)| is_rule(problem))))
 }
 
 /// Names the first thing that keeps a pod off nodes with free accelerators, unless the pod asked for other nodes itself.
 fn idle_nodes(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {
-    pod.named.iter().find(|(name, _)| is_accelerator(name))?;
+    let (device, _) = pod.named.iter().find(|(name, _)| is_accelerator(name))?;
     let wanted = requests(pod);
     let is_selected = |node: &&Candidate<'_>| {
-        mismatch("", std::slice::from_ref(&pod.spec.node_selector), &node.listed.node).is_none()
+        mismatch(Subject::NodeSelector, std::slice::from_ref(&pod.spec.node_selector), &node.listed.node)
+            .is_none()
     };
-    let mut problems =
-        all.iter().filter(|node| node.free.covers(&wanted)).filter(is_selected).filter_map(|node| {
-            let own = problems_of(pod, &wanted, node);
-            let is_own_choice =
-                |problem: &Problem| matches!(problem, Problem::Label(subject, ..) if subject == AFFINITY);
+    let mut problems = all
+        .iter()
+        .filter(|node| node.free_if_healthy().covers(&wanted))
+        .filter(is_selected)
+        .filter_map(|node| {
+            let mut own = problems_of(pod, &wanted, node);
+            own.extend(
+                (node.free.get(device) < wanted.get(device)).then(|| Problem::Unhealthy(device.to_string())),
+            );
+            let is_own_choice = |problem: &Problem| matches!(problem, Problem::Label(Subject::Affinity, ..));
             Some((own.first().filter(|_| !own.iter().any(is_own_choice))?.clone(), node))
         });
     let (first, node) = problems.next()?;
@@ -148,7 +242,8 @@ fn idle_nodes(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {
     Some(format!("There is room on nodes that it can't use. {}", first.sentence(pod, &nodes)))
 }
 
-fn not_offered(resource: &str, nodes: &[Candidate<'_>], broken_plugin: Option<&str>) -> String {
+/// If the cluster has said why, `is_explained` leaves out our guess.
+fn not_offered(resource: &str, nodes: &[Candidate<'_>], is_explained: bool) -> String {
     let lead = format!("No node offers {}.", resource_name(resource));
     let unhealthy: Vec<&Candidate<'_>> =
         nodes.iter().filter(|node| node.listed.exhausted.iter().any(|name| name == resource)).collect();
@@ -158,9 +253,12 @@ fn not_offered(resource: &str, nodes: &[Candidate<'_>], broken_plugin: Option<&s
     let others: Vec<String> = others.into_iter().collect();
     let hint = if resource.starts_with(CLAIM_PREFIX) {
         " Check the claim's deviceClassName and the driver's ResourceSlices.".to_owned()
-    } else if !resource.contains('/') {
+    } else if !resource.contains('/') || is_explained && others.is_empty() && unhealthy.is_empty() {
         String::new()
-    } else if !others.is_empty() && (is_accelerator(resource) || resource.to_lowercase().contains("gpu")) {
+    } else if !others.is_empty()
+        && unhealthy.iter().all(|node| node.listed.unhealthy.get(resource) == 0)
+        && (is_accelerator(resource) || resource.to_lowercase().contains("gpu"))
+    {
         format!(" The nodes have {} instead, so check the resource's name.", first_of(&others, 2 * NAMED))
     } else if unhealthy.is_empty() {
         " Its device plugin may be missing or broken.".to_owned()
@@ -170,7 +268,7 @@ fn not_offered(resource: &str, nodes: &[Candidate<'_>], broken_plugin: Option<&s
             names(&unhealthy)
         )
     };
-    format!("{lead}{hint}{}", broken_plugin.unwrap_or_default())
+    lead + &hint
 }
 
 fn problems_of(pod: &ListedPod, wanted: &NamedResources, candidate: &Candidate<'_>) -> Vec<Problem> {
@@ -185,19 +283,26 @@ fn problems_of(pod: &ListedPod, wanted: &NamedResources, candidate: &Candidate<'
         let name = format!("{}{value}:{:?}", shown(&taint.key), taint.effect);
         found.push(Problem::Taint(name, wanted.get(&taint.key) > 0));
     }
-    found.extend(mismatch("Its nodeSelector", std::slice::from_ref(&spec.node_selector), node));
-    let of_volume = pod.volume_affinity.iter().find_map(|(claim, terms)| {
-        mismatch(&format!("The volume of its PersistentVolumeClaim {}", shown(claim)), terms, node)
-    });
+    found.extend(mismatch(Subject::NodeSelector, std::slice::from_ref(&spec.node_selector), node));
+    let of_volume = pod
+        .volume_affinity
+        .iter()
+        .find_map(|(claim, terms)| mismatch(Subject::Volume(shown(claim)), terms, node));
     // The node affinity includes that of the volumes.
-    found.extend(of_volume.or_else(|| mismatch(AFFINITY, &spec.required_nodes, node)));
+    found.extend(of_volume.or_else(|| mismatch(Subject::Affinity, &spec.required_nodes, node)));
     for (resource, amount) in wanted.iter() {
         let held = candidate.services.iter().map(|(_, own)| own.get(resource)).fold(0, u64::saturating_add);
-        match candidate.allocatable.get(resource) {
-            most if amount > most => found.push(Problem::TooSmall(resource.to_string(), amount)),
-            most if amount > most.saturating_sub(held) => found.push(Problem::Held(resource.to_string())),
-            _ => {}
+        let healthy = candidate.allocatable.get(resource);
+        let capacity = healthy.saturating_add(candidate.listed.unhealthy.get(resource));
+        if amount > capacity {
+            found.push(Problem::TooSmall(resource.to_string(), amount));
+            continue;
         }
+        let is_held = amount > capacity.saturating_sub(held);
+        if amount > healthy || !is_held && amount > healthy.saturating_sub(held) {
+            found.push(Problem::Unhealthy(resource.to_string()));
+        }
+        found.extend(is_held.then(|| Problem::Held(resource.to_string())));
     }
     found
 }
@@ -207,11 +312,11 @@ fn label<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
 }
 
 /// `None` if there are no terms, or the node matches one of them.
-fn mismatch(subject: &str, terms: &[Selector], node: &Node) -> Option<Problem> {
+fn mismatch(subject: Subject, terms: &[Selector], node: &Node) -> Option<Problem> {
     let failed = terms.iter().map(|term| term.0.iter().find(|rule| !rule.holds(label(node, &rule.key))));
     let failed: Vec<&Requirement> = failed.collect::<Option<_>>()?;
     let rules: Vec<String> = failed.iter().take(NAMED).map(|rule| requirement(rule)).collect();
-    Some(Problem::Label(subject.to_owned(), rules.join(" or "), Arc::clone(&failed.first()?.key)))
+    Some(Problem::Label(subject, rules.join(" or "), Arc::clone(&failed.first()?.key)))
 }
 
 /// A requirement in the syntax of `kubectl --selector`.
@@ -270,7 +375,25 @@ impl Problem {
                     [] => "no such label".to_owned(),
                     values => first_of(values, NAMED),
                 };
+                let subject = match subject {
+                    Subject::Affinity => "Its node affinity",
+                    Subject::NodeSelector => "Its nodeSelector",
+                    Subject::Volume(claim) => &format!("The volume of its PersistentVolumeClaim {claim}"),
+                };
                 format!("{subject} requires {rule}, but {names} {has} {found}.")
+            }
+            Problem::Unhealthy(resource) => {
+                let sum = |of: fn(&ListedNode) -> &NamedResources| {
+                    nodes.iter().map(|node| of(node.listed).get(resource)).fold(0, u64::saturating_add)
+                };
+                let (healthy, unhealthy) = (sum(|node| &node.named), sum(|node| &node.unhealthy));
+                format!(
+                    "N{} {has} a capacity of {} {} but only {healthy} allocatable, so {unhealthy} {} unhealthy. Check the device plugin's log.",
+                    &names[1..],
+                    healthy.saturating_add(unhealthy),
+                    resource_name(resource),
+                    if unhealthy == 1 { "is" } else { "are" }
+                )
             }
             Problem::TooSmall(resource, wanted) => {
                 let most = nodes.iter().map(|node| node.allocatable.get(resource)).max().unwrap_or(0);
@@ -282,7 +405,10 @@ impl Problem {
             }
             Problem::Held(resource) => {
                 let services = nodes.iter().flat_map(|node| &node.services);
-                let largest = services.max_by_key(|(_, own)| own.get(resource)).map_or("", |(name, _)| name);
+                let largest = services
+                    .max_by_key(|(_, own)| own.get(resource))
+                    .map(|(pod, _)| shown(&pod.label()))
+                    .unwrap_or_default();
                 format!(
                     "Pods that run indefinitely, such as {largest}, hold the {} that it needs on {names}.",
                     resource_name(resource)
