@@ -27,6 +27,24 @@ impl PolicySpec {
         PolicySpec { base: name.to_owned(), modifiers: Vec::new() }
     }
 
+    /// Parses a policy that a scenario may define. The name is checked when the policy is [built](Self::variant).
+    ///
+    /// # Errors
+    /// When a modifier is malformed.
+    pub fn with_any_name(text: &str) -> Result<PolicySpec, String> {
+        let mut parts = text.split('+').map(str::trim);
+        let mut spec = PolicySpec::named(parts.next().unwrap_or_default());
+        for part in parts {
+            let (key, value) = part.split_once('=').ok_or_else(|| {
+                format!(
+                    "invalid modifier \"{part}\" in the policy \"{text}\"; expected NAME+KEY=VALUE, such as easy+order=shortest"
+                )
+            })?;
+            spec.modifiers.push((key.trim().to_owned(), value.trim().to_owned()));
+        }
+        Ok(spec)
+    }
+
     /// Whether it needs the profile of `--scheduler-config`.
     pub fn needs_config(&self) -> bool {
         CONFIGURED_POLICY.contains(&self.base.as_str())
@@ -58,10 +76,8 @@ impl FromStr for PolicySpec {
     type Err = String;
 
     fn from_str(text: &str) -> Result<PolicySpec, String> {
-        let mut parts = text.split('+').map(str::trim);
-        let mut spec = PolicySpec::named(parts.next().unwrap_or_default());
-        let name = &spec.base;
-        if name != OF_CONF && !spec.needs_config() {
+        let name = text.split('+').next().unwrap_or_default().trim();
+        if name != OF_CONF && !CONFIGURED_POLICY.contains(&name) {
             Policy::named(name).map_err(|error| match PodPolicy::named(name) {
                 Ok(_) => {
                     format!("{name} is a policy for pods, not jobs; use `switchyard pods --policy {name}`")
@@ -69,15 +85,7 @@ impl FromStr for PolicySpec {
                 Err(_) => error.to_string(),
             })?;
         }
-        for part in parts {
-            let (key, value) = part.split_once('=').ok_or_else(|| {
-                format!(
-                    "invalid modifier \"{part}\" in the policy \"{text}\"; expected NAME+KEY=VALUE, such as easy+order=shortest"
-                )
-            })?;
-            spec.modifiers.push((key.trim().to_owned(), value.trim().to_owned()));
-        }
-        Ok(spec)
+        PolicySpec::with_any_name(text)
     }
 }
 

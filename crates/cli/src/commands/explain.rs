@@ -106,8 +106,11 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         return Ok(Exit::Ok);
     };
     let mut session = crate::session::new();
-    let mut single =
-        SingleRun::open(RunRequest::new(args.settings.spec()?, args.input.clone()), &Ok, &mut session)?;
+    let mut single = SingleRun::open(
+        RunRequest::new(args.settings.spec_for(args.input.scenario.as_deref())?, args.input.clone()),
+        &Ok,
+        &mut session,
+    )?;
     if single.run.has_initial_state() {
         return refuse!("explain can't start from a scenario's initial state; use `switchyard run`");
     }

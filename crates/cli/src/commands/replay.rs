@@ -71,8 +71,8 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
     paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
     let mut session = session::new();
-    let mut single =
-        SingleRun::open(RunRequest::new(args.settings.spec()?, args.input.clone()), &Ok, &mut session)?;
+    let spec = args.settings.spec_for(args.input.scenario.as_deref())?;
+    let mut single = SingleRun::open(RunRequest::new(spec, args.input.clone()), &Ok, &mut session)?;
     notes::before_replay(&single, &mut session);
     let (replayed, recorded) =
         with_replay_bar(single.instance.workload.jobs.len(), |tell| single.replay(tell, &mut session))?;

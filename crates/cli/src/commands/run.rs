@@ -75,7 +75,7 @@ pub(crate) struct RunArgs {
 const STEPS_PER_REPORT: u64 = 10_000;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
-    let spec = args.settings.spec()?;
+    let spec = args.settings.spec_for(args.scenario.as_deref())?;
     let path = args.scenario.as_deref().unwrap_or(Path::new(builtin::SCENARIO.name));
     let file = open::name_of(path);
     let text = if args.example {

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use switchyard_inputs::values::{assign, file_named};
-use switchyard_settings::{FrontEnd, RunSpec, Setting, table};
+use switchyard_settings::{FrontEnd, PolicySpec, RunSpec, Setting, table};
 
 use crate::failure::Failure;
 use crate::session;
@@ -52,10 +52,22 @@ pub(crate) struct SettingArgs<S = ForReplay> {
 
 impl<S: Scope> SettingArgs<S> {
     pub(crate) fn spec(&self) -> Result<RunSpec, Failure> {
+        self.spec_for(None)
+    }
+
+    /// With a scenario, `--policy` can also name one of that file's own policies.
+    pub(crate) fn spec_for(&self, scenario: Option<&Path>) -> Result<RunSpec, Failure> {
         let mut spec = RunSpec::default();
         for (setting, values) in &self.given {
             let value = values.join(&setting.separator.map(String::from).unwrap_or_default());
-            assign(&mut spec, S::FRONT_END, setting.key, &value, &session::new())?;
+            if scenario.is_some()
+                && **setting == table::POLICY
+                && let Ok(policy) = PolicySpec::with_any_name(&value)
+            {
+                spec.policy = Some(policy);
+            } else {
+                assign(&mut spec, S::FRONT_END, setting.key, &value, &session::new())?;
+            }
         }
         Ok(spec)
     }
