@@ -111,6 +111,8 @@ export interface Job {
   attained_gpu_minutes: number;
   qos: string;
   partition: string;
+  /** Its own ID in the input table, or `id` if it has none. */
+  input_id: number | string;
   /** Its cells in the columns of the input table that the reader doesn't use. `job.name` stands for `job.columns.name`. */
   columns: Record<string, number | string | boolean | null>;
 }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Outcome, SharedSort, SimTime};
+use switchyard_model::{Fleet, JobId, Outcome, SharedSort, SimTime};
 use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
-use switchyard_scheduler::{Run, Span};
+use switchyard_scheduler::{Run, Span, StepwiseReplay};
 
 const fn is_interruption(outcome: Outcome) -> bool {
     matches!(outcome, Outcome::NodeFail | Outcome::Preempted | Outcome::Cancelled)
@@ -58,6 +58,23 @@ pub(crate) fn combined(run: &Run) -> Run {
     }
 }
 
+/// The schedule in which the `suspended` spans count as delivered work, or `None` if there are none.
+pub(crate) fn with_turns_delivered(run: &Run, suspended: &[usize]) -> Option<Run> {
+    let mut run = (!suspended.is_empty()).then(|| run.clone())?;
+    for &index in suspended {
+        (run.spans[index].outcome, run.spans[index].preempted_at) = (Outcome::Completed, None);
+    }
+    Some(run)
+}
+
+/// The GPU time of these spans, or their CPU time on a cluster without GPUs.
+pub(crate) fn time_of(run: &Run, spans: &[usize]) -> ResourceTime {
+    let resource = Resource::main(&run.capacity);
+    let time =
+        |span: &Span| ResourceTime::of(resource.amount(&span.placement.total()), span.end.since(span.start));
+    spans.iter().map(|&index| time(&run.spans[index])).sum()
+}
+
 /// The share of all GPU time that was free on nodes with at least one job. `None` on a cluster without GPUs.
 pub(crate) fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
     if !fleet.has_gpus() {
@@ -81,4 +98,19 @@ pub(crate) fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
     let period = Horizon::FirstSubmitToLastEnd.window(&occupancy.spans).length();
     let capacity = ResourceTime::of(Resource::Gpus.amount(&occupancy.capacity), period);
     Some((on_busy_nodes - allocated.min(on_busy_nodes)).share_of(capacity))
+}
+
+/// The GPU-hours that preemptions have cost each job.
+pub(crate) fn lost_by_job(replay: &StepwiseReplay<'_>) -> BTreeMap<JobId, f64> {
+    let (resource, spans) = (Resource::main(&replay.cluster().capacity()), replay.spans());
+    let hours =
+        |span: &Span, time| ResourceTime::of(resource.amount(&span.placement.total()), time).as_hours_f64();
+    let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
+    for span in spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
+        *lost.entry(span.job).or_default() += hours(span, span.end.since(span.start));
+    }
+    for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
+        lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
+    }
+    lost
 }

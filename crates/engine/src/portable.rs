@@ -63,7 +63,12 @@ impl Portable {
             scripts.iter().any(|text| is_field(text) || text.contains(&format!("\"{name}\"")))
         };
         let mut names = self.start.input_table().names().iter().map(String::as_str);
-        names.clone().find(|name| is_read(name)).or_else(|| names.next().filter(|_| is_read("columns")))
+        let id = self.start.input_table().id_column().map(|_| "input_id");
+        names
+            .clone()
+            .chain(id)
+            .find(|name| is_read(name))
+            .or_else(|| names.next().filter(|_| is_read("columns")))
     }
 
     /// A scenario that generates or lists its jobs. Listed jobs count from 1, so other IDs need `may_renumber`, and become labels.

@@ -5,14 +5,14 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, SimTime, Site};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::metrics::{
-    Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, Serving, UsageLedger,
+    Curves, Goodput, Metrics, MetricsOptions, ResourceTime, Serving, UsageLedger,
 };
 use switchyard_scheduler::{
-    Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, Span, StepwiseReplay, Stopped,
+    Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
@@ -61,6 +61,8 @@ pub struct Replayed {
     combines_attempts: bool,
     /// See [`Trial::takes_turns`].
     takes_turns: bool,
+    /// The spans of the [`occupancy`](Self::occupancy) that ended in a suspension.
+    suspended: Vec<usize>,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
     /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
@@ -245,6 +247,7 @@ fn replay_pods(
         fleet: Arc::new(Fleet::clone(&trace.fleet)),
         combines_attempts: false,
         takes_turns: false,
+        suspended: Vec::new(),
         pods: Some(results.pods),
         pod_cpu_utilization: Some(results.cpu_utilization),
         stranded: schedule.stranded(&trace),
@@ -341,20 +344,10 @@ impl Replayed {
                 eviction_loops: replay.eviction_loops().to_vec(),
             }
         });
-        let (resource, spans) = (Resource::main(&replay.cluster().capacity()), replay.spans());
-        let hours = |span: &Span, time| {
-            ResourceTime::of(resource.amount(&span.placement.total()), time).as_hours_f64()
-        };
-        let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
-        for span in spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
-            *lost.entry(span.job).or_default() += hours(span, span.end.since(span.start));
-        }
-        for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
-            lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
-        }
+        let lost = attempts::lost_by_job(&replay);
         let (fleet, plan, serving) =
             (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
-        let takes_turns = replay.takes_turns();
+        let (takes_turns, suspended) = (replay.takes_turns(), replay.suspended().to_vec());
         let mut run = replay.finish();
         let with_replicas = plan.map(|plan| {
             let all = run.clone();
@@ -372,6 +365,7 @@ impl Replayed {
             stopped,
             combines_attempts: takes_turns,
             takes_turns,
+            suspended,
             pods: None,
             pod_cpu_utilization: None,
             stranded: ledger.stranded,
@@ -404,7 +398,7 @@ impl Replayed {
 
     /// The usual metrics.
     pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
-        let (stranded, lost) = (self.stranded.as_hours_f64(), self.ledger.interrupted.as_hours_f64());
+        let suspended = attempts::time_of(self.occupancy(), &self.suspended).min(self.ledger.saved);
         let mut trial = Trial::of(&self.run, slowdown);
         trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
         // A job's pods can be interrupted separately, so only their own spans say what was allocated.
@@ -418,15 +412,18 @@ impl Replayed {
         if let Some((run, _)) = &self.with_replicas {
             trial.take_utilization(&Trial::of(run, slowdown));
         }
+        if let Some(run) = attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
+            trial.effective = Trial::of(&run, slowdown).effective;
+        }
         if self.combines_attempts {
             trial.combine_attempts();
         }
         Trial {
             pod_hours: PodHours {
                 is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
-                stranded,
-                lost,
-                saved: self.ledger.saved.as_hours_f64(),
+                stranded: self.stranded.as_hours_f64(),
+                lost: (self.ledger.interrupted - suspended).as_hours_f64(),
+                saved: (self.ledger.saved - suspended).as_hours_f64(),
             },
             takes_turns: self.takes_turns,
             size_bands: crate::waits::by_size_band(&self.waits()),
@@ -463,6 +460,10 @@ impl Replayed {
             return of_attempts;
         }
         let Metrics { counts, ledgers, fragmentation, placements, .. } = of_attempts;
+        let ledgers = attempts::with_turns_delivered(self.occupancy(), &self.suspended)
+            .map_or(ledgers, |run| {
+                Metrics::of(&run, fleet, self.occupants(jobs).as_deref().unwrap_or(jobs), options).ledgers
+            });
         Metrics {
             counts,
             ledgers,

@@ -129,7 +129,7 @@ pub struct PodHours {
     pub is_by_pod: bool,
     pub stranded: f64,
     pub lost: f64,
-    /// The part of `lost` that checkpoints or a suspension saved.
+    /// The part of `lost` that checkpoints saved.
     pub saved: f64,
 }
 

@@ -38,7 +38,7 @@ pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session
     warn_of_dropped_jobs(name, report, session);
 }
 
-fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {
+pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {
     use SkipReason::{Burst, EarlierAttempt, RepeatedRow, Revoked, Step};
     // The job of such a row has another row, or ran on another cluster.
     let dropped = || {

@@ -12,7 +12,7 @@ use switchyard_workload::{
 
 use crate::open::{self, Opened};
 use crate::options::FormatArgs;
-use crate::{Error, Session, load, refuse};
+use crate::{Error, Session, WarningKind, load, refuse};
 
 const USUAL_JOBS: Recipe = Recipe::new(Generator::K8sLab, 800, 0);
 const LIGHT_LOAD_PERCENT: f64 = 30.0;
@@ -109,7 +109,9 @@ pub fn read(
                 return refuse!("{name} is a kube-scheduler configuration; pass it with --scheduler-config");
             }
             _ => {
-                let workload = load::reported(&name, load::read(&name, reader, request.format)?, session);
+                let (workload, report) = load::read(&name, reader, request.format)?;
+                load::warn_of_dropped_jobs(&name, &report, session);
+                let workload = load::reported(&name, (workload, report), session);
                 work.push(Work::Jobs(Box::new(workload)));
             }
         }
@@ -145,11 +147,17 @@ pub fn read(
         None => one(machines, "nodes")?,
     };
     let names = if matches!(work, Work::Dump) { dump.names() } else { Names::default() };
+    if matches!(work, Work::Dump) && dump.skipped_pods() > 0 {
+        let message = format!("Pods outside the simulated queues are skipped ({}).", dump.skipped_pods());
+        session.warn(WarningKind::DroppedJobs, &message);
+    }
     let mut trace = trace(&request, work, machines, dump)?;
     if let Some(days) = request.args.last_days {
         trace.keep_last(SimDuration::from_secs(u64::from(days) * 86_400));
     }
+    let known = trace.notes.len();
     trace.leave_out_unschedulable();
+    trace.notes[known..].iter().for_each(|note| session.warn(WarningKind::DroppedJobs, note));
     Ok((trace, names))
 }
 

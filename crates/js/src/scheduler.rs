@@ -171,6 +171,7 @@ fn job_json(job: &JobView) -> Value {
         "attained_gpu_minutes": job.attained_gpu_minutes,
         "qos": *job.qos,
         "partition": *job.partition,
+        "input_id": cell_json(job.input_id()),
         "columns": job.columns.iter().map(|(name, cell)| (name, cell_json(cell))).collect::<Value>(),
         "hidden": job.columns.hidden(),
     })

@@ -262,6 +262,11 @@ impl JobColumns {
         Some(self.table.value(self.job, column + 1))
     }
 
+    /// The job's cell in the table's ID column.
+    pub fn id(&self) -> ColumnValue<'_> {
+        self.table.id(self.job)
+    }
+
     /// The names of the columns, in the table's order.
     pub fn names(&self) -> &[String] {
         self.table.names()

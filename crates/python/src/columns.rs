@@ -10,7 +10,7 @@ use crate::views::Job;
 
 static COLUMNS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
 
-fn value(py: Python<'_>, value: ColumnValue<'_>) -> PyResult<Py<PyAny>> {
+pub(crate) fn value(py: Python<'_>, value: ColumnValue<'_>) -> PyResult<Py<PyAny>> {
     match value {
         ColumnValue::Bool(value) => value.into_py_any(py),
         ColumnValue::Integer(value) => value.into_py_any(py),

@@ -73,6 +73,11 @@ view! {
     }
 
     #[getter]
+    fn input_id(&self, py: Python<'_>) -> PyResult<Py<PyAny>> {
+        columns::value(py, self.0.input_id())
+    }
+
+    #[getter]
     fn columns<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
         columns::all(slf)
     }

@@ -1,9 +1,10 @@
 //! The library gives the same numbers as the command.
 
 use serde_json::Value;
-use switchyard::{Simulation, Table};
+use switchyard::{Simulation, Table, WarningKind};
 
 use crate::common::{figures, switchyard};
+use crate::forecasts::dumps::{dump, ended, gpus, node};
 
 const TRACES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces");
 
@@ -115,5 +116,16 @@ fn the_library_knows_every_flag_that_changes_a_result() {
         let flags = help.lines().filter_map(|line| line.get(6..)?.strip_prefix("--")?.split(' ').next());
         let unknown: Vec<&str> = flags.filter(|flag| !known.contains(flag)).collect();
         assert_eq!(unknown, [""; 0], "{command}");
+    }
+}
+
+#[test]
+fn a_pod_that_fits_no_node_raises_a_warning() {
+    for (largest, expected) in [(8, vec![]), (9, vec![WarningKind::DroppedJobs])] {
+        let path = dump(&[node("n1", gpus(8)), ended("small", gpus(1)), ended("large", gpus(largest))]);
+        let (sender, warnings) = std::sync::mpsc::channel();
+        let simulation = Simulation::new().on_warning(move |kind, _| sender.send(kind).unwrap());
+        simulation.set("trace", path.as_str()).set("policy", "kube-scheduler").replay().unwrap();
+        assert_eq!(warnings.try_iter().collect::<Vec<_>>(), expected);
     }
 }

@@ -180,3 +180,32 @@ fn the_scoreboard_counts_only_the_time_that_a_preempted_job_is_pending() {
     let scores = Scorer::new(Subject::of(&source)).score(&entry).unwrap();
     assert_eq!(scores.own.map(|[mean, max, _]| [mean as u64, max as u64]), Some([30, 60]));
 }
+
+/// Replays two jobs on one node, with this script.
+fn two_jobs(name: &str, script: &str) -> serde_json::Value {
+    let jobs = file(&format!("{name}.csv"), "id,submit,runtime,gpus\nbert,0,6000,8\ngpt,0,3000,8\n");
+    let script = file(&format!("{name}.rhai"), script);
+    figures(&["replay", &jobs, "--nodes=1", "--cpus=8", "--gpus=8", "--policy=fcfs", "--script", &script])
+}
+
+#[test]
+fn suspended_turns_are_effective_work() {
+    let results = two_jobs("turns-kept", include_str!("../../../scheduler/scripts/round-robin.rhai"));
+    assert!(results["preemptions"].as_u64() > Some(0));
+    assert_eq!(results["gpu_effective_share"], 1.0);
+}
+
+#[test]
+fn a_script_sees_the_id_in_the_table() {
+    let script = r#"fn priority(job) { if job.input_id == "gpt" { 1 } else { 0 } }"#;
+    assert_eq!(two_jobs("own-id", script)["max_wait_s"], 3000.0);
+}
+
+#[test]
+fn the_policy_flag_takes_the_name_of_a_scenarios_own_policy() {
+    let own = json!({"name": "mine", "order": "shortest", "discipline": "strict"});
+    let path = scenario("own-policy.json", &json!({"policies": [own]}));
+    assert_eq!(figures(&["replay", "--scenario", &path, "--policy", "mine"])["policy"], "mine");
+    assert_eq!(figures(&["run", &path, "--policy", "mine"])["policy"], "mine");
+    assert_eq!(switchyard(&["replay", "--scenario", &path, "--policy", "yours"]).code, 2);
+}

@@ -35,12 +35,16 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
     Ok(())
 }
 
-/// The page only needs the table for scripts, so it gets no rows unless they have extra columns.
+/// The page only needs the table for scripts, so it gets no rows unless they have IDs or extra columns.
 pub(super) fn send_table(table: &InputTable, send: &mut dyn FnMut(&[u8])) -> Result<(), Error> {
     if table.is_none() {
         return Ok(());
     }
-    let table = if table.names().is_empty() { table.without_rows() } else { table.clone() };
+    let table = if table.names().is_empty() && table.id_column().is_none() {
+        table.without_rows()
+    } else {
+        table.clone()
+    };
     let packed = postcard::to_stdvec(&table).map_err(|error| Error::Worker(error.to_string()))?;
     packed.chunks(TABLE_BYTES_PER_CHUNK).for_each(|chunk| send(&[&TABLE_MARK, chunk].concat()));
     Ok(())

@@ -76,6 +76,9 @@ class Job:
     @property
     def partition(self) -> str:
         """The name of its partition, or an empty string."""
+    @property
+    def input_id(self) -> int | float | str:
+        """Its own ID in the input table, or `id` if it has none."""
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
     def __deepcopy__(self, _memo: object, /) -> Job: ...

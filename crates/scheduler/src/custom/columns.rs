@@ -16,6 +16,15 @@ impl JobView {
         self
     }
 
+    /// The job's own ID in its table, such as `bert` or `4711_3`. Without one, this is [`id`](Self::id).
+    pub fn input_id(&self) -> ColumnValue<'_> {
+        // A table of earlier results has a column of this name, which the field must not hide.
+        self.columns.get("input_id").unwrap_or_else(|| match self.columns.id() {
+            ColumnValue::Empty => ColumnValue::Integer(self.id.0.cast_signed()),
+            own => own,
+        })
+    }
+
     /// The error message for a name that is neither one of the job's `fields` nor one of its columns.
     pub fn unknown_field(&self, name: &str, fields: &[&str]) -> String {
         let fields: Vec<&str> = fields.iter().copied().filter(|field| *field != "columns").collect();

@@ -68,6 +68,8 @@ pub(super) struct Driver {
     pub(super) eviction_loops: Vec<EvictionLoop>,
     /// The work that each preempted attempt has saved, if any, by its place in `spans`.
     pub(super) saved_by_victims: Vec<(usize, SimDuration)>,
+    /// The indexes of the spans that ended in a suspension.
+    pub(super) suspended: Vec<usize>,
 }
 
 impl Driver {
@@ -123,6 +125,7 @@ impl Driver {
             services: None,
             eviction_loops: Vec::new(),
             saved_by_victims: Vec::new(),
+            suspended: Vec::new(),
         }
     }
 

@@ -64,6 +64,7 @@ impl Driver {
             let outcome = if live.preempted.is_some() { Outcome::Preempted } else { outcome };
             return self.cluster.finish(job, outcome).map(drop).map_err(|source| self.impossible(source));
         }
+        self.suspended.extend(live.is_suspended.then_some(live.span));
         let rules = self.policy().preempt.clone().unwrap_or_default();
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
             if saved > planned.checkpoint {

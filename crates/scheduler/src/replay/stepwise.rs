@@ -96,6 +96,11 @@ impl<'a> StepwiseReplay<'a> {
         &self.driver.saved_by_victims
     }
 
+    /// The indexes in [`spans`](Self::spans) of the attempts that a custom scheduler has suspended. They lost no work.
+    pub fn suspended(&self) -> &[usize] {
+        &self.driver.suspended
+    }
+
     /// Whether a custom scheduler has preempted any job so far.
     pub fn takes_turns(&self) -> bool {
         self.driver.policy().hooks().schedule && self.spans().iter().any(|span| span.preempted_at.is_some())

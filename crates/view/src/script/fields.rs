@@ -25,6 +25,7 @@ const JOB: Names = &[
     ("is_running", "Whether the job is running"),
     ("qos", "The name of the job's QOS"),
     ("partition", "The name of the job's Slurm partition"),
+    ("input_id", "The job's own ID in your table"),
 ];
 const NODE: Names = &[
     ("idle_gpus", "The node's GPUs that no job uses"),

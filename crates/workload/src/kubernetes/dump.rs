@@ -90,6 +90,11 @@ impl Dump {
         self.history().jobs.iter().flat_map(|job| &job.pods)
     }
 
+    /// How many pods are left out because they are in none of the [queues](Self::with_queues).
+    pub fn skipped_pods(&self) -> usize {
+        self.history().queues.as_ref().map_or(0, |queues| queues.skipped_pods)
+    }
+
     /// Whether any file had nodes.
     pub fn has_nodes(&self) -> bool {
         self.objects.has_nodes()

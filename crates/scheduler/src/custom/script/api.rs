@@ -6,14 +6,14 @@ use rhai::{Array, Dynamic, Module};
 use switchyard_model::{JobId, NodeId};
 
 use super::Fallible;
-use super::columns::Columns;
+use super::columns::{Columns, dynamic};
 use super::limits::{BOXED_ITEM, STOPS_PER_JOB, spend};
 use super::math::number;
 use crate::custom::{ClusterView, CustomError, JobView, NodeView};
 
 type Field<T> = (&'static str, fn(&T) -> Dynamic);
 
-const JOB_FIELDS: [Field<JobView>; 19] = [
+const JOB_FIELDS: [Field<JobView>; 20] = [
     ("gpus", |job| int(job.gpus)),
     ("nodes", |job| int(job.nodes)),
     ("pending_minutes", |job| job.pending_minutes.into()),
@@ -32,6 +32,7 @@ const JOB_FIELDS: [Field<JobView>; 19] = [
     ("is_running", |job| job.is_running.into()),
     ("qos", |job| (*job.qos).into()),
     ("partition", |job| (*job.partition).into()),
+    ("input_id", |job| dynamic(job.input_id())),
     ("columns", |job| Dynamic::from(Columns(job.clone()))),
 ];
 

@@ -31,7 +31,7 @@ pub(super) fn as_map(value: &Dynamic) -> Option<Map> {
     Some(own.0.columns.iter().map(|(name, value)| (name.into(), dynamic(value))).collect_tree())
 }
 
-fn dynamic(value: ColumnValue<'_>) -> Dynamic {
+pub(super) fn dynamic(value: ColumnValue<'_>) -> Dynamic {
     match value {
         ColumnValue::Bool(value) => value.into(),
         ColumnValue::Integer(value) => value.into(),
