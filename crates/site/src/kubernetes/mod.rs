@@ -6,14 +6,17 @@
 //!
 //! - **No node would take the pod:** A resource that no node offers, a taint, a cordoned or NotReady node, a selector,
 //!   a volume's zone, a request that is too large, or the services that hold the room.
+//! - **A node's capacity has more GPUs than are allocatable:** How many are unhealthy.
+//! - **A rolling update needs the room of its own old pod:** The Deployment, that pod, and the strategy to change.
 //! - **A claim can't be used:** The PersistentVolumeClaim that is missing, unbound or being deleted, its storage class,
 //!   and its latest event.
-//! - **A new pod would be rejected:** The LimitRange or ResourceQuota, and its limit.
+//! - **A new pod would be rejected:** The LimitRange or ResourceQuota and its limit, including quotas on new volume
+//!   claims, or the PriorityClass or RuntimeClass that doesn't exist.
 //! - **A ResourceQuota is used up:** The quota and the pods that use it. The new pod starts once enough of them have
 //!   ended, or has no start time if the cluster has queues.
 //! - **A Job, Deployment or StatefulSet lacks pods:** That it is suspended, or its `FailedCreate` event.
-//! - **The pod has a node, but isn't running:** The container's state, such as `ImagePullBackOff`, and the latest
-//!   warning. The forecast assumes that the pod keeps its resources.
+//! - **The pod has a node, but isn't running:** The container's state, such as `ImagePullBackOff`, and the warning that
+//!   has the cause. The forecast assumes that the pod keeps its resources.
 //!
 //! # Dumps with queues
 //!
@@ -46,6 +49,7 @@
 //! In a manifest that you haven't applied, a missing queue, an unknown flavor or a cycle in the queue tree is an error
 //! that names the object and field.
 
+mod conditions;
 mod configuration;
 mod devices;
 mod diagnosis;

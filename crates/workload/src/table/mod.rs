@@ -44,6 +44,7 @@ mod names;
 mod pbs;
 mod scope;
 mod size;
+mod slurm;
 mod textbook;
 mod values;
 
