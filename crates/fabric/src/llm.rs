@@ -1,5 +1,8 @@
 //! Estimates the step time of training a large language model from its shape and its parallelism.
 //!
+//! `F` is the FLOPs per token, `C` the compute time, `d` the degree of data parallelism and `u` the number of
+//! micro-batches. `X` and `D` are the times of the tensor-parallel and data-parallel collectives.
+//!
 //! ```text
 //! F    = 6 params + 12 layers hidden seq       × 4/3 with recompute; or set flops_per_token
 //! C    = F batch seq / (GPUs × peak × efficiency)

@@ -1,5 +1,7 @@
 //! The cluster at a past moment, from only what was known then.
 //!
+//! A past forecast gets these inputs:
+//!
 //! - **Running jobs:** Those that had started and not ended, with their time limits. They are placed by first fit,
 //!   since their real nodes aren't read. The output counts any that don't fit.
 //! - **Pending jobs:** Those that were submitted and eligible, but hadn't started. Jobs that were later canceled

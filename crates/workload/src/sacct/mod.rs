@@ -4,6 +4,8 @@
 //! recorded. The runtime is `Elapsed`, and the limit is `Timelimit`. Timestamps have no zone and are read as
 //! UTC, so write the dump with `TZ=UTC`.
 //!
+//! Unusual rows are read as follows:
+//!
 //! - **Fixed-width output:** Split by the dashes under the header. A truncated (`+`) ID, time or resource list is an
 //!   error.
 //! - **Separators in text:** sacct doesn't quote. A row is repaired if only one reading is valid, or only one has a

@@ -3,6 +3,8 @@
 //! `Dump::state` is the cluster at the time of the dump, which forecasts and the scene start from. [`Dump::history`] has the
 //! jobs that ran up to then, which a replay submits again.
 //!
+//! A replay assumes the following:
+//!
 //! - Pods created within a minute form a gang if they share a Workload, a PodGroup, a pod-group label (coscheduling in
 //!   any release, Volcano, Kueue, KAI, Koordinator), JobSet, Kubeflow job, Ray cluster or Indexed Job. The gang runs as
 //!   long as its shortest pod, not counting pods that failed within that minute.
