@@ -55,6 +55,15 @@ test('a click counts even if its control is gone in the next frame', async (t) =
   await visited.untilText(/Glossary/, 'Learn');
 });
 
+test("a caption's button stays under a resting pointer when the words change", async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  await visited.act('kill_node');
+  const [x, y] = await visited.locate('Undo');
+  await visited.page.mouse.move(x, y);
+  await visited.page.locator('.caption p').evaluate((line) => line.replaceChildren('Short.'));
+  assert.ok(Math.abs((await visited.locate('Undo'))[0] - x) < 2);
+});
+
 test('a selection holds the caption, but a resting pointer does not', async (t) => {
   const { page } = await visitReady(t, { hash: PAUSED });
   const isHeld = () => page.evaluate(() => window.switchyardShell.text.isCaptionSelected());

@@ -34,6 +34,14 @@ export function watchInput() {
   controls.addEventListener('contextmenu', (event) => closest(event, '.backdrop, .popup') && event.preventDefault());
   controls.addEventListener('auxclick', (event) => closest(event, '.backdrop')?.click());
   addEventListener('keydown', onDialogKey, true);
+  addEventListener('pointerover', pinOffers, true);
+}
+
+/** A caption's buttons follow its centered text, so new words would slide them from under the pointer. @param {Event} event */
+function pinOffers(event) {
+  const [body, offers] = [controls.querySelector('.caption .body'), closest(event, '.caption:not(.stacked) [dir="ltr"] > .offers')];
+  if (!(body instanceof HTMLElement)) return;
+  body.style.cssText = offers ? `justify-content:end;padding-right:${body.offsetWidth - offers.offsetLeft - offers.offsetWidth}px` : '';
 }
 
 /** The first click of a double-click often puts another control under the pointer, which must not get the second one. */
