@@ -62,6 +62,7 @@ test('a student delays job 2 with the mouse, fixes it with the keyboard, and sha
   await visited.page.reload();
   await visited.ready();
   await visited.untilText(/Goal met:\s+the mean wait is 38 minutes/, CAPTION);
+  assert.equal(await visited.page.locator('.caption h2').getAttribute('data-goal-met'), 'true');
 
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=backfill.2&step=round-2&seed=7'));
   await visited.press('New jobs');

@@ -30,7 +30,8 @@ pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room:
     let offers = group("div.offers", buttons).with(lab.map(|lab| {
         text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
     }));
-    let title = group("div.title", (!caption.title.is_empty()).then(|| text("h2", &caption.title)));
+    let heading = text("h2", &caption.title).set_some("data-goal-met", caption.goal_met);
+    let title = group("div.title", (!caption.title.is_empty()).then_some(heading));
     let body = group("div.body", [text("p", &caption.body), offers]);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);

@@ -100,6 +100,8 @@ pub(super) struct Step {
     #[serde(default)]
     pub apply_board: bool,
     pub show_board: Option<Shown>,
+    /// Set if the text is a verdict on an attempt.
+    pub goal_met: Option<bool>,
     /// A condition that must hold for the step's text to be true.
     pub assert: Option<Condition>,
     #[serde(default)]

@@ -35,6 +35,7 @@ impl Player {
         let latest =
             shown.points[self.slider].result.clone().filter(|_| has_made(Adjustment::Slide(self.slider)));
         view.lead_with(latest.as_ref().and_then(|result| result.verdict.as_ref()));
+        view.goal_met = latest.filter(|result| result.verdict.is_some()).map(|result| result.meets_goal);
         if !is_met && self.step().buttons.is_empty() && !view.is_last {
             view.buttons = vec![Control::saying(Phrase::SkipChallenge, LabIntent::Next)];
         }

@@ -71,6 +71,8 @@ pub struct LabView {
     /// The step's id.
     pub step: String,
     pub text: String,
+    /// Set if the headline is a verdict on an attempt.
+    pub goal_met: Option<bool>,
     /// Small print below the text.
     pub hint: &'static str,
     pub answers: Vec<Control>,
@@ -216,6 +218,7 @@ impl Player {
             title: self.lab.title.clone(),
             step: step.id.clone(),
             text: step.text.fill(facts),
+            goal_met: step.goal_met,
             answers: controls(&step.answers, LabIntent::Answer),
             buttons: controls(&step.buttons, LabIntent::Press),
             reply: guess

@@ -185,6 +185,8 @@ pub struct Caption {
     pub topic: Topic,
     /// One short sentence that names the consequence.
     pub title: String,
+    /// Set if the title is a verdict on an attempt.
+    pub goal_met: Option<bool>,
     /// The supporting line; may be empty.
     pub body: String,
     /// At most three.
@@ -212,7 +214,7 @@ impl Caption {
 
     pub fn of_lab(lab: &LabView) -> Self {
         let (title, body) = lab.caption();
-        Self::of_parts(Topic::LabStep, title, body)
+        Caption { goal_met: lab.goal_met, ..Self::of_parts(Topic::LabStep, title, body) }
     }
 
     pub(crate) fn of_parts(topic: Topic, title: &str, body: &str) -> Self {

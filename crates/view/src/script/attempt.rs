@@ -114,7 +114,9 @@ impl ScriptState {
         } else if matches!(self.scoring, Some((_, Purpose::Run))) {
             Caption { body: goal, ..super::caption::scoring() }
         } else if self.is_attempt {
-            Caption::new(Topic::Script, self.headline(&judge), goal)
+            let script = self.working.as_ref().filter(|_| judge.scores.own.is_some());
+            let goal_met = script.map(|script| judge.challenge.grade(script, judge.scores).is_met);
+            Caption { goal_met, ..Caption::new(Topic::Script, self.headline(&judge), goal) }
         } else {
             Caption::new(Topic::Script, self.headline(&judge), instructions)
         };

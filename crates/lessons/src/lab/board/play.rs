@@ -133,6 +133,9 @@ impl Player {
                 (BoardContent::Faults(faults.view(&board.choices, is_open, world)), None, true)
             }
         };
+        if is_open && is_finished && headline.is_some() && board.held.is_none() && board.refusal.is_none() {
+            view.goal_met = Some(!matches!(&content, BoardContent::Packing(packing) if packing.is_stuck));
+        }
         view.board = Some(BoardView { is_open, content });
         if is_open {
             view.lead_with(board.refusal.as_ref().or(headline.as_ref()));
