@@ -151,7 +151,7 @@ fn describe_fault(fleet: &Fleet, names: &Names, fault: &Fault, phase: Phase) -> 
     };
     let action = fault.kind.entry().action(phase);
     let label = fault_display::text(fleet, names, fault, action.label);
-    let predicate = fault_display::filled(fleet, names, fault, action.sentence);
+    let predicate = fault_display::filled(fleet, names, fault, action.predicate);
     CommandRow { mark, target: fault_display::thing_of(fault), label, predicate }
 }
 

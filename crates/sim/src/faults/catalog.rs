@@ -10,7 +10,7 @@ use switchyard_model::GpuFault::{MemoryError, OffBus};
 
 use super::entry::Component::{Controller, Database, Node, Storage};
 use super::entry::When::{EveryMinute, OnAbort, Once, Repeated};
-use super::entry::{FaultEntry, Jobs, Scope, action, inject, log, repair};
+use super::entry::{FaultEntry, Jobs, Scope, Wording, action, did, inject, log, repair};
 use crate::command::Command;
 use crate::world::World;
 
@@ -169,73 +169,73 @@ catalog! {
         ReplicaDown "crash_replica" Replica "crashed replica" "The process dies, and any data not yet synced to disk is lost." {
             effect: World::set_power,
             is_active: World::is_host_down,
-            begin: action("Kill", "killed replica {target}.", |fault| fault.replica.map(Command::CrashReplica)),
-            end: action("Restart", "restarted replica {target}.", |fault| fault.replica.map(Command::RestartReplica)),
+            begin: action("Kill", did!("killed replica {target}."), |fault| fault.replica.map(Command::CrashReplica)),
+            end: action("Restart", did!("restarted replica {target}."), |fault| fault.replica.map(Command::RestartReplica)),
             in_menu: false,
         }
         NodeDown "crash_node" Node "crashed node" "The node loses power, and its jobs die." {
             effect: World::set_power,
             is_active: World::is_host_down,
-            begin: action("Kill", "killed node {target}.", |fault| fault.node.map(Command::CrashNode)),
-            end: action("Restart", "restarted node {target}.", |fault| fault.node.map(Command::RestartNode)),
+            begin: action("Kill", did!("killed node {target}."), |fault| fault.node.map(Command::CrashNode)),
+            end: action("Restart", did!("restarted node {target}."), |fault| fault.node.map(Command::RestartNode)),
             in_menu: false,
         }
         GpuMemoryError "memory_error" Gpu "memory error" "The GPU has an uncorrectable ECC error until it is reset, and its job dies." {
             effect: |world, fault, phase| world.set_gpu(fault, phase, MemoryError),
             is_active: |world, fault| world.gpu_state(fault) == Some(MemoryError),
             logs: &[log(Node, "kernel", Once, XID_48)],
-            begin: action("Inject memory error in GPU {gpu}", "injected a memory error in {target}.",
+            begin: action("Inject memory error in GPU {gpu}", did!("injected a memory error in {target}."),
                 |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: MemoryError })),
-            end: action("Reset GPU {gpu}", "reset {target}.", |fault| Some(Command::ResetGpu { node: fault.node?, gpu: fault.gpu? })),
+            end: action("Reset GPU {gpu}", did!("reset {target}."), |fault| Some(Command::ResetGpu { node: fault.node?, gpu: fault.gpu? })),
         }
         GpuOffBus "off_bus" Gpu "disconnected GPU" "The GPU falls off the bus until its node restarts, and its job dies." {
             effect: |world, fault, phase| world.set_gpu(fault, phase, OffBus),
             is_active: |world, fault| world.gpu_state(fault) == Some(OffBus),
             logs: &[log(Node, "kernel", Once, XID_79)],
-            begin: action("Disconnect GPU {gpu}", "disconnected {target}.",
+            begin: action("Disconnect GPU {gpu}", did!("disconnected {target}."),
                 |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: OffBus })),
-            end: action("", "", |_| None),
+            end: action("", did!(""), |_| None),
         }
         Paused "pause" Host "paused process" "The process is suspended, so its timers and messages are delayed." {
             effect: World::set_paused,
             is_active: |world, fault| world.is_paused(fault.host()),
-            begin: action("Pause process", "paused {target}.", |fault| Some(Command::Pause(fault.host()))),
-            end: action("Resume process", "resumed {target}.", |fault| Some(Command::Resume(fault.host()))),
+            begin: action("Pause process", did!("paused {target}."), |fault| Some(Command::Pause(fault.host()))),
+            end: action("Resume process", did!("resumed {target}."), |fault| Some(Command::Resume(fault.host()))),
         }
         LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any other host, even within the rack." {
             effect: World::set_leaf,
             is_active: |world, fault| fault.rack.is_some_and(|rack| world.network().dead_leaves().contains(&rack)),
-            begin: action("Fail leaf switch", "took down the leaf switch in rack {target}.", |fault| fault.rack.map(Command::FailLeaf)),
-            end: action("Restore leaf switch", "restored the leaf switch in rack {target}.", |fault| fault.rack.map(Command::RestoreLeaf)),
+            begin: action("Fail leaf switch", did!("took down the leaf switch in rack {target}."), |fault| fault.rack.map(Command::FailLeaf)),
+            end: action("Restore leaf switch", did!("restored the leaf switch in rack {target}."), |fault| fault.rack.map(Command::RestoreLeaf)),
         }
         FeedDown "fail_feed" Feed "failed power feed" "The replicas and nodes in the feed's racks lose power." {
             effect: World::set_feed,
             is_active: |world, fault| fault.feed.is_some_and(|feed| world.dark_feeds().contains(&feed)),
-            begin: action("Cut power feed", "cut power feed {target}.", |fault| fault.feed.map(Command::FailFeed)),
-            end: action("Restore power feed", "restored power feed {target}.", |fault| fault.feed.map(Command::RestoreFeed)),
+            begin: action("Cut power feed", did!("cut power feed {target}."), |fault| fault.feed.map(Command::FailFeed)),
+            end: action("Restore power feed", did!("restored power feed {target}."), |fault| fault.feed.map(Command::RestoreFeed)),
         }
         DatabaseFrozen "freeze_database" Cluster "frozen database" "The accounting database stops responding, without an error." {
             component: Database,
             effect: |world, _, phase| world.set_database_frozen(phase),
             is_active: |world, _| world.accounting().is_frozen(),
-            begin: action("Freeze database", "froze the accounting database.", |_| Some(Command::FreezeDatabase)),
-            end: action("Unfreeze database", "unfroze the accounting database.", |_| Some(Command::ThawDatabase)),
+            begin: action("Freeze database", did!("froze the accounting database."), |_| Some(Command::FreezeDatabase)),
+            end: action("Unfreeze database", did!("unfroze the accounting database."), |_| Some(Command::ThawDatabase)),
             caption: Some(NO_ACCOUNTING),
         }
         AccountingDown "crash_accounting" Cluster "crashed accounting daemon" "The accounting daemon dies. Its database is intact." {
             component: Database,
             effect: |world, _, phase| world.set_accounting_down(phase),
             is_active: |world, _| world.accounting().is_down(),
-            begin: action("Kill daemon", "killed the accounting daemon.", |_| Some(Command::CrashAccounting)),
-            end: action("Restart daemon", "restarted the accounting daemon.", |_| Some(Command::RestartAccounting)),
+            begin: action("Kill daemon", did!("killed the accounting daemon."), |_| Some(Command::CrashAccounting)),
+            end: action("Restart daemon", did!("restarted the accounting daemon."), |_| Some(Command::RestartAccounting)),
             caption: Some(NO_ACCOUNTING),
         }
         StorageReadOnly "make_storage_read_only" Cluster "read-only state directory" "The controller can't save the scripts of new jobs." {
             component: Storage,
             effect: |world, _, phase| world.set_storage_read_only(phase),
             is_active: |world, _| world.storage_is_read_only(),
-            begin: action("Make read-only", "made the controller's state directory read-only.", |_| Some(Command::MakeStorageReadOnly)),
-            end: action("Make writable", "made the controller's state directory writable again.", |_| Some(Command::MakeStorageWritable)),
+            begin: action("Make read-only", did!("made the controller's state directory read-only."), |_| Some(Command::MakeStorageReadOnly)),
+            end: action("Make writable", did!("made the controller's state directory writable again."), |_| Some(Command::MakeStorageWritable)),
             caption: Some([
                 "The state directory is read-only, so new jobs are rejected.",
                 "The controller can't save job scripts. Jobs that it has already accepted aren't affected.",
@@ -248,7 +248,7 @@ catalog! {
         GpuFailed "gpu_failed" Gpu "failed GPU" "The GPU's job aborts and is requeued. The GPU is out of service until it is repaired." {
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, XID_79)],
-            begin: inject("Fail GPU", "took down {target}."),
+            begin: inject("Fail GPU", did!("took down {target}.")),
             end: repair("Repair GPU", REPAIRED),
             caption: Some(["{target} failed.", "Any job on it aborts and is requeued. The node's other GPUs keep working."]),
         }
@@ -258,7 +258,7 @@ catalog! {
             health: Some(Degraded(70)),
             gpu_reading: |gpu| (gpu.software_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(1_386)),
             logs: &[log(Node, "nv-hostengine", Once, "Detected clock throttling due to thermal violation in GPU {number}.")],
-            begin: inject("Slow down GPU", "slowed {target} to 70% of full speed."),
+            begin: inject("Slow down GPU", did!("slowed {target} to 70% of full speed.")),
             end: repair("Restore GPU speed", RESTORED),
             caption: Some(["{target} runs at 70% of full speed.", "In every step of a training job, all other GPUs wait for the slowest one."]),
         }
@@ -270,7 +270,7 @@ catalog! {
                     .or_without_switch_driver("NVRM: Xid (PCI:0000:01:00): 149, NETIR_LINK_EVT Fatal XC0 i0 Link {link}"),
                 log(Node, "kernel", OnAbort, "NVRM: Xid (PCI:0000:01:00): 45, Preemptive cleanup, due to previous errors"),
             ],
-            begin: inject("Fail NVSwitch", "took down {target}."),
+            begin: inject("Fail NVSwitch", did!("took down {target}.")),
             end: repair("Repair NVSwitch", REPAIRED),
             caption: Some([
                 "{target} failed.",
@@ -284,8 +284,8 @@ catalog! {
                     .or_without_switch_driver("{xid} 149, NETIR_LINK_EVT Fatal XC0 i0 Link 00"),
                 log(Node, "kernel", OnAbort, "{xid} 45, Preemptive cleanup, due to previous errors"),
             ],
-            begin: inject("Fail NVLink", "took down an NVLink on {target}."),
-            end: repair("Repair NVLink", "repaired the NVLink on {target}."),
+            begin: inject("Fail NVLink", did!("took down an NVLink on {target}.")),
+            end: repair("Repair NVLink", did!("repaired the NVLink on {target}.")),
             caption: Some([
                 "An NVLink on {target} failed.",
                 "A job that uses it aborts and is requeued. This GPU accepts no jobs, but the others still run at full speed.",
@@ -297,8 +297,8 @@ catalog! {
             health: Some(Degraded(50)),
             logs: &[log(Node, "kernel", Repeated(0, 60), "nvidia-nvswitch0: SXid (PCI:0000:80:00.0): 20001, Non-fatal, Link {number} TX Replay Error")
                 .or_without_switch_driver("{xid} 145, RLW_RXPIPE Nonfatal XC0 i0 Link 00")],
-            begin: inject("Slow down NVLinks", "made the NVLinks on {target} retransmit packets."),
-            end: repair("Restore NVLink speed", "restored the NVLinks on {target} to full speed."),
+            begin: inject("Slow down NVLinks", did!("made the NVLinks on {target} retransmit packets.")),
+            end: repair("Restore NVLink speed", did!("restored the NVLinks on {target} to full speed.")),
             caption: Some([
                 "The NVLinks on {target} run at half speed.",
                 "They retransmit corrupted packets. The job keeps running, but its collectives wait for the slowest link.",
@@ -309,7 +309,7 @@ catalog! {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, LINK_DOWN)],
-            begin: inject("Fail NIC", "took down {target}."),
+            begin: inject("Fail NIC", did!("took down {target}.")),
             end: repair("Repair NIC", REPAIRED),
             // What follows depends on NIC failover, so the page asks the fabric.
             caption: None,
@@ -319,7 +319,7 @@ catalog! {
             assumed: true,
             health: Some(Degraded(25)),
             logs: &[log(Node, "kernel", Once, "mlx5_core ib{number}: Link up, width 1X (supported: 4X)")],
-            begin: inject("Slow down NIC", "slowed {target} to a quarter of its speed."),
+            begin: inject("Slow down NIC", did!("slowed {target} to a quarter of its speed.")),
             end: repair("Restore NIC speed", RESTORED),
             caption: Some([
                 "{target} runs at a quarter of its speed.",
@@ -331,7 +331,7 @@ catalog! {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, LINK_DOWN), log(Controller, "opensm", Once, SWITCH_LOST)],
-            begin: inject("Fail leaf switch", "took down {target}."),
+            begin: inject("Fail leaf switch", did!("took down {target}.")),
             end: repair("Repair leaf switch", REPAIRED),
             caption: None,
         }
@@ -339,7 +339,7 @@ catalog! {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Controller, "opensm", Once, SWITCH_LOST)],
-            begin: inject("Fail spine switch", "took down {target}."),
+            begin: inject("Fail spine switch", did!("took down {target}.")),
             end: repair("Repair spine switch", REPAIRED),
             caption: Some([
                 "{target} failed.",
@@ -349,8 +349,8 @@ catalog! {
     }
 }
 
-const REPAIRED: &str = "repaired {target}.";
-const RESTORED: &str = "restored {target} to full speed.";
+const REPAIRED: Wording = did!("repaired {target}.");
+const RESTORED: Wording = did!("restored {target} to full speed.");
 const SWITCH_LOST: &str =
     "Reporting Generic Notice type:1 num:128 (Link state change); a switch was removed from the subnet";
 

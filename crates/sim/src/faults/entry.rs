@@ -94,8 +94,8 @@ impl FaultEntry {
         utilization: Some(NORMAL_UTILIZATION),
         load: None,
         logs: &[],
-        begin: inject("{name}", "injected a fault: {fault}."),
-        end: repair("Repair {name}", "repaired a fault: {fault}."),
+        begin: inject("{name}", did!("injected a fault: {fault}.")),
+        end: repair("Repair {name}", did!("repaired a fault: {fault}.")),
         in_menu: true,
         caption: Some(["{fault}.", "{about}"]),
     };
@@ -208,28 +208,40 @@ pub(crate) enum Jobs {
 pub struct Action {
     /// The text of its button.
     pub label: &'static str,
-    /// Its sentence in the event log, which follows a subject such as "You".
+    /// Its sentence in the event log.
     pub sentence: &'static str,
+    /// The sentence without its subject, such as "killed node {target}."
+    pub predicate: &'static str,
     /// The command for a target, if there is one.
     pub(super) command: fn(&Fault) -> Option<Command>,
 }
 
+/// An action's sentence and its predicate.
+pub(super) type Wording = (&'static str, &'static str);
+
+macro_rules! did {
+    ($predicate:literal) => {
+        (concat!("You ", $predicate), $predicate)
+    };
+}
+pub(super) use did;
+
 /// Starts a fault with `inject`.
-pub(super) const fn inject(label: &'static str, sentence: &'static str) -> Action {
-    action(label, sentence, |fault| Some(Command::Inject(fault.clone())))
+pub(super) const fn inject(label: &'static str, wording: Wording) -> Action {
+    action(label, wording, |fault| Some(Command::Inject(fault.clone())))
 }
 
 /// Ends a fault with `repair`.
-pub(super) const fn repair(label: &'static str, sentence: &'static str) -> Action {
-    action(label, sentence, |fault| Some(Command::Repair(fault.clone())))
+pub(super) const fn repair(label: &'static str, wording: Wording) -> Action {
+    action(label, wording, |fault| Some(Command::Repair(fault.clone())))
 }
 
 pub(super) const fn action(
     label: &'static str,
-    sentence: &'static str,
+    (sentence, predicate): Wording,
     command: fn(&Fault) -> Option<Command>,
 ) -> Action {
-    Action { label, sentence, command }
+    Action { label, sentence, predicate, command }
 }
 
 /// A line that a fault writes to a host's journal.
