@@ -255,6 +255,10 @@ pub(super) fn gpu_models(text: &str) -> impl Iterator<Item = &str> + Clone {
 
 /// The GPUs of `gpu:2` or `gpu:tesla:2`, as releases before 20.11 print what all nodes of a job gave.
 pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
+    // In a list of TRES, this total already includes the counts for each model.
+    if let Some(total) = text.split(',').find_map(|item| digits(item.strip_prefix("gres/gpu=")?)) {
+        return Some(total);
+    }
     let mut gpus = None;
     for item in text.split(',') {
         // Later releases write `gres:gpu:2`, `gres/gpu:2` or `gres/gpu=2`.
@@ -333,6 +337,7 @@ mod tests {
         assert_eq!(tres("cpu=x"), None);
         assert_eq!(gres_gpus("craynetwork:1,gpu:tesla:2(IDX:0-1),gpu:1"), Some(3));
         assert_eq!(gres_gpus("gpu"), Some(1));
+        assert_eq!(gres_gpus("gres/gpu:a100=2,gres/gpu=2"), Some(2));
         assert_eq!(gres_gpus("mic:2"), None);
     }
 
