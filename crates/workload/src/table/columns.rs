@@ -42,6 +42,8 @@ pub(super) struct Columns<'l> {
     pub(super) scopes: [Scope; 3],
     /// Whether the GPU column lists Slurm's generic resources.
     pub(super) has_gres: bool,
+    /// The column that is empty only for job steps, if this is the output of `sacct`.
+    pub(super) step_marker: Option<Meaning>,
     /// The job table of Slurm's database: limits are minutes, and states are numbers.
     pub(super) is_slurm_database: bool,
     /// Whether it is a [`Textbook`]'s table.
@@ -87,6 +89,7 @@ impl<'l> Columns<'l> {
             has_foreign_profiles: false,
             scopes: [Scope::Part; 3],
             has_gres: false,
+            step_marker: None,
             is_slurm_database: has_all(&layout.names, "id_job time_submit"),
         };
         let (file, line) = (file.to_owned(), layout.line);
@@ -120,6 +123,7 @@ impl<'l> Columns<'l> {
                 found: shown(&layout.header),
             });
         }
+        columns.step_marker = columns.find_step_marker();
         columns.has_gres = slurm::gres_scope(columns.column_name(Meaning::Gpus)).is_some();
         columns.scopes = AMOUNTS.map(|meaning| columns.scope(meaning));
         Ok(columns)
@@ -441,7 +445,7 @@ impl<'l> Columns<'l> {
         if self.place(Meaning::Tres).is_some_and(|place| self.layout.values(place).any(pbs::is_request)) {
             notes.push("Each chunk of a PBS resource request is read as one node.".to_owned());
         }
-        if self.is_sacct_without_ids() && !self.has(Meaning::User) && !self.has(Meaning::Partition) {
+        if self.is_sacct_without_ids() && self.step_marker.is_none() {
             notes.push("There are no job IDs, so job steps may be counted as jobs. To avoid that, export with sacct -X.".to_owned());
         }
         if !self.gpu_ids.is_empty() {

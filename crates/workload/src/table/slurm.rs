@@ -22,6 +22,14 @@ pub(super) fn scoped_memory(text: &str) -> Option<Memory> {
 }
 
 impl Columns<'_> {
+    /// `sacct` prints no user or partition for a step. A column that was cleared to anonymize the file doesn't count.
+    pub(super) fn find_step_marker(&self) -> Option<Meaning> {
+        let has_values = |place| self.layout.values(place).next().is_some();
+        [Meaning::User, Meaning::Partition]
+            .into_iter()
+            .find(|meaning| self.place(*meaning).is_some_and(has_values))
+    }
+
     /// Whether this is the output of `sacct`, but without the job IDs that tell jobs from their steps.
     pub(super) fn is_sacct_without_ids(&self) -> bool {
         let is_slurms = |meaning| {
@@ -34,13 +42,13 @@ impl Columns<'_> {
 }
 
 impl TableRow<'_> {
-    /// Whether this is a step in a dump without job IDs. `sacct` prints no user or partition for a step.
+    /// Whether this is a step in a dump without job IDs.
     pub(super) fn is_unnumbered_step(&self) -> bool {
         if !self.columns.is_sacct_without_ids() {
             return false;
         }
         let name = self.columns.layout.names.iter().position(|name| name == "JobName");
-        match [Meaning::User, Meaning::Partition].into_iter().find(|meaning| self.columns.has(*meaning)) {
+        match self.columns.step_marker {
             Some(meaning) => self.text(meaning).is_empty(),
             None => name.is_some_and(|place| is_among(self.fields.get(place), "batch extern")),
         }

@@ -251,4 +251,5 @@ fn slurms_columns_mean_the_same_without_job_ids() {
         assert_eq!((shape("", "").total().gpus, shape("", "").total().memory_mib), (gpus, gib * 1024));
     }
     assert_eq!(jobs(&format!("Submit|Start|End|User|NCPUS\n{times}|ann|4\n{times}||4\n")).len(), 1);
+    assert_eq!(jobs(&format!("Submit|Start|End|User|NCPUS\n{times}||2\n{times}||4\n")).len(), 2);
 }
