@@ -63,21 +63,25 @@ impl LiveCluster {
                 names.join(", ")
             )));
         };
-        let mut conf = over(given, SiteFiles::read(&borrowed(&others)).map_err(NowError::of)?);
-        if let Some((conf, fleet)) = conf.conf.as_ref().zip(conf.fleet.as_ref()) {
-            options.site = Some(conf.site(&fleet.build().map_err(NowError::of)?).0);
-        }
-        options.conf.clone_from(&conf.conf);
+        let mut site_files = borrowed(&others);
+        let mut own = SiteFiles::read(&site_files).map_err(NowError::of)?;
         let is_topology = |(name, text): &&(String, String)| {
             matches!(kind_of(name, text.as_bytes()), Ok(FileKind::TopologyConf))
         };
         // As in Slurm, a `topology.yaml` takes precedence.
         let topology = others.iter().filter(is_topology).max_by_key(|(name, _)| !name.ends_with(".conf"));
-        if let Some((name, text)) = topology.filter(|_| conf.conf.is_none()) {
+        if let Some((name, text)) = topology.filter(|_| given.conf.is_none() && own.conf.is_none()) {
             let mut no_includes = |_: &str| Err("add the slurm.conf that it belongs to".to_owned());
             options.topology = Some(TopologyConf::read(name, text, &mut no_includes).map_err(NowError::of)?);
-            conf.notes.retain(|note| !note.starts_with(&format!("{name} is not used")));
+            // Otherwise it would be reported as unused.
+            site_files.retain(|(other, _)| other != name);
+            own = SiteFiles::read(&site_files).map_err(NowError::of)?;
         }
+        let mut conf = over(given, own);
+        if let Some((conf, fleet)) = conf.conf.as_ref().zip(conf.fleet.as_ref()) {
+            options.site = Some(conf.site(&fleet.build().map_err(NowError::of)?).0);
+        }
+        options.conf.clone_from(&conf.conf);
         let snapshot = ClusterSnapshot::read_with(&borrowed(&parts), conf.fleet.as_ref(), &options)
             .map_err(NowError::of)?;
         if conf.conf.is_none() {

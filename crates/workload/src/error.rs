@@ -263,6 +263,9 @@ pub enum ReadError {
 }
 
 impl ReadError {
+    /// The `kind` of [`ReadError::OtherKind`] for a JSON site file.
+    pub const SITE_FILE: &str = "a site file";
+
     /// The line of the damaged row, if the rest of the file could be read without it.
     pub fn damaged_line(&self) -> Option<u64> {
         match self {

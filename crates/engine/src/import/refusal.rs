@@ -24,7 +24,7 @@ pub(super) fn message(error: &Error) -> String {
              with sacct --parsable2"
         ),
         // The page recognizes the other files that describe a cluster before it tries to read jobs from them.
-        ReadError::OtherKind { file, kind: kind @ "a site file", .. } => format!(
+        ReadError::OtherKind { file, kind: kind @ ReadError::SITE_FILE, .. } => format!(
             "{file} is {kind}; to use it here, make sure its first key is \"partitions\", \"qos\", \"associations\", \
              \"licenses\" or \"reservations\""
         ),

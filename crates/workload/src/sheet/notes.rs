@@ -3,6 +3,11 @@
 use crate::error::shown;
 use crate::report::{Entry, First, Place, Report, rows};
 
+pub(super) const MISSING_VALUE: &str = "placeholder for a missing value; read as an empty cell";
+pub(super) const NO_DATE: &str = "a time of day without a date; all times are assumed to be on the same day";
+pub(super) const NO_SECONDS: &str =
+    "dates without seconds or without a time; the missing parts are read as 0";
+
 /// Each note with its count and the last line that it applied to.
 #[derive(Debug, Default)]
 pub(crate) struct Notes(Vec<(&'static str, Entry, u64)>);
@@ -16,6 +21,11 @@ impl Notes {
             let entry = Entry { count: 1, first: Place::Line(line), example: Some(shown(found)) };
             self.0.push((sentence, entry, line));
         }
+    }
+
+    /// Drops the notes that matter for submit times and job sizes, but not for samples and events.
+    pub(super) fn drop_job_notes(&mut self) {
+        self.0.retain(|(note, ..)| ![MISSING_VALUE, NO_DATE, NO_SECONDS].contains(note));
     }
 
     pub(crate) fn tell(&self, report: &mut Report) {

@@ -15,7 +15,7 @@ const MOMENTS_MAX: usize = 4;
 const TOTALS: &str =
     "total totals grandtotal subtotal sum summe gesamt gesamtergebnis ergebnis somme totale totaal";
 const STATISTICS: &str = "average avg mean median min max count mittelwert";
-const TOTALS_NOTE: &str = "totals, not a job";
+const TOTALS_NOTE: &str = "totals; skipped";
 
 pub(super) struct Rows<'s, 'a> {
     source: &'s mut Source<'a>,
@@ -54,7 +54,7 @@ impl<'s, 'a> Rows<'s, 'a> {
             let text = self.text.trim_end_matches(|c| Some(c) == self.layout.padding);
             row.parse(&unwrapped(text), &self.layout.split);
             if self.is_comment(row) {
-                notes.add("a comment, not a job", line, &self.text);
+                notes.add("a comment; skipped", line, &self.text);
                 continue;
             }
             if row.has_open_quote {
@@ -201,7 +201,7 @@ fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
     }
     let is_header = text.trim_start_matches('\u{feff}') == header;
     if is_header {
-        notes.add("a repeated header, not a job", line, text);
+        notes.add("a repeated header; skipped", line, text);
     }
     is_header
 }

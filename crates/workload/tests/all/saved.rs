@@ -95,7 +95,7 @@ fn text_around_the_rows_makes_no_difference() {
             assert_same(&text, plain);
         }
     }
-    assert_has(&report(&format!("{TABLE}Total||1890|1040|\n")), "1 row: totals, not a job (line 4");
+    assert_has(&report(&format!("{TABLE}Total||1890|1040|\n")), "1 row: totals; skipped (line 4");
     assert_eq!(jobs("user,submit,runtime,procs\nsum,0,1,1\nMax,5,1,1\nTotal,5,2,2\n").jobs.len(), 2);
 }
 

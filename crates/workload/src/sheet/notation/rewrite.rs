@@ -7,6 +7,7 @@ use crate::sheet::date::{self, Date};
 use crate::sheet::duration::{self, DAY};
 use crate::sheet::evidence::{SERIAL_1970, Seen};
 use crate::sheet::heading::Unit;
+use crate::sheet::notes::{MISSING_VALUE, NO_DATE, NO_SECONDS};
 use crate::sheet::{Cells, Notes, Split, number};
 
 const WHICH_MARK: &str = "could contain either a decimal separator or a thousands separator; add the line \
@@ -83,7 +84,7 @@ impl Notation {
         }
         if number::is_missing(text) {
             if !column.role.is_moment() {
-                tell("placeholder for a missing value; read as an empty cell");
+                tell(MISSING_VALUE);
             }
             return Ok(Some(String::new()));
         }
@@ -190,8 +191,7 @@ impl Notation {
         if self.has_dates() {
             return Ok(None);
         }
-        let time = date::time_of_day(text)
-            .inspect(|_| tell("a time of day without a date; all times are assumed to be on the same day"));
+        let time = date::time_of_day(text).inspect(|_| tell(NO_DATE));
         // Or the time since the trace began, such as `90 min`.
         Ok(time.or_else(|| duration::unambiguous(text)))
     }
@@ -262,7 +262,7 @@ impl Notation {
             return Err(BOTH_ORDERS);
         }
         if !date.has_seconds {
-            tell("dates without seconds or without a time; the missing parts are read as 0");
+            tell(NO_SECONDS);
         }
         match self.orders.choose(date.readings) {
             None if date.has_dots && self.has_seen_all => {
