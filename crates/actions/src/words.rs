@@ -1,5 +1,6 @@
 //! Formats names, numbers and times, so that every part of the page writes them the same way.
 
+use switchyard_fabric::Part;
 pub use switchyard_format::{capital as capitalised, grouped, ordinal, percent, span, unit, units_of};
 use switchyard_model::{Fleet, GpuFault, Names, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
@@ -220,6 +221,28 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         Thing::Storage => "Storage".to_owned(),
         Thing::Accounting => "Accounting".to_owned(),
     }
+}
+
+/// A name without English words, such as `B` for replica B.
+pub fn thing_id(world: &World, thing: Thing) -> Option<String> {
+    let fleet = world.fleet();
+    Some(match thing {
+        Thing::Node(node) => node_name(fleet, node),
+        Thing::Slot(node, slot) => format!("{} {slot} {}", unit_on(fleet, node), node_name(fleet, node)),
+        Thing::Mig(node, _) => format!("MIG {}", node_name(fleet, node)),
+        Thing::Replica(replica) => replica.letter().to_string(),
+        Thing::Job(job) => world.job_name(job),
+        Thing::Rack(rack) | Thing::Leaf(rack) => rack_name(rack),
+        Thing::Spine(number) => (u32::from(number) + 1).to_string(),
+        Thing::Part(Part::Gpu(node, gpu) | Part::NvLink(node, gpu)) => {
+            format!("GPU {gpu} {}", node_name(fleet, node))
+        }
+        Thing::Part(Part::Nic(node, nic)) => format!("NIC {nic} {}", node_name(fleet, node)),
+        Thing::Part(Part::NvSwitch(_, chip)) => format!("NVSwitch {chip}"),
+        Thing::Part(Part::Leaf(leaf)) => leaf.to_string(),
+        Thing::Part(Part::Spine(spine)) => spine.to_string(),
+        Thing::Part(_) | Thing::Signal | Thing::Storage | Thing::Accounting => return None,
+    })
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard_actions::events::sentence;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::pace;
-use switchyard_actions::words::{span, thing_name};
+use switchyard_actions::words::{span, thing_id, thing_name};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_lessons::lab::{Lab, Player, StepError, Text};
@@ -270,13 +270,8 @@ fn stop_step(link: &Link, actions: &[Intervention], world: &World, is_english: b
     intents.extend(display.lanes.map(Intent::GanttBy));
     intents.extend(display.colours.map(Intent::ColourBy));
     let point = display.selection.iter().flatten().map(|thing| {
-        // In another language, "Replica B" is just "B".
-        let name = thing_name(world, *thing);
-        let words = name.split(' ').filter(|word| {
-            is_english || word.contains(char::is_numeric) || !word.contains(char::is_lowercase)
-        });
-        let label = words.collect::<Vec<_>>().join(" ");
-        json!([thing, escaped(if label.is_empty() { "•" } else { &label })])
+        let label = if is_english { Some(thing_name(world, *thing)) } else { thing_id(world, *thing) };
+        json!([thing, escaped(label.as_deref().unwrap_or("•"))])
     });
     json!({ "do": intents, "point": point.collect::<Value>() })
 }

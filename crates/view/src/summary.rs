@@ -45,7 +45,7 @@ impl RunSummary {
         let took = end.since(begin);
         let (seed, backfill) = (world.seed(), world.setting().backfill);
         Some(RunSummary {
-            headline: headline(world, &span(took)),
+            headline: format!("The run finished: {} in {}.", counted(ended, "job"), span(took)),
             mean_wait: world.mean_wait().map_or_else(|| "none".to_owned(), span),
             caveats: caveats(world),
             utilisation: format!("{:.1}%", 100.0 * share_of_capacity(world, world.ledger().allocated())),
@@ -77,19 +77,18 @@ impl RunSummary {
             )
         });
         let numbers = format!("Mean wait was {mean_wait}, and {unit} utilization was {utilisation}.");
-        let sentences =
-            [&self.headline, &numbers, &self.caveats, &self.interventions, &before.unwrap_or_default()];
+        let sentences = [&numbers, &self.caveats, &self.interventions, &before.unwrap_or_default()];
         let text: Vec<&str> =
             sentences.into_iter().map(|text| text.trim()).filter(|text| !text.is_empty()).collect();
         let [(first, again), (second, other_seed)] = self.next.clone();
         let offers = vec![Offer::main(first, again), Offer::new(second, other_seed)];
-        Caption { offers, ..Caption::of_text(Topic::Finished, &text.join(" ")) }
+        Caption { offers, ..Caption::of_parts(Topic::Finished, &self.headline, &text.join(" ")) }
     }
 }
 
 fn caveats(world: &World) -> String {
     let ledger = world.ledger();
-    let mut sentences = Vec::new();
+    let mut sentences = jobs_not_run(world);
     if let Some(serving) = world.serving() {
         sentences.push(format!("Inference served {} of its demand.", served(serving.served_share())));
     }
@@ -112,20 +111,14 @@ fn caveats(world: &World) -> String {
     sentences.join(" ")
 }
 
-fn headline(world: &World, took: &str) -> String {
+fn jobs_not_run(world: &World) -> Vec<String> {
     let (ended, left) = (u64::from(world.counts().finished), world.never_starting().len() as u64);
     let refused = (world.jobs().len() as u64).saturating_sub(ended + left);
-    let refused = if refused > 0 {
-        format!(" {} rejected.", counted(refused, "more job") + if refused == 1 { " was" } else { " were" })
-    } else {
-        String::new()
-    };
-    let left = if left > 0 {
-        format!(" {} can never start; the Queue view explains why.", counted(left, "job"))
-    } else {
-        String::new()
-    };
-    format!("The run finished: {} in {took}.{refused}{left}", counted(ended, "job"))
+    let verb = if refused == 1 { "was" } else { "were" };
+    let refused = (refused > 0).then(|| format!("{} {verb} rejected.", counted(refused, "more job")));
+    let left =
+        (left > 0).then(|| format!("{} can never start; the Queue view explains why.", counted(left, "job")));
+    refused.into_iter().chain(left).collect()
 }
 
 /// `time` as a share of the capacity from the first submission to the last end, which is the period that `replay` uses. Running
@@ -199,7 +192,8 @@ mod tests {
         let mut world = World::new(&Scenario::yard(1).with_environment(environment), fleet, jobs).unwrap();
         pass(&mut world, 10);
         let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
-        insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why.");
+        insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s.");
+        assert!(summary.caveats.starts_with("1 job can never start; the Queue view explains why."));
         assert_eq!(summary.utilisation, "90.0%");
     }
 
@@ -208,7 +202,9 @@ mod tests {
         let mut world = world(1, vec![job(1, "a", 10, 10, 1), job(2, "a", 40, 10, 1)], 30);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
-        insta::assert_snapshot!(RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().headline, @"The run finished: 1 job in 20 s. 1 more job was rejected.");
-        insta::assert_snapshot!(RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions, @"You made the controller's state directory read-only.");
+        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
+        assert_eq!(summary.headline, "The run finished: 1 job in 20 s.");
+        assert!(summary.caveats.starts_with("1 more job was rejected."));
+        insta::assert_snapshot!(summary.interventions, @"You made the controller's state directory read-only.");
     }
 }
