@@ -17,10 +17,10 @@ export function share(fragment, about, report) {
   /** Made on demand, because its preview downloads and runs a second simulation. @type {typeof link | undefined} */
   let embed;
   const body = make('div', {});
-  const mode = choice('Share as', ['Link', 'Embed'], show);
+  const mode = choice('Share as', { link: 'Link', embed: 'Embed' }, show);
   function show() {
-    if (mode.value === 'Embed') embed ??= embedPanel(fragment);
-    const panel = (mode.value === 'Embed' && embed) || link;
+    if (mode.value === 'embed') embed ??= embedPanel(fragment);
+    const panel = (mode.value === 'embed' && embed) || link;
     if (body.firstChild !== panel.element) body.replaceChildren(panel.element);
     panel.update();
   }

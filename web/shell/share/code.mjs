@@ -7,12 +7,12 @@
  * @property {Record<string, string>} colors by role, such as `running`
  */
 
-/** @type {Record<string, { write(embed: Embed): string, advice: string }>} */
+/** @type {Record<string, { write(embed: Embed): string, advice: string, isFrame?: boolean }>} */
 export const FORMATS = {
   HTML: { write: html, advice: 'Paste this into your page.' },
   Hugo: { write: hugo, advice: 'Your site needs the Switchyard folder and its shortcode.' },
   React: { write: react, advice: 'Paste this into a React 19 or Next.js component.' },
-  'Frame URL': { write: frameUrl, advice: 'For sites that only accept frames. A frame can’t see your page’s theme, so choose Light or Dark.' },
+  'Frame URL': { write: frameUrl, isFrame: true, advice: 'For sites that only accept frames. A frame can’t see your page’s theme, so choose Light or Dark.' },
 };
 
 /** @param {Embed} embed */

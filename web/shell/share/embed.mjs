@@ -20,8 +20,8 @@ const picked = new Map();
 export function embedPanel(fragment) {
   const kinds = kindsFor(fragment);
   const kind = make('select', { onchange: showKind }, ...kinds.map(({ name }) => make('option', {}, name)));
-  const theme = choice('Theme', ['Match my page', 'Light', 'Dark'], update);
-  const format = choice('Format', Object.keys(FORMATS), update);
+  const theme = choice('Theme', { '': 'Match my page', light: 'Light', dark: 'Dark' }, update);
+  const format = choice('Format', Object.fromEntries(Object.keys(FORMATS).map((name) => [name, name])), update);
   const swatches = make('div', { className: 'swatches', role: 'group', ariaLabel: 'Colors' });
   const reset = make('button', { ariaLabel: 'Reset colors', onclick() { picked.clear(); update(); } }, 'Reset');
   const palette = make('div', {}, make('h2', {}, 'Colors'), reset, swatches);
@@ -37,7 +37,7 @@ export function embedPanel(fragment) {
     }));
     palette.hidden = !swatches.firstChild;
     // A hero takes its colors and background from the page, which a plain frame can't see.
-    format.offer((name) => name !== 'Frame URL' || !('hero' in attributes));
+    format.offer((name) => !FORMATS[name].isFrame || !('hero' in attributes));
     showPreview(preview, attributes);
     update();
   }
@@ -48,7 +48,7 @@ export function embedPanel(fragment) {
     /** @type {Record<string, string>} */
     const swatch = { ...('hero' in attributes && HERO_JOBS), ...Object.fromEntries(chosen) };
     const colors = chosen.length > 0 ? swatch : {};
-    const fixed = { Light: 'light', Dark: 'dark' }[theme.value];
+    const fixed = theme.value || undefined;
     const shown = fixed ?? document.documentElement.dataset.theme ?? 'dark';
     for (const input of swatches.querySelectorAll('input')) input.value = swatch[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
     paintPreview(preview, shown, colors);

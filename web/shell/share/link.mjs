@@ -10,24 +10,28 @@ const SAFE_LENGTH = 2000;
 /** @param {string} fragment @param {string} about @param {string} report */
 export function linkPanel(fragment, about, report) {
   const { field, status, copy } = copyField();
-  const names = fragment ? ['Link', 'Report'] : ['Report'];
   const url = () => linkTo(fragment);
+  const asLink = { name: 'Link', button: 'Copy link', text: url };
+  const asReport = { name: 'Report', button: 'Copy report', text: () => report + (fragment && `\nLink: ${url()}`) };
+  const forms = fragment ? [asLink, asReport] : [asReport];
+  let [shown] = forms;
   if (url().length > SAFE_LENGTH) status.textContent = `This link is ${url().length.toLocaleString('en')} characters long. Some chat apps may truncate it.`;
 
-  function update(name = field.ariaLabel ?? names[0]) {
-    field.ariaLabel = name;
-    field.value = name === 'Link' ? url() : report + (fragment && `\nLink: ${url()}`);
+  function update() {
+    field.ariaLabel = shown.name;
+    field.value = shown.text();
   }
 
-  /** @param {string} name */
-  function showAndCopy(name) {
-    update(name);
+  /** @param {typeof shown} form */
+  function showAndCopy(form) {
+    shown = form;
+    update();
     return copy();
   }
 
-  const buttons = names.map((name) => make('button', { onclick: () => showAndCopy(name) }, `Copy ${name.toLowerCase()}`));
+  const buttons = forms.map((form) => make('button', { onclick: () => showAndCopy(form) }, form.button));
   if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url: url() })) {
-    const onclick = () => navigator.share({ title: document.title, url: url() }).catch((error) => (error.name === 'AbortError' ? undefined : showAndCopy('Link')));
+    const onclick = () => navigator.share({ title: document.title, url: url() }).catch((error) => (error.name === 'AbortError' ? undefined : showAndCopy(asLink)));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
   buttons[0].className = 'first';

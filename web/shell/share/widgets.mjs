@@ -6,12 +6,13 @@ import { copyText } from '../report.mjs';
 /**
  * A row of radio buttons, with the first one chosen.
  * @param {string} name
- * @param {string[]} values
+ * @param {Record<string, string>} labels the label for each value
  * @param {() => void} onchange
  */
-export function choice(name, values, onchange) {
+export function choice(name, labels, onchange) {
+  const values = Object.keys(labels);
   const inputs = values.map((value, index) => make('input', { type: 'radio', name, value, checked: index === 0, onchange }));
-  const element = make('div', { className: 'choice', role: 'radiogroup', ariaLabel: name }, ...inputs.map((input) => make('label', {}, input, input.value)));
+  const element = make('div', { className: 'choice', role: 'radiogroup', ariaLabel: name }, ...inputs.map((input) => make('label', {}, input, labels[input.value])));
   return {
     element,
     get value() { return inputs.find(({ checked }) => checked)?.value ?? values[0]; },
