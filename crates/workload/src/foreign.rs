@@ -83,7 +83,7 @@ const GRID_ENGINE: Foreign = (
     "a Grid Engine (SGE) accounting file",
     "convert it to CSV with the columns submission_time, start_time, end_time and slots",
 );
-const SITE: Foreign = (crate::ReadError::SITE_FILE, "pass it with --site, together with a job trace");
+const SITE: Foreign = (ReadError::SITE_FILE, "pass it with --site, together with a job trace");
 const SCENARIO: Foreign = ("a scenario", "run it with switchyard run");
 
 /// JSON formats, each recognized by strings that must all occur.
