@@ -142,7 +142,7 @@ pub(super) fn cut_off(world: &World, now: &Situation) -> Option<Caption> {
     };
     let (lease, is_waiting) = (span(world.timing().lease()), now.nodes.expiring > 0 || has_stuck);
     let mut body = if !is_waiting {
-        "No job can start there until the network heals.".to_owned()
+        "No job can start there until the leader is back in contact.".to_owned()
     } else if is_broken(world, Sabotage::AgentsFenceThemselves) {
         "Self-fencing is turned off, so a node doesn't stop its jobs when its lease expires.".to_owned()
     } else {

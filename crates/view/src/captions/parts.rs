@@ -60,7 +60,7 @@ pub(super) fn aborted(world: &World, part: Part, victims: &[Victim]) -> Option<C
         _ => "",
     };
     let (topic, then) = match victims.iter().map(|victim| victim.stage).min()? {
-        Stage::Resumed => (Topic::Restarted, " and restarted on other GPUs"),
+        Stage::Resumed => (Topic::Restarted, " and restarted"),
         Stage::Ended => (Topic::Change, ""),
         _ => (Topic::Requeued, " and went back to the queue"),
     };

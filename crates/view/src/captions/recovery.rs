@@ -81,7 +81,7 @@ impl<'a> Jobs<'a> {
     /// Chooses the words for jobs that have saved nothing, for one job with a checkpoint, or for several that may have one.
     fn by_checkpoint<'w>(&self, none: &'w str, one: &'w str, some: &'w str) -> &'w str {
         match self.all {
-            [only] if self.world.progress_strip(only.job).is_some_and(|strip| strip.checkpoints > 0) => one,
+            [only] if only.had_checkpoint(self.world) => one,
             [_, _, ..] if has_checkpoints(self.world) => some,
             _ => none,
         }
@@ -173,15 +173,18 @@ impl<'a> Jobs<'a> {
             world.cluster_state().job(largest.job)?.placement.nodes().collect_tree();
         let dropped: Vec<NodeId> = largest.nodes.iter().copied().filter(|node| !added.remove(node)).collect();
         let mut focus = Focus::briefly(self.things(), Vec::new());
-        if let ([old], Some(new)) = (&dropped[..], added.first()) {
+        if let ([_], [old], Some(new)) = (self.all, &dropped[..], added.first()) {
             let swap =
                 format!("{} replaced {}", node_name(world.fleet(), *new), node_name(world.fleet(), *old));
             title = format!("Node {swap}, and {title}");
             focus.notes.push(Note::at(Thing::Node(*new), Tone::Good, swap));
         }
         let until = minute(self.all.iter().map(|victim| victim.resumes).min()?, world.now());
-        let body =
-            format!("That keeps {} from working until {until}.", counted(self.units(), unit(world.fleet())));
+        let body = format!(
+            "That keeps {} from working until {until}{}.",
+            counted(self.units(), unit(world.fleet())),
+            self.agree("", " or later")
+        );
         Some(Caption::new(Topic::Reloading, capitalised(&title), body).pointing(focus))
     }
 

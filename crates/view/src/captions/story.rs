@@ -36,7 +36,7 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
 pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<Caption> {
     let fact = now.lead.as_ref()?;
     let mut caption = word(world, now, fact, context).or_else(|| word(world, now, &Fact::Done, context))?;
-    caption.lifetime = fact.lifetime(world);
+    caption.lifetime = now.lifetime(world);
     match (fact, now.action.last()) {
         (Fact::ShowsBaseline | Fact::Finished(_), _) => return Some(caption),
         (Fact::RunsTwice { .. } | Fact::Violated(_), _) => {

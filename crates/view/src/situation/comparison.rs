@@ -70,7 +70,7 @@ impl Comparison {
                 Reference::Untouched => view.difference.untouched.clone(),
                 _ => other.curve.iter().map(load).collect(),
             },
-            is_behind: world.now().since(view.difference.at).as_secs_f64() > context.speed,
+            is_behind: world.now().since(view.difference.at).as_secs_f64() > context.speed.max(60.0),
             reversal,
         })
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::units_of;
 use switchyard_model::{JobId, NodeId, SharedSort, SimDuration, SimTime};
-use switchyard_sim::{Interruption, JobState, ResourceTime, World};
+use switchyard_sim::{Interruption, JobState, ResourceTime, StretchKind, World};
 
 use super::{NEWS_LASTS, Nodes};
 
@@ -101,6 +101,12 @@ impl Waste {
 }
 
 impl Victim {
+    /// Whether it had saved any work before this interruption.
+    pub(crate) fn had_checkpoint(&self, world: &World) -> bool {
+        let mut stretches = world.progress_strip(self.job).into_iter().flat_map(|strip| strip.stretches);
+        stretches.any(|one| one.kind == StretchKind::Saved && one.from < self.requeued.unwrap_or(self.since))
+    }
+
     fn of(world: &World, one: &Interruption<'_>, units: u32, lost_hours: f64) -> Option<Self> {
         let (now, record) = (world.now(), world.cluster_state().job(one.job)?);
         let (stage, since) = match (one.ended, &one.restart) {

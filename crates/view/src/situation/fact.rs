@@ -34,7 +34,7 @@ pub(crate) enum Fact {
 
     /// Nodes are in trouble, but no job is recovering from that.
     Nodes(Trouble),
-    /// These jobs are all at the same stage. The trouble is what interrupted the first of them, if it persists.
+    /// These jobs are all at the same stage. The trouble is what interrupted any of them, if it persists.
     Recovering(Stage, Vec<Victim>, Option<Trouble>),
     Aborted(Part, Vec<Victim>),
     Slowed(Part, JobId, Box<Traffic>),
@@ -71,7 +71,7 @@ pub(crate) enum Trouble {
 
 impl Fact {
     /// How long it can be expected to hold, if playback should leave time to read it. Elections have their own slow motion.
-    pub(crate) fn lifetime(&self, world: &World) -> Option<SimDuration> {
+    pub(super) fn lifetime(&self, world: &World) -> Option<SimDuration> {
         match self {
             Fact::Recovering(Stage::Stuck, ..) | Fact::Nodes(Trouble::CutOff) | Fact::NoQuorum => {
                 Some(world.timing().lease())

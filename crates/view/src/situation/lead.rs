@@ -159,7 +159,9 @@ impl Candidates<'_> {
             self.now.damage.victims.iter().filter(|one| one.stage < Stage::Resumed || one.since >= since);
         let stage = victims.clone().map(|victim| victim.stage).min()?;
         let victims: Vec<Victim> = victims.filter(|victim| victim.stage == stage).cloned().collect();
-        let is_cause = |trouble: &Trouble| self.now.nodes.with(*trouble).contains(&victims[0].lost_node);
+        let is_cause = |trouble: &Trouble| {
+            victims.iter().any(|victim| self.now.nodes.with(*trouble).contains(&victim.lost_node))
+        };
         let trouble = [Trouble::Down, Trouble::CutOff].into_iter().find(is_cause);
         Some(Fact::Recovering(stage, victims, trouble))
     }

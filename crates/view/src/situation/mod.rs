@@ -100,7 +100,18 @@ impl Situation {
         situation
     }
 
-    pub fn has_leader(&self) -> bool {
+    /// How long the leading fact is expected to hold, if it is worth slowing down for. Small jobs may fail by themselves all the time.
+    pub(crate) fn lifetime(&self, world: &World) -> Option<SimDuration> {
+        let has_acted = self.action.last().is_some_and(|last| world.now().since(last.at) < NEWS_LASTS);
+        match self.lead.as_ref()? {
+            Fact::Recovering(_, victims, _) if !has_acted && victims.first()?.units < world.units() / 2 => {
+                None
+            }
+            fact => fact.lifetime(world),
+        }
+    }
+
+    pub(crate) const fn has_leader(&self) -> bool {
         self.control.leader().is_some()
     }
 }
