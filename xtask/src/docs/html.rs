@@ -142,7 +142,7 @@ mod tests {
             "<pre><code>&lt;script src=a&gt;&lt;/script&gt;&lt;style&gt;p {}&lt;/style&gt;</code></pre>";
         let mut files = BTreeMap::new();
         let page = with_live_examples(&format!("<!-- live -->{block}"), "../", &mut files);
-        let (name, style) = files.pop_first().unwrap();
+        let (name, style) = files.pop_first().unwrap_or_default();
         assert_eq!(style, "p {}");
         assert_eq!(
             page,
