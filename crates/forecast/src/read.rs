@@ -1,11 +1,11 @@
 //! Builds a [`LiveCluster`] from a snapshot, the site's configuration and a job history.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_inputs::site_files::{SiteFiles, fit};
 use switchyard_model::{
-    CollectTree, Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth,
+    CollectTree, Fleet, Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::{Discipline, PlacementRule, Policy, SlurmSettings};
 use switchyard_settings::OF_CONF;
@@ -110,8 +110,11 @@ impl LiveCluster {
         let (site, site_notes) = conf.site(&fleet, false).map_err(NowError::of)?;
         let site = snapshot.site_over(&site);
         let limit_use = LimitUse::of(&history.ended);
-        let mut assumptions =
-            vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned(), limit_use.assumption()];
+        let mut assumptions = vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned()];
+        // A dump states its own assumption about runtimes.
+        if limit_use.has_history() || !snapshot.kubernetes {
+            assumptions.push(limit_use.assumption());
+        }
         let mut policy =
             conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
         match snapshot.node_choice {
@@ -123,8 +126,11 @@ impl LiveCluster {
         let clock = LocalClock::new(snapshot.unix_start, snapshot.utc_offset.unwrap_or(0));
         let mut initial = snapshot.initial;
         initial.names = Names::new(reported.iter().map(|one| (one.job, Arc::clone(&one.id))), Some(clock));
-        let workload =
+        let mut workload =
             Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(name, snapshot.jobs) };
+        if snapshot.kubernetes {
+            drop_unmatched_selectors(&mut workload.jobs, &fleet);
+        }
         // The jobs have been through slurmctld, so the configuration's defaults are in them already.
         let fitted =
             fit(workload, &JobChanges::default(), None, &fleet, &site, policy).map_err(NowError::of)?;
@@ -160,6 +166,15 @@ impl LiveCluster {
             kubernetes::attach(&mut live, state)?;
         }
         Ok(live)
+    }
+}
+
+/// `fit` would report these as ignored, but the forecast follows the selector in the pod's own spec.
+fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
+    let offered: BTreeSet<&str> =
+        fleet.nodes().iter().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect_tree();
+    for job in jobs {
+        Arc::make_mut(&mut job.spec).terms.retain_features(|feature| offered.contains(&**feature));
     }
 }
 

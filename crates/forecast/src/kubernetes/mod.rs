@@ -147,15 +147,6 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
     live.evidence.stuck_pods = StuckPods::of(live, &pods);
     let has_nodes = !pods.state.nodes.is_empty();
 
-    // The rest of the snapshot's reader has Slurm's commands in mind, and approximates what is exact here.
-    let is_for_slurm = |sentence: &String| {
-        ["scontrol", "squeue", "sinfo", "sacct", "slurm.conf", "requested feature"]
-            .iter()
-            .any(|word| sentence.contains(word))
-    };
-    // Without nodes, it also makes some up, which no answer is based on.
-    live.assumptions
-        .retain(|sentence| !is_for_slurm(sentence) && (has_nodes || !sentence.contains("assumed-")));
     let assumptions = match QueuedCluster::with(live, &pods) {
         Some(cluster) => cluster.assumptions().to_vec(),
         None => assumptions(&pods.state).map(str::to_owned).to_vec(),

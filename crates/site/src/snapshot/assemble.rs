@@ -62,7 +62,7 @@ pub(super) fn snapshot(
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
     let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
     if built.is_none() && !input.names_nodes() {
-        assume_nodes(&queue, &mut nodes, assumptions)?;
+        assume_nodes(&input, &queue, &mut nodes, assumptions)?;
     }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
         return Err(refuse(
@@ -182,7 +182,12 @@ pub(super) fn snapshot(
 }
 
 /// Adds assumed nodes, since a queue only names those in use and a pending job may need more.
-fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumptions) -> Result<()> {
+fn assume_nodes(
+    input: &Input,
+    queue: &Queue<'_>,
+    nodes: &mut Nodes,
+    assumptions: &mut Assumptions,
+) -> Result<()> {
     let mut sizes = BTreeMap::from([(Arc::from(""), nodes.all.len() as u64)]);
     for name in nodes.all.iter().flat_map(|node| &node.partitions) {
         *sizes.entry(Arc::clone(name)).or_default() += 1;
@@ -199,6 +204,9 @@ fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumpti
             let load = if full { Load::Full } else { Load::Idle };
             let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
             node.join(partition);
+            if input.kubernetes {
+                assumptions.unused_nodes.push(node.name.to_string());
+            }
             assumptions.about(
                 "Nodes are added until every pending job fits its partition, and are assumed \
                  to be full if jobs are waiting for resources",

@@ -27,6 +27,8 @@ pub(super) struct Assumptions {
     all: Vec<Assumption>,
     pub(super) gaps: Gaps,
     pub(super) unread_jobs: Vec<String>,
+    /// Made-up nodes that no answer is based on, so nothing is recorded about them.
+    pub(super) unused_nodes: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -45,7 +47,9 @@ impl Assumptions {
 
     /// Records an assumption about one node or name.
     pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
-        self.add(sentence, example, false);
+        if !self.unused_nodes.iter().any(|node| node == example) {
+            self.add(sentence, example, false);
+        }
     }
 
     /// Records an assumption about one job, marked so that its ID doesn't read as a count.

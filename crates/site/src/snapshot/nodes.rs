@@ -273,7 +273,7 @@ impl Nodes {
                 &input.settings,
             )?;
             nodes.is_placeholder = true;
-        } else if no_list {
+        } else if no_list && !input.kubernetes {
             assumptions.say(
                 "There is no list of nodes, so idle and out-of-service nodes are unknown. Add \
                  the output of scontrol show node",
