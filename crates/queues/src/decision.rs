@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use switchyard_model::JobId;
 
-use crate::{Admission, Binding, PodKey, SearchBudget};
+use crate::{Admission, Binding, Job, PodKey, SearchBudget};
 
 /// Longer explanations keep their first steps and their last one.
 const MAX_STEPS: usize = 40;
@@ -67,12 +67,39 @@ pub struct Step {
     pub text: String,
     /// A sentence with the reason or the numbers.
     pub detail: String,
+    /// The subject and predicate of `text`, if its subject is a job.
+    #[serde(default)]
+    parts: Option<(String, String)>,
 }
 
 impl Step {
-    pub(crate) fn new(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
-        Step { kind, job, text: sentence(text), detail: sentence(detail) }
+    pub(crate) fn new(kind: StepKind, job: JobId, text: impl Into<Sentence>, detail: String) -> Step {
+        let Sentence { text, parts } = text.into();
+        Step { kind, job, text, detail, parts }
     }
+
+    /// A step whose text has `job` as its subject. `predicate` is the rest, such as "has quota."
+    pub fn about(kind: StepKind, job: &Job, predicate: &str, detail: String) -> Step {
+        Step::new(kind, job.id, about(job.title(), predicate), detail)
+    }
+}
+
+/// The text of a step.
+#[derive(Clone)]
+pub(crate) struct Sentence {
+    text: String,
+    parts: Option<(String, String)>,
+}
+
+impl From<String> for Sentence {
+    fn from(text: String) -> Sentence {
+        Sentence { text, parts: None }
+    }
+}
+
+/// A sentence whose subject is the job with this title. A [`Verdict`] on that job says "It" instead.
+pub(crate) fn about(title: &str, predicate: &str) -> Sentence {
+    Sentence { text: format!("{title} {predicate}"), parts: Some((title.to_owned(), predicate.to_owned())) }
 }
 
 /// Why a job is pending, worded to follow a sentence that has named the job.
@@ -99,8 +126,10 @@ impl Verdict {
                 plain(StepKind::Evict, "It can preempt other jobs to make room.")
             }
             Some(step) => {
-                let predicate = step.text.strip_prefix(name).filter(|rest| rest.starts_with(' '));
-                let text = predicate.map_or_else(|| step.text.clone(), |rest| format!("It{rest}"));
+                let text = match &step.parts {
+                    Some((subject, predicate)) if subject == name => format!("It {predicate}"),
+                    _ => step.text.clone(),
+                };
                 Verdict { kind: step.kind, text, detail: step.detail.clone() }
             }
         }
@@ -171,12 +200,4 @@ impl Log {
         let steps = self.steps.remove(&job).unwrap_or_default();
         self.decisions.push(Decision { job, action, steps });
     }
-}
-
-/// Capitalizes a sentence that starts with "job 5" or "model replica chat-3". Names from manifests are left as they are.
-fn sentence(mut text: String) -> String {
-    if text.starts_with("job ") || text.starts_with("model replica ") {
-        text[..1].make_ascii_uppercase();
-    }
-    text
 }

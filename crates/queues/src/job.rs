@@ -17,6 +17,9 @@ pub struct Job {
     pub id: JobId,
     /// What explanations call it, such as `job 5` or `ml/train`.
     pub name: Arc<str>,
+    /// Only jobs from dumps are serialized, and they have no title.
+    #[serde(skip)]
+    title: Option<Arc<str>>,
     /// The name of its queue. For Kueue, this is the ClusterQueue.
     pub queue: Arc<str>,
     /// An evicted job keeps its creation time.
@@ -49,6 +52,7 @@ impl Job {
         Job {
             id,
             name: name.into(),
+            title: None,
             queue: queue.into(),
             created,
             priority: 0,
@@ -61,6 +65,16 @@ impl Job {
             volcano: volcano::JobOptions::default(),
             kai: kai::JobOptions::default(),
         }
+    }
+
+    /// Sets what explanations call it at the start of a sentence, such as `Job 5`. The default is its name.
+    #[must_use]
+    pub fn with_title(self, title: &str) -> Job {
+        Job { title: Some(title.into()), ..self }
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        self.title.as_deref().unwrap_or(&self.name)
     }
 
     /// Whether enough of its pods are running: all that were admitted, or else its minimum.

@@ -241,8 +241,8 @@ impl QueueScheduler {
             steps.entry(job).or_default().extend(more);
         }
         for (job, reason) in self.jobs().filter_map(|job| Some((job, job.stalled.as_ref()?))) {
-            let text = format!("{} holds resources without running.", job.name);
-            steps.insert(job.id, vec![Step::new(StepKind::Wait, job.id, text, reason.to_string())]);
+            let predicate = "holds resources without running.";
+            steps.insert(job.id, vec![Step::about(StepKind::Wait, job, predicate, reason.to_string())]);
         }
         steps
     }

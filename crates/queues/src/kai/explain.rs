@@ -11,6 +11,7 @@ use super::search::{Failure, Solution};
 use super::session::{Exceeded, Session};
 use super::trial::{Fate, Rejection, Victim};
 use crate::cluster::NodeFilter;
+use crate::decision::about;
 use crate::tree::QueueId;
 use crate::words::{count, list};
 use crate::{Binding, PodKey, Step, StepKind};
@@ -25,11 +26,11 @@ fn gpus(amount: Amount) -> String {
 impl Session<'_> {
     /// Explains whether a job that just started puts its queue over quota.
     pub(super) fn quota_step(&self, ticket: &Ticket) -> Step {
-        let (job, queue) = (self.name(ticket.job()), self.queue_name(ticket.queue));
+        let (job, queue) = (self.title(ticket.job()), self.queue_name(ticket.queue));
         let (used, quota) = (self.used(ticket.queue), self.rules.queues[ticket.queue].quota);
         let (text, detail) = match used.excess(quota) {
             Some(resource) => (
-                format!("{job} puts {queue} over its quota."),
+                about(job, &format!("puts {queue} over its quota.")),
                 format!(
                     "The queue now uses {}, and its quota is {}. It may borrow up to its limit.",
                     resource.describe(used[resource]),
@@ -37,11 +38,11 @@ impl Session<'_> {
                 ),
             ),
             None if quota.gpu() == UNLIMITED => (
-                format!("{job} is within {queue}'s quota."),
+                about(job, &format!("is within {queue}'s quota.")),
                 format!("It asks for {}, and the quota is unlimited.", gpus(ticket.cost)),
             ),
             None => (
-                format!("{job} is within {queue}'s quota."),
+                about(job, &format!("is within {queue}'s quota.")),
                 format!("The queue now uses {}, and its quota is {}.", gpus(used), gpus(quota)),
             ),
         };
@@ -70,7 +71,7 @@ impl Session<'_> {
             self.node_names(&mut job.pods.iter().filter_map(|pod| Some(pod.pipelined.as_ref()?.node)));
         let detail =
             format!("It will fit on {nodes} once they are gone, unless another job gets there first.");
-        Step::new(StepKind::Wait, id, format!("{} is waiting for pods to terminate.", job.name), detail)
+        Step::new(StepKind::Wait, id, about(job.title(), "is waiting for pods to terminate."), detail)
     }
 
     pub(super) fn stale_step(&self, id: JobId, since: SimTime) -> Step {
@@ -102,7 +103,7 @@ impl Session<'_> {
         } else {
             ("can't be started", "The scheduler's configuration has no allocate action.".to_owned())
         };
-        Step::new(StepKind::Wait, id, format!("{} {problem}.", job.name), detail)
+        Step::new(StepKind::Wait, id, about(job.title(), &format!("{problem}.")), detail)
     }
 
     /// The verdict for a job that the allocate action couldn't place.
@@ -137,7 +138,7 @@ impl Session<'_> {
                 (StepKind::NoRoom, "doesn't fit as a gang".to_owned(), detail)
             }
         };
-        Step::new(kind, id, format!("{} {problem}.", job.name), detail)
+        Step::new(kind, id, about(job.title(), &format!("{problem}.")), detail)
     }
 
     pub(super) fn failure_step(&self, action: Eviction, asker: &Waiting, failure: Failure) -> Step {
@@ -159,7 +160,10 @@ impl Session<'_> {
                 }
             }
             (Failure::Skipped(other), _) => {
-                format!("KAI skips it because {}, a similar job, just failed to schedule.", self.name(other))
+                format!(
+                    "KAI skips it because {}, a similar job, just failed to schedule.",
+                    self.entry(other).job.name
+                )
             }
             (Failure::Queue(exceeded), _) => self.describe_excess(asker, exceeded),
             (Failure::OutOfBudget, _) => {
@@ -213,10 +217,10 @@ impl Session<'_> {
     }
 
     fn right_to_evict_step(&self, action: Eviction, asker: &Ticket, solution: &Solution) -> Step {
-        let (job, queue) = (self.name(asker.job()), self.queue_name(asker.queue));
+        let (job, queue) = (self.title(asker.job()), self.queue_name(asker.queue));
         let (text, detail) = match action {
             Eviction::Consolidation => (
-                format!("{job} would fit if other jobs moved."),
+                about(job, "would fit if other jobs moved."),
                 format!(
                     "It needs {}, and the cluster has {} free, but the free GPUs are spread across several nodes.",
                     gpus(asker.cost),
@@ -224,7 +228,7 @@ impl Session<'_> {
                 ),
             ),
             Eviction::Reclaim => (
-                format!("{job} is within {queue}'s fair share."),
+                about(job, &format!("is within {queue}'s fair share.")),
                 format!(
                     "With this job, the queue uses {}, and its fair share is {}.",
                     gpus(solution.used[asker.queue] + asker.cost),
@@ -232,7 +236,7 @@ impl Session<'_> {
                 ),
             ),
             Eviction::Preempt => (
-                format!("{job} may preempt jobs in {queue}."),
+                about(job, &format!("may preempt jobs in {queue}.")),
                 format!("It needs {}, and has priority {}.", gpus(asker.cost), asker.rank.priority.0),
             ),
         };
@@ -288,8 +292,8 @@ impl Session<'_> {
             Rejection::AskerNotPlaced | Rejection::DeadEnd => {
                 "It didn't fit in any simulation, even with the victims evicted.".to_owned()
             }
-            Rejection::VictimNotPlaced(job) => format!("{} would have nowhere to restart.", self.name(job)),
-            Rejection::Protected(job) => format!("{} hasn't reached its minimum runtime.", self.name(job)),
+            Rejection::VictimNotPlaced(job) => format!("{} would have nowhere to restart.", self.title(job)),
+            Rejection::Protected(job) => format!("{} hasn't reached its minimum runtime.", self.title(job)),
             Rejection::Entitled(queue) => {
                 format!("Queue {} would lose jobs that it is entitled to run.", self.queue_name(queue))
             }
@@ -353,8 +357,8 @@ impl Session<'_> {
         }
     }
 
-    fn name(&self, job: JobId) -> &str {
-        &self.entry(job).job.name
+    fn title(&self, job: JobId) -> &str {
+        self.entry(job).job.title()
     }
 
     fn queue_name(&self, queue: QueueId) -> &str {

@@ -12,7 +12,7 @@ use super::engine::Kueue;
 use super::notes::{job_name, node_names, note, unbound_pods};
 use super::plan::Plan;
 use crate::cluster::{Cluster, JobEntry};
-use crate::decision::Log;
+use crate::decision::{Log, about};
 use crate::tree::QueueId;
 use crate::words::count;
 use crate::{Action, Admission, Cause, Job, Pod, PodKey, StepKind};
@@ -224,7 +224,7 @@ impl Kueue {
                 ready.timeout,
                 unbound_pods(job, holder)
             );
-            (format!("{} wasn't ready in time.", job.name), detail)
+            (about(job.title(), "wasn't ready in time."), detail)
         });
         note(log, StepKind::Evict, id, &|| match job.kueue.is_deactivated {
             true => (format!("Deactivate {}.", job.name), "It has used up its retries.".to_owned()),

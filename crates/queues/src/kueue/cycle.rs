@@ -7,12 +7,12 @@ use switchyard_model::{JobId, SimTime};
 use super::claim::{Assignment, Claim};
 use super::config::Policy;
 use super::engine::Kueue;
-use super::notes::job_name;
+use super::notes::{job_name, job_title};
 use super::plan::{Outcome, Plan, Planner};
 use super::quota::Share;
 use crate::StepKind;
 use crate::cluster::Cluster;
-use crate::decision::Log;
+use crate::decision::{Log, about};
 use crate::tree::QueueId;
 
 /// Heads that go around their flavors in vain are left where they are after this many cycles.
@@ -210,15 +210,15 @@ impl Kueue {
         plan.notes.drop_evictions();
         plan.notes.add(StepKind::Wait, id, &|| match rival {
             Some(rival) => {
-                let (name, queue) = (job_name(cluster, rival.id()), self.rules.name(rival.queue));
+                let (name, queue) = (job_title(cluster, rival.id()), self.rules.name(rival.queue));
                 let detail =
                     format!("It is first in {queue}, and reserves the quota in every cycle while it waits.");
-                (format!("{name} goes before {}.", job_name(cluster, id)), detail)
+                (about(name, &format!("goes before {}.", job_name(cluster, id))), detail)
             }
             None => {
                 let detail =
                     "A job from another queue went first and took the resources it needs.".to_owned();
-                (format!("{} lost its turn.", job_name(cluster, id)), detail)
+                (about(job_title(cluster, id), "lost its turn."), detail)
             }
         });
     }

@@ -6,11 +6,11 @@ use super::admitted::Holder;
 use super::claim::Assignment;
 use super::demand::{Demand, set_of};
 use super::engine::Kueue;
-use super::notes::{Notes, job_name, note, unbound_pods};
+use super::notes::{Notes, job_name, job_title, note, unbound_pods};
 use super::pending::Entry;
 use super::plan::{Outcome, Plan};
 use crate::cluster::Cluster;
-use crate::decision::Log;
+use crate::decision::{Log, about};
 use crate::words::count;
 use crate::{Job, Step, StepKind};
 
@@ -23,7 +23,7 @@ impl Kueue {
             } else if self.draining.contains(&job.id) {
                 note(log, StepKind::Wait, job.id, &|| {
                     let detail = "It has given up its quota, and its pods are terminating.";
-                    (format!("{} is being evicted.", job.name), detail.to_owned())
+                    (about(job.title(), "is being evicted."), detail.to_owned())
                 });
             } else if let Some(mut plan) = self.plan_through_flavors(job.id, cluster) {
                 if let Some(entry) = self.pending.get(job.id).filter(|_| plan.is_viable()) {
@@ -32,7 +32,7 @@ impl Kueue {
                     if let Some(why) =
                         sets.iter().find_map(|set| self.why_no_node(job, &plan.flavors, set.first, cluster))
                     {
-                        let text = || format!("{} would get quota, but no node.", job.name);
+                        let text = || about(job.title(), "would get quota, but no node.");
                         plan.notes.add(StepKind::NoRoom, job.id, &|| (text(), why.clone()));
                     }
                 }
@@ -77,44 +77,44 @@ impl Kueue {
     /// Why a job waits although it fits, or has victims.
     fn explain_delay(&self, entry: &Entry, plan: &mut Plan, cluster: &Cluster) {
         let (id, queue) = (plan.id(), self.rules.name(entry.queue));
-        let name = job_name(cluster, id);
+        let title = job_title(cluster, id);
         let head = self.pending.head(entry.queue).map(|head| head.rank.id).filter(|&head| head != id);
         let blocker =
             self.blocking_job().filter(|_| plan.outcome == Outcome::Fits || !self.blocked.is_empty());
         let words = if let Some(blocker) = blocker {
             let detail =
                 format!("blockAdmission waits for all pods of {} to start.", job_name(cluster, blocker));
-            ("Kueue has stopped admitting jobs.".to_owned(), detail)
+            ("Kueue has stopped admitting jobs.".to_owned().into(), detail)
         } else if self.pending.is_parked(entry) {
             let detail = match self.timers.wake_ups.contains_key(&self.rules.roots[entry.queue]) {
                 true => "Kueue will retry it within a second.",
                 false => "It didn't fit earlier, and Kueue only retries when quota is freed.",
             };
-            (format!("{name} was set aside as inadmissible."), detail.to_owned())
+            (about(title, "was set aside as inadmissible."), detail.to_owned())
         } else if let Some(head) = head {
             let detail = match self.rules.queues[entry.queue].is_strict {
                 true => format!("With StrictFIFO, only the first job in {queue} can be admitted."),
                 false => format!("Kueue takes one job from {queue} at a time."),
             };
-            (format!("{name} is behind {}.", job_name(cluster, head)), detail)
+            (about(title, &format!("is behind {}.", job_name(cluster, head))), detail)
         } else if plan.outcome == Outcome::Preempts {
             return plan.note_waiting_for_victims(cluster);
         } else {
-            (format!("{name} goes next."), "Kueue will admit it in the next cycle.".to_owned())
+            (about(title, "goes next."), "Kueue will admit it in the next cycle.".to_owned())
         };
         plan.notes.drop_evictions();
         plan.notes.add(StepKind::Wait, id, &|| words.clone());
     }
 
     fn explain_admitted(&self, job: &Job, holder: &Holder, cluster: &Cluster, now: SimTime, log: &mut Log) {
-        let (name, mut notes) = (&job.name, Notes::new(true));
+        let (title, mut notes) = (job.title(), Notes::new(true));
         let all = count(holder.seats.len(), "pod");
         if holder.is_evicted() {
             let detail = match job.kueue.holds_quota_while_terminating {
                 true => "It keeps its quota until all its pods are gone.",
                 false => "It gives up its quota as soon as its pods are terminating.",
             };
-            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is being evicted."), detail.to_owned()));
+            notes.add(StepKind::Wait, job.id, &|| (about(title, "is being evicted."), detail.to_owned()));
         } else if let Some(seat) = holder.unbound(job).next() {
             notes.add(StepKind::Check, job.id, &|| {
                 let detail = match self.timers.deadlines.get(job.id) {
@@ -126,7 +126,7 @@ impl Kueue {
                     }
                     None => "It keeps the quota no matter how long its pods are pending.".to_owned(),
                 };
-                (format!("{name} has quota."), detail)
+                (about(title, "has quota."), detail)
             });
             let text = format!("No node has room for {}.", unbound_pods(job, holder));
             match self.placer.kube.why_not(&self.confined(job, &holder.flavors, seat.index, seat.node)) {
@@ -140,12 +140,14 @@ impl Kueue {
                     (text.clone(), why.map_or_else(|| message.clone(), |why| format!("{message} {why}")))
                 }),
                 None => notes.add(StepKind::Wait, job.id, &|| {
-                    (format!("{name} starts next."), "kube-scheduler hasn't tried its pods yet.".to_owned())
+                    (about(title, "starts next."), "kube-scheduler hasn't tried its pods yet.".to_owned())
                 }),
             }
         } else {
             let detail = || "A partially admitted job never scales up.".to_owned();
-            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is running with only {all}."), detail()));
+            notes.add(StepKind::Wait, job.id, &|| {
+                (about(title, &format!("is running with only {all}.")), detail())
+            });
         }
         notes.flush(job.id, None, log);
     }
@@ -154,18 +156,18 @@ impl Kueue {
 /// Why a job is neither admitted nor in its queue.
 fn explain_absent(job: &Job, now: SimTime, log: &mut Log) {
     note(log, StepKind::Wait, job.id, &|| {
-        let (name, status) = (&job.name, &job.kueue);
+        let (title, status) = (job.title(), &job.kueue);
         if !status.is_deactivated {
             let delay = status.requeue_at.unwrap_or(now).since(now);
             let detail = format!("Its pods didn't all start in time. It returns to its queue in {delay}.");
-            (format!("{name} timed out and must wait to try again."), detail)
+            (about(title, "timed out and must wait to try again."), detail)
         } else if status.timeouts > 0 {
             (
-                format!("{name} was deactivated."),
+                about(title, "was deactivated."),
                 "It timed out more times than backoffLimitCount allows.".to_owned(),
             )
         } else {
-            (format!("{name} is deactivated."), "Its Workload has spec.active set to false.".to_owned())
+            (about(title, "is deactivated."), "Its Workload has spec.active set to false.".to_owned())
         }
     });
 }

@@ -4,11 +4,11 @@ use switchyard_model::{JobId, SharedSort};
 
 use super::admitted::Holder;
 use crate::cluster::Cluster;
-use crate::decision::Log;
+use crate::decision::{Log, Sentence};
 use crate::{Job, Step, StepKind};
 
 /// Writes a step's text and detail. It is only called when explaining.
-pub(super) type Words<'a> = &'a dyn Fn() -> (String, String);
+pub(super) type Words<'a, Text> = &'a dyn Fn() -> (Text, String);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Notes {
@@ -21,14 +21,14 @@ impl Notes {
         Notes { is_on, steps: Vec::new() }
     }
 
-    pub(super) fn add(&mut self, kind: StepKind, job: JobId, words: Words<'_>) {
+    pub(super) fn add(&mut self, kind: StepKind, job: JobId, words: Words<'_, impl Into<Sentence>>) {
         if self.is_on {
             self.steps.push(step(kind, job, words));
         }
     }
 
     /// Takes back the step that chose a victim.
-    pub(super) fn spare(&mut self, victim: JobId, words: Words<'_>) {
+    pub(super) fn spare(&mut self, victim: JobId, words: Words<'_, impl Into<Sentence>>) {
         if let Some(position) = self.eviction_of(victim) {
             self.steps[position] = step(StepKind::Spare, victim, words);
         }
@@ -68,17 +68,21 @@ impl Notes {
 }
 
 /// Writes a step about a job straight to the log.
-pub(super) fn note(log: &mut Log, kind: StepKind, job: JobId, words: Words<'_>) {
+pub(super) fn note(log: &mut Log, kind: StepKind, job: JobId, words: Words<'_, impl Into<Sentence>>) {
     log.note(job, || step(kind, job, words));
 }
 
-fn step(kind: StepKind, job: JobId, words: Words<'_>) -> Step {
+fn step(kind: StepKind, job: JobId, words: Words<'_, impl Into<Sentence>>) -> Step {
     let (text, detail) = words();
     Step::new(kind, job, text, detail)
 }
 
 pub(super) fn job_name(cluster: &Cluster, id: JobId) -> &str {
     cluster.jobs.get(&id).map_or("another job", |entry| &entry.job.name)
+}
+
+pub(super) fn job_title(cluster: &Cluster, id: JobId) -> &str {
+    cluster.jobs.get(&id).map_or("another job", |entry| entry.job.title())
 }
 
 /// The admitted pods that have no node: "its pod", "its 3 pods" or "1 of its 3 pods".

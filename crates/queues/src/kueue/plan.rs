@@ -6,12 +6,13 @@ use super::admitted::{Admitted, Seat};
 use super::claim::{Assignment, Claim};
 use super::config::Rules;
 use super::demand::Demand;
-use super::notes::{Notes, job_name};
+use super::notes::{Notes, job_title};
 use super::pending::{Entry, Rank};
 use super::quota::Ledger;
 use super::topology::{JobRooms, Topologies};
 use super::victims::{Failure, Search, Victims};
 use crate::cluster::Cluster;
+use crate::decision::about;
 use crate::tree::QueueId;
 use crate::words::count;
 use crate::{Cause, StepKind};
@@ -59,7 +60,7 @@ impl Plan {
         self.notes.add(StepKind::Wait, id, &|| {
             let detail =
                 "It will be admitted once the evicted jobs give up their quota, if it still fits.".to_owned();
-            (format!("{} goes next.", job_name(cluster, id)), detail)
+            (about(job_title(cluster, id), "goes next."), detail)
         });
     }
 }

@@ -11,6 +11,7 @@ use super::plan::Planner;
 use super::topology::Rooms;
 use super::victims::Failure;
 use super::{NEVER_ADMITTED, TopologyRequest};
+use crate::decision::{Sentence, about};
 use crate::words::{count, list, named};
 use crate::{StepKind, Usage};
 
@@ -34,7 +35,7 @@ impl Planner<'_> {
         self.rules.names.number(key.resource, amount)
     }
 
-    pub(super) fn uncovered(&self, demand: &Demand<'_>, names: &[String]) -> (String, String) {
+    pub(super) fn uncovered(&self, demand: &Demand<'_>, names: &[String]) -> (Sentence, String) {
         let (verb, pronoun) = if names.len() == 1 { ("isn't", "it") } else { ("aren't", "them") };
         let detail = format!(
             "It requests {}, which {verb} in the coveredResources of ClusterQueue {}. Add {pronoun} there, or to \
@@ -42,7 +43,7 @@ impl Planner<'_> {
             list(names),
             self.queue_name()
         );
-        (format!("{} {NEVER_ADMITTED}", demand.job.name), detail)
+        (about(demand.job.title(), NEVER_ADMITTED), detail)
     }
 
     pub(super) fn mismatch(
@@ -51,10 +52,10 @@ impl Planner<'_> {
         flavor: FlavorId,
         mismatch: Mismatch,
     ) -> (String, String) {
-        let job = &set.job.name;
+        let (job, title) = (&set.job.name, set.job.title());
         let detail = match (mismatch, set.topology().and_then(TopologyRequest::level)) {
-            (Mismatch::Taint, _) => format!("{job} doesn't tolerate its taints."),
-            (Mismatch::Selector, _) => format!("{job} has a node selector that doesn't match this flavor."),
+            (Mismatch::Taint, _) => format!("{title} doesn't tolerate its taints."),
+            (Mismatch::Selector, _) => format!("{title} has a node selector that doesn't match this flavor."),
             (Mismatch::Topology, Some(level)) => format!("It has no topology with the level {level}."),
             (Mismatch::Topology, None) => format!("It has no topology, but {job} requests one."),
         };
@@ -107,7 +108,7 @@ impl Planner<'_> {
 
     /// How the best flavor compares with the queue's quota, and why the job can't use it if it can't.
     pub(super) fn note_choice(&self, demand: &SetDemand<'_>, best: Option<&Choice>, notes: &mut Notes) {
-        let (id, job, queue) = (demand.job.id, &demand.job.name, self.queue_name());
+        let (id, job, queue) = (demand.job.id, demand.job.title(), self.queue_name());
         let Some(choice) = best else { return notes.add(StepKind::NoQuota, id, &|| self.no_flavor(demand)) };
         let Verdict { fit, key, amount, .. } = choice.worst;
         notes.add(StepKind::Check, id, &|| {
@@ -131,7 +132,7 @@ impl Planner<'_> {
                         " To admit {wanted}, raise the {field} of flavor {flavor} in the ClusterQueue."
                     );
                 }
-                (format!("{job} {NEVER_ADMITTED}"), detail)
+                (about(job, NEVER_ADMITTED), detail)
             });
         }
         if fit != Fit::Fits {
@@ -144,20 +145,20 @@ impl Planner<'_> {
     }
 
     /// The detail has no period yet.
-    fn against_quota(&self, job: &str, key: Key, amount: Amount) -> (String, String) {
+    fn against_quota(&self, job: &str, key: Key, amount: Amount) -> (Sentence, String) {
         let (id, queue) = (self.entry.queue, self.queue_name());
         if amount == 0 {
             return (
-                format!("{job} needs no quota."),
+                about(job, "needs no quota."),
                 format!("It requests no resources that count against {queue}"),
             );
         }
         let text = if amount <= self.ledger.unused(id, key) {
-            format!("{job} is within {queue}'s quota.")
+            about(job, &format!("is within {queue}'s quota."))
         } else if self.rules.tree[id].parent.is_some() {
-            format!("{job} has to borrow.")
+            about(job, "has to borrow.")
         } else {
-            format!("{job} would exceed {queue}'s quota.")
+            about(job, &format!("would exceed {queue}'s quota."))
         };
         let (asked, quota) =
             (self.number(key, amount), self.describe(key, self.ledger.bounds(id, key).quota));
@@ -196,13 +197,13 @@ impl Planner<'_> {
         (text, detail)
     }
 
-    fn needs_more(&self, job: &str, key: Key, amount: Amount) -> String {
+    fn needs_more(&self, job: &str, key: Key, amount: Amount) -> Sentence {
         let missing = amount - self.ledger.available(self.entry.queue, key);
         let missing = self.describe(key, missing);
         if amount <= self.ledger.unused(self.entry.queue, key) {
-            format!("{job} needs {missing} that {} has lent out.", self.queue_name())
+            about(job, &format!("needs {missing} that {} has lent out.", self.queue_name()))
         } else {
-            format!("{job} needs quota for another {missing}.")
+            about(job, &format!("needs quota for another {missing}."))
         }
     }
 
@@ -236,10 +237,12 @@ impl Planner<'_> {
         let job = demand.job;
         match shortage {
             Some((key, amount)) => {
-                notes.add(StepKind::NoQuota, job.id, &|| (self.needs_more(&job.name, key, amount), detail()));
+                notes.add(StepKind::NoQuota, job.id, &|| {
+                    (self.needs_more(job.title(), key, amount), detail())
+                });
             }
             None => notes.add(StepKind::NoRoom, job.id, &|| {
-                (format!("{} is waiting for room, and holds no quota.", job.name), detail())
+                (about(job.title(), "is waiting for room, and holds no quota."), detail())
             }),
         }
     }
@@ -260,7 +263,7 @@ impl Planner<'_> {
         }
     }
 
-    pub(super) fn never_has_room(&self, empty: &Rooms<'_>) -> (String, String) {
+    pub(super) fn never_has_room(&self, empty: &Rooms<'_>) -> (Sentence, String) {
         let demand = empty.set;
         let place =
             required_domain(demand).map_or("the flavor's nodes".to_owned(), |domain| format!("one {domain}"));
@@ -270,7 +273,7 @@ impl Planner<'_> {
                 .unwrap_or_else(|| needs_on_one_node(demand)),
             most => format!("At most {most} of its {} pods fit in {place}.", demand.pods),
         };
-        (format!("{} wouldn't fit even on empty nodes.", demand.job.name), detail)
+        (about(demand.job.title(), "wouldn't fit even on empty nodes."), detail)
     }
 }
 

@@ -7,6 +7,7 @@ use super::config::Plugin;
 use super::explain::quantity;
 use super::resources::Resources;
 use super::session::{Refusal, Session, Tally, vote};
+use crate::decision::about;
 use crate::tree::QueueId;
 use crate::{Action, StepKind, Usage};
 
@@ -108,18 +109,18 @@ impl Session<'_> {
                 };
                 self.accept(job, reason);
             }
-            Err(Rejection::Overcommit(resource)) => self.block(job, StepKind::NoRoom, &|_, name| {
+            Err(Rejection::Overcommit(resource)) => self.block(job, StepKind::NoRoom, &|session, _| {
                 let left = promises.room.above(promises.total)[resource];
                 let detail = format!(
                     "It needs {}. With running and enqueued jobs counted, the overcommit plugin allows only another {}.",
                     quantity(resource, minimum[resource]),
                     quantity(resource, left),
                 );
-                (format!("{name} isn't enqueued: the cluster is full."), detail)
+                (about(session.title(job), "isn't enqueued: the cluster is full."), detail)
             }),
-            Err(Rejection::Queue(refusal)) => self.block(job, refusal.kind(), &|session, name| {
+            Err(Rejection::Queue(refusal)) => self.block(job, refusal.kind(), &|session, _| {
                 let (text, detail) = session.describe(refusal, minimum, &|queue| session.held(queue) + promises.queues[queue]);
-                (text, format!("{name} isn't enqueued. {detail}"))
+                (text, format!("{} isn't enqueued. {detail}", session.title(job)))
             }),
         }
     }
@@ -145,8 +146,8 @@ impl Session<'_> {
         // A job that was added with running pods and no phase only needs its phase set.
         let tally = Tally::of(self.entry(job));
         if tally.ready < tally.minimum {
-            self.note(job, StepKind::Check, job, &|_, name| {
-                (format!("{name} is enqueued."), reason.to_owned())
+            self.note(job, StepKind::Check, job, &|session, _| {
+                (about(session.title(job), "is enqueued."), reason.to_owned())
             });
             self.log.decide(job, Action::Enqueue);
         }

@@ -10,6 +10,7 @@ use super::resources::{CPU, GPUS, MEMORY, Resources, fits};
 use super::session::{Refusal, Session, Tally};
 
 use crate::cluster::NodeFilter;
+use crate::decision::{Sentence, about};
 use crate::transaction::Operation;
 use crate::tree::QueueId;
 use crate::words::{count, gpus, memory};
@@ -19,7 +20,7 @@ use crate::{PodKey, Step, StepKind, Usage};
 const PODS_SHOWN: usize = 4;
 
 /// Writes a step's text and detail, given the name of the job that it is about.
-type Wording<'a, 's> = &'a dyn Fn(&Session<'s>, &str) -> (String, String);
+type Wording<'a, 's, Text> = &'a dyn Fn(&Session<'s>, &str) -> (Text, String);
 
 /// "8 GPUs", "1.5 CPUs" or "64 GiB of memory".
 pub(super) fn quantity(resource: usize, amount: f64) -> String {
@@ -46,13 +47,19 @@ impl Refusal {
 }
 
 impl<'s> Session<'s> {
-    fn step(&self, kind: StepKind, about: JobId, wording: Wording<'_, 's>) -> Step {
+    fn step(&self, kind: StepKind, about: JobId, wording: Wording<'_, 's, impl Into<Sentence>>) -> Step {
         let (text, detail) = wording(self, &self.job(about).name);
         Step::new(kind, about, text, detail)
     }
 
     /// Adds a step about the job `about` to the reasoning for `job`.
-    pub(super) fn note(&mut self, job: JobId, kind: StepKind, about: JobId, wording: Wording<'_, 's>) {
+    pub(super) fn note(
+        &mut self,
+        job: JobId,
+        kind: StepKind,
+        about: JobId,
+        wording: Wording<'_, 's, impl Into<Sentence>>,
+    ) {
         if self.log.explains {
             let step = self.step(kind, about, wording);
             self.log.note(job, || step);
@@ -60,11 +67,20 @@ impl<'s> Session<'s> {
     }
 
     /// Records why a job can't go on. The last such reason becomes its last step.
-    pub(super) fn block(&mut self, job: JobId, kind: StepKind, wording: Wording<'_, 's>) {
+    pub(super) fn block(
+        &mut self,
+        job: JobId,
+        kind: StepKind,
+        wording: Wording<'_, 's, impl Into<Sentence>>,
+    ) {
         if self.log.explains_pending {
             let step = self.step(kind, job, wording);
             self.log.verdicts.insert(job, step);
         }
+    }
+
+    pub(super) fn title(&self, job: JobId) -> &str {
+        self.job(job).title()
     }
 
     fn queue_name(&self, queue: QueueId) -> &str {
@@ -189,17 +205,17 @@ impl<'s> Session<'s> {
 
     /// The job keeps places that it can't use yet.
     pub(super) fn block_holding(&mut self, job: JobId) {
-        self.block(job, StepKind::Wait, &|session, name| {
+        self.block(job, StepKind::Wait, &|session, _| {
             let tally = Tally::of(session.entry(job));
             if tally.missing() == 0 {
                 let detail =
                     "Their resources are held for it only during this cycle, so another job may still take them.";
-                return (format!("{name} is waiting for pods to terminate."), detail.to_owned());
+                return (about(session.title(job), "is waiting for pods to terminate."), detail.to_owned());
             }
             let held = count((tally.ready + tally.pipelined) as usize, "pod");
             let why = if session.is_overdue(session.job(job)) { "It is past its SLA, so it" } else { "It" };
             (
-                format!("{name} is holding resources for {held}."),
+                about(session.title(job), &format!("is holding resources for {held}.")),
                 format!("{why} keeps them while it waits for {} more.", tally.missing()),
             )
         });
@@ -217,8 +233,8 @@ impl<'s> Session<'s> {
         jobs.extend(holding.map(|change| change.pod.job));
         for job in jobs {
             let step = self.log.verdicts.remove(&job).unwrap_or_else(|| {
-                self.step(StepKind::Wait, job, &|_, name| {
-                    (format!("{name} isn't scheduled yet."), self.why_skipped(job))
+                self.step(StepKind::Wait, job, &|session, _| {
+                    (about(session.title(job), "isn't scheduled yet."), self.why_skipped(job))
                 })
             });
             self.log.note(job, || step);
@@ -246,20 +262,23 @@ impl<'s> Session<'s> {
     }
 
     pub(super) fn note_turn(&mut self, job: JobId) {
-        self.note(job, StepKind::Check, job, &|session, name| {
+        self.note(job, StepKind::Check, job, &|session, _| {
             let entry = session.entry(job);
             let mut detail = format!("It has priority {}.", entry.job.priority);
             if session.config.queue_plugin.is_some() {
                 detail = format!("{detail} {}", session.standing(entry.queue));
             }
-            (format!("{name} is next in queue {}.", session.queue_name(entry.queue)), detail)
+            (
+                about(session.title(job), &format!("is next in queue {}.", session.queue_name(entry.queue))),
+                detail,
+            )
         });
     }
 
     /// The queue has allowed these pods, and they have nodes.
     pub(super) fn note_choices(&mut self, job: JobId, choices: &[Choice]) {
         if self.config.limits_queues {
-            self.note(job, StepKind::Check, job, &|session, name| {
+            self.note(job, StepKind::Check, job, &|session, _| {
                 let queue = session.entry(job).queue;
                 let resource = main_resource(session.request(choices[0].pod).into());
                 let (held, deserved) = (session.held(queue)[resource], session.entitlements[queue].deserved[resource]);
@@ -267,9 +286,9 @@ impl<'s> Session<'s> {
                 let share = quantity(resource, deserved);
                 if held > deserved {
                     let detail = format!("With this job, queue {queue} uses {used}. That is over its deserved share of {share}, but within its limit.");
-                    (format!("{name} borrows idle resources."), detail)
+                    (about(session.title(job), "borrows idle resources."), detail)
                 } else {
-                    (format!("{name} is within {queue}'s share."), format!("With this job, the queue uses {used}, and its deserved share is {share}."))
+                    (about(session.title(job), &format!("is within {queue}'s share.")), format!("With this job, the queue uses {used}, and its deserved share is {share}."))
                 }
             });
         }
@@ -277,9 +296,9 @@ impl<'s> Session<'s> {
     }
 
     pub(super) fn note_backfill(&mut self, job: JobId, choices: &[Choice]) {
-        self.note(job, StepKind::Check, job, &|_, name| {
+        self.note(job, StepKind::Check, job, &|session, _| {
             (
-                format!("{name} is backfilled."),
+                about(session.title(job), "is backfilled."),
                 "Its pods request nothing, so its queue's share doesn't apply.".to_owned(),
             )
         });
@@ -329,15 +348,18 @@ impl<'s> Session<'s> {
     }
 
     pub(super) fn note_search(&mut self, job: JobId, scope: Scope) {
-        self.note(job, StepKind::Check, job, &|session, name| {
+        self.note(job, StepKind::Check, job, &|session, _| {
             let entry = session.entry(job);
             let missing = count(Tally::of(entry).missing().max(1) as usize, "more pod");
             if scope == Scope::OtherQueues {
                 let standing = session.standing(entry.queue);
-                (format!("{name} tries to reclaim."), format!("It needs room for {missing}. {standing}"))
+                (
+                    about(session.title(job), "tries to reclaim."),
+                    format!("It needs room for {missing}. {standing}"),
+                )
             } else {
                 let detail = format!("It has priority {} and needs room for {missing}.", entry.job.priority);
-                (format!("{name} tries to preempt jobs in its queue."), detail)
+                (about(session.title(job), "tries to preempt jobs in its queue."), detail)
             }
         });
     }
@@ -346,7 +368,7 @@ impl<'s> Session<'s> {
         if !self.log.explains_failures {
             return;
         }
-        self.note(job, StepKind::Check, job, &|session, name| {
+        self.note(job, StepKind::Check, job, &|session, _| {
             let detail = match failure {
                 Failure::NeverPreempts => "Its preemptionPolicy is Never.".to_owned(),
                 Failure::AboveDeserved => {
@@ -361,7 +383,10 @@ impl<'s> Session<'s> {
                 Failure::NoVictims => "The pods that it may evict wouldn't make enough room.".to_owned(),
             };
             (
-                format!("{name} can't {}.", if scope == Scope::OtherQueues { "reclaim" } else { "preempt" }),
+                about(
+                    session.title(job),
+                    &format!("can't {}.", if scope == Scope::OtherQueues { "reclaim" } else { "preempt" }),
+                ),
                 detail,
             )
         });

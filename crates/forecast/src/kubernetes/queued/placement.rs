@@ -36,9 +36,9 @@ impl QueuedCluster<'_> {
                 later.get(&id).and_then(|steps| steps.last()).filter(|step| step.kind == StepKind::NoRoom);
             let Some((refusal, QueuedJob { job, .. })) = refusal.zip(self.job(id)) else { continue };
             let verb = if job.admission.is_some() { "has" } else { "would get" };
-            last.kind = StepKind::NoRoom;
-            last.text = format!("{} {verb} quota, but not all of its pods fit on the nodes.", job.name);
-            last.detail = format!("{} {}", refusal.text, refusal.detail);
+            let predicate = format!("{verb} quota, but not all of its pods fit on the nodes.");
+            let detail = format!("{} {}", refusal.text, refusal.detail);
+            *last = Step::about(StepKind::NoRoom, job, &predicate, detail);
         }
     }
 

@@ -24,6 +24,7 @@ fn job(id: u64, queue: &str, gpus: &[u64]) -> Job {
     let pod =
         |&gpus: &u64| Pod::new(Arc::new(PodSpec::new(Amounts { gpus, cpu_milli: 1000, memory_bytes: 0 })));
     Job::new(JobId(id), &format!("job {id}"), queue, NOW, gpus.iter().map(pod).collect())
+        .with_title(&format!("Job {id}"))
 }
 
 /// A queue with this GPU quota and no limits.

@@ -66,4 +66,5 @@ fn pod(gpus: u64) -> Pod {
 
 fn job(id: u64, queue: &str, pods: usize, gpus: u64) -> Job {
     Job::new(JobId(id), &format!("job {id}"), queue, SimTime::ZERO, vec![pod(gpus); pods])
+        .with_title(&format!("Job {id}"))
 }

@@ -27,6 +27,7 @@ fn job(id: u64, queue: &str, gpus: &[u64]) -> Job {
         Pod::new(Arc::new(PodSpec { preempts: true, ..PodSpec::new(requests) }))
     };
     Job::new(JobId(id), &format!("job {id}"), queue, NOW, gpus.iter().map(pod).collect())
+        .with_title(&format!("Job {id}"))
 }
 
 fn queue(name: &str, spec: Value) -> Value {

@@ -103,7 +103,8 @@ impl Translator {
         cluster: &Cluster,
     ) -> Job {
         let name = cluster.names.job_phrase(spec.id);
-        let mut job = Job::new(spec.id, &name, &spec.account, spec.submit.min(submitted), pods);
+        let mut job = Job::new(spec.id, &name, &spec.account, spec.submit.min(submitted), pods)
+            .with_title(&cluster.names.job_title(spec.id));
         job.priority = self.priority(spec, cluster);
         job.kai.shared_gpus =
             self.fraction(spec, needs, cluster).map(|part| SharedGpus::new(Portion::Fraction(part), 1));
