@@ -4,6 +4,7 @@
 mod catalogs;
 mod command_line;
 mod json;
+mod schemas;
 
 use std::{env, fs};
 
@@ -57,7 +58,7 @@ fn known_settings() {
         let rows = KNOWN_SETTINGS.iter().filter(|known| known.scheduler == kind).map(row);
         (kind.project(), table(["Prefix or object", "Names", "Use"], rows))
     });
-    assert_current("reference/manifests.md", &parts);
+    assert_current("cluster/kubernetes.md", &parts);
 }
 
 #[test]
@@ -127,7 +128,7 @@ fn invariants_and_rules() {
         ("invariants", table(["invariant", "statement"], invariants)),
         ("rules", table(["rule", "statement"], rules)),
     ];
-    assert_current("reference/invariants.md", &parts);
+    assert_current("models/control-plane.md", &parts);
 }
 
 #[test]
@@ -136,14 +137,14 @@ fn keys_and_terminal_commands() {
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
     let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
     let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
-    assert_current("reference/page.md", &parts);
+    assert_current("open/page.md", &parts);
     let options = switchyard_terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
         ("commands", table(["command", "description"], tools)),
         ("options", table(["command", "options"], options)),
     ];
-    assert_current("reference/terminal.md", &parts);
+    assert_current("open/terminal.md", &parts);
 }
 
 #[test]
@@ -151,9 +152,9 @@ fn silent_faults_and_the_guard_s_examples() {
     let row =
         |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
     assert_current(
-        "models/automation.md",
+        "models/failures.md",
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
     let examples = crate::incident::guard::allowed().into_iter().map(|(_, example)| [format!("`{example}`")]);
-    assert_current("reference/agents.md", &[("examples", table(["example"], examples))]);
+    assert_current("teach/incidents.md", &[("examples", table(["example"], examples))]);
 }

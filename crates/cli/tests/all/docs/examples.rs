@@ -1,4 +1,4 @@
-//! Runs the examples of the manual. `docs/about.md` says how they are marked.
+//! Runs the examples of the manual. `CONTRIBUTING.md` says how they are marked.
 #![cfg(unix)]
 
 use std::path::Path;
@@ -7,16 +7,10 @@ use std::{env, fs};
 
 use crate::docs::{root, text_of};
 
-/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and three more by browser tests.
+/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and two more by browser tests.
 /// The last has commands that measure time.
-const OTHER_PAGES: [&str; 6] = [
-    "reference/links.md",
-    "reference/figures.md",
-    "reference/embedding.md",
-    "reference/messages.md",
-    "reference/publishing.md",
-    "evidence/performance.md",
-];
+const OTHER_PAGES: [&str; 5] =
+    ["embed/links.md", "embed/figures.md", "embed/element.md", "embed/hosting.md", "evidence/performance.md"];
 
 struct Block<'a> {
     line: usize,
@@ -96,7 +90,7 @@ fn run(block: &Block<'_>, page: &str, folder: &Path) -> Result<(), String> {
         }
         (_, "sh") => shell(&block.text, folder).map(drop),
         (_, "console") => session(&block.text, folder),
-        _ => Err("nothing tests this block; docs/about.md lists the marks".to_owned()),
+        _ => Err("nothing tests this block; CONTRIBUTING.md lists the marks".to_owned()),
     }
 }
 
