@@ -281,3 +281,30 @@ fn thousands_of_array_tasks_fit_the_work_budget() {
         (Start::At(live.initial.at + wait), None)
     );
 }
+
+#[test]
+fn a_wrapped_queue_gives_the_same_answer() {
+    let lines = [
+        "             JOBID PARTITION     NAME     USER    STATE       TIME TIME_LIMI  NODES NODELIST(REASON)",
+        "                 5       gpu    train      bob  RUNNING      30:00   1:00:00      2 g[1-2]",
+        "                 7       gpu    train      ann  PENDING       0:00   1:00:00      1 (Resources)",
+    ];
+    let answer = |queue: &str| forecast(&format!("{SINFO}$ squeue -l\n{queue}\n$\n"), &[]).1;
+    let whole = lines.join("\n");
+    let at_column = |width| {
+        let wrap = |line: &str| match line.split_at_checked(width) {
+            Some((start, rest)) if !rest.is_empty() => format!("{start}\n{rest}"),
+            _ => line.to_owned(),
+        };
+        lines.map(wrap).join("\n")
+    };
+    let others = [
+        lines.map(|line| format!("{}\n{}", &line[..76], line[76..].trim())).join("\n"),
+        whole.replace(" (Res", "\n(Res"),
+        whole.replace("(Res", "(Res\n").replace("g[1", "g[1\n"),
+    ];
+    let expected = answer(&whole);
+    for queue in (60..100).map(at_column).chain(others) {
+        assert_eq!(answer(&queue), expected, "{queue}");
+    }
+}

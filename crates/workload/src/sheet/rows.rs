@@ -186,6 +186,19 @@ fn is_remark(row: &Cells) -> bool {
         && !text.contains([',', ';', '|', '\t'])
 }
 
+/// Whether the line is a prompt such as `[ann@login ~]$`, with or without a command.
+fn is_prompt(text: &str) -> bool {
+    let Some(end) = text.find(['$', '#', '|', ',', ';', '\t', '"']) else { return false };
+    let (prompt, rest) = text.split_at(end);
+    let Some(command) = rest.strip_prefix(['$', '#']) else { return false };
+    let is_bare = rest.starts_with('$') && (prompt.is_empty() || prompt.contains("bash-"));
+    (is_bare || prompt.contains('@'))
+        && prompt.split(' ').count() <= 3
+        && !prompt.starts_with(char::is_numeric)
+        && (command.trim().is_empty()
+            || command.strip_prefix(' ').is_some_and(|name| name.starts_with(char::is_alphabetic)))
+}
+
 fn is_label_of_totals(cell: &str) -> bool {
     if cell.contains(|c: char| c.is_ascii_digit()) {
         return cell.starts_with('(') && (cell.ends_with(" rows)") || cell.ends_with(" row)"));
@@ -196,6 +209,10 @@ fn is_label_of_totals(cell: &str) -> bool {
 
 /// An empty row, a rule, a code fence, or the header once more.
 fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
+    if is_prompt(text) {
+        notes.add("a shell prompt, not a job", line, text);
+        return true;
+    }
     if text.chars().all(|c| c.is_whitespace() || ",;|\"-=+:`\u{1a}".contains(c)) {
         return true;
     }

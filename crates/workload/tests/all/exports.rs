@@ -252,3 +252,15 @@ fn slurms_columns_mean_the_same_without_job_ids() {
     }
     assert_eq!(jobs(&format!("Submit|Start|End|User|NCPUS\n{times}|ann|4\n{times}||4\n")).len(), 1);
 }
+
+#[test]
+fn prompts_around_pasted_output_are_not_rows() {
+    let times = TIMES.replace(' ', "T").replace(',', "|");
+    for prompt in ["[ann@login ~]$", "(base) ann@login:~/runs$", "root@head:~#", "-bash-4.2$", "$"] {
+        for (name, first, second) in [("JobID", "7", "8"), ("User", "ann@lab", "host@lab$")] {
+            let output = |id| format!("{prompt} sacct -P\n{name}|Submit|Start|End|NCPUS\n{id}|{times}|4\n");
+            let paste = format!("{}{}{prompt} \n", output(first), output(second));
+            assert_eq!(jobs(&paste).len(), 2, "{paste}");
+        }
+    }
+}

@@ -204,6 +204,18 @@ impl Header {
         !self.is_ruled() && self.fields(line).is_some()
     }
 
+    pub(super) const fn is_aligned(&self) -> bool {
+        self.separator == ' '
+    }
+
+    pub(super) const fn column_count(&self) -> usize {
+        self.columns.len()
+    }
+
+    pub(super) fn unknown_columns(&self) -> usize {
+        self.columns.iter().filter(|column| column.key.is_empty()).count()
+    }
+
     /// Keeps only the job's ID, partition and user. The other columns are factors, one of which is also called `PARTITION`.
     fn add_priority(&self, line: &str, mut record: Record, input: &mut Input) {
         let values = line.split([' ', self.separator]).filter(|value| !value.is_empty());

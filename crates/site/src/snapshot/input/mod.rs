@@ -9,6 +9,7 @@ mod pairs;
 mod paste;
 mod text;
 mod unread;
+mod wrapped;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::calendar;
 
 use super::columns::Header;
-use super::{Input, Kind, pairs, paste, unread};
+use super::{Input, Kind, pairs, paste, unread, wrapped};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
@@ -28,6 +28,7 @@ const FIRST_LINES_OF_PASTE: usize = 500;
 
 pub(super) fn part_of(head: &str) -> Option<Part> {
     let head = &*paste::with_plain_spaces(head);
+    let head = &*wrapped::rejoin(head);
     let lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(FIRST_LINES_OF_PASTE).collect();
     let command = |line: &str| paste::command(line).filter(|_| !line.starts_with('#'));
@@ -102,6 +103,7 @@ pub(super) fn read(
     let mut cluster = None;
     let mut are_jobs_announced = false;
     let text = &*paste::with_plain_spaces(text);
+    let text = &*wrapped::rejoin(text);
     let mut lines = (1..).zip(text.lines()).peekable();
     while let Some((number, whole)) = lines.next() {
         let spaced = whole.contains('\t').then(|| whole.replace('\t', " "));
