@@ -58,7 +58,7 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
         return Some((
             kind,
             "use the output of kubectl get nodes,pods,jobs,deployments,statefulsets,pvc,pv,storageclasses,\
-             resourcequotas,limitranges,priorityclasses,pdb,events -A -o json instead",
+             resourcequotas,limitranges,runtimeclasses,priorityclasses,pdb,events -A -o json instead",
         ));
     }
     match part_of(head)? {

@@ -4,7 +4,7 @@ use super::events::quotation;
 
 /// The command that lists everything that a forecast under kube-scheduler reads.
 pub const DUMP_COMMAND: &str = "kubectl get nodes,pods,jobs,deployments,statefulsets,pvc,pv,storageclasses,\
-    resourcequotas,limitranges,priorityclasses,pdb,events -A -o json";
+    resourcequotas,limitranges,runtimeclasses,priorityclasses,pdb,events -A -o json";
 
 /// How many lines at the start of a file are examined.
 const HEAD_LINES: usize = 200;

@@ -165,3 +165,33 @@ fn a_new_pod_needs_the_classes_that_it_names() {
         assert_says(&[g1(), pod("high")], "unknown", &[&kind.to_lowercase()]);
     }
 }
+
+#[test]
+fn a_rolling_update_is_not_blamed_if_the_new_pod_would_not_fit_anyway() {
+    let old = in_replica_set(service("old", "g1", gpus(1)), "chat-1");
+    for (count, is_blamed) in [(1, true), (2, false)] {
+        let new = in_replica_set(pending("train", gpus(count)), "chat-2");
+        let said = headline(&[g1(), service("web", "g1", gpus(3)), old.clone(), new]);
+        assert_eq!(said.contains("rolling update"), is_blamed, "{said}");
+    }
+}
+
+#[test]
+fn a_jobs_warning_is_quoted_once_it_has_a_workload() {
+    let pod_set = json!({"name": "main", "count": 1, "template": manifests::template(16)});
+    let fields = json!({
+        "metadata": {"ownerReferences": [{"kind": "Job", "name": "new"}]},
+        "spec": {"queueName": "main", "podSets": [pod_set]},
+    });
+    let workload = object("kueue.x-k8s.io/v1beta2", "Workload", "job-new-1a2b3", fields);
+    for (kind, name, is_quoted) in
+        [("Job", "new", true), ("Job", "other", false), ("Workload", "job-new-1a2b3", false)]
+    {
+        let said = manifests::headline(
+            "new",
+            &manifests::kueue(8, "main"),
+            &[workload.clone(), warning(kind, name)],
+        );
+        assert_eq!(said.contains("out of coolant"), is_quoted, "{said}");
+    }
+}

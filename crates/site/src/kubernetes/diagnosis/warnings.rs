@@ -49,7 +49,11 @@ pub(super) fn of_autoscaler(pod: &ListedPod, events: &EventLog) -> Option<String
 pub(super) fn of_owner(pod: &ListedPod, events: &EventLog) -> Option<String> {
     // The forecast already compares what a queue manager says about these with its model.
     if matches!(&*pod.owner.0, "Workload" | "PodGroup") {
-        return None;
+        let jobs = pod.membership.workload_owners.iter();
+        let all = jobs.flat_map(|(kind, name)| events.about(kind, (&pod.namespace, name), pod.created));
+        // A queued job's conditions are false until it is admitted, and a failure to create its pods is already its reason.
+        let is_new = |event: &&Event| event.origin != Origin::Condition && event.reason != "FailedCreate";
+        return most_informative(all.filter(is_new)).map(about_other);
     }
     let deployment = (pod.owner.0 == "ReplicaSet").then(|| ("Deployment", pod.controller_name()));
     let owners = [(&*pod.owner.0, &*pod.owner.1)].into_iter().chain(deployment);

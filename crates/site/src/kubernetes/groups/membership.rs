@@ -29,6 +29,8 @@ pub(in crate::kubernetes) struct Membership {
     pub(super) is_optional: bool,
     /// `namespace/name` of the manifest that it was created from.
     pub(in crate::kubernetes) manifest: Option<String>,
+    /// The kind and name of each owner of the Workload that it was created from.
+    pub(in crate::kubernetes) workload_owners: Vec<(String, String)>,
     pub(super) unknown: Vec<Unknown>,
 }
 
@@ -52,6 +54,7 @@ impl Membership {
                 && label(pod, GPU_GROUP).is_some(),
             is_optional: false,
             manifest: None,
+            workload_owners: Vec::new(),
             unknown: unknown_keys(pod),
         }
     }

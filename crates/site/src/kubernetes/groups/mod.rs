@@ -54,15 +54,15 @@ pub const fn dump_command(kind: Kind) -> &'static str {
     match kind {
         Kind::Kueue => {
             "kubectl get nodes,pods,jobs,workloads,clusterqueues,localqueues,resourceflavors,cohorts,topologies,\
-             workloadpriorityclasses,priorityclasses,pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
+             workloadpriorityclasses,priorityclasses,pvc,pv,storageclasses,resourcequotas,limitranges,runtimeclasses,events -A -o json"
         }
         Kind::Kai => {
             "kubectl get nodes,pods,priorityclasses,queues.scheduling.run.ai,podgroups.scheduling.run.ai,\
-             pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
+             pvc,pv,storageclasses,resourcequotas,limitranges,runtimeclasses,events -A -o json"
         }
         _ => {
             "kubectl get nodes,pods,priorityclasses,queues.scheduling.volcano.sh,podgroups.scheduling.volcano.sh,\
-             jobs.batch.volcano.sh,pvc,pv,storageclasses,resourcequotas,limitranges,events -A -o json"
+             jobs.batch.volcano.sh,pvc,pv,storageclasses,resourcequotas,limitranges,runtimeclasses,events -A -o json"
         }
     }
 }
@@ -430,6 +430,11 @@ impl<'a> Builder<'a> {
         }
         let (mut pod, _) = self.source.namespaces.create_pod(owner, template)?;
         pod.queue_manager = Some(self.kind.project());
+        if owner["kind"] == "Workload" {
+            // The pods of a group all own its Workload, but each has its own warnings.
+            let jobs = list(owner, "metadata.ownerReferences").iter().filter(|job| job["kind"] != "Pod");
+            pod.membership.workload_owners = jobs.map(|job| (text(job, "kind"), text(job, "name"))).collect();
+        }
         pod.caveats.extend(self.runtime_class_caveat(&pod));
         pod.gates.retain(|gate| !self.is_own_gate(gate));
         if let Some(&value) = pod.priority_class.as_ref().and_then(|class| self.source.priorities.get(class))

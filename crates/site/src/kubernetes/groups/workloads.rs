@@ -220,10 +220,11 @@ impl<'a> Builder<'a> {
 
     /// Gives the pod in `slot` the identity and state of a real pod, which it replaces.
     fn stand_in(&mut self, slot: usize, member: usize) {
-        let real = self.pods[member].clone();
+        let mut real = self.pods[member].clone();
         self.pods[member].is_superseded = true;
         self.originals.insert(slot, member);
         let template = &self.pods[slot];
+        real.membership.workload_owners.clone_from(&template.membership.workload_owners);
         let mut spec = template.spec.clone();
         // Webhooks and LimitRanges may have added to the template's requests.
         (spec.requests, spec.scored_requests) = (real.spec.requests, real.spec.scored_requests);

@@ -239,7 +239,11 @@ fn idle_nodes(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {
     let (first, node) = problems.next()?;
     let others = problems.filter(|(problem, _)| *problem == first).map(|(_, node)| node);
     let nodes: Vec<&Candidate<'_>> = std::iter::once(node).chain(others).collect();
-    Some(format!("There is room on nodes that it can't use. {}", first.sentence(pod, &nodes)))
+    let lead = match first {
+        Problem::Unhealthy(_) => "It would fit if all devices were healthy.",
+        _ => "There is room on nodes that it can't use.",
+    };
+    Some(format!("{lead} {}", first.sentence(pod, &nodes)))
 }
 
 /// If the cluster has said why, `is_explained` leaves out our guess.

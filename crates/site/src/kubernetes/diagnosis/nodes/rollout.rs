@@ -13,10 +13,16 @@ pub(super) fn stuck_rollout(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<St
             && old.created <= pod.created
     };
     let old = all.iter().take_while(|_| pod.owner.0 == "ReplicaSet").find_map(|node| {
-        let (old, held) = node.services.iter().find(|(old, _)| is_older(old))?;
-        let is_its_fault =
-            |problem: &Problem| matches!(problem, Problem::Held(resource) if held.get(resource) > 0);
-        problems_of(pod, &requests(pod), node).iter().all(is_its_fault).then_some(old)
+        let (old, _) = node.services.iter().find(|(old, _)| is_older(old))?;
+        // Another strategy only helps if the pod fits once the old version is gone.
+        let (wanted, mut room) = (requests(pod), node.allocatable.clone());
+        for (_, kept) in node.services.iter().filter(|(other, _)| !is_older(other)) {
+            room.remove_all(kept);
+        }
+        let is_its_fault = |problem: &Problem| {
+            matches!(problem, Problem::Held(resource) if room.get(resource) >= wanted.get(resource))
+        };
+        problems_of(pod, &wanted, node).iter().all(is_its_fault).then_some(old)
     })?;
     Some(format!(
         "The rolling update of Deployment {} is stuck. This pod needs the place of the old pod {}, which only stops once this \
