@@ -10,6 +10,7 @@ use switchyard_model::{
 
 use super::assumptions::Assumptions;
 use super::blocking_limits::BlockingLimits;
+use super::cautions;
 use super::clock::Clock;
 use super::coverage::{self, Coverage};
 use super::dependencies::{self, Planned};
@@ -70,7 +71,7 @@ pub(super) fn snapshot(
         ));
     }
     if !input.has_queue {
-        assumptions.say("There is no list of jobs, so the queue is empty");
+        assumptions.say(cautions::NO_JOBS);
     }
     sharing::oversubscribe((&input, &queue), options.site.as_ref(), &mut nodes, assumptions)?;
     let mut allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;

@@ -4,23 +4,6 @@ use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;
 
 const EXAMPLES: usize = 3;
-/// The prefixes of the assumptions that make a whole forecast unreliable.
-const CAUTIONS: [&str; 9] = [
-    "There is no list of",
-    "Submit times aren't listed",
-    "Pending jobs whose CPUs or GPUs aren't listed",
-    "Jobs whose time limit isn't listed",
-    "Running jobs whose start time isn't listed",
-    "Lists of array tasks are truncated",
-    "The files were written more than",
-    "A list is truncated",
-    "Slurm reported an error",
-];
-
-/// Whether an assumption is important enough to show next to every result.
-pub fn is_caution(assumption: &str) -> bool {
-    CAUTIONS.iter().any(|beginning| assumption.starts_with(beginning))
-}
 
 #[derive(Debug, Default)]
 pub(super) struct Assumptions {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use switchyard_model::SimTime;
 
 use super::assumptions::Assumptions;
+use super::cautions::APART;
 use super::input::{Input, Kind};
 use super::queue::{Queue, State};
 use super::record::Record;
@@ -17,8 +18,6 @@ const UNDATED: u64 = 946_684_800;
 /// Files written within this many seconds count as one snapshot.
 const SAME_MOMENT: u64 = 300;
 const OFFSET_MAX: u64 = 15 * 3600;
-const APART: &str =
-    "The files were written more than five minutes apart and may disagree about which jobs are running";
 
 /// The snapshot's time and zone. All times are Unix seconds.
 #[derive(Clone, Copy, Debug)]

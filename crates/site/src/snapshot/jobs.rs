@@ -6,6 +6,7 @@ use switchyard_model::{JobId, JobOption, JobSpec, Partition, PerMille, Placement
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::cautions;
 use super::clock::Clock;
 use super::dependencies::Planned;
 use super::gaps::{Affects, GapKind};
@@ -57,10 +58,7 @@ impl Planner<'_> {
         let mut spec = row.spec(self.assumptions);
         spec.submit = self.clock.simulated(self.clock.submit_and_start(row)?.0);
         if !row.record.has("SubmitTime") && !self.input.kubernetes {
-            self.assumptions.say(
-                "Submit times aren't listed, so pending jobs are treated as submitted now \
-                 and running jobs as submitted when they started",
-            );
+            self.assumptions.say(cautions::NO_SUBMIT_TIMES);
         }
         if !row.record.has("Partition") && self.site.partitions.len() > 1 {
             self.assumptions.say("Job partitions aren't listed, so jobs can run in any partition");
@@ -109,10 +107,8 @@ impl Planner<'_> {
                 let of_partition = partition.into_iter().flat_map(|one| [one.default_time, one.max_time]);
                 let limit = of_partition.filter_map(secs).find(|&limit| limit > elapsed);
                 let sentence = match limit {
-                    Some(_) => "Jobs whose time limit isn't listed get their partition's limit",
-                    None => {
-                        "Jobs whose time limit isn't listed get a limit of one day or twice their runtime so far, whichever is longer"
-                    }
+                    Some(_) => cautions::PARTITION_LIMITS,
+                    None => cautions::GUESSED_LIMITS,
                 };
                 self.assumptions.about_job(sentence, &row.label);
                 limit.unwrap_or(DAY.max(2 * elapsed))
@@ -140,10 +136,7 @@ impl Planner<'_> {
                 .max(limit + self.input.settings.seconds("OverTimeLimit")?.unwrap_or(0).min(YEAR));
         }
         if row.elapsed.is_none() && !row.record.has("StartTime") && !self.input.kubernetes {
-            self.assumptions.about_job(
-                "Running jobs whose start time isn't listed are treated as starting now",
-                &row.label,
-            );
+            self.assumptions.about_job(cautions::NO_START_TIMES, &row.label);
         }
         spec.limit = SimDuration::from_secs(limit);
         spec.terms.array = entry.array;
@@ -270,11 +263,7 @@ impl Planner<'_> {
                 choices.len() > 1 && !record.has("Partition"),
                 "Pending jobs whose partition isn't listed are assigned to the least busy partition",
             ),
-            (
-                asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0,
-                "Pending jobs whose CPUs or GPUs aren't listed get as many per node as a typical running job in \
-                 their partition, or all of a node's CPUs",
-            ),
+            (asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0, cautions::NO_SIZES),
             (
                 asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),
                 "GPU counts that don't divide evenly among a job's nodes are rounded up",

@@ -52,6 +52,7 @@ mod access;
 mod assemble;
 mod assumptions;
 mod blocking_limits;
+mod cautions;
 mod clock;
 mod configuration;
 mod coverage;
@@ -88,8 +89,8 @@ use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimDuration, SimTime
 use thiserror::Error;
 
 pub use access::PartitionAccess;
-pub use assumptions::is_caution;
 pub use blocking_limits::BlockingLimit;
+pub use cautions::is_caution;
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
 

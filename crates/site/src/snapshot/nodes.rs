@@ -8,6 +8,7 @@ use switchyard_model::{Fleet, NamedResources, SharedSort};
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::cautions;
 use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::node_counts;
@@ -274,10 +275,7 @@ impl Nodes {
             )?;
             nodes.is_placeholder = true;
         } else if no_list && !input.kubernetes {
-            assumptions.say(
-                "There is no list of nodes, so idle and out-of-service nodes are unknown. Add \
-                 the output of scontrol show node",
-            );
+            assumptions.say(cautions::NO_NODES);
         }
         // Slurm orders nodes by name, with numbers by their value.
         seen.all.retain(|node| !nodes.index.contains_key(&node.name));

@@ -9,6 +9,7 @@ use switchyard_model::{
 };
 
 use super::assumptions::Assumptions;
+use super::cautions;
 use super::gaps::Affects;
 use super::record::Record;
 use super::request::Request;
@@ -117,11 +118,7 @@ impl<'a> Row<'a> {
             _ if array.is_none() => Some(vec![(0, 0, 1)]),
             None => values::ranges(tasks),
             Some((legible, _)) => {
-                assumptions.about_job(
-                    "Lists of array tasks are truncated, so only the visible tasks are included. Use squeue \
-                     -r to list them all",
-                    &label,
-                );
+                assumptions.about_job(cautions::TRUNCATED_ARRAYS, &label);
                 values::ranges(legible)
                     .or_else(|| values::ranges(legible.rsplit_once([',', '-', ':'])?.0))
                     .or(Some(vec![(0, 0, 1)]))

@@ -24,6 +24,7 @@ use crate::kubernetes::{ClusterState, has_tiers, yaml};
 use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
 use crate::slurm_conf::SlurmConf;
+use crate::snapshot::cautions;
 
 /// How many bytes are used to detect a file's kind.
 const HEAD_BYTES: usize = 1 << 18;
@@ -135,7 +136,7 @@ impl Input {
                     ));
                 }
                 Some(failure) => {
-                    assumptions.about("Slurm reported an error, so some data may be missing", &failure);
+                    assumptions.about(cautions::SLURM_ERROR, &failure);
                 }
                 None => {}
             }

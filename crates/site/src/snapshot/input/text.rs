@@ -7,6 +7,7 @@ use switchyard_model::calendar;
 use super::columns::Header;
 use super::{Input, Kind, pairs, paste, unread, wrapped};
 use crate::snapshot::assumptions::Assumptions;
+use crate::snapshot::cautions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
 
@@ -191,8 +192,7 @@ pub(super) fn read(
     }
     if let Open::Pairs(kind, record) = open {
         if pairs::is_cut_off(kind, text) {
-            assumptions
-                .about("A list is truncated, so jobs or nodes may be missing. Copy the file again", file);
+            assumptions.about(cautions::TRUNCATED_LIST, file);
         }
         input.add(kind, record);
     }
