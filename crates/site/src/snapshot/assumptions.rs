@@ -4,29 +4,14 @@ use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;
 
 const EXAMPLES: usize = 3;
-/// The prefixes of the assumptions that make a whole forecast unreliable.
-const CAUTIONS: [&str; 9] = [
-    "There is no list of",
-    "Submit times aren't listed",
-    "Pending jobs whose CPUs or GPUs aren't listed",
-    "Jobs whose time limit isn't listed",
-    "Running jobs whose start time isn't listed",
-    "Lists of array tasks are truncated",
-    "The files were written more than",
-    "A list is truncated",
-    "Slurm reported an error",
-];
-
-/// Whether an assumption is important enough to show next to every result.
-pub fn is_caution(assumption: &str) -> bool {
-    CAUTIONS.iter().any(|beginning| assumption.starts_with(beginning))
-}
 
 #[derive(Debug, Default)]
 pub(super) struct Assumptions {
     all: Vec<Assumption>,
     pub(super) gaps: Gaps,
     pub(super) unread_jobs: Vec<String>,
+    /// Made-up nodes that no answer is based on, so nothing is recorded about them.
+    pub(super) unused_nodes: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -45,7 +30,9 @@ impl Assumptions {
 
     /// Records an assumption about one node or name.
     pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
-        self.add(sentence, example, false);
+        if !self.unused_nodes.iter().any(|node| node == example) {
+            self.add(sentence, example, false);
+        }
     }
 
     /// Records an assumption about one job, marked so that its ID doesn't read as a count.
