@@ -12,10 +12,10 @@ fn docs() -> String {
     std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/sites.md")).unwrap()
 }
 
-/// The examples of the page, in order.
+/// The page's examples of a site and of a job's terms. The later ones are about named resources.
 fn examples() -> Vec<Value> {
     let docs = docs();
-    let blocks = docs.split("```json").skip(1).map(|block| block.split("```").next().unwrap());
+    let blocks = docs.split("```json").skip(1).take(2).map(|block| block.split("```").next().unwrap());
     blocks.map(|block| serde_json::from_str(block).unwrap()).collect()
 }
 
