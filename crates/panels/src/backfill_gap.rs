@@ -1,7 +1,7 @@
 //! The time strip of backfill below the scene, and the names that tie its rows to the nodes in the racks.
 //!
 //! Toggling backfill opens a strip of the reserved nodes over time. When a job enters the gap, the clock slows down and
-//! the other nodes dim. Nodes that become free at similar times share a row, so there are at most four rows. With
+//! the other jobs dim. Nodes that become free at similar times share a row, so there are at most four rows. With
 //! backfill off, there is no strip for a job that can only use certain nodes.
 
 use egui::{Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
@@ -121,6 +121,8 @@ fn strip_ui(ui: &Ui, mut rect: Rect, gap: &BackfillGap, palette: Palette) -> Vec
         paint_names(painter, names, &places[first..], colors);
         let mut painter = painter.clone();
         if gap.filler_row.is_some_and(|filler| filler != index) {
+            // The scene names only the nodes of the job that the caption follows.
+            places.truncate(first);
             painter.multiply_opacity(0.6);
         }
         let overhang = if index < gap.reserved_rows { 0.0 } else { reserved_width };

@@ -56,7 +56,7 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
         format!("Leader {leader} can't reach any nodes, so no jobs can start.")
     } else if nodes.drained == nodes.connected {
         "Every reachable node is drained, so no jobs can start.".to_owned()
-    } else if nodes.cut_off.len() + nodes.down.len() > 0 {
+    } else if !nodes.cut_off.is_empty() {
         format!(
             "Leader {leader} can start jobs only on the {} it can reach.",
             counted(nodes.connected, "node")

@@ -144,8 +144,7 @@ impl NodeFace<'_> {
     }
 
     fn material(&self, run: Run) -> MaterialId {
-        let is_dimmed =
-            self.rack.spotlight.is_some_and(|job| job != run.job) && self.node.kept_for().is_none();
+        let is_dimmed = self.rack.spotlight.is_some_and(|job| job != run.job);
         if is_dimmed { MaterialId::Dimmed(run.colour) } else { MaterialId::Run(run.colour) }
     }
 

@@ -143,7 +143,10 @@ impl Oracle<'_> {
         let stuck = self.stuck().into_iter().map(|job| (job.spec.id, job.attempt));
         let mut losses: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (job, attempt) in self.requeued().chain(stuck) {
-            let lost = self.spent(job, attempt, &[StretchKind::Lost, StretchKind::Unsaved]);
+            let lost = match self.attempt(job, attempt).unwrap().until {
+                Some(_) => self.world.lost_in_attempt(job, attempt).as_hours_f64(),
+                None => self.spent(job, attempt, &[StretchKind::Lost, StretchKind::Unsaved]),
+            };
             losses.entry(job).or_default().push(lost + self.spent(job, attempt + 1, &[StretchKind::Restart]));
         }
         losses

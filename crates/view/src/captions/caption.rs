@@ -159,7 +159,7 @@ pub struct Focus {
     pub shows_gap: bool,
     /// A pending job that stays in view, however far back in the queue it is.
     pub pinned_job: Option<JobId>,
-    /// A job that flies into its gap slowly, while the jobs outside the reservation are dimmed.
+    /// A job that flies into its gap slowly, while the other jobs are dimmed.
     pub spotlight: Option<JobId>,
     /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
     pub secs: Option<f64>,

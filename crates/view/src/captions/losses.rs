@@ -31,6 +31,7 @@ pub(super) fn lost_work(world: &World, damage: &Damage) -> Option<Cost> {
             exact_minutes(only.length()),
             if has_checkpoints(world) { " not saved" } else { ", no checkpoint" }
         ),
+        all if all.len() == damage.jobs => format!("{} interrupted", counted(damage.jobs as u64, "job")),
         all => {
             format!("{} of {}", counted(all.len() as u64, "interruption"), counted(damage.jobs as u64, "job"))
         }

@@ -78,8 +78,8 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// Labels the nodes that are cut off, or the one that went down last.
-    pub(super) fn note(&self, world: &World) -> Option<Note> {
+    /// Labels the nodes that are cut off. Of those that are down, it labels the `preferred` one, or else the latest.
+    pub(super) fn note(&self, world: &World, preferred: Option<NodeId>) -> Option<Note> {
         if self.trouble == Trouble::CutOff {
             return Some(Note::at(self.thing, Tone::Bad, format!("{} cut off", self.short)));
         }
@@ -88,7 +88,8 @@ impl<'a> Subject<'a> {
             _ => None,
         });
         let failures = world.failed_nodes().map(|(node, failure)| (failure.since, node, "failed"));
-        let (at, node, verb) = kills.chain(failures).max()?;
+        let (at, node, verb) =
+            kills.chain(failures).max_by_key(|&(at, node, _)| (Some(node) == preferred, at))?;
         let text = format!("{} {verb} at {}", node_name(world.fleet(), node), minute(at, world.now()));
         Some(Note::at(Thing::Node(node), Tone::Bad, text))
     }
@@ -126,7 +127,7 @@ pub(super) fn down(world: &World, now: &Situation) -> Option<Caption> {
             ),
         ),
     };
-    let focus = Focus::briefly(nodes.things(), Vec::from_iter(nodes.note(world)));
+    let focus = Focus::briefly(nodes.things(), Vec::from_iter(nodes.note(world, None)));
     let cost = lost_work(world, &now.damage).unwrap_or_else(|| unavailable(world, &now.nodes));
     Some(Caption::new(Topic::Change, title, body).pointing(focus).costing(Some(cost)))
 }
@@ -153,8 +154,11 @@ pub(super) fn cut_off(world: &World, now: &Situation) -> Option<Caption> {
     if now.nodes.has_model_replicas {
         body = format!("{body} {KEEP_SERVING}");
     }
-    let focus =
-        Focus { subjects: nodes.things(), notes: Vec::from_iter(nodes.note(world)), ..Focus::default() };
+    let focus = Focus {
+        subjects: nodes.things(),
+        notes: Vec::from_iter(nodes.note(world, None)),
+        ..Focus::default()
+    };
     let caption = Caption::new(if is_waiting { Topic::Waiting } else { Topic::Change }, title, body);
     Some(caption.pointing(focus).costing(Some(unavailable(world, &now.nodes))))
 }

@@ -4,6 +4,7 @@ use switchyard_actions::commands::describe_command;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::{has_power, is_partitioned};
+use switchyard_actions::selection::nodes_down;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
 use switchyard_sim::faults::Phase;
@@ -53,7 +54,9 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
         (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)))
     };
     match command {
-        Command::CrashNode(node) if is_last_action => restart(Thing::Node(*node), "node"),
+        Command::CrashNode(node) if is_last_action && nodes_down(world).count() == 1 => {
+            restart(Thing::Node(*node), "node")
+        }
         Command::CrashNode(node) => restart(Thing::Node(*node), &node_name(world.fleet(), *node)),
         Command::CrashReplica(id) => restart(Thing::Replica(*id), &format!("replica {}", id.letter())),
         Command::FailLeaf(rack) => restart(Thing::Leaf(*rack), "switch"),

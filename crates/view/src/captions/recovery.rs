@@ -43,7 +43,8 @@ pub(super) fn recovering(
         }
     };
     let Some(nodes) = nodes else { return Some(Caption { title: capitalised(&caption.title), ..caption }) };
-    let is_sole_cause = victims.iter().all(|victim| nodes.ids.contains(&victim.lost_node));
+    let is_sole_cause = victims.iter().all(|victim| nodes.ids.contains(&victim.lost_node))
+        && nodes.ids.iter().all(|node| victims.iter().any(|victim| victim.nodes.contains(node)));
     caption.title = match nodes.fenced(now) {
         Some(title) => title,
         None if is_sole_cause && jobs.largest.stage != Stage::Stuck => {
@@ -52,7 +53,9 @@ pub(super) fn recovering(
         None => format!("{}, and {}", nodes.state(), caption.title),
     };
     caption.focus.subjects.extend(nodes.things());
-    caption.focus.notes.splice(..0, nodes.note(world));
+    // The label goes where the arrow to the queue begins.
+    let origin = (jobs.largest.stage == Stage::Requeued).then_some(jobs.largest.lost_node);
+    caption.focus.notes.splice(..0, nodes.note(world, origin));
     Some(caption)
 }
 

@@ -70,7 +70,8 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
     let done = |body: String| {
         let last = now.action.last()?;
         let done = attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
-        Some(Caption::of_parts(Topic::Done, &done, &body))
+        let down = nodes::Subject::of(world, now, Trouble::Down).map(|nodes| format!(" {}.", nodes.state()));
+        Some(Caption::of_parts(Topic::Done, &done, &(body + &down.unwrap_or_default())))
     };
     Some(match fact {
         Fact::ShowsBaseline => {

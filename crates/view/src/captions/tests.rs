@@ -151,7 +151,10 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
     press(&mut world, &repair.intent);
     pass(&mut world, 90);
     let lost = format!("{:.1}", world.ledger().interrupted.as_hours_f64());
-    assert_eq!(told(&world).body, format!("That doesn't bring back the {lost} GPU-hours that 2 jobs lost."));
+    assert_eq!(
+        told(&world).body,
+        format!("That doesn't bring back the {lost} GPU-hours that 2 jobs lost. Node n1 is down.")
+    );
 }
 
 #[test]

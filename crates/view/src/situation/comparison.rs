@@ -1,6 +1,7 @@
 //! The other runs that this one is compared with. A worker simulates them, so they may be a moment behind.
 
 use switchyard_actions::baseline::{BaselineView, Course, Load, Point};
+use switchyard_model::SimDuration;
 use switchyard_sim::{Command, Intervention, World};
 
 use super::Context;
@@ -8,6 +9,8 @@ use crate::metrics::whole_percent;
 
 /// A smaller difference in total wait time is the jitter of messages, not another schedule.
 pub(crate) const LEAST_HOURS: f64 = 0.05;
+/// At first, a change moves the queue either way, so its explanation stays for this long before the comparison replaces it.
+pub(super) const SETTLING: SimDuration = SimDuration::from_secs(300);
 
 #[derive(Clone, Debug)]
 pub(crate) struct Comparison {
@@ -84,7 +87,8 @@ impl Comparison {
 
     pub(super) fn shows_a_difference(&self) -> bool {
         let [shown, other] = self.baseline.courses();
-        shown.failed != other.failed || self.extra_wait().abs() >= LEAST_HOURS
+        let has_settled = self.baseline.difference.at.since(self.baseline.since) >= SETTLING;
+        shown.failed != other.failed || has_settled && self.extra_wait().abs() >= LEAST_HOURS
     }
 }
 

@@ -7,6 +7,7 @@ use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Violation, World};
 
+use super::comparison::SETTLING;
 use super::{NEWS_LASTS, Stage, Victim};
 use crate::inference::Status;
 use crate::log_conflict::LogConflict;
@@ -82,6 +83,7 @@ impl Fact {
             Fact::Recovering(..) | Fact::Elected(_) | Fact::Aborted(..) | Fact::RepairedLate => {
                 Some(NEWS_LASTS)
             }
+            Fact::Backfill(_) | Fact::Reclaim(_) | Fact::Evicted { .. } => Some(SETTLING),
             _ => None,
         }
     }
