@@ -240,7 +240,9 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     let range = 0.0..=(to - from);
     write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), colours.accent, true);
     if let Some((x, at)) = shadow {
-        write(x, format!("reservation {}", time_of(at, &range)), colours.text, true);
+        // It is rounded up to the minute, as in the scene and the queue.
+        let at = (at * 60.0).ceil() / 60.0;
+        write(x, format!("reservation {}", time_of(at, &(0.0..=1.0))), colours.text, true);
     }
     let step = time_step((to - from) * 3_600.0 / f64::from((lanes.width() / 90.0).max(2.0))) / 3_600.0;
     let mut at = (from / step).ceil() * step;
