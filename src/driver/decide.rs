@@ -14,7 +14,7 @@ use switchyard_view::embed::Controls;
 
 use super::new_run::{self, Start};
 use super::playback::run_to;
-use super::{DriverMessage, Notice, Playback, Simulation};
+use super::{DriverMessage, Notice, Simulation};
 use crate::browser::Browser;
 use crate::camera::LookAt;
 use crate::link::Opener;

@@ -143,12 +143,12 @@ const VICTIMS: &[Claim] = &[
     }),
     ("* restarted from scratch*", |o, w| are_victims(o, w[0], |job| job.attempt > 1 && !o.is_reloading(job))),
     ("* resumed *", |o, w| are_victims(o, w[0], |job| job.attempt > 1 && !o.is_reloading(job))),
+    ("* lost * gpu-hours*", |o, w| have_lost(o, w[0], w[1])),
     ("job * restarted*", |o, w| {
         let job = job(o, w[0]);
         job.state == JobState::Running && !o.world.stalls().any(|stall| stall.job == job.spec.id)
     }),
     ("* aborted", |o, w| are_victims(o, w[0], |_| true)),
-    ("* lost * gpu-hours*", |o, w| have_lost(o, w[0], w[1])),
     ("that doesn't bring back the * gpu-hours* that * lost", |o, w| is_about(w[0], total_loss(o))),
     ("job * requeued at *", |o, w| {
         is_at(w[1], o.attempt(job(o, w[0]).spec.id, job(o, w[0]).attempt).unwrap().until.unwrap())
