@@ -1,4 +1,4 @@
-//! The accounts of a run by name, each with the number that gives its colour.
+//! A run's account names, and the color index of each.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use switchyard_model::{Job, JobId, JobSpec, ServicePlan};
 
-/// Accounts with a colour of their own; the ninth and later ones share them.
+/// Number of distinct account colors. Further accounts reuse them.
 pub const COLOURS: usize = 8;
-/// The colours of a run with this few accounts. Neighbours in the palette are too alike to be the only ones.
+/// Color indexes for a run with few accounts, since adjacent palette colors look too similar.
 const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
 /// The color number of model replicas, which are white (or ink on paper) in every palette.
 pub const INFERENCE: u8 = u8::MAX;
@@ -19,7 +19,7 @@ pub const YOURS: u8 = 7;
 /// The colors that this leaves for accounts.
 const BESIDE_YOURS: [u8; 7] = [0, 5, 2, 6, 3, 1, 4];
 
-/// All accounts of a workload, by name. The order never changes in a run, so a colour stays with its account.
+/// A workload's accounts. Their order is fixed during a run, so each account keeps its color.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
     /// Those with training jobs in alphabetical order, followed by those that only have services.
@@ -37,7 +37,7 @@ pub struct Accounts {
 impl Accounts {
     /// The accounts that occur in these jobs.
     pub fn of(jobs: &[Job]) -> Self {
-        // Collecting would sort one name for each job first.
+        // `collect` would first sort all the names, including duplicates.
         let mut names = BTreeSet::new();
         names.extend(jobs.iter().map(|job| &job.spec.account));
         Accounts { training: names.len(), names: names.into_iter().cloned().collect(), ..Accounts::default() }
@@ -65,7 +65,7 @@ impl Accounts {
         Accounts { names: names.into(), model_replicas, ..self }
     }
 
-    /// Where the account's name stands among all.
+    /// The account's index in `names`.
     pub fn place(&self, account: &str) -> Option<usize> {
         let (training, services) = self.names.split_at(self.training);
         let of_service = || Some(self.training + services.iter().position(|name| **name == *account)?);
@@ -101,7 +101,7 @@ impl Accounts {
         }
     }
 
-    /// All names, by place.
+    /// All account names, in index order.
     pub fn names(&self) -> &[Arc<str>] {
         &self.names
     }

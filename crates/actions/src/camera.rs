@@ -2,29 +2,29 @@
 
 use glam::{Quat, Vec3};
 
-/// Nearest and farthest distance of the camera from what it looks at.
+/// Minimum and maximum distance from the camera to its target.
 pub const DISTANCE: (f32, f32) = (4.0, 240.0);
 
-/// How the camera looks at the yard.
+/// The camera's position and orientation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
-    /// The point in the middle of the free rectangle.
+    /// The point at the center of the area that panels don't cover.
     pub target: Vec3,
-    /// Turn about the upright axis in degrees.
+    /// Rotation around the vertical axis.
     pub yaw_deg: f32,
-    /// Degrees over the horizon.
+    /// Angle above the horizon.
     pub pitch_deg: f32,
     /// Distance from the target.
     pub distance: f32,
 }
 
 impl View {
-    /// Turn of the camera from its rest, looking along -z.
+    /// The camera's rotation, relative to looking along -z.
     pub fn rotation(&self) -> Quat {
         Quat::from_rotation_y(self.yaw_deg.to_radians()) * Quat::from_rotation_x(-self.pitch_deg.to_radians())
     }
 
-    /// Where the camera stands.
+    /// The camera's position.
     pub fn eye(&self) -> Vec3 {
         self.target + self.rotation() * Vec3::Z * self.distance
     }

@@ -1,4 +1,4 @@
-//! One row for each command: its mark, its target, its entry in menus, and its sentence among the events.
+//! Each command's icon, target, menu label and event log message.
 //!
 //! The rows of faults come from the catalog in `switchyard_sim::faults`.
 
@@ -16,22 +16,22 @@ use crate::policy::policy_title;
 use crate::thing::Thing;
 use crate::words::{clock, counted, endpoint_name, node_name, node_names, side_name};
 
-/// All that the page says of a command.
+/// How the page presents a command.
 pub struct CommandRow {
     pub mark: Mark,
-    /// The one thing that it is done to.
+    /// The object that the command acts on, if there is exactly one.
     pub target: Option<Thing>,
-    /// On its button, below the name of the target.
+    /// The button label, shown below the target's name.
     pub label: String,
     /// What was done, without a subject: "healed the network."
     pub predicate: String,
 }
 
-/// The same for an operator's order, which takes effect later, when it is committed.
+/// How the page presents an operator's order, which takes effect once it is committed.
 pub(crate) struct OrderRow {
     pub target: Thing,
     label: &'static str,
-    /// Follows "You asked to".
+    /// The phrase that completes "You asked to".
     asked: String,
     pub committed: String,
 }

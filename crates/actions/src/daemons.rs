@@ -14,7 +14,7 @@ pub const fn daemon_name(daemon: Daemon) -> &'static str {
     }
 }
 
-/// What a daemon has found, and what it does about it.
+/// Describes a daemon's finding and its response.
 pub fn sentence(world: &World, finding: &Finding) -> String {
     let name = |node| node_name(world.fleet(), node);
     let does =

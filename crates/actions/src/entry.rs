@@ -1,4 +1,4 @@
-//! Entries of the replicated log in words.
+//! Descriptions of Raft log entries.
 
 use switchyard_model::{JobId, Outcome};
 use switchyard_raft::Payload;
@@ -7,7 +7,7 @@ use switchyard_sim::{Entry, NodeState, Op, Order, World};
 use crate::inference::is_scaled_down;
 use crate::words::{counted, node_name, node_names};
 
-/// An entry in a sentence.
+/// Describes a log entry in one sentence.
 pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
     let fleet = world.fleet();
     let data = match &entry.payload {
@@ -100,7 +100,7 @@ pub const SUBMISSION: &str = "job";
 pub const NO_OP: &str = "no-op";
 pub const START: &str = "start";
 
-/// An entry in a word.
+/// A one-word label for a log entry.
 pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
     let data = match &entry.payload {
         Payload::Membership(_) => return "config",

@@ -1,4 +1,4 @@
-//! What happened, as plain sentences.
+//! The event log, as plain sentences.
 
 pub mod evictions;
 mod gpus;
@@ -29,19 +29,17 @@ use crate::words::{clock, clock_millis, counted, counted_are, node_name, term_na
 pub enum EventFilter {
     #[default]
     All,
-    /// What was done from outside, and what became of nodes.
+    /// Interventions and node state changes.
     Faults,
     /// Elections.
     Raft,
-    /// What became of jobs.
+    /// Job state changes.
     Jobs,
 }
 
 impl EventFilter {
-    /// All filters, in their order on the page.
     pub const ALL: [EventFilter; 4] = [Self::All, Self::Faults, Self::Raft, Self::Jobs];
 
-    /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
             Self::All => "All",
@@ -101,11 +99,10 @@ impl EventFilter {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventLine {
-    /// When, to the millisecond.
+    /// The formatted time, with milliseconds.
     pub at: String,
-    /// The same in seconds since the start.
+    /// The time in seconds since the start.
     pub secs: f64,
-    /// The mark of what happened.
     pub mark: Mark,
     /// What happened.
     pub words: String,
@@ -119,15 +116,14 @@ pub struct EventsView {
     /// What is shown.
     pub filter: EventFilter,
     pub lines: Vec<EventLine>,
-    /// How many earlier events there are beyond the lines, in words; empty if none.
+    /// Text that says how many earlier events are omitted. Empty if none are.
     pub earlier: String,
 }
 
-/// Lines that are written out; nobody reads further back on screen.
+/// Maximum number of lines shown.
 const SHOWN: usize = 400;
 
 impl EventsView {
-    /// The last events of a world.
     pub fn of(world: &World, filter: EventFilter) -> Self {
         let mut shown = world.events().iter().rev().filter(|record| filter.shows(&record.event));
         let lines = shown.by_ref().take(SHOWN).map(|record| line(world, record)).collect();
@@ -155,7 +151,6 @@ fn line(world: &World, record: &Record) -> EventLine {
     }
 }
 
-/// The mark of an event.
 pub fn mark(world: &World, event: &Event) -> Mark {
     match event {
         Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).mark,
@@ -192,7 +187,7 @@ pub fn mark(world: &World, event: &Event) -> Mark {
     }
 }
 
-/// The mark of an event on a time axis, if it gets one. A setting is marked where it takes effect.
+/// An event's icon on a time axis, if any. A setting change is marked when it takes effect.
 pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
     match event {
         Event::Intervened(
@@ -212,7 +207,7 @@ pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
     }
 }
 
-/// What an event is about.
+/// The object that an event refers to.
 fn about(world: &World, event: &Event) -> Option<Thing> {
     match event {
         Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).target,
@@ -422,8 +417,8 @@ fn began_down(world: &World, node: NodeId) -> bool {
     unavailable.any(|out| out.node == node && out.down)
 }
 
-/// Whether a node that the leader declares down has stopped its jobs for sure. A rule that was mended counts as broken: the
-/// events from before are still shown.
+/// Whether a node that the leader declares down is guaranteed to have stopped its jobs. A restored rule still
+/// counts as broken, because earlier events remain visible.
 pub(crate) fn lease_rules_were_kept(world: &World) -> bool {
     let mended = world.interventions().iter().filter_map(|done| match done.command {
         Command::MendRule(rule) => Some(rule),
@@ -433,7 +428,7 @@ pub(crate) fn lease_rules_were_kept(world: &World) -> bool {
     !broken.any(|rule| matches!(rule.caught_by(), Invariant::RunsOnce | Invariant::LeaseDisjoint))
 }
 
-/// How the loss of a node is known.
+/// Describes the evidence that a node was lost.
 pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
     match evidence {
         Evidence::Report => format!("{node} reported that the job is not running there"),
@@ -457,7 +452,7 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
     }
 }
 
-/// Whether an event is worth interrupting for.
+/// Whether an event is important enough for a notification.
 pub const fn is_news(event: &Event) -> bool {
     matches!(
         event,

@@ -110,7 +110,7 @@ fn aimed_at(world: &World, kind: FaultKind, thing: Thing) -> Option<Fault> {
     Some(fault)
 }
 
-/// Whether the storage can be seen to be read-only.
+/// Whether the storage is read-only and faults are visible to the user.
 pub fn storage_looks_read_only(world: &World) -> bool {
     world.storage_is_read_only() && !world.has_hidden_faults()
 }

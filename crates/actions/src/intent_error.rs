@@ -1,4 +1,4 @@
-//! Why an intent is refused, in one sentence that says what to do instead.
+//! Errors for rejected intents. Each message is one sentence that says what to do instead.
 
 use std::sync::Arc;
 
@@ -7,26 +7,26 @@ use thiserror::Error;
 /// Why not.
 #[derive(Clone, Debug, PartialEq, Error)]
 pub enum IntentError {
-    /// Nobody leads, but someone may soon.
+    /// There is no leader, but one can be elected.
     #[error("There is no leader to kill because an election is in progress.")]
     NoLeader,
-    /// Nobody leads, and nobody can.
+    /// There is no leader, and no quorum to elect one.
     #[error("There is no leader to kill: {0}.")]
     NoQuorum(String),
     #[error("There is no node left to kill. Restart one first.")]
     NoNodeIsUp,
     #[error("There is nothing to undo.")]
     NothingToUndo,
-    /// The intent is about the selection, and there is none.
+    /// The intent requires a selection.
     #[error("Nothing is selected. Click a node, a rack or a replica first.")]
     NothingSelected,
-    /// Not something with a power switch.
+    /// The object can't be killed or restarted.
     #[error("{thing} can't be killed or restarted. Select a node, a rack, a leaf switch or a replica.")]
     NoPowerSwitch { thing: String },
-    /// Not something with a network address.
+    /// The object has no network address.
     #[error("{thing} can't be isolated. Select a node, a rack, a replica or a running job.")]
     NotCuttable { thing: String },
-    /// Nothing in the picture stands for it.
+    /// The object isn't visible in the scene.
     #[error("{thing} is not in the scene because it has ended or has not been submitted yet.")]
     StandsNowhere { thing: String },
     /// All nodes of the rack are dead already.
@@ -35,13 +35,13 @@ pub enum IntentError {
         /// The rack's name.
         rack: String,
     },
-    /// All nodes of the rack run.
+    /// All nodes in the rack are already up.
     #[error("All nodes in rack {rack} are running, so there is nothing to restart.")]
     RackIsUp {
         /// The rack's name.
         rack: String,
     },
-    /// The same hosts are cut off already.
+    /// The same network partition already exists.
     #[error("That partition already exists. Heal the network first (H).")]
     CutStands,
     /// No trace was read.
@@ -61,24 +61,24 @@ pub enum IntentError {
         "Your script's schedule function decides which jobs start, so the Backfill switch has no effect."
     )]
     ScriptBackfills,
-    /// That policy is in force, or will be.
+    /// The policy is already active or requested.
     #[error("{} is already selected.", crate::policy::policy_title(name))]
     PolicyStands { name: Arc<str> },
-    /// Not a number that time can pass at.
+    /// The playback speed is invalid.
     #[error("The speed must be a number greater than 0, not {found}.")]
     Speed {
-        /// What stood there.
+        /// The rejected value.
         found: f64,
     },
-    /// Not in this run.
+    /// The object doesn't exist in this run.
     #[error("There is no such {kind} in this run.")]
     NoSuchThing {
-        /// What kind of thing.
+        /// The kind of object, such as "node".
         kind: &'static str,
     },
     #[error("You can't change the cluster until you have identified the root cause.")]
     OnlyLooking,
-    /// The world refuses.
+    /// The simulation rejected the command.
     #[error(transparent)]
     World(#[from] switchyard_sim::CommandError),
 }

@@ -1,4 +1,4 @@
-//! A run that outlives the page: what made it and what was done, so that it can be played again up to where it stood.
+//! A saved run: the settings and actions needed to replay it after the page is closed.
 
 use std::sync::Arc;
 
@@ -8,23 +8,22 @@ use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
 
-/// The run of a yard. A run of somebody's trace is not kept: the trace is theirs.
+/// A saved run of a generated workload. Runs of imported traces aren't saved, because traces are private.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct KeptRun {
-    /// The seed of all chance.
     pub seed: u64,
-    /// On how many nodes; on the usual yard if that isn't said.
+    /// Number of nodes, or `None` for the default cluster.
     pub nodes: Option<u32>,
-    /// What was done to it, and when.
+    /// The actions taken, with their times.
     pub interventions: Vec<Intervention>,
-    /// Where it stood, in microseconds since its start.
+    /// The time reached, in microseconds since the start.
     pub at_micros: u64,
-    /// Whether time is to stand still there.
+    /// Whether to pause after restoring the run.
     #[serde(default)]
     pub paused: bool,
-    /// The lease of its nodes. A run that was kept without it had the default of scenario files.
+    /// The node lease duration. Runs saved without it used the default for scenario files.
     pub lease_micros: Option<u64>,
-    /// The policy with which it began. A run that was kept without it had the yard's.
+    /// The initial policy. Runs saved without it used the default cluster's policy.
     pub policy: Option<Arc<str>>,
     /// The New cluster form that describes it. If there is one, it says the seed, the nodes and the policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -32,7 +31,7 @@ pub struct KeptRun {
 }
 
 impl KeptRun {
-    /// The run of a yard of so many nodes as it stands.
+    /// Captures the current run. `nodes` is the cluster size, if it isn't the default.
     pub fn of(world: &World, nodes: Option<u32>) -> Self {
         KeptRun {
             seed: world.seed(),

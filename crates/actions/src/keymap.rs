@@ -1,12 +1,12 @@
-//! The keys: one row each, for the keyboard, the tooltips of buttons, and the help page.
+//! The table of keyboard shortcuts, used for input handling, tooltips and the help page.
 
 use crate::intent::{CutDirection, Intent, LabIntent, Tab};
 use crate::timeline::StopCondition;
 
-/// A key, by what it writes rather than where it lies.
+/// A logical key, independent of its position on the keyboard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key {
-    /// A key that writes this, in lower case.
+    /// A character key, in lowercase.
     Char(char),
     /// The space bar.
     Space,
@@ -18,7 +18,6 @@ pub enum Key {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub key: Key,
-    /// What it asks for.
     pub intent: Intent,
     pub words: &'static str,
 }
@@ -73,7 +72,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Escape, Intent::Dismiss, "Close a menu or dialog, clear the selection, or close the open node"),
 ];
 
-/// What moves the camera: keys, pointer, touch. The camera reads these itself.
+/// Help text for the camera's keyboard, pointer and touch controls. The camera handles this input itself.
 pub const CAMERA: [(&str, &str); 8] = [
     ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
@@ -85,7 +84,7 @@ pub const CAMERA: [(&str, &str); 8] = [
     ("Double-click", "Zoom to an object"),
 ];
 
-/// How panels are used without a pointer. egui reads these itself.
+/// Help text for keyboard navigation in panels. egui handles these keys itself.
 pub const PANELS: [(&str, &str); 6] = [
     ("Tab, Shift + Tab", "Move to the next or previous control"),
     ("Enter, Space", "Activate the control"),
@@ -96,7 +95,7 @@ pub const PANELS: [(&str, &str); 6] = [
 ];
 
 impl Key {
-    /// As it is written on the key.
+    /// The label printed on the key.
     pub fn label(self) -> String {
         match self {
             Key::Char(c) => c.to_uppercase().collect(),
@@ -107,7 +106,7 @@ impl Key {
     }
 }
 
-/// What a key asks for.
+/// The intent bound to a key.
 pub fn intent_of(key: Key) -> Option<Intent> {
     ROWS.iter().find(|row| row.key == key).map(|row| row.intent.clone())
 }

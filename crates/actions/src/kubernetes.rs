@@ -1,4 +1,4 @@
-//! What the page says where Kubernetes runs the cluster: the choice between it and Slurm, and what half-started jobs cost.
+//! Page text for Kubernetes clusters: the choice of scheduler, and the cost of partially started jobs.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use switchyard_queues::Kind;
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Event, World};
 
-/// kube-scheduler as it is installed, and with bin packing.
+/// The policy name of kube-scheduler with its default settings.
 pub(crate) const DEFAULT: &str = Policy::KUBERNETES_NAMES[0];
 pub const PACKING: &str = Policy::KUBERNETES_NAMES[1];
 
@@ -16,7 +16,7 @@ pub fn is_in_force(world: &World) -> bool {
     world.policy().discipline.binds_pods()
 }
 
-/// The same once what was asked for is committed.
+/// Whether Kubernetes will schedule the cluster once the requested settings are committed.
 pub fn is_wanted(world: &World) -> bool {
     world.policies().in_force(&world.asked_setting()).discipline.binds_pods()
 }

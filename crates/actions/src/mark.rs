@@ -1,8 +1,8 @@
-//! The flat marks that say in words' company what a thing is or what happened; the picture has the same in 3D.
+//! The 2D icons shown next to text for objects and events. The scene has matching 3D icons.
 
 use switchyard_model::GpuFault;
 
-/// A mark. Each has a shape of its own, so that none rests on its colour.
+/// An icon. Each has a distinct shape, so none relies on color alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// Leader: a crown.
@@ -17,23 +17,23 @@ pub enum Mark {
     Draining,
     /// Drained: a cone.
     Drained,
-    /// A cut in the network: a broken line.
+    /// A network partition: a broken line.
     Cut,
-    /// Cuts mended, or a thing that came back: a plus.
+    /// Healed or restarted: a plus sign.
     Mended,
-    /// A switch was thrown: a hollow square.
+    /// A setting changed: a hollow square.
     Switch,
     /// An election: the flag of a candidate.
     Election,
-    /// All is well: a check.
+    /// Healthy: a check mark.
     Check,
-    /// A job came in, started or ended: a block.
+    /// A job was submitted, started or ended: a block.
     Job,
-    /// A job was started past one that waits before it: a double chevron.
+    /// A job was backfilled: a double chevron.
     Backfilled,
     /// An invariant broke: a hexagon with an exclamation mark.
     Broken,
-    /// A job went back to the queue: an arrow that turns.
+    /// A job was requeued: a curved arrow.
     Requeued,
     /// A GPU with a memory error: a triangle with a bar.
     MemoryError,
@@ -50,7 +50,6 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// The mark of a GPU with this fault.
     pub const fn of_fault(fault: GpuFault) -> Mark {
         match fault {
             GpuFault::MemoryError => Mark::MemoryError,

@@ -1,4 +1,4 @@
-//! What replicas say to each other, in plain words: the messages under way, and one of them read closely.
+//! Descriptions of in-flight Raft messages: a summary of each, and the details of the selected one.
 
 use switchyard_model::{ReplicaId, SimTime};
 use switchyard_raft::{AppendOutcome, Body, Index, Message, RawNode, Term};
@@ -7,19 +7,19 @@ use switchyard_sim::{Flight, Replica, World, replica_of};
 use crate::entry::word;
 use crate::words::{clock_millis, span};
 
-/// Entries of a message that are named one by one.
+/// Maximum number of a message's entries to list individually.
 const NAMED: usize = 4;
 
-/// A message under way, in a line.
+/// A one-line summary of an in-flight message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRow {
-    /// Its number, by which it can be read closely.
+    /// The number used to select the message.
     pub number: u64,
     pub shape: Shape,
     /// The letters of sender and receiver.
     pub ends: (char, char),
     pub term: Term,
-    /// What matters most in it.
+    /// A short summary of the contents.
     pub brief: String,
 }
 
@@ -30,40 +30,39 @@ pub enum Shape {
     Slabs,
     /// A drum: a snapshot.
     Drum,
-    /// A bead: a sign of life, or a question.
+    /// A bead: a heartbeat or a request.
     Bead,
-    /// A wedge: an answer.
+    /// A wedge: a response.
     Wedge,
-    /// A square ring: asking for a vote, or giving one.
+    /// A square ring: a vote request or a vote.
     Ballot,
 }
 
-/// A message, read closely.
+/// The details of one message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
     pub number: u64,
-    /// Its name in the field.
+    /// The standard name of the message type.
     pub title: &'static str,
-    /// What stands in it, with names.
+    /// Field names and values.
     pub fields: Vec<(&'static str, String)>,
-    /// What it will bring about.
+    /// The expected effect of the message.
     pub outlook: String,
-    /// The part of a log that it will fill.
+    /// The log range that the message will fill.
     pub fills: Option<Fill>,
 }
 
-/// Places in the log of a replica that a message will fill.
+/// The range of a replica's log that a message will fill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fill {
     /// Whose log.
     pub replica: ReplicaId,
-    /// The first index.
     pub first: Index,
     /// The last index.
     pub last: Index,
 }
 
-/// All messages between replicas that are under way, in the order of sending; and the one of this number, if it still is.
+/// All in-flight Raft messages in the order sent, and the details of message `reading` if it is still in flight.
 pub fn messages(world: &World, reading: Option<u64>) -> (Vec<MessageRow>, Option<MessageView>) {
     let flights = world.raft_flights();
     let read = flights.iter().find(|(flight, _)| Some(flight.number) == reading);
@@ -71,7 +70,7 @@ pub fn messages(world: &World, reading: Option<u64>) -> (Vec<MessageRow>, Option
     (flights.iter().map(|(flight, message)| row(flight, message)).collect(), read)
 }
 
-/// The number of the last message under way in which a replica says more than that it lives or has heard.
+/// The number of the latest in-flight message that isn't a heartbeat or a heartbeat response.
 pub(crate) fn last_word(world: &World) -> Option<u64> {
     let says = |message: &Message| {
         matches!(
@@ -233,7 +232,7 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
     MessageView { number: flight.number, title, fields, outlook: late.unwrap_or(outlook), fills }
 }
 
-/// What becomes of a message that finds nobody, or somebody in a later term.
+/// Describes what happens to a message whose receiver is down or in a later term.
 fn late(receiver: Option<Term>, term: Term, to: char) -> Option<String> {
     match receiver {
         None => Some(format!("{to} is down, so this message will be lost.")),

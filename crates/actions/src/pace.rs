@@ -1,25 +1,25 @@
-//! How fast time passes: the range of speeds, the steps between them, and the slider's scale.
+//! Playback speed: its range, its presets and the slider's scale.
 
 /// The slowest speed, in simulated seconds per second: a message takes two to three seconds.
 pub const SLOWEST: f64 = 0.001;
-/// The fastest speed: ten hours per second, where the machine reaches that.
+/// The fastest speed: ten hours per second, if the computer can keep up.
 pub const FASTEST: f64 = 36_000.0;
-/// The speeds that keys and ticks of the slider stop at.
+/// Preset speeds for the keyboard shortcuts and the slider's ticks.
 pub const STEPS: [f64; 15] =
     [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1.0, 3.0, 10.0, 30.0, 60.0, 300.0, 1_200.0, 3_600.0, 36_000.0];
 
-/// How time passes now.
+/// The current playback state.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pace {
-    /// Whether it passes.
+    /// False while paused.
     pub playing: bool,
     /// The requested speed, in simulated seconds per second.
     pub speed: f64,
-    /// The speed that the machine reaches.
+    /// The speed actually achieved.
     pub reached: f64,
 }
 
-/// `speed` within the range.
+/// Clamps `speed` to the supported range.
 pub const fn clamp(speed: f64) -> f64 {
     speed.clamp(SLOWEST, FASTEST)
 }
@@ -34,18 +34,18 @@ pub fn slower(speed: f64) -> f64 {
     STEPS.into_iter().rev().find(|step| *step < speed * 0.999).unwrap_or(SLOWEST)
 }
 
-/// Where `speed` stands on the slider, 0 to 1: equal ways are equal factors.
+/// The position of `speed` on the logarithmic slider, from 0 to 1.
 pub fn position(speed: f64) -> f64 {
     libm::log(clamp(speed) / SLOWEST) / libm::log(FASTEST / SLOWEST)
 }
 
-/// The speed at a place of the slider; near a step, that step.
+/// The speed at a slider position, snapped to a preset if one is close.
 pub fn at(position: f64) -> f64 {
     let speed = SLOWEST * libm::exp(position.clamp(0.0, 1.0) * libm::log(FASTEST / SLOWEST));
     STEPS.into_iter().find(|step| (speed / step - 1.0).abs() < 0.12).unwrap_or(speed)
 }
 
-/// The speed in writing: `0.001×`, `1×`, `3,600×`.
+/// Formats a speed: `0.001×`, `1×`, `3,600×`.
 pub fn words(speed: f64) -> String {
     let digits = match speed {
         _ if speed >= 9.95 => 0,

@@ -1,4 +1,4 @@
-//! The scheduling policy: which one is in force, which one was asked for, and what each means.
+//! The active and requested scheduling policies, and their descriptions.
 
 use std::sync::Arc;
 
@@ -13,19 +13,20 @@ use crate::queue::Why;
 use crate::switch::on_its_way;
 use crate::words::{moment, relative, start_time};
 
-/// What is different here from a replay, for policies of which that is so.
+/// A note for policies that charge usage differently here than in a replay.
 const CHARGED_AT_THE_END: &str =
     "On this page, teams are charged when a job ends, because its runtime is unknown when it starts.";
 
-/// What a predicted start is.
+/// Explains the expected start time.
 pub const EXPECTED: &str = "The start time if every job runs to its time limit and no new jobs arrive. Most jobs finish \
                             early, so the actual start is usually sooner.";
 
-/// Not "isn't delayed": jobs end before their limits, and without backfill the first might have started earlier.
+/// Describes EASY backfill. It doesn't claim that the first job "isn't delayed": jobs end before their
+/// limits, so that job might have started earlier without backfill.
 pub const EASY: &str =
     "Later jobs may start early as long as they don't delay the reservation of the first job in the queue.";
 
-/// What the page calls the published policies, and what they do in plain words.
+/// Display titles and descriptions of the built-in policies.
 #[rustfmt::skip]
 const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len() + 1] = [
     ("fcfs", "FCFS", None),
@@ -59,15 +60,15 @@ fn title_row(name: &str) -> Option<&'static (&'static str, &'static str, Option<
     TITLES.iter().find(|row| row.0 == policy.name || policy.aliases.contains(&row.0))
 }
 
-/// What the page calls a policy. The terminal and the command line have its exact name.
+/// A policy's display title. The terminal and the command line use its exact name.
 pub fn policy_title(name: &str) -> &str {
     if name.contains("+script=") { "Your scheduler" } else { title_row(name).map_or(name, |row| row.1) }
 }
 
-/// A way to set the time limits of all waiting and later jobs.
+/// An option for setting the time limits of all pending and future jobs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LimitChoice {
-    /// As `--limits` takes it.
+    /// The model, in `--limits` syntax.
     pub model: &'static str,
     pub title: &'static str,
     pub meaning: &'static str,
@@ -107,31 +108,30 @@ pub struct PolicyChoice {
 pub struct SystemChoice {
     pub title: &'static str,
     pub meaning: &'static str,
-    /// Whether it is in force, or asked for.
+    /// Whether this scheduler is active or requested.
     pub is_chosen: bool,
     /// The policy that a click chooses.
     pub policy: Arc<str>,
 }
 
-/// The policy and what else there is.
+/// The active policy and the alternatives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyView {
-    /// The one in force, by what is committed.
+    /// The name of the committed policy.
     pub name: Arc<str>,
     /// What it does.
     pub meaning: String,
-    /// The one that was asked for, and what has to happen until it counts; none while nothing is on its way.
+    /// The requested policy and what must happen before it takes effect, if a change is pending.
     pub asked: Option<(Arc<str>, &'static str)>,
-    /// All that can be chosen.
+    /// The available policies.
     pub choices: Vec<PolicyChoice>,
-    /// Who can run the cluster.
+    /// The available schedulers.
     pub systems: [SystemChoice; kubernetes::SCHEDULERS.len()],
     /// The model of the workload's time limits.
     pub limits: String,
 }
 
 impl PolicyView {
-    /// The policy of a world.
     pub fn of(world: &World) -> Self {
         let policy = world.policy();
         let asked = policy_wanted(world);
@@ -158,7 +158,7 @@ impl PolicyView {
         }
     }
 
-    /// How it stands, in a few words.
+    /// A short status that names the active policy and any pending change.
     pub fn state(&self) -> String {
         match &self.asked {
             None => policy_title(&self.name).to_owned(),
@@ -166,7 +166,7 @@ impl PolicyView {
         }
     }
 
-    /// What that means.
+    /// Explains the active policy or the pending change.
     pub fn words(&self) -> String {
         match &self.asked {
             None => format!("{}: {}", policy_title(&self.name), self.meaning),
@@ -175,7 +175,7 @@ impl PolicyView {
     }
 }
 
-/// The name of the policy that will be in force once what was asked for is committed.
+/// The name of the policy that will be active once pending requests are committed.
 pub fn policy_wanted(world: &World) -> Arc<str> {
     policy_asked(world).name
 }
@@ -197,7 +197,7 @@ fn meaning(policy: &Policy) -> String {
     }
 }
 
-/// A policy that has no published name.
+/// Describes a custom policy.
 fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
@@ -213,8 +213,8 @@ fn own_meaning(policy: &Policy) -> String {
     }
 }
 
-/// Whether a reservation is a plan and no promise: priorities can put another job first, a site's rules can hold it back, and Slurm plans
-/// anew in every cycle.
+/// Whether reservations can move. Priorities can put another job first, site rules can hold a job back, and
+/// Slurm replans in every cycle.
 pub fn reservations_may_move(world: &World) -> bool {
     let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return false };
     let policy = leader.policy();
@@ -231,17 +231,17 @@ pub const fn start_label(is_guaranteed: bool) -> &'static str {
     if is_guaranteed { "Starts by" } else { LIMIT_BASED_START }
 }
 
-/// When a job is expected to start, or why nobody can tell.
+/// A job's expected start time, or the reason it is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// Then, by the leader's policy played forward.
+    /// The start time found by simulating the leader's policy.
     At(SimTime),
-    /// Nobody can tell, because of this.
+    /// The start time is unknown for this reason.
     Unknown(&'static str),
 }
 
 impl Expected {
-    /// What the leader's plan says of a job that waits.
+    /// The expected start of a pending job, according to the leader's plan.
     pub fn of(planned: Option<SimTime>, why: &Why) -> Self {
         match (planned, why) {
             (_, Why::Starting) => Expected::Unknown("It is starting now."),
@@ -267,7 +267,7 @@ impl Expected {
         }
     }
 
-    /// The time, and how long it is until then.
+    /// The expected start time and how long it is until then.
     pub fn long(&self, names: &Names, now: SimTime) -> String {
         match self {
             Expected::At(at) if *at > now && names.clock.is_some() => {
@@ -279,7 +279,7 @@ impl Expected {
         }
     }
 
-    /// What the time means, or why there is none.
+    /// Explains the expected start time, or why it is unknown.
     pub const fn about(&self) -> &'static str {
         match self {
             Expected::At(_) => EXPECTED,

@@ -1,9 +1,9 @@
-//! Whether the control plane can decide anything: who works, who reaches whom, and whether that is a majority.
+//! Whether the control plane has a quorum, based on which replicas are working and connected.
 
 use switchyard_model::ReplicaId;
 use switchyard_sim::{DiskFault, Endpoint, Replica, World};
 
-/// The state of the control plane as an onlooker sees it; the replicas learn of it by their timeouts.
+/// The actual state of the control plane. The replicas only discover it through timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quorum {
     /// This replica leads and reaches a majority.
@@ -29,7 +29,7 @@ impl Quorum {
         }
     }
 
-    /// Why nobody can be elected, as a clause; nothing if somebody can.
+    /// A clause that explains why no leader can be elected, or `None` if one can.
     pub fn obstacle(self) -> Option<String> {
         match self {
             Quorum::Led(_) | Quorum::Electing => None,

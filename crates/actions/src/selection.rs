@@ -1,4 +1,4 @@
-//! What is selected, and what the camera may look at. Intents come from host pages, too, so each thing is checked.
+//! The selection and camera targets. Each object is validated, because host pages can send intents too.
 
 use switchyard_sim::{JobState, World};
 
@@ -7,7 +7,7 @@ use crate::resolve::{has_power, known};
 use crate::thing::Thing;
 use crate::words::thing_name;
 
-/// The thing that an intent about one thing means.
+/// The most recently selected object, which is the target of single-object intents.
 pub fn last(selection: &[Thing]) -> Result<Thing, IntentError> {
     selection.last().copied().ok_or(IntentError::NothingSelected)
 }
@@ -37,7 +37,7 @@ pub fn next_down(world: &World, selected: Option<Thing>) -> Option<Thing> {
     nodes_down(world).find(|node| node.node() > after).or_else(|| nodes_down(world).next())
 }
 
-/// `thing`, if it is in the scene: a job that has ended isn't.
+/// Checks that `thing` is in the scene. Jobs that have ended are not.
 pub fn visible(world: &World, thing: Thing) -> Result<Thing, IntentError> {
     let state = |job| world.cluster_state().job(job).map(|record| record.state);
     match known(world, thing)? {

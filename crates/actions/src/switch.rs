@@ -9,21 +9,20 @@ use crate::policy::{EASY, policy_asked, policy_wanted};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SwitchView {
-    /// What it switches.
+    /// The name of the setting.
     pub name: &'static str,
-    /// Whether it is on, by what is committed.
+    /// The committed value.
     pub on: bool,
-    /// How it was asked to be, while that is not committed.
+    /// The requested value, until it is committed.
     pub asked: Option<bool>,
-    /// What throwing it does, as the words of a button.
+    /// The label of the button that toggles the setting.
     pub act: String,
     pub intent: Intent,
-    /// What that means.
+    /// An explanation of the current state.
     pub words: String,
 }
 
 impl SwitchView {
-    /// The switch of a world.
     pub fn of(world: &World) -> Self {
         let kind = world.policies().in_force(&world.asked_setting()).discipline.queue_kind();
         let asked_queues = world.asked_queues();
@@ -81,7 +80,7 @@ impl SwitchView {
         }
     }
 
-    /// How it stands, in a word or two.
+    /// A short status, such as "Backfill on".
     pub fn state(&self) -> String {
         match self.asked {
             None => format!("{} {}", self.name, word(self.on)),
@@ -104,12 +103,12 @@ const fn word(on: bool) -> &'static str {
     if on { "on" } else { "off" }
 }
 
-/// Whether backfill is on, or will be once what was asked for is committed.
+/// Whether backfill will be on once pending requests are committed.
 pub fn backfill_wanted(world: &World) -> bool {
     world.asked_setting().backfill
 }
 
-/// What is still to happen to something that was asked for.
+/// Explains what must happen before a requested change takes effect.
 pub(crate) fn on_its_way(world: &World) -> &'static str {
     match world.leader() {
         Some(_) => "The change takes effect once a majority of the replicas has stored it.",

@@ -34,7 +34,7 @@ pub fn world(nodes: u32, jobs: Vec<Job>, secs: u64) -> World {
     world
 }
 
-/// Five replicas under EASY backfill, for jobs that the test brings.
+/// A scenario with five replicas and EASY backfill. The test supplies the jobs.
 pub fn scenario() -> Scenario {
     Scenario {
         version: 1,

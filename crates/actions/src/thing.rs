@@ -7,7 +7,7 @@ use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 /// The GPUs that a node's face has room for.
 pub const SLOTS_PER_NODE: usize = 8;
 
-/// What a pointer can point at.
+/// A selectable object in the scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Thing {
@@ -16,14 +16,14 @@ pub enum Thing {
     Slot(NodeId, u8),
     /// A replica of the control plane.
     Replica(ReplicaId),
-    /// A pending job in the lane.
+    /// A pending job in the queue.
     Job(JobId),
     Rack(RackId),
     /// The switch on top of a rack, which carries heartbeats and commands.
     Leaf(RackId),
     /// A switch between those, from 0.
     Spine(u8),
-    /// The signal before the queue.
+    /// The signal light at the front of the queue.
     Signal,
     /// The shared file system.
     Storage,

@@ -1,4 +1,4 @@
-//! Where the visitor stands in time: at the end of what has happened, or in the past, which then plays again.
+//! The user's position in time: either live, or replaying the past.
 
 use std::sync::Arc;
 
@@ -11,44 +11,44 @@ pub(crate) const BOUNDS: [u32; 2] = [32, 512];
 /// With this default, the first screen's cluster keeps a copy of each minute of a day.
 const FIRST_BOUND: u32 = 256;
 
-/// A run that goes fast has this long between two copies, in seconds of the visitor's time.
+/// Wall-clock seconds between checkpoints at high speeds.
 const COPY_SECS: f64 = 0.25;
 /// On a cluster with more nodes than this, copies are proportionally further apart.
 const USUAL_NODES: f64 = 256.0;
-/// Copies are never closer than this.
+/// Minimum simulated time between checkpoints.
 const CLOSEST: SimDuration = SimDuration::from_secs(60);
-/// A search for the next moment of a kind looks this far ahead at most: one frame must do.
+/// How far ahead to search for a stop condition. The search has to fit in one frame.
 const AHEAD: SimDuration = SimDuration::from_secs(1_800);
 
-/// Events of one slice of [`Timeline::approach`].
+/// Maximum number of events per call to [`Timeline::approach`].
 const SLICE: u64 = 64;
 
-/// A kind of moment at which time can stop.
+/// A kind of event at which playback can pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StopCondition {
-    /// Anything at all happens.
+    /// Any event.
     Event,
     /// A message arrives.
     Message,
-    /// A replica says more to another than that it lives: it sends entries, an answer about them, or a vote.
+    /// A replica sends entries, a response to them, or a vote. Heartbeats don't count.
     Word,
     /// The scheduler makes a pass.
     Pass,
     /// A job starts.
     Start,
-    /// Somebody is elected.
+    /// A leader is elected.
     Election,
     /// Something is lost or breaks: a node, a disk, a leader, an invariant.
     Trouble,
 }
 
 impl StopCondition {
-    /// All of them, from the most frequent to the rarest.
+    /// All conditions, from most to least frequent.
     pub const ALL: [StopCondition; 7] =
         [Self::Event, Self::Message, Self::Word, Self::Pass, Self::Start, Self::Election, Self::Trouble];
 
-    /// What comes, in words: "the next message".
+    /// The noun that follows "the next", such as "message".
     pub const fn words(self) -> &'static str {
         match self {
             StopCondition::Event => "event",
@@ -83,18 +83,18 @@ impl StopCondition {
     }
 }
 
-/// A run with its past, and the moment that is shown.
+/// A run, its history and the displayed time.
 #[derive(Clone, Debug)]
 pub struct Timeline {
     history: History,
-    /// What is shown while it is not the newest moment.
+    /// The displayed world while viewing the past.
     past: Option<World>,
-    /// What the copies may take, in MB.
+    /// Memory limit for checkpoints, in MB.
     bound: u32,
 }
 
 impl Timeline {
-    /// A run that begins now.
+    /// Starts a timeline at the world's current time.
     pub fn new(world: World) -> Self {
         let most = copies_in(FIRST_BOUND, &world);
         Timeline {
@@ -104,12 +104,12 @@ impl Timeline {
         }
     }
 
-    /// What the past may take, in MB.
+    /// The history's memory limit, in MB.
     pub const fn bound(&self) -> u32 {
         self.bound
     }
 
-    /// From now on the past takes no more than so many MB. Older copies are thinned out; the first one stays.
+    /// Sets the history's memory limit. Older checkpoints are thinned out, but the first is always kept.
     pub fn set_bound(&mut self, mb: u32) {
         self.bound = mb;
         self.history.keep(copies_in(mb, self.history.world()));
@@ -121,39 +121,38 @@ impl Timeline {
         self.past.iter_mut().for_each(|past| past.set_price(price));
     }
 
-    /// The world at the moment that is shown.
+    /// The world at the displayed time.
     pub fn world(&self) -> &World {
         self.past.as_ref().unwrap_or_else(|| self.history.world())
     }
 
-    /// Whether the newest moment is shown.
+    /// Whether the end of the timeline is displayed.
     pub const fn is_live(&self) -> bool {
         self.past.is_none()
     }
 
-    /// The run with its past.
     pub const fn history(&self) -> &History {
         &self.history
     }
 
-    /// Shows the newest moment.
+    /// Jumps to the end of the timeline.
     pub fn go_live(&mut self) {
         self.past = None;
     }
 
-    /// Shows the run as it was at `time`, or as it is if that has not come yet.
+    /// Shows the run at `time`, or goes live if the run hasn't reached that time.
     pub fn seek(&mut self, time: SimTime) {
         self.past = (time < self.history.world().now()).then(|| self.history.again(time));
     }
 
-    /// Shows another branch as far as it has come.
+    /// Switches to the end of another branch.
     pub fn switch_to(&mut self, branch: usize) {
         if self.history.switch_to(branch) {
             self.past = None;
         }
     }
 
-    /// Lets time pass. `speed` is how fast it does, in simulated seconds per second.
+    /// Advances the simulation. `speed` is the playback speed, in simulated seconds per second.
     pub fn run_until(&mut self, until: SimTime, budget: u64, speed: f64) -> Progress {
         let head = self.history.world().now();
         if let Some(past) = &mut self.past {
@@ -170,13 +169,13 @@ impl Timeline {
         self.history.run_until(until, budget)
     }
 
-    /// How many events and interventions there have been up to what is shown.
+    /// Number of events and interventions up to the displayed time.
     pub fn position(&self) -> u64 {
         self.world().steps() + self.world().interventions().len() as u64
     }
 
-    /// Comes a slice closer to a moment, back or forward, and tells whether it is there. With a `position`, the events of that
-    /// very moment happen only up to it.
+    /// Does one slice of the work of seeking to `at`, and returns whether it has arrived. If `position` is
+    /// given, events at exactly that time run only up to that position.
     pub fn approach(&mut self, at: SimTime, position: Option<u64>) -> bool {
         let at = at.max(self.history.copy_before(SimTime::ZERO));
         let (now, copy) = (self.world().now(), self.history.copy_before(at));
@@ -194,23 +193,23 @@ impl Timeline {
             Some(_) if now == at => return true,
             _ => at,
         };
-        // Copies cost even where nothing happens.
+        // Limit the time span too, because checkpoints take work even when there are no events.
         let until = goal.min(now + AHEAD);
         self.run_until(until, SLICE, 0.0) == Progress::Reached && until == at
     }
 
-    /// Keeps a copy of the newest moment, so that a branch from there needs no replay.
+    /// Checkpoints the latest state, so that branching from it needs no replay.
     pub fn keep_copy(&mut self) {
         self.history.space_copies(SimDuration::ZERO);
         self.history.run_until(self.history.world().now(), 0);
     }
 
-    /// Goes on to the next moment of a kind; false if there is none within half an hour.
+    /// Runs until the condition is met. Returns false if that doesn't happen within 30 simulated minutes.
     pub fn run_to(&mut self, moment: StopCondition) -> bool {
         self.run_to_unless(moment, &mut |_| false)
     }
 
-    /// The same, but also false as soon as `gives_up`, which is asked after each slice of events.
+    /// Like `run_to`, but calls `gives_up` after each slice of events and returns false if it returns true.
     pub fn run_to_unless(&mut self, moment: StopCondition, gives_up: &mut dyn FnMut(&World) -> bool) -> bool {
         let (first, begin) = (self.position(), self.world().now());
         let (passes, broken) = (self.world().passes(), self.world().violations().len());
@@ -248,7 +247,7 @@ impl Timeline {
         }
     }
 
-    /// The next thing happens.
+    /// Processes the next event.
     fn step(&mut self) {
         let head = self.history.world().now();
         match &mut self.past {
@@ -260,10 +259,10 @@ impl Timeline {
         }
     }
 
-    /// Does something at the moment that is shown. In the past a branch begins, and the old future stays as it was.
+    /// Applies a command at the displayed time. In the past, this starts a new branch and preserves the old one.
     ///
     /// # Errors
-    /// When it can't be done; nothing is changed then.
+    /// Returns an error, and changes nothing, if the simulation rejects the command.
     pub fn apply(&mut self, command: Command, name: &str) -> Result<(), CommandError> {
         match self.past.as_ref().map(World::now) {
             None => self.history.apply(command),
@@ -275,7 +274,7 @@ impl Timeline {
         }
     }
 
-    /// Begins a branch that has only the first `kept` interventions of the current one, at the moment of the next.
+    /// Starts a branch with only the first `kept` interventions, at the time of the first omitted one.
     pub fn branch_before(&mut self, kept: usize, name: &str) {
         if self.history.branch_before(name, kept) {
             self.past = None;
@@ -289,12 +288,12 @@ impl Timeline {
     }
 }
 
-/// How many copies of a world fit into so many MB.
+/// How many checkpoints of a world fit in `mb` megabytes.
 fn copies_in(mb: u32, world: &World) -> usize {
     mb as usize * 1_000_000 / world.weight().max(1)
 }
 
-/// Whether so many messages are under way or held back that copies of the world would fill the memory.
+/// Whether so many messages are in flight or held that checkpoints would exhaust memory.
 pub fn is_flooded(world: &World) -> bool {
     world.network().under_way() + world.network().held() > 50_000
 }

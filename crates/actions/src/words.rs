@@ -26,7 +26,7 @@ pub fn counted_are(n: u64, noun: &str) -> String {
     format!("{} {}", counted(n, noun), if n == 1 { "is" } else { "are" })
 }
 
-/// A term, and for the first few what that means: `term 2 (second election)`.
+/// Formats a Raft term, with an explanation for the first three: `term 2 (second election)`.
 pub fn term_name(term: u64) -> String {
     match (1..).zip(["first", "second", "third"]).find(|(number, _)| *number == term) {
         Some((_, which)) => format!("term {term} ({which} election)"),
@@ -39,12 +39,12 @@ pub fn shows_gpus(fleet: &Fleet, node: NodeId) -> bool {
     fleet.node(node).map_or_else(|| fleet.has_gpus(), |node| node.capacity.gpus > 0)
 }
 
-/// What a node's tray shows.
+/// The unit shown for a node: "GPU" or "CPU".
 pub fn unit_on(fleet: &Fleet, node: NodeId) -> &'static str {
     if shows_gpus(fleet, node) { "GPU" } else { "CPU" }
 }
 
-/// How much of that these resources are.
+/// The number of GPUs or CPUs in `resources`, whichever the node shows.
 pub fn units_on(fleet: &Fleet, node: NodeId, resources: &Resources) -> u32 {
     if shows_gpus(fleet, node) { resources.gpus } else { resources.cpus }
 }
@@ -55,12 +55,12 @@ pub fn clock(at: SimTime) -> String {
     format!("{:02}:{:02}:{:02}", secs / 3_600 % 24, secs / 60 % 60, secs % 60)
 }
 
-/// A moment as one says it at `now`: the time of day, and which day if it isn't this one.
+/// Formats the time of day, adding the day if it differs from that of `now`.
 pub fn moment(at: SimTime, now: SimTime) -> String {
     if day(at) == day(now) { clock(at) } else { format!("day {}, {}", day(at), clock(at)) }
 }
 
-/// The same without the seconds.
+/// Like `moment`, without the seconds.
 pub fn minute(at: SimTime, now: SimTime) -> String {
     let mut words = moment(at, now);
     words.truncate(words.len() - ":SS".len());
@@ -102,7 +102,7 @@ pub fn gpu_name(fleet: &Fleet, node: NodeId, gpu: u32) -> String {
     format!("GPU {gpu} on {}", node_name(fleet, node))
 }
 
-/// What is wrong with a GPU, in short.
+/// A short name for a GPU fault.
 pub const fn fault_name(fault: GpuFault) -> &'static str {
     match fault {
         GpuFault::MemoryError => "memory error",
@@ -130,7 +130,7 @@ pub fn node_names(fleet: &Fleet, nodes: &[NodeId]) -> String {
     }
 }
 
-/// An end of a link.
+/// The display name of a network endpoint.
 pub fn endpoint_name(fleet: &Fleet, endpoint: Endpoint) -> String {
     match endpoint {
         Endpoint::Replica(replica) => replica.letter().to_string(),
@@ -191,7 +191,7 @@ fn amount(each: &Resources) -> String {
     if each.gpus > 0 { counted(each.gpus.into(), "GPU") } else { counted(each.cpus.into(), "CPU") }
 }
 
-/// What a thing is called in a sentence.
+/// An object's name, for use in a sentence.
 pub fn thing_name(world: &World, thing: Thing) -> String {
     let fleet = world.fleet();
     match thing {

@@ -1,4 +1,4 @@
-//! The figures of two courses of one run, at one moment.
+//! Metrics that compare a run with its baseline at one point in time.
 
 use std::collections::BTreeMap;
 
@@ -10,23 +10,23 @@ use switchyard_sim::{JobState, Sample, World};
 use super::Load;
 use super::waits::{Wait, submissions, waits};
 
-/// A curve has at most this many points, and one for now.
+/// Maximum number of points in a curve, plus one for the current time.
 const POINTS: usize = 200;
-/// Curves begin this long before the act, to show that both courses were one.
+/// Curves start this long before the action, to show that both runs were identical until then.
 const LEAD_IN: SimDuration = SimDuration::from_secs(600);
-/// Less than this is the jitter of messages and elections, not another schedule.
+/// Smaller gains come from message and election jitter rather than from a different schedule.
 const LEAST_GAIN: SimDuration = SimDuration::from_secs(30);
-/// More waiting jobs than the scene's lane shows.
+/// Maximum number of jobs listed, which is more than the scene's queue shows.
 const JOBS_NAMED: usize = 200;
 
-/// A run with an act and without it.
+/// A comparison of a run with and without an action.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Difference {
-    /// The moment of the act.
+    /// When the action was taken.
     pub since: SimTime,
-    /// The moment of the figures.
+    /// When the metrics were measured.
     pub at: SimTime,
-    /// Jobs that waited at the act or at any time after it, in either course, and that both courses have.
+    /// Number of jobs that exist in both runs and were pending in either one at or after the action.
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
@@ -34,27 +34,27 @@ pub struct Difference {
     pub untouched: Vec<Load>,
 }
 
-/// How one of the two courses stands.
+/// The metrics of one of the two runs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Course {
     pub waiting: u32,
     pub running: u32,
-    /// GPUs without a job (processors, where there are no GPUs), dead nodes included: the mean of the samples since the act,
-    /// because the figure of one moment swings with every large job.
+    /// Idle GPUs (or CPUs, in a cluster without GPUs), including those on dead nodes. This is the mean since
+    /// the action, because a single sample swings with every large job.
     pub idle: u32,
-    /// Time waited since the act, waits that still last included, divided by [`Difference::jobs`].
+    /// Total wait time since the action, including ongoing waits, divided by [`Difference::jobs`].
     pub mean_wait: SimDuration,
-    /// Jobs that have waited at least half a minute less than in the other course.
+    /// Number of jobs that waited at least 30 seconds less than in the other run.
     pub gainers: u32,
-    /// The one that gains most, and how much.
+    /// The job that saved the most wait time, and how much it saved.
     pub best_gain: Option<(JobId, SimDuration)>,
-    /// Jobs that have started here and still wait in the other course, with their starts; the first few.
+    /// The first few jobs that started in this run but are still pending in the other, with their start times.
     pub started: Vec<(JobId, SimTime)>,
     /// The GPUs of jobs that are running here, but are still pending in the other course.
     pub early_units: u32,
     /// The GPUs of jobs that are running here, but have already ended there.
     pub late_units: u32,
-    /// Jobs that the other course has refused, or was never given. Waits leave them out.
+    /// Number of jobs that the other run rejected or never received. Wait times exclude them.
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
     pub failed: u64,
@@ -65,7 +65,7 @@ pub struct Course {
     pub curve: Vec<Point>,
 }
 
-/// A course at an earlier moment.
+/// A sample of one run's metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     pub at: SimTime,
@@ -76,14 +76,14 @@ pub struct Point {
     /// The GPUs that do useful work, and those that stalled jobs hold.
     pub working: u32,
     pub stuck: u32,
-    /// By all jobs together, since the act.
+    /// Total wait time of all jobs since the action.
     pub waited: SimDuration,
     /// The GPU-seconds of useful work since the act, estimated from all samples.
     pub worked_secs: u64,
 }
 
 impl Difference {
-    /// Compares two worlds that stand at the same moment and were the same until `since`.
+    /// Compares two worlds that are at the same time and were identical until `since`.
     pub fn of(with: &World, without: &World, since: SimTime) -> Self {
         let (with, without) = (Side::of(with, without, since), Side::of(without, with, since));
         let only_without = without.by_job.keys().filter(|job| !with.by_job.contains_key(job));
@@ -105,10 +105,10 @@ struct Side<'a> {
     /// Where the curve begins.
     from: SimTime,
     waits: Vec<Wait>,
-    /// Those of jobs that both courses have.
+    /// The waits of jobs that exist in both runs.
     shared: Vec<Wait>,
     own_jobs: u32,
-    /// How long each job has waited since the act.
+    /// How long each job has waited since the action.
     by_job: BTreeMap<JobId, SimDuration>,
     /// [`Point::worked_secs`] at each sample.
     worked: BTreeMap<SimTime, u64>,

@@ -1,4 +1,4 @@
-//! Runs a world with and without an act, a slice at a time, from a bounded number of checkpoints.
+//! Replays a run with and without an action, in slices, from a bounded number of checkpoints.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
@@ -6,22 +6,22 @@ use switchyard_sim::{Intervention, Progress, World};
 
 use super::{Difference, Load, split_last_act};
 
-/// Events for one request: some tenths of a second, so that progress shows and a newer request soon has its turn.
+/// Events per request. This takes under a second, so progress is visible and newer requests don't wait long.
 const SLICE: u64 = 400_000;
-/// Copies of the world that are kept beside its start.
+/// Maximum number of checkpoints, not counting the initial state.
 const CHECKPOINTS: usize = 10;
 
-/// Asks what the last act has changed by some moment.
+/// A request for the effect of the last action up to a given time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// All that the visitor did, in order.
+    /// All of the user's actions, in order.
     pub acts: Vec<Intervention>,
     pub at: SimTime,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
-    /// So many per cent are done: ask again.
+    /// Percent complete. Send the request again to continue.
     Progress(u8),
     Done(Box<Difference>),
 }
@@ -33,7 +33,7 @@ struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// Whether the run with these acts passes through here on its way to `at`.
+    /// Whether a run with these actions passes through this checkpoint on its way to `at`.
     fn leads_to(&self, acts: &[Intervention], at: SimTime) -> bool {
         let now = self.world.now();
         now <= at
@@ -46,7 +46,7 @@ impl Checkpoint {
             if self.world.run_until(act.at, SLICE) == Progress::OutOfBudget {
                 return Progress::OutOfBudget;
             }
-            // The page's world, which is the same, has accepted it.
+            // This can't fail, because the page's identical world accepted the command.
             drop(self.world.apply(act.command.clone()));
             self.done.push(act.clone());
         }
@@ -58,14 +58,14 @@ impl Checkpoint {
 #[derive(Debug)]
 pub struct Replayer {
     start: Checkpoint,
-    /// The one that was used last comes last.
+    /// Ordered from least to most recently used.
     checkpoints: Vec<Checkpoint>,
 }
 
 impl Replayer {
     /// `world` is the run at its start.
     pub fn new(mut world: World) -> Self {
-        // The page checks the course that it shows.
+        // The page already checks invariants on the displayed run.
         world.stop_checking();
         Replayer { start: Checkpoint { world, done: Vec::new() }, checkpoints: Vec::new() }
     }
@@ -79,7 +79,7 @@ impl Replayer {
             let percent = reached.since(begin).as_secs_f64() * 100.0 / at.since(begin).as_secs_f64();
             Reply::Progress((percent as u8).min(99))
         };
-        // The moment of the act first: both courses start from it, and so does a look back.
+        // Replay to the action first. Both runs branch from there, and requests for earlier times reuse it.
         if let (fork, Progress::OutOfBudget) = self.reach(earlier, since) {
             return progress(fork.now());
         }

@@ -1,4 +1,4 @@
-//! Shows the baseline in the scene: it becomes a branch of the timeline, paired with the branch that has the act.
+//! Shows the baseline in the scene, as a timeline branch paired with the branch that has the action.
 
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Scenario};
@@ -6,19 +6,19 @@ use switchyard_sim::{Intervention, Scenario};
 use super::{act_name, split_last_act, visitor_acts};
 use crate::timeline::Timeline;
 
-/// The two branches that changed places last.
+/// The two branches that were most recently swapped.
 #[derive(Clone, Debug)]
 pub struct Swap {
     with: usize,
     without: usize,
-    /// All acts of the first, up to the one that the second lacks.
+    /// The user's actions, up to and including the one that the baseline omits.
     pub acts: Vec<Intervention>,
-    /// The moment at which they changed places. The branch that is shown has to catch up with it.
+    /// When the swap happened. The displayed branch has to catch up to this time.
     pub at: SimTime,
 }
 
 impl Swap {
-    /// Whether the baseline is shown, after the act, with nothing done to it.
+    /// Whether the scene shows the unmodified baseline, at or after the time of the action.
     pub fn shows_baseline(&self, time: &Timeline, scenario: &Scenario) -> bool {
         time.history().current() == self.without
             && self.acts.last().is_some_and(|act| act.at <= time.world().now())
@@ -30,7 +30,7 @@ impl Swap {
         branch.is_some_and(|branch| visitor_acts(branch.world(), scenario) == split_last_act(&self.acts).0)
     }
 
-    /// Goes over to the other course, as near to `at` as that has come. Nothing if no act has been done.
+    /// Switches between the run and its baseline, as close to `at` as possible. Does nothing if there is no action.
     pub fn toggle(
         last: Option<&Swap>,
         time: &mut Timeline,
@@ -65,7 +65,7 @@ pub fn undo(time: &mut Timeline, scenario: &Scenario) -> bool {
 
 fn branch_without(time: &mut Timeline, act: &[Intervention]) {
     let Some(first) = act.first() else { return };
-    // At one moment, what the scenario plans comes before what the visitor does.
+    // At equal times, the scenario's interventions precede the user's.
     let before = time.world().interventions().partition_point(|one| one.at <= first.at) - act.len();
     time.branch_before(before, &act_name(time.world().fleet(), act)[1]);
 }

@@ -31,7 +31,7 @@ pub fn tally_hours_row(
     Row { name: name.to_owned(), about, shown: text(shown), other: other.map(text).unwrap_or_default() }
 }
 
-/// The rows of a tally, beside those of another course.
+/// Table rows for a tally, optionally compared with another run's.
 pub fn tally_rows(shown: &Tally, other: Option<&Tally>, price: Option<Price>) -> Vec<Row> {
     let row = |name, about, value| tally_row(name, about, value, shown, other);
     let hours = |name, about, secs| tally_hours_row(name, about, secs, (shown, other), price);

@@ -1,4 +1,4 @@
-//! The baseline on cases worked out by hand, and on the first yard.
+//! Tests the baseline on small cases with known results, and on the default cluster.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_engine::run_source::RunSource;
@@ -35,7 +35,7 @@ fn waits_count_from_the_act_and_include_those_that_still_last() {
     shown.apply(Command::SetBackfill(false)).unwrap();
     insta::assert_snapshot!(view(&mut replayer, &shown, false).sentence, @"With backfill, the queue would be the same so far.");
     pass(&mut shown, 540);
-    // Job 2 has waited 540 s since in both courses, job 3 for 480 s in one.
+    // Since the action, job 2 has waited 540 s in both runs, and job 3 has waited 480 s in one.
     let seen = view(&mut replayer, &shown, false);
     assert_eq!(seen.courses().map(|course| course.mean_wait.as_micros() / 1_000_000), [510, 270]);
     insta::assert_snapshot!(seen.sentence, @"Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min.");

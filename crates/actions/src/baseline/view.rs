@@ -1,4 +1,4 @@
-//! The difference between the two courses, in words.
+//! Describes how a run differs from its baseline.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::commands::describe_command;
 use crate::mark::Mark;
 use crate::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
 
-/// A line of the table.
+/// A row of the comparison table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: String,
@@ -22,24 +22,24 @@ pub struct Row {
     pub other: String,
 }
 
-/// The course that the scene shows beside the other one. Usually the other one is the baseline.
+/// Compares the displayed run with the other run, which is usually the baseline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BaselineView {
-    /// What the other course is called: "with backfill".
+    /// The other run's label, such as "with backfill".
     pub label: String,
     /// Whether the scene shows the baseline.
     pub swapped: bool,
-    /// The moment of the act.
+    /// When the action was taken.
     pub since: SimTime,
     /// Named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
     pub rows: Vec<Row>,
-    /// Who gains and who loses.
+    /// Describes which jobs wait less and which wait longer.
     pub winners: String,
-    /// All in one sentence.
+    /// A one-sentence summary.
     pub sentence: String,
     /// Whether the mean waits are a minute or more apart.
     pub telling: bool,
-    /// Jobs that wait in the scene and have started in the other course, with their starts.
+    /// Jobs that are pending in the scene but have started in the other run, with their start times.
     pub started_there: Vec<(JobId, SimTime)>,
     pub difference: Arc<Difference>,
 }
@@ -57,7 +57,7 @@ impl BaselineView {
         self
     }
 
-    /// Words the difference that `act` has made.
+    /// Describes the effect of `act`.
     pub fn of(
         fleet: &Fleet,
         job_names: &Names,
@@ -182,7 +182,7 @@ impl BaselineView {
         })
     }
 
-    /// The course in the scene, and the other one.
+    /// The metrics of the displayed run, then those of the other run.
     pub fn courses(&self) -> [&Course; 2] {
         courses(&self.difference, self.swapped)
     }
@@ -192,7 +192,7 @@ const fn courses(Difference { with, without, .. }: &Difference, swapped: bool) -
     if swapped { [without, with] } else { [with, without] }
 }
 
-/// What the course with an act is called, and the one without it.
+/// Labels for the run with an action and the run without it.
 pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     let with = |what: &str| [format!("with {what}"), format!("without {what}")];
     let power = |host: String, states: [&str; 2]| states.map(|state| format!("with {host} {state}"));
@@ -241,7 +241,7 @@ fn wait(jobs: u32) -> String {
     format!("{} pending", counted_are(jobs.into(), "job"))
 }
 
-/// To the minute from a minute on, else to the second.
+/// Formats a duration rounded to minutes, or to seconds if it is under a minute.
 fn rounded(duration: SimDuration) -> String {
     let secs = duration.as_secs_f64();
     let step = if secs < 60.0 { 1.0 } else { 60.0 };

@@ -1,16 +1,16 @@
-//! Who waited how long since some moment.
+//! Job wait times since a given time.
 
 use std::collections::BTreeMap;
 
 use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
 use switchyard_sim::{JobState, Op, World};
 
-/// A stretch of time in which a job waited. A job that was requeued has several.
+/// An interval during which a job was pending. A requeued job has several.
 #[derive(Clone, Copy)]
 pub(super) struct Wait {
     pub job: JobId,
     from: SimTime,
-    /// None while it still waits.
+    /// `None` while the job is still pending.
     pub until: Option<SimTime>,
 }
 
@@ -19,7 +19,7 @@ impl Wait {
         self.from <= at && self.until.is_none_or(|until| at < until)
     }
 
-    /// How much of it lies between two moments.
+    /// How much of the wait falls between `from` and `to`.
     pub(super) fn between(&self, from: SimTime, to: SimTime) -> SimDuration {
         self.until.map_or(to, |until| until.min(to)).since(self.from.max(from))
     }
@@ -33,7 +33,7 @@ pub(super) fn submissions(world: &World) -> BTreeMap<JobId, SimTime> {
     accepted.chain(unanswered).map(|spec| (spec.id, spec.submit)).collect_tree()
 }
 
-/// All waits that were not over before `since`. A job waits from its submission on, even while no leader accepts it.
+/// All waits that had not ended before `since`. A wait starts at submission, even if no leader has accepted the job.
 pub(super) fn waits(world: &World, since: SimTime) -> Vec<Wait> {
     let (records, mut open) = (world.cluster_state().jobs(), submissions(world));
     let mut all = Vec::new();

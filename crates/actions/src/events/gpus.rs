@@ -20,7 +20,7 @@ pub(super) fn gpus_changed(world: &World, node: NodeId, broke: GpuFaults, mended
     all.map(|(gpu, fault)| became(&gpu_name(fleet, node, gpu), fault)).collect::<Vec<_>>().join(" ")
 }
 
-/// What became of a GPU, and what that means for jobs.
+/// Describes a change in a GPU's health and its effect on jobs.
 fn became(gpu: &str, fault: Option<GpuFault>) -> String {
     match fault {
         Some(GpuFault::MemoryError) => {

@@ -17,17 +17,17 @@ use crate::thing::Thing;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Colouring {
-    /// The account that pays.
+    /// The account that the job is charged to.
     #[default]
     Account,
-    /// The job itself, to tell neighbours apart.
+    /// The job ID, to distinguish adjacent jobs.
     Job,
-    /// How it came to where it is.
+    /// The job's scheduling state.
     State,
-    /// How much of its node is busy; of a job that waits, how much of a node it wants.
+    /// The utilization of the job's node or, for a pending job, the fraction of a node that it requests.
     #[serde(alias = "utilization")]
     Utilisation,
-    /// How long it has waited, or waited before it started.
+    /// The job's wait time.
     Wait,
     /// The term of the leader that started it.
     Term,
@@ -36,17 +36,16 @@ pub enum Colouring {
 /// A family of colors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Palette {
-    /// Eight that differ as much as they can.
+    /// Eight distinct colors for categories.
     #[default]
     Kinds,
-    /// Steps of an amount, from little to much.
+    /// A sequential scale from low to high.
     Steps,
-    /// Those of terms, as on the logs.
+    /// The colors of Raft terms, as used in the logs.
     Terms,
 }
 
 impl Colouring {
-    /// All there are, in the order of the menu.
     pub const ALL: [Colouring; 6] = [
         Colouring::Account,
         Colouring::Job,
@@ -78,22 +77,20 @@ impl Colouring {
     }
 }
 
-/// What has a lane of its own.
+/// What each row of the Gantt chart represents.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LaneOf {
-    /// Each node: what is busy, and with what.
+    /// One row per node.
     #[default]
     Node,
-    /// Each job: who started when, and who is next.
+    /// One row per job.
     Job,
 }
 
 impl LaneOf {
-    /// Both, in their order on the page.
     pub const ALL: [LaneOf; 2] = [Self::Node, Self::Job];
 
-    /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
             LaneOf::Node => "By node",
@@ -102,10 +99,10 @@ impl LaneOf {
     }
 }
 
-/// Where a menu opens, and for what.
+/// The position and target of a context menu.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct MenuPlace {
-    /// What lay under the pointer; nothing for the empty floor.
+    /// The object under the pointer, or `None` for the floor.
     pub on: Option<Thing>,
     /// Where the pointer was, in logical pixels from the upper left.
     pub at: (f32, f32),
@@ -117,16 +114,16 @@ pub struct MenuPlace {
 pub enum Tab {
     /// All fields of what is selected.
     Selected,
-    /// Figures over time.
+    /// Metrics over time.
     Charts,
-    /// Who ran where and when, and what is kept for whom.
+    /// Where and when jobs ran, and their reservations.
     Gantt,
-    /// Who waits, and why.
+    /// Pending jobs and their reasons.
     #[default]
     Queue,
     /// The logs of the replicas.
     Raft,
-    /// What the operator would type.
+    /// The operator's command line.
     Terminal,
     /// What happened.
     Events,
@@ -150,7 +147,6 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
             Tab::Selected => "Selection",

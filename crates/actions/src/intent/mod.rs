@@ -1,4 +1,4 @@
-//! What a visitor may ask for: a closed list that keys, buttons, menus, tests and the host page all send.
+//! User requests. Keys, buttons, menus, tests and the host page all send the same set of intents.
 //!
 //! # Adding an action on the page
 //!
@@ -31,17 +31,17 @@ use crate::scenes::Scene;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
 
-/// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
+/// A user request. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Intent {
-    /// Let time pass, or stop it.
+    /// Pause or resume the simulation.
     PlayPause,
     /// Let time pass.
     Play,
     /// Stop time.
     Pause,
-    /// Go on to the next moment of a kind, and stop time there.
+    /// Run until the condition is met, then pause.
     RunTo(StopCondition),
     /// Show the run as it was at this simulated time.
     Seek {
@@ -54,11 +54,11 @@ pub enum Intent {
     },
     /// Go to the time at which the jobs ask for the most.
     GoToBusiest,
-    /// Show the newest moment.
+    /// Jump to the end of the timeline.
     GoLive,
-    /// Show another course of events; they are counted from 0 in the order in which they began.
+    /// Switch to another timeline branch. Branches are numbered from 0 in order of creation.
     SwitchBranch(usize),
-    /// The past of the run may take so much memory.
+    /// Limit the memory used by the run's history.
     BoundHistory {
         mb: u32,
     },
@@ -66,9 +66,9 @@ pub enum Intent {
     SetSpeed(f64),
     /// Sets the price of a GPU-hour, or removes it. The run continues unchanged.
     SetPrice(Option<Price>),
-    /// One step up the speeds.
+    /// Switch to the next higher speed.
     Faster,
-    /// One step down the speeds.
+    /// Switch to the next lower speed.
     Slower,
     /// The selected node dies. Without one, a node of the largest running job does.
     KillNode,
@@ -105,31 +105,31 @@ pub enum Intent {
     ShowPod(u32),
     /// Selects the next node that is down, and zooms in on it.
     ShowNextDown,
-    /// The replica that leads dies.
+    /// Kill the Raft leader.
     KillLeader,
-    /// A replica, a node or all nodes of a rack lose power.
+    /// Kill a replica, a node or all nodes in a rack.
     Kill(Thing),
-    /// A replica, a node or all nodes of a rack come back.
+    /// Restart a replica, a node or all nodes in a rack.
     Restart(Thing),
-    /// What is selected loses power, or comes back if it has none.
+    /// Kill the selection, or restart it if it is down.
     KillOrRestartSelected,
-    /// The network splits: these on one side, all others on the other.
+    /// Partition the network between these endpoints and all others.
     Partition(Vec<Endpoint>),
-    /// What is selected is cut off; without a selection, the leader with a minority and the first rack.
+    /// Isolate the selection. With no selection, isolate the first rack and a minority that includes the leader.
     CutSelected,
-    /// All cuts are mended.
+    /// Heal all network partitions.
     Heal,
-    /// Backfill goes on or off.
+    /// Turn backfill on or off.
     ToggleBackfill,
-    /// Schedule by the policy of this name.
+    /// Switch to the named scheduling policy.
     SetPolicy(Arc<str>),
-    /// The operator orders this about one job or node.
+    /// Issue an operator's order for a job or node.
     Order(Order),
-    /// This is done to the world.
+    /// Apply a command to the simulation.
     Do(Command),
-    /// This line is entered in the terminal.
+    /// Run this line in the terminal.
     Enter(Arc<str>),
-    /// This line is completed in the terminal.
+    /// Tab-complete this line in the terminal.
     Complete(Arc<str>),
     /// Open or close the Scheduler view.
     ShowPolicies(bool),
@@ -138,84 +138,84 @@ pub enum Intent {
     OpenScene(Scene),
     /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
     LookAt(Option<Thing>),
-    /// The colours of jobs stand for this.
+    /// Choose what job colors represent.
     ColourBy(Colouring),
-    /// Look at this, or at nothing.
+    /// Select an object, or clear the selection.
     Select(Option<Thing>),
-    /// Add this to what is selected, or take it out.
+    /// Add an object to the selection, or remove it if it is already selected.
     SelectAlso(Thing),
-    /// What can be done to a thing appears beside it, or goes away.
+    /// Open or close a context menu.
     ShowMenu(Option<MenuPlace>),
-    /// The same for what is selected, or for the whole yard.
+    /// Open the context menu for the selection, or for the cluster if nothing is selected.
     OpenMenu,
-    /// The pen that cuts the network is taken up, or put away.
+    /// Activate or deactivate the tool that draws network partitions.
     TakePen(Option<CutDirection>),
-    /// The browser asks for a trace file.
+    /// Open the browser's file picker.
     OpenFilePicker,
-    /// A new run with the trace that was read.
+    /// Start a run with the imported trace.
     RunImported {
-        /// On which machines.
+        /// The cluster to run it on.
         fleet: FleetChoice,
     },
-    /// Put the import report away.
+    /// Close the import report.
     CloseImport,
-    /// Something in the dialog of the visitor's files.
+    /// An action in the import dialog.
     Import(ImportIntent),
-    /// The first screen's scenario from the start, with this seed.
+    /// Start the default scenario with this seed.
     NewRun {
-        /// The seed of all chance.
+        /// The random seed.
         seed: u64,
-        /// On a yard of so many nodes; of the usual size if that isn't said.
+        /// Number of nodes, or `None` for the default size.
         #[serde(default)]
         nodes: Option<u32>,
     },
-    /// The current yard or trace from the start, without what was done to it. On a yard another seed draws other jobs.
+    /// Restart the run without the user's actions. For a generated workload, a new seed produces different jobs.
     RunAgain {
         seed: u64,
         backfill: bool,
     },
-    /// A run of before is taken up again, from its start to where it stood.
+    /// Restore a saved run by replaying it to where it stopped.
     TakeUp(KeptRun),
-    /// The camera shows the whole yard.
+    /// Fit the whole cluster in view.
     Home,
-    /// The camera shows what is selected.
+    /// Move the camera to the selection.
     Frame,
-    /// The camera shows this.
+    /// Move the camera to this object.
     Show(Thing),
     /// This node slides out of its rack, and the camera looks into it. Without one, the open node slides back.
     OpenNode(Option<NodeId>),
-    /// The list of keys appears or goes away.
+    /// Show or hide the keyboard shortcuts.
     ToggleHelp,
     /// Dark or light.
     ToggleTheme,
     /// Details opens at this view.
     OpenTab(Tab),
-    /// This rule is broken on purpose from now on.
+    /// Deliberately break this rule from now on.
     BreakRule(Sabotage),
-    /// This rule is kept again.
+    /// Restore a broken rule.
     MendRule(Sabotage),
-    /// The message of this number is read closely, or none is.
+    /// Inspect the message with this number, or stop inspecting.
     ReadMessage(Option<u64>),
-    /// Which events the tab of events shows.
+    /// Filter the event log.
     FilterEvents(EventFilter),
-    /// The Gantt chart has a lane for each of these.
+    /// Choose what the Gantt chart's rows represent.
     GanttBy(LaneOf),
-    /// The queue is sorted by this column; asked again, the other way round.
+    /// Sort the queue by this column, or reverse the order if it is already sorted by it.
     SortQueue(Column),
     /// Which part of the queue is shown.
     FilterQueue(QueueFilter),
     /// Details opens or closes.
     ToggleDock,
     CloseDetails,
-    /// The run, or the lab, begins again as it began.
+    /// Restart the run or lab from its initial state.
     SameStartAgain,
-    /// The run that is shown and its baseline change places.
+    /// Swap the displayed run with its baseline.
     SwapBaseline,
-    /// The baseline is no longer computed or shown, until the next act.
+    /// Stop computing and showing the baseline until the next action.
     CloseBaseline,
-    /// Captions in the scene go on or off.
+    /// Show or hide captions in the scene.
     ToggleCaptions,
-    /// The scene explains its next kind of object.
+    /// Explain the next kind of object in the scene.
     ExplainNext,
     /// Present goes on or off.
     ToggleProjector,
@@ -223,33 +223,30 @@ pub enum Intent {
     Present(PresentIntent),
     /// Opens one of the tools for teachers.
     Teach(TeachIntent),
-    /// Concerns the labs.
     Lab(LabIntent),
-    /// Concerns the Compare tab.
     Compare(CompareIntent),
     /// Concerns the Script view.
     Script(ScriptIntent),
     /// Concerns the Forecast view.
     Now(NowIntent),
-    /// Concerns what is saved to a file.
     Export(ExportIntent),
-    /// The dialog with the link to what is shown.
+    /// Open the dialog with a link to the current view.
     Share,
-    /// The site's manual opens in a new tab.
+    /// Open the manual in a new tab.
     OpenManual,
     /// The essay that is published with the manual opens in a new tab.
     OpenEssay,
-    /// Whatever is on top goes away: help, import report, selection.
+    /// Dismiss the topmost item, such as the help, the import report or the selection.
     Dismiss,
 }
 
-/// Which ways a cut stops messages.
+/// The directions in which a network partition blocks messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CutDirection {
     /// Both ways.
     Both,
-    /// One way: those who are cut off hear the others, and nobody hears them.
+    /// Outbound only: the isolated hosts still receive messages.
     Out,
 }
 

@@ -45,15 +45,15 @@ pub enum InvestigateIntent {
     Replay,
 }
 
-/// What a visitor may ask of labs. Answers, buttons, settings and options are counted from 0.
+/// A user request in a lab. Answers, buttons, settings and options are numbered from 0.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LabIntent {
     ShowList,
     CloseList,
-    /// The site's lab of this name begins.
+    /// Start the built-in lab with this name.
     Open(String),
-    /// An incident begins that this visit has not had.
+    /// Start an incident that the user hasn't seen in this session.
     Incident,
     Investigate(InvestigateIntent),
     Leave,
@@ -61,13 +61,13 @@ pub enum LabIntent {
     Press(usize),
     /// A setting of a tuning gets an option, the slider gets a value, or a piece on a board gets a place.
     Set(usize, usize),
-    /// On without an answer, or to the end of a step that runs.
+    /// Continue without answering, or skip to the end of a running step.
     Next,
     /// Plays on after one of the pauses within a step.
     Continue,
-    /// To the last step at which the clock stood.
+    /// Go back to the last step at which the simulation was paused.
     Back,
-    /// The scene shows this step again.
+    /// Restore the scene to the current step.
     Return,
     /// Opens the lab's further reading with this number in a new tab.
     Read(usize),
@@ -114,22 +114,22 @@ pub enum ScriptIntent {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CompareIntent {
-    /// The jobs at this place of their menu; the scene's come first.
+    /// Choose a workload by menu index. The scene's workload is first.
     Jobs(usize),
     TogglePolicy(String),
     /// The policy that the others are compared with.
     Against(String),
-    /// A limit model, as `--limits` spells it.
+    /// Toggle a time limit model, in `--limits` syntax.
     ToggleLimits(String),
-    /// How many seeds, or parts of a trace.
+    /// Set the number of seeds or trace segments.
     Workloads(u32),
     /// Whether a trace with recorded waits is calibrated.
     Calibrate(bool),
     Run,
-    /// The scene's policy alone, on all jobs.
+    /// Run only the scene's policy, on all jobs.
     ToEnd,
     Cancel,
-    /// Shows a moment of the first workload in the scene, perhaps with a job selected.
+    /// Show the first workload in the scene at a given time, optionally with a job selected.
     Open {
         variant: usize,
         micros: u64,
@@ -180,7 +180,7 @@ pub enum Download {
     Report,
     Charts,
     Metrics,
-    /// Of this variant.
+    /// The job start times of the variant with this index.
     Starts(usize),
     Jobs,
     Fleet,
@@ -191,13 +191,13 @@ pub enum Download {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NowIntent {
-    /// Lists the jobs of this id, user or name.
+    /// List the jobs that match this ID, user or name.
     Find(String),
-    /// Adds to the what-if. A policy takes the place of the one before.
+    /// Add a change to the what-if. A policy replaces the previous policy.
     Try(Change),
-    /// Takes the change at this place out of the what-if.
+    /// Remove the change at this index from the what-if.
     Undo(usize),
-    /// Lets the runs take more work.
+    /// Raise the forecast's work budget.
     LookFurther,
     OpenExample,
     SaveScript,
@@ -208,7 +208,7 @@ pub enum NowIntent {
 pub enum ExportIntent {
     Open,
     Close,
-    /// While the dialog is open.
+    /// Save a file from the open export dialog.
     Save(File),
     CopyCommand,
     /// Opens the settings for a picture of the scene alone.
@@ -230,7 +230,7 @@ pub enum File {
 }
 
 impl File {
-    /// What its button says, and its media type.
+    /// The button label and media type.
     pub const fn format(self) -> (&'static str, &'static str) {
         match self {
             File::Starts | File::Metrics => ("CSV", "text/csv"),

@@ -1,4 +1,4 @@
-//! The reasons for waiting in a few kinds, so that thousands of jobs can be told apart at a glance.
+//! Groups pending reasons into a few categories, to summarize long queues.
 
 use serde::{Deserialize, Serialize};
 use switchyard_scheduler::queues::StepKind;
@@ -6,34 +6,33 @@ use switchyard_scheduler::{Reason, TopologyProblem};
 
 use super::Why;
 
-/// What kind of reason keeps a job waiting.
+/// The category of a job's pending reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// Not enough is free.
+    /// Not enough resources are free.
     Busy,
-    /// Enough is free, but not where or how the job could use it.
+    /// Enough resources are free, but they are too fragmented for the job.
     Scattered,
-    /// Others come first.
+    /// Other jobs have higher priority.
     Priority,
-    /// A limit of its partition, quality of service, account, user or array.
+    /// A partition, QOS, account, user or array limit was reached.
     Limit,
     /// Another job has to start or end first.
     Dependency,
-    /// Its time has not come, or somebody holds it.
+    /// The job is held, or its begin time hasn't arrived.
     Held,
-    /// Nodes are out of service, or kept for others.
+    /// Nodes are out of service or reserved.
     NodesAway,
-    /// As things are it will never start.
+    /// The job can never start under current conditions.
     Never,
-    /// Nobody has decided about it since it came, or nobody can.
+    /// The scheduler hasn't considered the job yet, or is unavailable.
     Undecided,
-    /// Some of its pods are bound, and hold their share while they wait for the others.
+    /// Some of the job's pods are bound, and hold resources while they wait for the rest.
     HalfStarted,
 }
 
 impl Cause {
-    /// The kind of a reason.
     pub const fn of(why: &Why) -> Self {
         let Why::Reason(reason) = why else { return Cause::Undecided };
         match reason {
@@ -75,7 +74,7 @@ impl Cause {
         }
     }
 
-    /// The kind in a few words.
+    /// The category's display name.
     pub const fn name(self) -> &'static str {
         match self {
             Cause::Busy => "Resources",

@@ -8,20 +8,19 @@ use super::Cause;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Column {
-    /// The place in the queue.
+    /// Position in the queue.
     #[default]
     Place,
-    /// The job's number.
     Job,
     /// Account, then user.
     Account,
-    /// How many GPUs or processors it asks for.
+    /// Number of GPUs or CPUs requested.
     Size,
     /// The time limit.
     Limit,
-    /// How long it waits.
+    /// Time spent pending.
     Wait,
-    /// When it is expected to start.
+    /// Expected start time.
     Start,
 }
 
@@ -32,21 +31,21 @@ pub enum QueueFilter {
     /// Each job.
     #[default]
     All,
-    /// A row for each account that waits.
+    /// One row per account with pending jobs.
     ByAccount,
     /// A row for each kind of reason.
     ByReason,
-    /// The jobs of one account, by its place among all names.
+    /// The jobs of the account with this index.
     Account(usize),
     /// The jobs that wait for one kind of reason.
     Cause(Cause),
 }
 
 impl QueueFilter {
-    /// The ways to look at the queue, in their order on the page.
+    /// The queue's top-level views, in display order.
     pub const WAYS: [QueueFilter; 3] = [Self::All, Self::ByAccount, Self::ByReason];
 
-    /// Its name on the page, for one of the [`WAYS`](Self::WAYS).
+    /// The display name of the matching view in [`WAYS`](Self::WAYS).
     pub const fn name(self) -> &'static str {
         match self {
             Self::All => "All jobs",

@@ -1,4 +1,4 @@
-//! Who waits, in order, without writing anything down: what the leader's plan has is read there when it is asked for.
+//! An ordered view of pending jobs that reads from the leader's plan on demand.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,17 +10,17 @@ use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 use super::Why;
 use crate::policy::{Expected, reservations_may_move};
 
-/// All pending jobs: in queue order where a leader has decided, else by submission. Making this costs next to nothing, however
-/// many wait; it stays as it is while the world goes on.
+/// A snapshot of all pending jobs, in queue order if a leader has planned them and in submission order
+/// otherwise. It is cheap to create, however long the queue is.
 #[derive(Clone, Debug)]
 pub struct Waiters {
     jobs: Jobs,
     plan: Option<Arc<Plan>>,
-    /// When they are expected to start.
+    /// Expected start times.
     forecast: Arc<BTreeMap<JobId, SimTime>>,
-    /// The plan starts them; that isn't committed yet.
+    /// Jobs whose start is planned but not yet committed.
     starting: Vec<JobId>,
-    /// The plan doesn't know them: they came later, or there is none.
+    /// Jobs that arrived after the plan was made, or all pending jobs if there is no plan.
     others: Vec<JobId>,
     /// Why these wait.
     unseen: Why,
@@ -37,7 +37,7 @@ pub struct Waiters {
     is_as_assessed: bool,
 }
 
-/// What the order of the queue comes from: as long as it is equal, so is the order.
+/// A cache key for the queue order: equal values mean the same order.
 #[derive(Clone, Debug)]
 pub struct Line {
     plan: Option<Arc<Plan>>,
@@ -59,7 +59,7 @@ impl PartialEq for Line {
     }
 }
 
-/// A job that waits.
+/// A pending job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiter {
     pub job: JobId,
@@ -116,7 +116,6 @@ impl Waiter {
 }
 
 impl Waiters {
-    /// Those of a world.
     pub fn of(world: &World) -> Self {
         let jobs = world.cluster_state().jobs().clone();
         let waits = |job: &JobId| is_pending(&jobs, *job);
@@ -163,17 +162,15 @@ impl Waiters {
         self.plan.as_ref().map_or(&[], |plan| &plan.waiting)
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.starting.len() + self.planned().len() + self.others.len()
     }
 
-    /// Whether nobody waits.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The one at this place; the first in line is at 0.
+    /// The job at this queue position, starting at 0.
     pub fn get(&self, place: usize) -> Option<Waiter> {
         let job = self.job(place)?;
         let unplanned = |why| Some(self.unplanned(job, why));
@@ -212,7 +209,7 @@ impl Waiters {
         &self.names
     }
 
-    /// What the order comes from.
+    /// The cache key for the current order.
     pub fn line(&self) -> Line {
         Line {
             plan: self.plan.clone(),
@@ -222,7 +219,7 @@ impl Waiters {
         }
     }
 
-    /// The number of the one at this place.
+    /// The ID of the job at this queue position.
     pub fn job(&self, place: usize) -> Option<JobId> {
         let Some(place) = place.checked_sub(self.starting.len()) else { return Some(self.starting[place]) };
         match self.planned().get(place) {
@@ -231,29 +228,30 @@ impl Waiters {
         }
     }
 
-    /// The numbers of all, in order.
+    /// All job IDs, in queue order.
     pub fn jobs(&self) -> impl Iterator<Item = JobId> {
         let planned = self.planned().iter().map(|waiting| waiting.job);
         self.starting.iter().copied().chain(planned).chain(self.others.iter().copied())
     }
 
-    /// All of them, written down, without those who were taken back.
+    /// All pending jobs, excluding those canceled since the last scheduling pass.
     pub fn all(&self) -> impl Iterator<Item = Waiter> {
         (0..self.len()).filter_map(|place| self.get(place)).filter(|waiter| waiter.why != Why::Gone)
     }
 
-    /// Where a job stands.
+    /// A job's position in the queue.
     pub fn place_of(&self, job: JobId) -> Option<usize> {
         self.jobs().position(|other| other == job)
     }
 
-    /// What stands in the cluster state about a job.
+    /// A job's record in the cluster state.
     pub fn record(&self, job: JobId) -> Option<&JobRecord> {
         self.jobs.get(job)
     }
 }
 
-/// The places in the plan of jobs that lack resources, as an earlier job of their partition does. Slurm's main pass does not try them.
+/// Plan positions of jobs that lack resources and are behind another such job in their partition. Slurm's
+/// main pass skips them.
 fn behind_a_blocked_job(world: &World) -> Vec<usize> {
     let plan = world.plan().filter(|_| world.policy().discipline.slurm_params().is_some());
     let (mut blocked, mut behind) = (Vec::new(), Vec::new());
@@ -277,7 +275,7 @@ fn is_pending(jobs: &Jobs, job: JobId) -> bool {
     jobs.get(job).is_some_and(|record| record.state == JobState::Pending)
 }
 
-/// Who came after the leader's last pass, or came back, by submission. The plan has all others.
+/// Jobs submitted or requeued since the leader's last pass, in submission order. The plan has all the others.
 fn newcomers(world: &World) -> Vec<JobId> {
     let Some(planned) = world.leader().and_then(|(leader, _)| Some(leader.controller()?.planned_at())) else {
         return Vec::new();

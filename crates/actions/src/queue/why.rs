@@ -1,22 +1,22 @@
-//! Why a job waits, in words.
+//! Explains why a job is pending.
 
 use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::{Reason, Wording};
 
-/// Why a job waits, by what the leader decided, or why nobody decides.
+/// Why a job is pending: the scheduler's reason, or why there is none yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Why {
     /// The leader's last pass found this reason.
     Reason(Reason),
     /// The leader decided to start it; that is not committed yet.
     Starting,
-    /// It came after the leader's last pass.
+    /// The job arrived after the leader's last pass.
     NotSeenYet,
-    /// It was taken back after the leader's last pass.
+    /// The job was canceled after the leader's last pass.
     Gone,
     /// Nobody leads.
     NoLeader,
-    /// The leader has not caught up with what earlier leaders left.
+    /// The leader hasn't caught up with the log entries from earlier terms.
     LeaderCatchesUp,
 }
 
@@ -33,7 +33,7 @@ impl Why {
         }
     }
 
-    /// What the reason rests on.
+    /// The details that support the reason.
     pub(super) fn evidence(&self, names: &Names, now: SimTime) -> String {
         match self {
             Why::Reason(reason) => Wording::new(names, now).evidence(reason),
@@ -50,7 +50,7 @@ impl Why {
         }
     }
 
-    /// The word that Slurm's `squeue` shows, where it has one.
+    /// The reason code that Slurm's `squeue` shows.
     pub const fn slurm(&self) -> &'static str {
         match self {
             Why::Reason(reason) => reason.slurm_code(),

@@ -1,4 +1,4 @@
-//! Who is cut off from the rest of the network.
+//! Chooses the hosts that a network partition isolates.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -21,7 +21,7 @@ pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Comma
     Ok(Command::Partition(side))
 }
 
-/// The hosts that are cut off together with a thing.
+/// The hosts to isolate when `thing` is partitioned from the network.
 pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, IntentError> {
     let side: BTreeSet<Endpoint> = match known(world, thing)? {
         Thing::Replica(id) => BTreeSet::from([Endpoint::Replica(id)]),
@@ -44,8 +44,8 @@ pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, Intent
     Ok(side)
 }
 
-/// The cut that shows the most: the leader is in the minority, and so is the first rack. So a new leader is elected,
-/// and what is cut off from it must fence itself.
+/// The isolated side of the default partition: the first rack and a minority that includes the leader. This
+/// demonstrates both an election and nodes fencing themselves.
 pub fn usual_side(world: &World) -> BTreeSet<Endpoint> {
     let cut = usual_minority(world);
     let replicas = world.replicas().iter().skip(cut.start).take(cut.len());
@@ -54,8 +54,8 @@ pub fn usual_side(world: &World) -> BTreeSet<Endpoint> {
     replicas.chain(rack).collect_tree()
 }
 
-/// Neighbouring replicas, the leader among them, so that one curtain can part them from the rest; as many as may be
-/// missing from those that run while the rest can still elect a leader.
+/// The largest range of replicas that includes the leader and leaves the rest able to elect a new one. They
+/// are adjacent so that the scene can draw the partition as one curtain.
 pub(super) fn usual_minority(world: &World) -> Range<usize> {
     let replicas = world.replicas();
     let (count, quorum) = (replicas.len(), replicas.len() / 2 + 1);

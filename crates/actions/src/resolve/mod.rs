@@ -1,6 +1,6 @@
-//! Turns intents into commands for the world and steps of playback.
+//! Resolves intents into simulation commands and playback actions.
 //!
-//! A command names ids, so that a replay does not depend on who leads then or on what was selected.
+//! Commands use explicit IDs, so a replay doesn't depend on the current leader or selection.
 
 mod cut;
 mod lesson;
@@ -30,45 +30,43 @@ use crate::{pace, selection};
 /// A change of the world or of playback.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// To the world, in this order: part of the run's identity.
+    /// Apply these commands in order. They become part of the recorded run.
     Apply(Vec<Command>),
     /// The same, after running on to a moment in the near future.
     ApplyAt(SimTime, Vec<Command>),
-    /// Time passes from now on, or does not.
+    /// Resume or pause.
     SetPlaying(bool),
-    /// Time stops at the next moment of this kind.
+    /// Run until the condition is met, then pause.
     RunTo(StopCondition),
-    /// The run is shown as it was then.
+    /// Show the run at this time.
     Seek(SimTime),
-    /// The newest moment is shown.
+    /// Jump to the end of the timeline.
     GoLive,
-    /// Another course of events is shown.
+    /// Switch to another timeline branch.
     SwitchBranch(usize),
-    /// The past of the run may take so many MB, within the range.
+    /// Set the history's memory limit in MB, already clamped to the valid range.
     BoundHistory(u32),
-    /// Simulated seconds per second, within the range.
+    /// Set the simulated seconds per second, already clamped to the valid range.
     SetSpeed(f64),
 }
 
-/// What an intent is measured against.
+/// The state needed to resolve an intent.
 #[derive(Clone, Copy, Debug)]
 pub struct IntentContext<'a> {
     pub world: &'a World,
-    /// What is selected; the last is the one that is explained.
+    /// The selected objects. The inspector shows the last one.
     pub selection: &'a [Thing],
-    /// Whether time passes.
     pub playing: bool,
-    /// The requested speed.
     pub speed: f64,
 }
 
-/// What an intent does to the world or to playback; nothing if it concerns neither.
+/// Resolves an intent into an action, or `None` if it affects neither the simulation nor playback.
 ///
 /// # Errors
-/// When it makes no sense here; the refusal says why.
+/// Returns an error that says why the intent is invalid in the current state.
 pub fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>, IntentError> {
     match action_of(intent, now) {
-        // Even a refusal could tell what is broken.
+        // Even an error message could reveal the hidden fault.
         Ok(Some(Action::Apply(_) | Action::ApplyAt(..))) | Err(_)
             if now.world.has_hidden_faults() && !only_looks(intent) =>
         {
@@ -78,7 +76,7 @@ pub fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action
     }
 }
 
-/// Whether an intent that concerns the world is allowed while faults are hidden: a test job is.
+/// Whether an intent is allowed while faults are hidden, such as submitting a test job.
 pub const fn only_looks(intent: &Intent) -> bool {
     matches!(intent, Intent::Do(Command::Submit { .. } | Command::SubmitJob(_)) | Intent::SetSpeed(_))
 }
@@ -89,7 +87,7 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
         Intent::Play => Action::SetPlaying(true),
         Intent::Pause => Action::SetPlaying(false),
         Intent::RunTo(moment) => Action::RunTo(*moment),
-        // Rounded: a moment that was written in seconds must come back as it was.
+        // Round so that a time survives a round trip through seconds.
         Intent::Seek { secs } => Action::Seek(SimTime::from_micros((secs.max(0.0) * 1e6).round() as u64)),
         Intent::GoLive => Action::GoLive,
         Intent::SwitchBranch(branch) => Action::SwitchBranch(*branch),
@@ -160,7 +158,7 @@ pub fn nodes_of(world: &World, rack: RackId) -> &[NodeId] {
     rack.map_or(&[], |rack| rack.nodes.as_slice())
 }
 
-/// `thing`, if this run has it: intents come from outside, too.
+/// Checks that `thing` exists in this run, since intents can come from outside the app.
 pub fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
     let fleet = world.fleet();
     let (there, kind) = match thing {

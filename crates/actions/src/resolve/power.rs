@@ -1,4 +1,4 @@
-//! What is killed and what is switched on again.
+//! Resolves kill and restart intents.
 
 use switchyard_model::NodeId;
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
@@ -17,7 +17,7 @@ pub(super) fn kill_leader(world: &World) -> Result<Command, IntentError> {
     Err(Quorum::of(world).obstacle().map_or(IntentError::NoLeader, IntentError::NoQuorum))
 }
 
-/// Whether a thing has power: a rack has it while any of its nodes has.
+/// Whether an object is up. A rack is up if any of its nodes is.
 pub fn has_power(world: &World, thing: Thing) -> bool {
     match thing {
         Thing::Replica(id) => world.replicas().get(id.index()).is_some_and(switchyard_sim::Replica::is_up),
@@ -60,7 +60,7 @@ pub(super) fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command
     }
 }
 
-/// The power of several things, of which some may be parts of others. Those that have no switch are left alone.
+/// Commands to kill or restart several objects, which may overlap. Skips objects that can't be killed or restarted.
 pub(super) fn power_of_all(world: &World, things: &[Thing], on: bool) -> Result<Vec<Command>, IntentError> {
     let mut commands = Vec::new();
     let mut refused = None;

@@ -1,4 +1,4 @@
-//! Intents and what they come to, worked by hand.
+//! Tests how intents resolve into actions.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 use switchyard_model::{JobId, ReplicaId};
@@ -42,7 +42,7 @@ fn one_key_kills_what_runs_and_restarts_what_does_not() {
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
     let second = resolve(&intent, &at(&world, &[node])).unwrap();
     assert_eq!(second, Action::Apply(vec![Command::RestartNode(NodeId(1))]));
-    // The rack's other node still runs, so the rack is killed, and only that one is.
+    // The rack's other node is still up, so the intent kills the rack, which affects only that node.
     let rack = resolve(&intent, &at(&world, &[Thing::Rack(RackId(0))])).unwrap();
     assert_eq!(rack, Action::Apply(vec![Command::CrashNode(NodeId(0))]));
     assert_eq!(resolve(&intent, &at(&world, &[])), Err(IntentError::NothingSelected));
