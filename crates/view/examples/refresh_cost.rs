@@ -1,4 +1,5 @@
-//! What it costs to make the views of the page anew, which happens ten times a second: with a long queue, and late in a long run.
+//! Measures the cost of rebuilding the page's views, which happens ten times a second, with a long queue and
+//! late in a long run.
 //!
 //! `cargo run --release -p switchyard-view --example refresh_cost [jobs]`
 #![allow(clippy::unwrap_used, clippy::print_stdout)]

@@ -1,4 +1,4 @@
-//! What the live region says, and when: what matters, once, and no faster than it can be spoken.
+//! Schedules announcements for the ARIA live region, without repeats and no faster than they can be spoken.
 
 mod scene;
 #[cfg(test)]
@@ -8,22 +8,22 @@ mod watch;
 pub use scene::describe_scene;
 pub use watch::Seen;
 
-/// A sentence waits this long for a newer one of its topic: a request and its effect are one announcement. In seconds, as all times here.
+/// Debounce delay per topic, so that a request and its effect become one announcement. All times here are in seconds.
 const GATHER: f64 = 0.25;
-/// The least time between two sentences.
+/// Minimum time between announcements.
 const PAUSE: f64 = 1.0;
 const WORDS_PER_SECOND: f64 = 4.0;
-/// Background news that could not be told within this time is dropped.
+/// Background announcements are dropped after waiting this long.
 const STALE: f64 = 8.0;
-/// For this long, news that differs only in its numbers is not told again.
+/// How long to suppress announcements that differ only in their numbers.
 const REMEMBERED: f64 = 60.0;
 
-/// What a sentence is about; the most urgent first.
+/// Announcement topics, from most to least urgent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Topic {
-    /// What was done to the cluster.
+    /// An action on the cluster.
     Act,
-    /// A refusal, a result, a changed setting.
+    /// An error, a result or a changed setting.
     Answer,
     Lab,
     Leader,
@@ -31,7 +31,7 @@ pub enum Topic {
     /// A broken invariant.
     Safety,
     Caption,
-    /// What befalls nodes, disks and jobs.
+    /// Node, disk and job failures.
     Trouble,
 }
 
@@ -42,18 +42,18 @@ struct Waiting {
     since: f64,
 }
 
-/// The sentences that wait to be spoken: at most one for each topic.
+/// The announcement queue, with at most one entry per topic.
 #[derive(Debug, Default)]
 pub struct Announcer {
     waiting: Vec<Waiting>,
-    /// Recent sentences without their digits, and when they were told.
+    /// Recent announcements with their digits removed, and when they were made.
     told: Vec<(String, f64)>,
     pause_until: f64,
     speaks_until: f64,
 }
 
 impl Announcer {
-    /// Queues a sentence in the place of an older one of its topic.
+    /// Queues an announcement, replacing any older one on the same topic.
     pub fn offer(&mut self, topic: Topic, text: &str, now: f64) {
         self.told.retain(|(_, at)| now - at < REMEMBERED);
         let pattern = without_digits(text);
@@ -77,13 +77,13 @@ impl Announcer {
         }
     }
 
-    /// Forgets the news of a run that has been replaced.
+    /// Discards announcements about the previous run.
     pub fn new_run(&mut self) {
         self.waiting.retain(|waiting| matches!(waiting.topic, Topic::Answer | Topic::Lab));
         self.told.clear();
     }
 
-    /// The sentence to speak now. Only what the visitor has asked for may follow before the last one has ended.
+    /// The next announcement, if one is due. Only responses to the user may interrupt the previous one.
     pub fn take(&mut self, now: f64) -> Option<String> {
         self.waiting.retain(|waiting| waiting.topic < Topic::Caption || now - waiting.since < STALE);
         let (place, first) = self.waiting.iter().enumerate().min_by_key(|(_, waiting)| waiting.topic)?;

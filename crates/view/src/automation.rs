@@ -1,4 +1,4 @@
-//! The Automation tab: the daemons and their modes, trouble to try them on, and what they have cost and saved.
+//! The Automation tab: the daemons and their modes, faults to test them with, and their costs and savings.
 
 use switchyard_actions::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_actions::daemons::{daemon_name, sentence};
@@ -13,16 +13,16 @@ const IDLE_LIMIT: SimDuration = SimDuration::from_secs(12 * 3_600);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct AutomationView {
-    /// Each with its name, what it does, and its mode.
+    /// Each daemon with its name, description and mode.
     pub daemons: [(Daemon, &'static str, &'static str, Mode); 3],
     pub acts_on_absent_evidence: bool,
-    /// Faults to begin or end.
+    /// Labels and commands for injecting or clearing faults.
     pub trials: Vec<(String, Vec<Command>)>,
-    /// Empty where faults are hidden: they are counted from the truth.
+    /// Metrics. Empty while faults are hidden, because the numbers would reveal them.
     pub figures: Vec<Row>,
-    /// What the run without the last act is called, if its figures are there.
+    /// The baseline's label, if its metrics are available.
     pub other: Option<String>,
-    /// The last ones, newest first.
+    /// Recent findings, newest first.
     pub findings: Vec<String>,
 }
 
@@ -84,7 +84,7 @@ impl AutomationView {
     }
 }
 
-/// Faults for the job with the latest time limit among those that have their nodes to themselves.
+/// Faults to inject into the job whose time limit expires last, among jobs that don't share their nodes.
 fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
     let lone = |agent: &Agent| {
         agent.running().next().filter(|part| !part.share.gpus.is_empty() && agent.running().count() == 1)
@@ -102,7 +102,7 @@ fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
         }
         let RunningPart { job, share, .. } = victim?;
         let inject = Command::Inject(Fault::on(kind, share.node, share.gpus.slots().next()?, job, ""));
-        // Most time limits end before the reaper's last stage.
+        // Extend the time limit, since most limits expire before the reaper's last stage.
         let longer = Order::SetLimit { job, limit: IDLE_LIMIT };
         Some(match kind == FaultKind::JobIdle && world.cluster_state().job(job)?.spec.limit < IDLE_LIMIT {
             true => (format!("{name} (12 h limit)"), vec![Command::Order(longer), inject]),

@@ -1,4 +1,4 @@
-//! Figures over time, with marks for what was done and what it led to.
+//! Charts of metrics over time, with markers for actions and their effects.
 
 use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::events::{axis_mark, sentence};
@@ -10,7 +10,7 @@ use switchyard_engine::run_source::axis_begin;
 use switchyard_model::SimTime;
 use switchyard_sim::{Sample, World};
 
-/// A curve has at most this many points, and one for now.
+/// Maximum number of points in a curve, plus one for the current time.
 const POINTS: usize = 1_000;
 
 /// A mark on the time axis.
@@ -33,15 +33,15 @@ pub enum Shows {
     Pending,
     /// How long jobs waited.
     Wait,
-    /// What is free only between jobs.
+    /// Fragmented capacity: what is free on partly used nodes.
     Carved,
-    /// The course in the scene, beside its baseline.
+    /// The displayed run, in a baseline comparison.
     Shown,
-    /// The course that the scene does not show.
+    /// The other run, in a baseline comparison.
     Other,
 }
 
-/// A curve. It holds its value until the next point; times are hours since the start.
+/// A step curve. Times are in hours since the start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
     pub name: String,
@@ -54,11 +54,11 @@ pub struct Curve {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     pub title: &'static str,
-    /// How the figures are defined.
+    /// The metric's definition.
     pub about: &'static str,
     /// The value now, with its unit.
     pub now: String,
-    /// The unit of the scale, as it is written behind a number.
+    /// The unit suffix for values.
     pub unit: &'static str,
     /// The bottom of the scale. A comparison starts just below its lowest value, so that a small difference is visible.
     pub bottom: f64,
@@ -108,26 +108,26 @@ impl Chart {
 /// All charts, on one time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChartsView {
-    /// The charts, the one that matters most first.
+    /// The charts, most important first.
     pub charts: Vec<Chart>,
-    /// What was done and what followed.
+    /// Markers for actions and their effects.
     pub marks: Vec<TimeMark>,
     /// Where the time axis begins, in hours.
     pub begin: f64,
-    /// The moment that is shown, in hours.
+    /// The displayed time, in hours.
     pub now: f64,
-    /// The newest moment, in hours.
+    /// The latest simulated time, in hours.
     pub end: f64,
 }
 
 impl ChartsView {
-    /// The charts of a run as far as it has come (`newest`), with the figures of the moment that is shown (`world`).
+    /// Builds charts up to the latest state (`newest`), with current values from the displayed state (`world`).
     pub fn of(world: &World, newest: &World) -> Self {
         let (now, last) = (world.figures(), newest.figures());
         let all = world.units();
         let begin = axis_begin(newest.environment());
         let before = newest.samples().iter().take_while(|sample| sample.at < begin).count();
-        // More points than pixels say nothing more.
+        // There is no use in having more points than pixels.
         let stride = (newest.samples().len() - before).div_ceil(POINTS).max(1);
         let samples = || newest.samples().iter().skip(before).step_by(stride).chain([&last]);
         let curve = |name: &str, shows, value: &dyn Fn(&Sample) -> f64| {
@@ -184,7 +184,7 @@ impl ChartsView {
         }
     }
 
-    /// The charts of two courses, from shortly before the act that parted them.
+    /// Charts of a run and its baseline, starting shortly before they diverge.
     pub fn with_baseline(world: &World, baseline: &BaselineView) -> Self {
         let [shown, other] = baseline.courses().map(|course| &course.curve[..]);
         let chart = |title, about, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
@@ -209,7 +209,7 @@ impl ChartsView {
                 ],
             }
         };
-        // The figure of one moment swings with every large job.
+        // Use the mean, because a single sample swings with every large job.
         let [mean_here, mean_there] =
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
@@ -253,7 +253,7 @@ impl ChartsView {
     }
 }
 
-/// The marks of all that was done and of what followed.
+/// Markers for all actions and their effects.
 pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
     let begin = axis_begin(world.environment());
     let events = world.landmarks().iter().filter(|record| record.at >= begin);

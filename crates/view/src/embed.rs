@@ -11,7 +11,7 @@ pub enum Controls {
     None,
 }
 
-/// What host, browser and visitor's system say about the page.
+/// Settings and state from the host page, the browser and the operating system.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub struct Surroundings {
@@ -21,13 +21,13 @@ pub struct Surroundings {
     pub reduced_motion: bool,
     /// Whether the page was in view since the last frame.
     pub in_sight: bool,
-    /// Whether it fills the screen; nothing if it may not.
+    /// Whether the page is in full screen, or `None` if that isn't allowed.
     pub full_screen: Option<bool>,
     pub is_hero: bool,
 }
 
 impl Surroundings {
-    /// From the bits of `web/shell/guest.mjs`.
+    /// Decodes the bit flags from `web/shell/guest.mjs`.
     pub fn from_bits(bits: u16) -> Self {
         let is_set = |place: u8| bits & (1 << place) != 0;
         Surroundings {

@@ -1,13 +1,13 @@
-//! How brightly links glow: each by what it carried since the last picture.
+//! Link brightness, based on traffic since the previous frame.
 
-/// Messages per host and picture where the logarithmic scale bends: what passes at a minute a second is seen, and so is what
-/// passes at an hour a second.
+/// The knee of the logarithmic scale, in messages per host per frame. It keeps traffic visible at both 60×
+/// and 3,600× speed.
 const LITTLE: f32 = 0.03;
-/// How much of the old light stays from picture to picture, and what is too little to be seen.
+/// The fraction of brightness retained per frame. Brightness below `UNSEEN` is invisible.
 const KEPT: f32 = 0.95;
 const UNSEEN: f32 = 0.004;
 
-/// Links with what was last seen of them.
+/// Each link's last message count and brightness.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Glow(Vec<Link>);
 
@@ -18,8 +18,8 @@ struct Link {
 }
 
 impl Glow {
-    /// Looks at the links again: `carried` has how many messages each carried so far, and for how many hosts. So many messages per
-    /// host light it fully (`full`).
+    /// Updates brightness from each link's total message count and number of hosts. `full` is the number of
+    /// new messages per host that gives full brightness.
     pub(crate) fn follow(&mut self, carried: impl ExactSizeIterator<Item = (u64, usize)>, full: f32) {
         self.0.resize(carried.len(), Link::default());
         for (link, (carried, hosts)) in self.0.iter_mut().zip(carried) {
@@ -33,7 +33,7 @@ impl Glow {
         }
     }
 
-    /// The light of each link, from 0 to 1.
+    /// Each link's brightness, from 0 to 1.
     pub(crate) fn lights(&self) -> impl Iterator<Item = f32> {
         self.0.iter().map(|link| link.light)
     }

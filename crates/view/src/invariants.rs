@@ -1,4 +1,5 @@
-//! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
+//! The Invariants tab: each invariant's status, its violations, and the rules that protect it, which the user
+//! can break.
 
 use switchyard_actions::words::{capitalised, clock_millis};
 use switchyard_model::SharedSort;
@@ -6,37 +7,36 @@ use switchyard_sim::{Invariant, Sabotage, World};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct InvariantRow {
-    /// Its name in the field.
+    /// The invariant's standard name.
     pub name: &'static str,
     /// What it says.
     pub statement: &'static str,
-    /// How it broke; nothing while it holds.
+    /// The violation, or `None` while the invariant holds.
     pub broke: Option<Breach>,
     /// The rules that protect it, and whether each is broken on purpose.
     pub rules: Vec<(Sabotage, bool)>,
 }
 
-/// How an invariant broke.
+/// An invariant violation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Breach {
-    /// When it broke first, in simulated seconds.
+    /// The time of the first violation, in simulated seconds.
     pub secs: f64,
-    /// The same as a time of day.
+    /// The time of the first violation, formatted.
     pub clock: String,
-    /// What was seen, as a sentence.
+    /// A description of the violation.
     pub seen: String,
 }
 
-/// All invariants, those that broke first.
+/// All invariants, with the violated ones listed first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InvariantsView {
     pub rows: Vec<InvariantRow>,
-    /// How many hold, in words.
+    /// A summary of how many invariants hold.
     pub summary: String,
 }
 
 impl InvariantsView {
-    /// The invariants of a world.
     pub fn of(world: &World) -> Self {
         let broken: Vec<Sabotage> = world.broken_rules().collect();
         let row = |invariant: &Invariant| InvariantRow {
@@ -65,7 +65,7 @@ impl InvariantsView {
         InvariantsView { rows, summary }
     }
 
-    /// Adds what the checks cost, if that was measured: their part of the simulation's time, from 0 to 1.
+    /// Adds the cost of checking to the summary, if known. `share` is a fraction of the simulation's CPU time.
     pub fn tell_cost(&mut self, share: Option<f32>) {
         if let Some(share) = share {
             self.summary

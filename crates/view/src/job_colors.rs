@@ -1,4 +1,4 @@
-//! The colours of pending and running jobs: by one property at a time, which the legend names.
+//! Colors pending and running jobs by the property named in the legend.
 
 use std::sync::Arc;
 
@@ -9,32 +9,31 @@ use switchyard_sim::{Event, JobRecord, JobState, Record, World};
 
 use crate::legend::LegendView;
 
-/// Waits that end a step, in minutes; the last step has no end.
+/// Each wait bucket's upper bound in minutes, and its label. The last bucket is unbounded.
 const WAITS: [(u64, &str); 5] =
     [(1, "under 1 min"), (10, "under 10 min"), (60, "under 1 h"), (180, "under 3 h"), (720, "under 12 h")];
 const LONGEST: &str = "12 h or more";
-/// Colours of states, far from each other in the family, with their names.
+/// The color index and label of each state. The colors are far apart in the palette.
 const STATES: [(u8, &str); 5] =
     [(0, "started in order"), (3, "backfilled"), (6, "restarted"), (1, "pending"), (4, "on hold")];
-/// Busy shares of a node, in quarters; the last one is all of it.
+/// Labels of the node utilization buckets.
 const FILLS: [&str; 5] = ["up to 25%", "up to 50%", "up to 75%", "up to 99%", "100%"];
-/// Terms that the legend names.
+/// Number of Raft terms listed in the legend.
 const TERMS_NAMED: usize = 2;
 
-/// Gives jobs the numbers of their colours.
+/// Assigns color indexes to jobs.
 #[derive(Clone, Debug, Default)]
 pub struct JobColours {
-    /// What colours stand for.
+    /// What the colors represent.
     pub by: Colouring,
     accounts: Accounts,
     /// The color of each job's account, sorted by job.
     account_colors: Arc<[(JobId, u8)]>,
-    /// Who was elected when, in order.
+    /// The time and term of each election, in order.
     terms: Vec<(SimTime, u64)>,
 }
 
 impl JobColours {
-    /// For a run with these accounts.
     pub fn new(accounts: Accounts) -> Self {
         JobColours { accounts, ..JobColours::default() }
     }
@@ -65,12 +64,11 @@ impl JobColours {
         (self.by == Colouring::Account).then(|| self.account_colors[index].1)
     }
 
-    /// The accounts of the run.
     pub const fn accounts(&self) -> &Accounts {
         &self.accounts
     }
 
-    /// Learns who was elected. Whoever looks at the past tells the same again, or another course of events.
+    /// Records an election. Later entries are dropped, since seeking back may replay them or follow another branch.
     pub fn hear(&mut self, record: &Record) {
         if let Event::LeaderElected { term, .. } = record.event {
             self.terms.retain(|(at, _)| *at < record.at);
@@ -78,15 +76,15 @@ impl JobColours {
         }
     }
 
-    /// The number of the colour for a node of which so many of `all` units are busy, if colours stand for that.
+    /// The color index for a node with `busy` of `all` units in use, when coloring by utilization.
     pub fn of_fill(&self, busy: usize, all: usize) -> Option<u8> {
         let quarters = (busy * 4).div_ceil(all.max(1)).clamp(1, 4) - 1;
         let step = if busy >= all { FILLS.len() - 1 } else { quarters };
         (self.by == Colouring::Utilisation).then(|| u8::try_from(step).unwrap_or(0))
     }
 
-    /// The number of a job's colour in the family of the colouring. How much of a node is busy is not told by the job:
-    /// see [`of_fill`](Self::of_fill).
+    /// A job's color index in the current palette. Utilization depends on the node, so use
+    /// [`of_fill`](Self::of_fill) for that.
     pub fn of(&self, record: &JobRecord, now: SimTime) -> u8 {
         let waits = record.state == JobState::Pending;
         let place = match self.by {
@@ -122,7 +120,7 @@ impl JobColours {
         Some(self.of(world.cluster_state().job(job)?, world.now()))
     }
 
-    /// The legend: what each colour stands for now.
+    /// The legend for the current coloring.
     pub fn legend(&self) -> LegendView {
         let named =
             |colours: Vec<(u8, Arc<str>)>, more| LegendView { by: self.by, colours, more, marks: Vec::new() };
@@ -160,7 +158,7 @@ mod tests {
     use super::*;
     use switchyard_actions::testing::{job, world};
 
-    /// Job 1 runs at once on three of four nodes, 2 needs all and waits, 3 passes it.
+    /// Job 1 starts immediately on three of four nodes, job 2 waits for all four, and job 3 is backfilled.
     fn colours(by: Colouring) -> Vec<u8> {
         let jobs = vec![job(1, "b", 5, 5_000, 3), job(2, "a", 6, 100, 4), job(3, "a", 7, 50, 1)];
         let world = world(4, jobs, 20);

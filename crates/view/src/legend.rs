@@ -1,4 +1,4 @@
-//! What the colours and marks of the picture mean.
+//! The legend of the scene's colors and icons.
 
 use std::sync::Arc;
 
@@ -9,20 +9,20 @@ use switchyard_model::GpuFault;
 
 use crate::scene_state::{Health, Kind, Phase, Run, SceneState};
 
-/// The legend of the jobs' colours.
+/// The legend of job colors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendView {
-    /// What colours stand for.
+    /// What the colors represent.
     pub by: Colouring,
-    /// Colours by their numbers, with what each stands for.
+    /// Color indexes and their labels.
     pub colours: Vec<(u8, Arc<str>)>,
-    /// How many more names there are, which share those colours.
+    /// Number of unlisted names that reuse these colors.
     pub more: usize,
-    /// The marks that the picture wears now.
+    /// The icons currently in the scene.
     pub marks: Vec<(Mark, &'static str)>,
 }
 
-/// The marks that the picture wears now, each with its name.
+/// The icons currently in the scene, with their labels.
 pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
     let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
     let is = |health| nodes().any(|node| node.health == health);

@@ -1,4 +1,4 @@
-//! The menu beside a thing: what can be done to it now, and nothing else.
+//! The context menu, which lists only the actions currently available for an object.
 
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, MenuPlace, Tab};
@@ -17,21 +17,20 @@ use crate::inspector::{Act, act, command_act, job_of, part};
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
 
-/// What can be done.
+/// The contents of a context menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuView {
     /// Where the menu opens, in logical pixels.
     pub at: (f32, f32),
-    /// Interventions by what they are done to; none is empty.
+    /// Actions grouped by target. No group is empty.
     pub groups: Vec<MenuGroup>,
 }
 
-/// What can be done to one thing.
+/// The actions for one object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuGroup {
     /// Its name.
     pub title: String,
-    /// The interventions.
     pub acts: Vec<Act>,
 }
 
@@ -80,7 +79,7 @@ impl MenuView {
     }
 }
 
-/// Whether an intent would be granted: a copy of the world is asked.
+/// Whether an intent would succeed, tested on a copy of the world.
 fn works(world: &World, intent: &Intent) -> bool {
     let now = IntentContext { world, selection: &[], playing: true, speed: 1.0 };
     match resolve(intent, &now) {
@@ -130,7 +129,7 @@ fn of_node(world: &World, node: NodeId) -> MenuGroup {
     of_hosts(world, Thing::Node(node), [Order::Drain(node), Order::Resume(node)].map(Command::Order))
 }
 
-/// What can befall one of these GPUs of a node, the first that a job runs on if there is any; and which can be reset.
+/// Fault actions for one of these GPUs, preferring the first busy one, and reset actions for faulty ones.
 fn of_gpus(world: &World, node: NodeId, title: String, gpus: &[u32]) -> MenuGroup {
     let all = world.fleet().node(node).map_or(0, |node| node.capacity.gpus);
     let gpus = gpus.iter().copied().filter(move |gpu| *gpu < all);
@@ -161,7 +160,7 @@ fn of_replica(world: &World, id: ReplicaId) -> MenuGroup {
     of_hosts(world, Thing::Replica(id), commands)
 }
 
-/// What can befall a replica's disk. A spare host has nothing on its disk yet.
+/// Fault actions for a replica's disk. A spare has none, because its disk is empty.
 fn disk(world: &World, id: ReplicaId) -> MenuGroup {
     let replica = world.replicas().get(id.index()).filter(|replica| !replica.is_spare());
     let faults = replica.map_or(&[] as &[DiskFault], |replica| replica.disk().faults());

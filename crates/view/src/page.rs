@@ -1,4 +1,4 @@
-//! What of the page is open, apart from the run: tab, help, filter.
+//! UI state that is separate from the run, such as the open tab, help and filters.
 
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, PresentIntent, Tab};
@@ -9,7 +9,7 @@ use crate::embed::Controls;
 use crate::forms::FormKind;
 use crate::queue_table::Sort;
 
-/// What of the page is open.
+/// Which parts of the page are open, and their settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct PageState {
     tab: Tab,
@@ -25,25 +25,25 @@ pub struct PageState {
     pub form: Option<FormKind>,
     /// How much of the page is shown around the scene.
     pub controls: Controls,
-    /// Whether keys and marks are shown.
+    /// Whether the help on shortcuts and icons is shown.
     pub help: bool,
     captions_off: bool,
-    /// Whether all is drawn large, for a lecture room.
+    /// Whether the page is enlarged for a projector.
     pub projector: bool,
     /// Whether the presenter has blanked the screen.
     pub is_blank: bool,
     /// Whether the scene follows a job through the replay of a script.
     pub is_following: bool,
     pub full_page: Option<FullPage>,
-    /// For what the menu of interventions is open, and where.
+    /// The target and position of the open context menu.
     pub menu: Option<MenuPlace>,
-    /// Whether the pen that cuts the network is in hand, and what it cuts.
+    /// The partition tool's direction, if the tool is active.
     pub pen: Option<CutDirection>,
     /// Which events are shown.
     pub filter: EventFilter,
-    /// The number of the message that is read closely.
+    /// The number of the message being inspected.
     pub message: Option<u64>,
-    /// What has a lane in the Gantt chart.
+    /// What the Gantt chart's rows represent.
     pub lanes: LaneOf,
     /// How the queue is sorted.
     pub sort: Sort,
@@ -73,7 +73,7 @@ impl PageState {
         !self.captions_off
     }
 
-    /// Applies what an intent means for the page; tells whether it means anything.
+    /// Applies an intent to the page, and returns whether it was handled.
     pub fn apply(&mut self, intent: &Intent) -> bool {
         match intent {
             Intent::OpenTab(Tab::Selected) => self.inspecting = true,
@@ -126,7 +126,7 @@ impl PageState {
         true
     }
 
-    /// Another run has begun: its accounts and messages are numbered anew.
+    /// Clears state that refers to the previous run, since account and message numbers change.
     pub const fn forget_run(&mut self) {
         self.is_following = false;
         (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);

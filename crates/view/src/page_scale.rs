@@ -1,4 +1,4 @@
-//! How much the whole page is enlarged: for the visitor's text size, and in projector mode.
+//! The page's scale factor, based on the user's text size and projector mode.
 
 /// Projector mode enlarges until the page is this wide or this high, in logical pixels: Details still fits beside the scene.
 const PROJECTED: (f32, f32) = (1_152.0, 640.0);
@@ -7,7 +7,7 @@ const LARGE: (f32, f32) = (1_600.0, 800.0);
 /// The panels need this width and this height.
 const SMALLEST: (f32, f32) = (320.0, 340.0);
 
-/// CSS pixels for each logical one, on a page of this size in CSS pixels. `text_size` is 1 for a browser's usual text.
+/// CSS pixels per logical pixel, given the page size in CSS pixels. `text_size` is 1 for the browser's default.
 pub fn page_scale((width, height): (f32, f32), text_size: f32, projector: bool) -> f32 {
     let projected = if projector { (width / PROJECTED.0).min(height / PROJECTED.1).max(1.0) } else { 0.0 };
     let large = (width / LARGE.0).min(height / LARGE.1);

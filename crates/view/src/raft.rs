@@ -9,7 +9,7 @@ use switchyard_model::{ReplicaId, SharedSort};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
 
-/// Columns that are shown: the last entries of the longest log.
+/// Maximum number of columns, which show the last entries of the longest log.
 const COLUMNS: u64 = 40;
 
 /// The logs.
@@ -19,28 +19,28 @@ pub struct RaftView {
     pub first: u64,
     /// Number of columns.
     pub columns: usize,
-    /// The terms that stand in the columns.
+    /// The columns grouped by term.
     pub bands: Vec<TermBand>,
-    /// What the entry of each column says, and the term in which a leader wrote it, by the log that reaches furthest.
+    /// The term and description of each column's entry, from the most advanced log.
     pub entries: Vec<Option<(u64, String)>>,
     /// The highest index that is known to be committed.
     pub committed: u64,
     /// One row for each replica.
     pub rows: Vec<RaftRow>,
-    /// Messages between replicas that are on their way, in the order of sending.
+    /// In-flight Raft messages, in the order sent.
     pub messages: Vec<MessageRow>,
-    /// One of them, read closely.
+    /// The message being inspected.
     pub message: Option<MessageView>,
-    /// Messages that were lost lately, and that are on their way, in words.
+    /// A summary of recently lost and in-flight messages.
     pub traffic: String,
-    /// The moment that all this is of, in simulated seconds.
+    /// The time of this view, in simulated seconds.
     pub secs: f64,
 }
 
-/// Neighbouring columns of the same terms.
+/// Adjacent columns with the same terms.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TermBand {
-    /// Ascending; several where logs disagree, none where only snapshots are left.
+    /// The terms in ascending order. There are several where logs disagree, and none where only snapshots remain.
     pub terms: Vec<u64>,
     /// Its first column, from 0.
     pub from: usize,
@@ -54,40 +54,40 @@ pub struct RaftRow {
     /// Which replica.
     pub id: ReplicaId,
     pub letter: char,
-    /// What it is, in a word.
+    /// The name of the replica's role.
     pub role: &'static str,
-    /// The mark of what it is, if it has one.
+    /// The role's icon, if any.
     pub mark: Option<Mark>,
     pub term: u64,
-    /// What is left of its election timeout, 0 to 1; none for leaders and the dead.
+    /// The remaining fraction of the election timeout. `None` for leaders and replicas that are down.
     pub timer: Option<f32>,
-    /// The same in words.
+    /// The remaining election timeout, formatted.
     pub timer_words: String,
     /// Its cells, one for each column.
     pub cells: Vec<Cell>,
-    /// Up to here it knows its log to be committed.
+    /// The replica's commit index.
     pub commit: u64,
-    /// Up to here its log is applied.
+    /// The last applied index.
     pub applied: u64,
-    /// Up to here its log would survive a crash.
+    /// The last index that would survive a crash.
     pub durable: u64,
-    /// Up to here its leader knows the two logs to agree; none for the leader itself.
+    /// The leader's match index for this replica. `None` for the leader itself.
     pub matched: Option<u64>,
 }
 
-/// A place in a log.
+/// The contents of one log index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
     /// Nothing there.
     Empty,
     Entry {
-        /// In which term a leader wrote it.
+        /// The term in which the entry was created.
         term: u64,
         word: &'static str,
-        /// How safe it is there.
+        /// Whether the entry is only in memory, on disk or committed.
         safety: Safety,
     },
-    /// A snapshot has taken the place of the entry.
+    /// The entry was compacted into a snapshot.
     InSnapshot,
 }
 
@@ -124,7 +124,7 @@ impl RaftView {
         }
     }
 
-    /// The logs of a world, and the message of the number `reading`, if it is on its way.
+    /// Builds the view, including the details of message `reading` if it is in flight.
     pub fn of(world: &World, reading: Option<u64>) -> Self {
         let (messages, message) = messages(world, reading);
         let last = world.replicas().iter().map(last_index).max().unwrap_or(0);
@@ -229,7 +229,7 @@ fn row(world: &World, replica: &Replica, leader: Option<&Status>, first: u64, la
     }
 }
 
-/// A role's word and mark.
+/// A role's label and icon.
 pub const fn role(role: Role) -> (&'static str, Option<Mark>) {
     match role {
         Role::Follower => ("follower", None),
@@ -257,7 +257,7 @@ pub fn timer_words(world: &World, status: &Status) -> String {
     format!("{:.1} s", f64::from(left) * world.timing().tick_micros as f64 / 1e6)
 }
 
-/// The bands over the columns: each column has all terms that stand there.
+/// Groups adjacent columns that contain the same set of terms.
 fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
     let terms_at = |column: usize| {
         let terms = rows.iter().filter_map(|row| match row.cells.get(column)? {

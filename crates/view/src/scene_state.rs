@@ -1,7 +1,7 @@
-//! The 3D picture as plain data: what stands on the floor at one moment, and in which state.
+//! The 3D scene as plain data: its objects and their states at one point in time.
 //!
-//! The scene draws a [`SceneState`] and nothing else; where each thing stands is the matter of
-//! [`layout`](crate::layout). Colours of jobs are small numbers here.
+//! The scene draws only what is in a [`SceneState`], and [`layout`](crate::layout) computes the positions.
+//! Job colors are palette indexes.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ pub const LOG_CELLS: usize = 4;
 /// A model replica's GPUs fill in this many steps while it loads.
 pub const LOADING_STEPS: u8 = 12;
 
-/// Everything that the picture shows at one moment.
+/// Everything that the scene shows at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SceneState {
     pub staging: Staging,
@@ -30,7 +30,7 @@ pub struct SceneState {
     pub stalls: Vec<Stall>,
     /// The leases that are running out, because their nodes are down or cut off.
     pub leases: Vec<Lease>,
-    /// The family of the jobs' colours.
+    /// The palette for job colors.
     pub palette: Palette,
     /// Racks in the order of their ids.
     pub racks: Vec<Rack>,
@@ -41,7 +41,7 @@ pub struct SceneState {
     pub names: Names,
     /// Replicas of the control plane, in the order of their ids.
     pub replicas: Vec<Replica>,
-    /// What stands beside the control plane.
+    /// The storage and accounting services.
     pub services: Vec<Service>,
     /// Highest log index that a majority has written, as far as any replica that is up knows.
     pub committed: u64,
@@ -53,26 +53,26 @@ pub struct SceneState {
     pub dead_leaves: Vec<RackId>,
     /// Power feeds in the order of their numbers, each with its racks.
     pub feeds: Vec<Feed>,
-    /// Which way messages still pass a cut that stops them the other way.
+    /// The direction in which messages still cross a one-way partition.
     pub passes: Option<Passes>,
 
     /// Spine switches: each one's traffic, 0 to 1.
     pub spines: Vec<f32>,
-    /// The first pending jobs in priority order; the first of them stands at the signal.
+    /// The first few pending jobs, in priority order.
     pub queue: Vec<Waiting>,
     /// The priorities that a script gives those jobs.
     pub scores: Vec<(JobId, f64)>,
     /// Jobs that the login host keeps trying to submit.
     pub unsubmitted: Vec<Waiting>,
-    /// For whom nodes are kept free, if for anyone.
+    /// The reservation of the first job in the queue, if any.
     pub kept: Option<HeadReservation>,
-    /// How many jobs are pending, also those that are not in `queue`.
+    /// Total number of pending jobs, including those not in `queue`.
     pub pending: usize,
-    /// What the signal before the queue shows.
+    /// The signal light at the front of the queue.
     pub signal: Signal,
-    /// Messages on their way.
+    /// In-flight messages.
     pub messages: Vec<Message>,
-    /// What happened since the scene state before this one, in order.
+    /// Animations for the events since the previous scene state, in order.
     pub animations: Vec<Animation>,
 }
 
@@ -82,7 +82,7 @@ impl SceneState {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
     }
 
-    /// Whether a cut separates two groups of hosts.
+    /// Whether the network is partitioned.
     pub fn is_cut(&self) -> bool {
         let hosts = self.racks.iter().flat_map(|rack| rack.nodes.iter().map(|node| node.apart));
         let mut sides = hosts.chain(self.replicas.iter().map(|replica| replica.apart));
@@ -101,13 +101,13 @@ impl SceneState {
         self.find_node(id).map(|(rack, place)| &self.racks[rack].nodes[place])
     }
 
-    /// Finds a node with its rack's place in `racks` and its own place in that rack.
+    /// Returns the index of a node's rack, and the node's index within that rack.
     pub fn find_node(&self, id: NodeId) -> Option<(usize, usize)> {
         let place = |rack: usize| {
             let place = self.racks.get(rack)?.nodes.iter().position(|node| node.id == id)?;
             Some((rack, place))
         };
-        // Nodes are numbered rack by rack, mostly: the rack is the last one that does not begin after the node. Else it is any.
+        // Nodes are usually numbered rack by rack, so try a binary search before scanning all racks.
         let begins = self.racks.partition_point(|rack| rack.nodes.first().is_none_or(|node| node.id <= id));
         place(begins.saturating_sub(1)).or_else(|| (0..self.racks.len()).find_map(place))
     }
@@ -129,21 +129,21 @@ impl Lease {
     }
 }
 
-/// A power feed: some neighbouring racks hang on it.
+/// A power feed that supplies adjacent racks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Feed {
-    /// The places of its racks.
+    /// The indexes of its racks.
     pub racks: Range<usize>,
     /// Whether it carries power.
     pub is_live: bool,
 }
 
-/// The way that messages still take across a one-way cut.
+/// The direction in which messages still cross a one-way partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Passes {
-    /// To those who are apart.
+    /// Toward the isolated hosts.
     In,
-    /// From those who are apart.
+    /// From the isolated hosts.
     Out,
 }
 
@@ -151,7 +151,7 @@ pub enum Passes {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rack {
     pub id: RackId,
-    /// Its short name, as painted on the floor before it.
+    /// The short name shown on the floor in front of the rack.
     pub name: Arc<str>,
     /// Its nodes, bottom to top.
     pub nodes: Vec<Node>,
@@ -170,11 +170,11 @@ impl Rack {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     pub id: NodeId,
-    /// How the leader sees it, or what it did to itself.
+    /// The node's state as the leader sees it, unless the node is down or has fenced itself.
     pub health: Health,
     /// Its GPUs, or else its CPUs; at most [`SLOTS_PER_NODE`]. A node with more units shows eight that each stand for a share.
     pub slots: Vec<Slot>,
-    /// The colour of the job for which the whole node is kept free, if any.
+    /// The color of the job that has reserved the whole node, if any.
     pub reserved: Option<u8>,
     /// Whether it is in the group that a partition cut off.
     pub apart: bool,
@@ -191,23 +191,23 @@ impl Node {
         self.runs().any(|run| run.communicates && run.is_lit() && has_peer(&run))
     }
 
-    /// The colour of the job for which all of it or some GPUs are kept free, if they are.
+    /// The color of the job that has reserved the node or some of its GPUs, if any.
     pub fn kept_for(&self) -> Option<u8> {
         self.reserved.or_else(|| self.slots.iter().find_map(|slot| slot.reserved))
     }
 }
 
-/// State of a node, the better ones first.
+/// A node's state, ordered from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Health {
-    /// Heard of in time.
+    /// Heartbeats arrive on time.
     #[default]
     Up,
-    /// Takes no new job, still runs old ones.
+    /// Accepts no new jobs, but is still running existing ones.
     Draining,
     /// Out of service, empty.
     Drained,
-    /// Silent, but its jobs may still run: unknown, not dead.
+    /// Not responding, though its jobs may still be running.
     Suspect,
     /// Could not renew its lease and stopped its jobs itself.
     Fenced,
@@ -220,12 +220,11 @@ pub enum Health {
 pub struct Slot {
     /// The job on it.
     pub run: Option<Run>,
-    /// The half-started job whose pod holds it without working.
+    /// The partially started job whose idle pod holds this slot.
     pub held: Option<Run>,
-    /// The colour of the job that will get it, if it is kept free for one.
+    /// The color of the job that has reserved this slot, if any.
     pub reserved: Option<u8>,
-    /// What is wrong with the GPU, if anything is; where a slot stands for several, with the first that is broken. Nothing, while
-    /// the node has no power.
+    /// The GPU's fault, or the first fault if the slot represents several GPUs. `None` while the node is down.
     pub fault: Option<GpuFault>,
 }
 
@@ -233,7 +232,7 @@ pub struct Slot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
     pub job: JobId,
-    /// The number of its colour.
+    /// The job's color index.
     pub colour: u8,
     pub phase: Phase,
     /// Whether its GPUs exchange data.
@@ -267,9 +266,8 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replica {
     pub id: ReplicaId,
-    /// What it is in the consensus.
+    /// The replica's Raft role.
     pub role: Role,
-    /// Its current term.
     pub term: u64,
     /// Its entries from [`SceneState::first_index`] on.
     pub log: [Option<LogEntry>; LOG_CELLS],
@@ -278,7 +276,7 @@ pub struct Replica {
     pub pose: Pose,
     /// What is left of its election timeout, 0 to 1; not shown for a leader.
     pub timer: f32,
-    /// Whether its process stands still.
+    /// Whether its process is paused.
     pub paused: bool,
     /// Whether it is cut off, or its log is still being repaired after that.
     pub is_in_minority: bool,
@@ -286,13 +284,13 @@ pub struct Replica {
     pub apart: bool,
 }
 
-/// A service beside the control plane, with a pipe to it.
+/// A service, drawn next to the control plane and connected to it by a pipe.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Service {
     pub kind: ServiceKind,
     /// How it stands.
     pub state: ServiceState,
-    /// How full its pipe is of what waits to get there, 0 to 1.
+    /// The backlog, shown as how full the pipe is, from 0 to 1.
     pub queue: f32,
 }
 
@@ -305,7 +303,7 @@ pub enum ServiceKind {
 }
 
 impl ServiceKind {
-    /// The same, as something to point at.
+    /// The service as a selectable object.
     pub const fn thing(self) -> Thing {
         match self {
             ServiceKind::Storage => Thing::Storage,
@@ -316,18 +314,18 @@ impl ServiceKind {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ServiceState {
-    /// It does what it is for.
+    /// Working normally.
     #[default]
     Up,
-    /// It stands still, and answers nobody.
+    /// Hung and not responding.
     Frozen,
-    /// It can be read, and takes no writes.
+    /// Serves reads but rejects writes.
     ReadOnly,
     /// It is dead.
     Down,
 }
 
-/// What a replica is in the consensus.
+/// A replica's Raft role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Role {
     /// Follows a leader, or waits for one.
@@ -362,7 +360,7 @@ pub struct LogEntry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting {
     pub job: JobId,
-    /// The number of its colour.
+    /// The job's color index.
     pub colour: u8,
     pub nodes: u32,
     /// The slots that it needs on each node, 1 to 8.
@@ -377,14 +375,14 @@ pub struct HeadReservation {
     pub job: JobId,
     /// When its reservation begins, in words.
     pub from: String,
-    /// Whether that is only the current plan, as under a real site's scheduler.
+    /// Whether the reservation can still move, as it can under a real site's scheduler.
     pub may_move: bool,
 }
 
-/// What the signal before the queue shows.
+/// The state of the signal light at the front of the queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Signal {
-    /// No leader, nobody starts jobs.
+    /// There is no leader to start jobs.
     #[default]
     Dark,
     /// The first job can't start now.
@@ -396,11 +394,11 @@ pub enum Signal {
 /// What a message is; each kind has its own shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Log entries from a leader: as many slabs.
+    /// This many log entries from a leader: one slab each.
     Append(u8),
     /// A leader's heartbeat, or an agent's: a bead.
     Heartbeat,
-    /// An answer to either: a wedge.
+    /// A response to entries or a heartbeat: a wedge.
     Answer,
     /// A request for a vote, or the vote: a square ring.
     Vote,
@@ -412,22 +410,22 @@ pub enum Kind {
     Start,
 }
 
-/// The colour of a message.
+/// A message's color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tint {
-    /// The colour of a job.
+    /// A job's color index.
     Job(u8),
     Plain,
 }
 
-/// A message on its way.
+/// An in-flight message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Message {
     pub kind: Kind,
     pub tint: Tint,
     pub from: Endpoint,
     pub to: Endpoint,
-    /// How much of its way lies behind it, 0 to 1.
+    /// The fraction of the distance traveled.
     pub progress: f32,
 }
 
@@ -436,10 +434,10 @@ pub struct Message {
 pub enum Animation {
     /// A message was lost at its `progress`.
     Lost(Message),
-    /// A job left the queue for these slots (node, place on its tray).
+    /// A job left the queue for these slots, given as node and slot index.
     Started {
         job: JobId,
-        /// The number of its colour.
+        /// The job's color index.
         colour: u8,
         /// Where it will run.
         slots: Vec<(NodeId, u8)>,

@@ -1,4 +1,4 @@
-//! The services beside the control plane, as the picture shows them.
+//! Scene state for the storage and accounting services.
 
 use switchyard_actions::fault_display;
 use switchyard_actions::thing::Thing;
@@ -6,14 +6,14 @@ use switchyard_sim::World;
 
 use crate::scene_state::{Service, ServiceKind, ServiceState};
 
-/// With so many records waiting, the pipe to the accounting looks full. More could not be told apart.
+/// The backlog of records at which the accounting pipe is drawn full.
 const FULL_PIPE: f32 = 32.0;
 
 fn has_fault(world: &World, thing: Thing) -> bool {
     fault_display::shown(world).any(|fault| fault_display::thing_of(fault) == Some(thing))
 }
 
-/// The storage, then the accounting.
+/// The states of the storage and accounting services, in that order.
 pub(crate) fn services(world: &World) -> Vec<Service> {
     let storage = match fault_display::storage_looks_read_only(world) {
         _ if has_fault(world, Thing::Storage) => ServiceState::Frozen,

@@ -133,7 +133,7 @@ impl SlowMotion {
     }
 }
 
-/// While the past plays: when the next act comes that may depose a leader.
+/// While replaying the past, the time of the next action that could change the leader.
 pub fn next_fault(time: &Timeline) -> Option<SimTime> {
     let mut coming = time.history().world().interventions().iter().skip(time.world().interventions().len());
     coming

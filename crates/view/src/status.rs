@@ -8,7 +8,7 @@ use crate::situation::{Nodes, Situation};
 
 pub(crate) const KEEP_SERVING: &str = "Model replicas keep serving.";
 
-/// What becomes of waiting and of running jobs as things stand.
+/// Describes what will happen to pending and running jobs in the current situation.
 pub(crate) fn status(world: &World, now: &Situation) -> String {
     let (quorum, nodes) = (now.control.quorum, &now.nodes);
     let mut sentences = vec![starts(world, quorum, nodes)];
@@ -75,7 +75,7 @@ fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
     let expiring = counted(nodes.expiring, "node");
     let fences = !world.broken_rules().any(|rule| rule == Sabotage::AgentsFenceThemselves);
     Some(match nodes.last_lease.filter(|_| fences) {
-        // By a clock that is slow.
+        // The lease can outlast this time on a node with a slow clock.
         Some(end) if end < world.now() => format!("Jobs on {expiring} will stop when their leases expire."),
         Some(end) => {
             format!("Jobs on {expiring} will stop by {}, when their leases expire.", moment(end, world.now()))

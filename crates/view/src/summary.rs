@@ -1,4 +1,4 @@
-//! What came out of a run whose jobs have all ended, and what to try next.
+//! The summary of a finished run, with suggestions for what to try next.
 
 use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::Intent;
@@ -15,7 +15,7 @@ const INTERVENTIONS_SHOWN: usize = 2;
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunSummary {
     pub headline: String,
-    /// Submission to start, over all starts.
+    /// Mean time from submission to start, over all starts.
     pub mean_wait: String,
     /// See [`utilization`].
     pub utilisation: String,
@@ -27,15 +27,15 @@ pub struct RunSummary {
     pub caveats: String,
     /// What was done to the run.
     pub interventions: String,
-    /// The runs to offer, with the words of their buttons.
+    /// Suggested next runs, with their button labels.
     pub next: [(&'static str, Intent); 2],
 }
 
 impl RunSummary {
-    /// Nothing while a job is still to come, waits or runs.
+    /// Returns `None` until all jobs have ended.
     pub fn of(world: &World, scenario: &Scenario) -> Option<Self> {
         let (jobs, ended) = (world.jobs().len() as u64, u64::from(world.counts().finished));
-        // An unanswered order keeps a world from being done.
+        // Check the job count too, because an unanswered order keeps `is_done` false.
         if jobs == 0 || ((ended < jobs || world.services().is_some()) && !world.is_done()) {
             return None;
         }
@@ -70,7 +70,7 @@ impl RunSummary {
     pub(crate) fn caption(&self, previous: Option<&RunSummary>) -> Caption {
         let RunSummary { mean_wait, unit, utilisation, .. } = self;
         let before = previous.map(|run| {
-            // With what was done to it, or an outage would pass for the effect of backfill.
+            // List the previous run's actions, so that an outage isn't mistaken for an effect of backfill.
             format!(
                 "In the previous run, mean wait was {} and utilization was {}. {}",
                 run.mean_wait, run.utilisation, run.interventions
@@ -137,7 +137,7 @@ fn last_end(world: &World) -> SimTime {
     attempts.map(|attempt| attempt.until.unwrap_or(world.now())).max().unwrap_or(SimTime::ZERO)
 }
 
-/// What was done after the last job came and ended has no part in the result.
+/// Describes the run's actions, except those after the last job, which didn't affect the result.
 fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
     let end = world.jobs().last().map_or(end, |job| job.spec.submit.max(end));
     let all: Vec<_> = world.interventions().iter().filter(|done| done.at <= end).collect();

@@ -1,4 +1,4 @@
-//! The tape along the bottom: what happened when, and which moment is shown.
+//! The timeline at the bottom of the page: its events and the displayed time.
 
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
@@ -8,29 +8,29 @@ use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SharedSort, SimTime};
 use switchyard_sim::{Command, Event, World};
 
-/// Starts are counted in so many equal parts of the tape.
+/// Number of buckets in the histogram of job starts.
 const PARTS: usize = 240;
-/// Marks that are closer than this share of the tape lie on each other: one is shown.
+/// When markers are closer than this fraction of the timeline, only one is shown.
 const CLOSE: f32 = 0.008;
 /// The tape ends at one of these, in minutes, so that it doesn't creep while time passes. They are far apart because the
 /// playhead jumps back at each.
 const ENDS: [u64; 9] = [5, 10, 60, 180, 720, 1_440, 2_880, 5_760, 10_080];
 
-/// A part of the tape in which one term lasted.
+/// The span of one Raft term on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Band {
-    /// Where it begins and ends, as shares of the tape.
+    /// `from` and `to` are the start and end, as fractions of the timeline.
     pub from: f32,
     /// See `from`.
     pub to: f32,
-    /// The term; none while nobody led.
+    /// The term, or `None` while there was no leader.
     pub term: Option<u64>,
 }
 
-/// Something that happened.
+/// An event marker on the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TapeMark {
-    /// Where, as a share of the tape.
+    /// The position, as a fraction of the timeline.
     pub at: f32,
     pub mark: Mark,
     /// What happened, and when.
@@ -39,34 +39,33 @@ pub struct TapeMark {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TapeView {
-    /// The moment at its left end, in simulated seconds.
+    /// The time at the left end, in simulated seconds.
     pub begin_secs: f64,
-    /// The moment at its right end, in simulated seconds.
+    /// The time at the right end, in simulated seconds.
     pub end_secs: f64,
-    /// How far the run has come, as a share of the tape.
+    /// The latest simulated time, as a fraction of the timeline.
     pub reached: f32,
-    /// Which moment is shown, as a share of the tape.
+    /// The displayed time, as a fraction of the timeline.
     pub shown: f32,
-    /// Whether that is the newest one.
+    /// Whether the latest time is displayed.
     pub live: bool,
-    /// How far the shown moment lies back, in words.
+    /// How far the displayed time is behind the latest, formatted.
     pub behind: String,
     /// Who led when.
     pub bands: Vec<Band>,
-    /// Starts of jobs in equal parts of the tape, 1 for the most in any part.
+    /// A histogram of job starts, normalized to a maximum of 1.
     pub starts: Vec<f32>,
-    /// What was done, what broke, who was elected.
+    /// Markers for actions, failures and elections.
     pub marks: Vec<TapeMark>,
-    /// Where this branch left the one before it, as a share of the tape.
+    /// Where this branch forked from its parent, as a fraction of the timeline.
     pub left: Option<f32>,
     /// The names of all branches, in the order in which they began.
     pub branches: Vec<String>,
-    /// Which of them is shown.
+    /// The index of the displayed branch.
     pub branch: usize,
 }
 
 impl TapeView {
-    /// The tape of a run.
     pub fn of(time: &Timeline) -> Self {
         let newest = time.history().world();
         let begin = axis_begin(newest.environment());
@@ -91,7 +90,7 @@ impl TapeView {
         tape
     }
 
-    /// Follows time alone, which is cheap: what happened stays as it was painted.
+    /// Updates only the time positions, which is cheaper than rebuilding the markers.
     pub fn follow(&mut self, time: &Timeline) {
         let (now, head) = (time.world().now(), time.history().world().now());
         let length = self.end_secs - self.begin_secs;
@@ -100,12 +99,12 @@ impl TapeView {
         self.behind = if self.live { String::new() } else { format!("{} ago", span(head.since(now))) };
     }
 
-    /// The moment at a share of the tape, in simulated seconds.
+    /// The time at a fraction of the timeline, in simulated seconds.
     pub fn secs_at(&self, share: f32) -> f64 {
         self.begin_secs + f64::from(share.min(self.reached).max(0.0)) * (self.end_secs - self.begin_secs)
     }
 
-    /// The time of day at a share of the tape.
+    /// The formatted day and time at a fraction of the timeline.
     pub fn clock_at(&self, share: f32) -> String {
         let at = SimTime::from_micros((self.secs_at(share) * 1e6) as u64);
         format!("day {}, {}", day(at), clock(at))

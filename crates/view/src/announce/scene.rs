@@ -1,4 +1,4 @@
-//! The scene in a few sentences.
+//! A short description of the scene for screen readers.
 
 use switchyard_actions::words::{counted, counted_are, grouped, listed, unit};
 use switchyard_sim::World;

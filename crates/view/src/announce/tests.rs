@@ -1,4 +1,4 @@
-//! What a listener hears, and what not.
+//! Tests which announcements are made and which are suppressed.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::testing::{job, pass, world};

@@ -8,7 +8,7 @@ use switchyard_sim::{Event, Intervention, Order, World};
 use super::Topic;
 use crate::captions::covers;
 
-/// How a world stood when it was last looked at.
+/// The world's state at the previous check.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Seen {
     events: u64,

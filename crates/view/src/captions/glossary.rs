@@ -1,4 +1,4 @@
-//! What each kind of object in the scene is, in a sentence or two, and a tour of them for the keyboard.
+//! Short explanations of each kind of object in the scene, and a keyboard tour of them.
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
@@ -9,7 +9,7 @@ use super::caption::{Anchor, Caption};
 use crate::layout::details::{Detail, outlines};
 use crate::scene_state::{Health, Kind, SceneState};
 
-/// The name of a thing's kind, and what that is.
+/// The name and description of an object's kind.
 pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
         Thing::Job(_) => (
@@ -72,7 +72,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     }
 }
 
-/// The name of a detail, and what it is.
+/// The name and description of a scene detail.
 pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
     match detail {
         Detail::Crown => (
@@ -163,7 +163,7 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
     }
 }
 
-/// Explains a detail at a point of it.
+/// A caption that explains a detail, anchored at `at`.
 pub fn explain(detail: Detail, at: Vec3) -> Caption {
     Caption::explanation(about_detail(detail), Anchor::Point(at))
 }
@@ -201,14 +201,14 @@ pub fn tour(scene: &SceneState) -> Vec<Caption> {
     tour
 }
 
-/// Walks through the explanations. The scene changes meanwhile, so it remembers what was explained rather than a place.
+/// Steps through the explanations. It tracks which were shown instead of an index, because the scene keeps changing.
 #[derive(Clone, Debug, Default)]
 pub struct Tour {
     explained: Vec<String>,
 }
 
 impl Tour {
-    /// Goes on to the next kind of object; after the last, the tour is over.
+    /// Moves to the next kind of object, or ends the tour after the last one.
     pub fn advance(&mut self, scene: &SceneState) {
         match tour(scene).into_iter().find(|stop| !self.explained.contains(&stop.body)) {
             Some(stop) => self.explained.push(stop.body),
@@ -216,7 +216,7 @@ impl Tour {
         }
     }
 
-    /// The current explanation, where its object is now.
+    /// The current explanation, anchored at its object's current position.
     pub fn current(&self, scene: &SceneState) -> Option<Caption> {
         let body = self.explained.last()?;
         tour(scene).into_iter().find(|stop| stop.body == *body)

@@ -1,4 +1,4 @@
-//! What captions say about small worlds, and for how long.
+//! Tests the text and duration of captions.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;

@@ -44,10 +44,10 @@ pub enum Stage {
 #[derive(Debug)]
 pub struct Finished {
     pub results: Arc<Results>,
-    /// Of the variants.
+    /// The variants' names.
     pub names: Vec<String>,
     pub save: Menu,
-    /// The command line that gives the same, and what there is to know about it.
+    /// The equivalent command line.
     pub command: String,
     pub remarks: Vec<String>,
 }
@@ -55,7 +55,7 @@ pub struct Finished {
 #[derive(Debug)]
 pub struct Menu {
     pub name: &'static str,
-    /// What its button says.
+    /// The menu button's label.
     pub label: String,
     pub about: &'static str,
     /// Whether several items can be chosen.

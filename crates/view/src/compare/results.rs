@@ -21,9 +21,9 @@ use switchyard_scheduler::metrics::{CutOff, Series, Verdict};
 
 use super::sentences;
 
-/// Rows of the tables of accounts and users.
+/// Maximum number of rows in the account and user tables.
 const MOST_GROUPS: usize = 50;
-/// Points of a curve of peaks, and of one of means.
+/// Number of points in a curve of peak values. `MEANS` is the number in a curve of means.
 const PEAKS: u32 = 400;
 const MEANS: u32 = 100;
 
@@ -36,36 +36,36 @@ pub struct Results {
     /// Whether the runs had inferred outages and holds.
     pub is_calibrated: bool,
     pub tables: Vec<Table>,
-    /// The first workload, which curves, decisions and starts are of: "seed 56".
+    /// The name of the first workload, such as "seed 56". Curves, decisions and start times come from it.
     pub workload: String,
     pub plots: Vec<Plot>,
     /// Where the curves begin: at a snapshot, or at 0.
     pub from_micros: u64,
     /// Where the curves end.
     pub until_micros: u64,
-    /// For each variant but the first.
+    /// The first differing decision of each variant after the first.
     pub decisions: Vec<Decision>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Table {
     pub title: String,
-    /// The definition of what it shows.
+    /// The metric's definition.
     pub about: String,
-    /// The heads first.
+    /// The rows, starting with the header.
     pub rows: Vec<Vec<String>>,
-    /// Where rows are variants: for each, whether it is better than the first, if that is clear.
+    /// If the rows are variants, whether each beats the first. `None` means inconclusive.
     pub better: Vec<Option<bool>>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Plot {
     pub title: String,
-    /// What stands behind a value.
+    /// The unit suffix for values.
     pub unit: String,
-    /// For each variant, its values in equal stretches of time.
+    /// Each variant's values, in equal time buckets.
     pub curves: Vec<Vec<f32>>,
-    /// When each of those values is reached, as a share of the time; empty where they are means.
+    /// When each peak occurs, as a fraction of the time range. Empty for curves of means.
     pub peaks: Vec<Vec<f64>>,
 }
 
@@ -73,7 +73,7 @@ pub struct Plot {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Decision {
     pub words: String,
-    /// Its moment in microseconds, and its job; none if there is no such decision.
+    /// The decision's time in microseconds and its job, or `None` if the variants never differ.
     pub place: Option<(u64, JobId)>,
 }
 
@@ -130,7 +130,7 @@ impl Results {
             .collect();
         if let Some(next_part) = second_part(runs) {
             charts.iter_mut().for_each(|chart| chart.until = chart.until.min(next_part));
-            // The scene may decide otherwise from then on.
+            // From that time on, the scene may schedule differently.
             for decision in &mut decisions {
                 decision.place.take_if(|(at, _)| *at >= next_part.as_micros());
             }
@@ -182,7 +182,7 @@ fn total_cut_off(replays: &[Breakdown]) -> CutOff {
 }
 
 impl Table {
-    /// A row with the heads of its columns, for screen readers.
+    /// A row with its column headers, for screen readers.
     pub fn spoken(&self, row: &[String]) -> String {
         let cells = self.rows.first().into_iter().flatten().zip(row).skip(1);
         let cells: Vec<String> = cells.map(|(head, cell)| format!("{head} {cell}")).collect();
@@ -195,7 +195,7 @@ impl Plot {
         self.curves.iter().flatten().copied().fold(0.0, f32::max)
     }
 
-    /// Moment and value of a variant's maximum in the stretches within `reach` of `share`; of equal ones the nearest.
+    /// The time and value of a variant's highest peak within `reach` of `share`. Ties go to the nearest.
     pub fn peak_near(&self, variant: usize, share: f64, reach: f64) -> Option<(f64, f32)> {
         let (curve, peaks) = (self.curves.get(variant)?, self.peaks.get(variant)?);
         let stretch = |share: f64| ((share * curve.len() as f64) as usize).min(curve.len().saturating_sub(1));
@@ -204,7 +204,7 @@ impl Plot {
         near.max_by(|a, b| a.1.total_cmp(&b.1).then((b.0 - share).abs().total_cmp(&(a.0 - share).abs())))
     }
 
-    /// The variant and the moment of the peak that is nearest to a pointer at the height `value`; `chosen` wins a tie.
+    /// The variant and time of the peak nearest to a pointer at height `value`. Ties go to `chosen`.
     pub fn pointed_peak(&self, chosen: usize, share: f64, reach: f64, value: f32) -> Option<(usize, f64)> {
         let peaks = std::iter::once(chosen).chain(0..self.curves.len()).filter_map(|variant| {
             let (share, peak) = self.peak_near(variant, share, reach)?;
@@ -213,7 +213,7 @@ impl Plot {
         peaks.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(nearest, _)| nearest)
     }
 
-    /// A variant's value at this share of the time.
+    /// A variant's formatted value at this fraction of the time range.
     pub fn reading(&self, variant: usize, share: f64) -> String {
         let curve = self.curves.get(variant).map_or(&[][..], Vec::as_slice);
         let value = curve.get((share * curve.len() as f64) as usize).or(curve.last());
@@ -222,7 +222,7 @@ impl Plot {
     }
 }
 
-/// The plot of a chart without what lies before `from`.
+/// Plots a chart starting at `from`.
 fn plot_from(chart: &Chart<'_>, from: SimTime) -> Plot {
     if from == SimTime::ZERO {
         return plot(chart);
@@ -254,7 +254,7 @@ fn plot(chart: &Chart<'_>) -> Plot {
     Plot { title: chart.title.clone(), unit: chart.unit().to_owned(), curves, peaks }
 }
 
-/// For each stretch the middle of its highest step, as a share of the time.
+/// The midpoint of each bucket's highest step, as a fraction of the time range.
 fn peaks(curve: &Series, until_micros: u64) -> Vec<f64> {
     let length = until_micros / u64::from(PEAKS);
     let after = |at| curve.steps().iter().skip(curve.steps().partition_point(|step| step.at <= at));
@@ -273,7 +273,7 @@ fn row(name: &str, mut cells: Vec<String>) -> Vec<String> {
     cells
 }
 
-/// A block of `switchyard compare`.
+/// The table for one metric, as in the output of `switchyard compare`.
 fn quantity(
     comparison: &Comparison<'_>,
     titles: &[String],
@@ -296,7 +296,7 @@ fn quantity(
     }
 }
 
-/// The figures of a single replay.
+/// The metrics table for a single replay.
 fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
     let mut rows = vec![row("metric", titles.to_vec())];
     let mut about = String::new();
@@ -325,7 +325,7 @@ fn recorded_table(check: &Check, by: &str, groups: &[recorded::Row]) -> Table {
     Table { title: format!("Recorded wait by {by}"), about, rows, ..Table::default() }
 }
 
-/// None where the jobs name no such groups.
+/// Wait times by account or user, or `None` if the jobs don't name any.
 fn groups(titles: &[String], wait: Metric, noun: &str, waits: &GroupWaits<Arc<str>>) -> Option<Table> {
     let all = waits.by_job_count();
     all.iter().find(|(name, _)| !name.is_empty())?;

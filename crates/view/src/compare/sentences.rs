@@ -1,4 +1,4 @@
-//! What a comparison comes to, in words.
+//! Sentences that summarize a comparison.
 
 use switchyard_actions::policy::{LimitChoice, policy_title};
 use switchyard_actions::words::{counted, listed, moment, node_names, span};
@@ -16,7 +16,7 @@ use switchyard_workload::LimitModel;
 
 use super::results::Decision;
 
-/// What one of the workloads is called.
+/// The noun for one workload: "part" or "seed".
 fn noun(comparison: &Comparison<'_>) -> &'static str {
     if comparison.design.trace.is_some() { "part" } else { "seed" }
 }
@@ -65,7 +65,7 @@ pub(super) fn scope(comparison: &Comparison<'_>) -> String {
     )
 }
 
-/// The workload that curves and decisions are of.
+/// The name of the workload that the curves and decisions come from.
 pub(super) fn first_workload(comparison: &Comparison<'_>) -> String {
     match comparison.design.replicates.first() {
         Some(Replicate::Slice { of, .. }) => format!("part 1 of {of}"),
@@ -74,7 +74,7 @@ pub(super) fn first_workload(comparison: &Comparison<'_>) -> String {
     }
 }
 
-/// What the scene was opened at, and why it may depart from the results.
+/// The notice shown when a result is opened in the scene, including why the two may differ.
 pub(super) fn opened(title: &str, policy: &Policy, at: SimTime) -> String {
     let caveat = if policy.discipline.is_per_pod() {
         " In the scene, a job's pods wait for each other, so jobs with several pods may start at other times than in the results."
@@ -115,7 +115,7 @@ pub(super) fn time_limits(
     groups.into_iter().map(attributed).collect()
 }
 
-/// What a reader has to know before believing the figures.
+/// Caveats about the results.
 pub(super) fn cautions(comparison: &Comparison<'_>, titles: &[String]) -> Vec<String> {
     let mut all = Vec::new();
     let (n, noun) = (comparison.design.replicates.len(), noun(comparison));

@@ -8,10 +8,10 @@ use switchyard_scheduler::Policy;
 
 use super::{Menu, MenuItem};
 
-/// What can be chosen, and what is.
+/// The available options and the current choices.
 #[derive(Debug)]
 pub(super) struct Setup {
-    /// The scene's jobs first.
+    /// The available workloads, starting with the scene's.
     offered: Vec<Subject>,
     pub(super) subject: Subject,
     pub(super) plan: Plan,
@@ -22,7 +22,8 @@ impl Setup {
         Setup { offered: Vec::new(), plan: Plan::usual(&subject), subject }
     }
 
-    /// Chooses the first of these, the scene's jobs, when they have changed or the chosen ones are gone.
+    /// Updates the available workloads. Selects the first, which is the scene's, if it changed or the
+    /// selected one is gone.
     pub(super) fn offer(&mut self, subjects: Vec<Subject>) {
         let same_scene = self.offered.first().zip(subjects.first()).is_some_and(|(old, new)| old.is(new));
         self.offered.clear();
@@ -47,7 +48,7 @@ impl Setup {
         }
     }
 
-    /// A choice that is refused changes nothing.
+    /// Applies a choice, changing nothing if it is invalid.
     pub(super) fn choose(&mut self, intent: &CompareIntent) -> Result<(), String> {
         let mut plan = self.plan.clone();
         match intent {
@@ -148,7 +149,7 @@ fn toggle(names: &mut Vec<String>, name: &String) {
     }
 }
 
-/// Its button says what is chosen, or how many if that is too long.
+/// Builds a menu whose label lists the selected items, or counts them if the list is too long.
 fn menu(name: &'static str, about: &'static str, multiple: bool, items: Vec<MenuItem>) -> Menu {
     const LONGEST: usize = 44;
     let chosen: Vec<&str> = items.iter().filter(|item| item.chosen).map(|item| &*item.words).collect();

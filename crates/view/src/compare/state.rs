@@ -1,4 +1,4 @@
-//! The page's side of a comparison: what is chosen, how far the worker is, and what an intent leads to.
+//! The Compare tab's state: the choices, the worker's progress and intent handling.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use switchyard_workload::LimitModel;
 use super::setup::Setup;
 use super::{CompareView, Finished, Menu, MenuItem, Reply, Results, Stage, command, sentences};
 
-/// What the app has to do.
+/// A side effect for the app to perform.
 #[derive(Debug)]
 pub enum Effect {
     /// Start a new worker and ask it for all runs of the plan.
@@ -73,7 +73,7 @@ impl Default for CompareState {
 }
 
 impl CompareState {
-    /// The scene shows another run, or a file was dropped.
+    /// Updates the available workloads after the scene's run changes or a file is dropped.
     pub fn follow(&mut self, scene: &RunSource, dropped: Option<&RunSource>) {
         let yard = RunSource::yard(None, scene.scenario.seed);
         let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
@@ -91,7 +91,7 @@ impl CompareState {
         (is_new && self.needs_worker()).then_some(Effect::Reprice(price))
     }
 
-    /// What a link says of the tab: nothing while it is closed and as it began, or about a trace that the scene does not show.
+    /// The tab's state for a link. `None` if the tab is closed and unchanged, or uses a trace that isn't in the scene.
     pub fn compared(&self, is_open: bool) -> Option<Compared> {
         let (plan, has_results) = match &self.phase {
             Phase::Running { plan, .. } | Phase::Done { plan, .. } => (plan, true),
@@ -106,7 +106,7 @@ impl CompareState {
         })
     }
 
-    /// Sets the tab up as a link says, once it follows the link's run.
+    /// Restores the tab from a link. Call `follow` with the link's run first.
     pub fn restore(&mut self, Compared { plan, on_yard, has_results }: Compared) -> Option<Effect> {
         self.setup.choose_jobs(on_yard.into());
         if !self.setup.is_on_scene() && self.setup.subject.has_files() {
@@ -118,7 +118,7 @@ impl CompareState {
         has_results.then(|| self.start(Plan { workloads, ..plan }))
     }
 
-    /// Results go with their jobs.
+    /// Changes the setup, and discards the results if the workload changed.
     fn change<T>(&mut self, change: impl FnOnce(&mut Setup) -> T) -> T {
         let before = self.setup.subject.clone();
         let outcome = change(&mut self.setup);
@@ -128,12 +128,12 @@ impl CompareState {
         outcome
     }
 
-    /// The worker stays for as long as its results, to make their files.
+    /// Whether to keep the worker alive. It is still needed after a run, to generate downloads.
     pub const fn needs_worker(&self) -> bool {
         matches!(self.phase, Phase::Running { .. } | Phase::Done { .. })
     }
 
-    /// `policy` and `limits` are in force in the scene. A refusal is a sentence.
+    /// Applies an intent, or returns an error message. `policy` and `limits` are the scene's current settings.
     pub fn apply(
         &mut self,
         intent: &CompareIntent,
@@ -205,7 +205,7 @@ impl CompareState {
         }
     }
 
-    /// Takes a reply of the worker.
+    /// Handles a reply from the worker.
     pub fn receive(&mut self, reply: Result<Reply, String>) -> Option<Effect> {
         match (reply, &mut self.phase) {
             (Ok(Reply::Done(results)), Phase::Running { plan, .. }) => {
@@ -295,7 +295,7 @@ fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
     items
 }
 
-/// With its media type.
+/// A download's file name and media type.
 fn file_name(subject: &Subject, plan: &Plan, download: Download) -> (String, &'static str) {
     let (name, mime) = match download {
         Download::Report => ("switchyard-report.html", "text/html"),

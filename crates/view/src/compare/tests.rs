@@ -1,4 +1,4 @@
-//! The tab from choice to scene, on jobs whose schedules can be worked out on paper.
+//! End-to-end tests of the Compare tab, on jobs whose schedules are easy to verify.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::Download;
@@ -168,7 +168,7 @@ fn the_sentence_claims_no_more_than_there_is() {
 
 #[test]
 fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
-    // Job 3 asks for too long to pass, unless limits are exact.
+    // Job 3's time limit is too long for backfill, unless limits are exact.
     let jobs = [JOBS[0], JOBS[1], [120, 60, 1, 3_600, 2]];
     let mut state = after(&source(&jobs), &[ToggleLimits("exact".into()), Run]);
     let decisions = &results(&state).decisions;

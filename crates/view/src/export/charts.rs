@@ -1,21 +1,21 @@
-//! The charts of the page as one SVG document, in colours for paper.
+//! Exports the page's charts as one SVG document, in print colors.
 
 use switchyard_drawing::svg::{self, Theme};
 use switchyard_drawing::{Axis, Canvas, Color, Dash, Label, Plot, Rect, legend, point};
 
 use crate::charts::{Chart, ChartsView, TimeMark};
 
-/// Of one chart; there are two in a row.
+/// The width of one chart. There are two per row.
 const WIDTH: f64 = 600.0;
 const HEIGHT: f64 = 290.0;
-/// The margins around its curves.
+/// The left margin of the plot area.
 const LEFT: f64 = 72.0;
 const RIGHT: f64 = 24.0;
 const TOP: f64 = 70.0;
 const BOTTOM: f64 = 50.0;
 /// The height of a line of text.
 const ROW: f64 = 22.0;
-/// So many of the last marks are drawn and explained.
+/// How many of the most recent markers are drawn and explained.
 const MARKS: usize = 9;
 
 pub(super) fn sheet(title: &str, view: &ChartsView) -> String {
@@ -71,7 +71,7 @@ fn draw(canvas: &mut Canvas, area: Rect, chart: &Chart, view: &ChartsView, marks
     drawing.draw(canvas, &plot);
 }
 
-/// Names come from files: they may be long, and hold characters that XML forbids.
+/// Truncates text and removes characters that XML forbids, since names can come from user files.
 pub(super) fn one_line(words: &str, most: usize) -> String {
     let mut letters = words.chars().filter(|c| !c.is_control() && !matches!(c, '\u{fffe}' | '\u{ffff}'));
     let kept: String = letters.by_ref().take(most).collect();

@@ -1,4 +1,4 @@
-//! What can be taken out of the page: tables, pictures, and the files with which the command line repeats the run.
+//! Exports tables, images and the files needed to reproduce a run on the command line.
 
 mod charts;
 mod tables;
@@ -14,10 +14,10 @@ use switchyard_sim::{Scenario, WorkloadSource, World};
 
 use crate::charts::ChartsView;
 
-/// Letters of a scenario's name that titles and file names keep.
+/// Maximum characters of a scenario's name in titles and file names.
 const NAME_LETTERS: usize = 40;
 
-/// A line of the dialog.
+/// A row of the export dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
     pub title: &'static str,
@@ -25,7 +25,7 @@ pub struct Row {
     pub files: &'static [File],
 }
 
-/// A run at one moment.
+/// A snapshot of a run for export.
 #[derive(Clone, Debug)]
 pub struct Export {
     source: RunSource,
@@ -35,13 +35,13 @@ pub struct Export {
 
 impl Export {
     pub fn of(source: &RunSource, world: &World) -> Self {
-        // A step may end amid the events of one moment; `--until` does not.
+        // Finish all events at the current time, as `--until` does. A step may have stopped between them.
         let mut world = world.clone();
         world.run_until(world.now(), u64::MAX);
         Export { source: source.clone(), digest: world.digest().to_string(), world }
     }
 
-    /// Which run, and how far.
+    /// A title with the scenario name, seed and time reached.
     pub fn title(&self) -> String {
         let (name, now) = (charts::one_line(&self.source.scenario.name, NAME_LETTERS), self.world.now());
         format!("{name}, seed {}, up to day {}, {}", self.world.seed(), day(now), clock(now))
@@ -75,7 +75,7 @@ impl Export {
         rows
     }
 
-    /// The command that comes to the same digest.
+    /// The command that reproduces the run with the same digest.
     pub fn command(&self) -> String {
         if let (JobSource::Incident(ticket, _), true) = (&self.source.jobs, self.world.has_hidden_faults()) {
             let remark = if self.world.interventions().is_empty() { "" } else { " # without your test jobs" };
@@ -92,7 +92,8 @@ impl Export {
         )
     }
 
-    /// It has a part of the digest: a browser renames a second file of one name, and the command would find the first.
+    /// The file name. It includes part of the digest, because browsers rename duplicates and the command
+    /// would then read the older file.
     pub fn name(&self, file: File) -> String {
         let name = charts::one_line(&self.source.scenario.name, NAME_LETTERS).to_ascii_lowercase();
         let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
@@ -108,7 +109,7 @@ impl Export {
         words.chain(self.digest.get(..6)).collect::<Vec<_>>().join("-") + ending
     }
 
-    /// What a file holds. Pixels are the browser's work: for the charts' PNG this is their SVG, and for the scene nothing.
+    /// A file's contents. The browser renders images, so this is SVG for the charts' PNG and empty for the scene.
     ///
     /// # Errors
     /// When the run isn't loaded, or has no trace to write.
@@ -138,7 +139,7 @@ impl Export {
         matches!(self.source.scenario.jobs(), WorkloadSource::Trace { .. })
     }
 
-    /// Without expectations: they were for the whole run, and for no act of the visitor.
+    /// The scenario to export. Its expectations are dropped, because they assume a full run without user actions.
     fn scenario(&self) -> Result<Scenario, Error> {
         let mut scenario = Scenario { expect: Vec::new(), without: None, ..self.source.full_scenario()? };
         scenario.interventions =

@@ -1,4 +1,4 @@
-//! A world's schedule and figures as CSV, by the writers of the command line.
+//! Exports a world's schedule and metrics as CSV, using the command line's writers.
 
 use switchyard_actions::inference::is_scaled_down;
 use switchyard_engine::cost::PRICE_KEY;
@@ -11,7 +11,7 @@ use switchyard_scheduler::{Run, Span, Summary, SummaryOptions};
 use switchyard_sim::{JobState, WorkloadSource, World};
 use switchyard_workload::Recipe;
 
-/// As `replay --starts` writes it; `origin` is where the trace's own clock stood at the start.
+/// Start times in the format of `replay --starts`. `origin` is the trace's own time at the start of the run.
 pub(super) fn starts(world: &World, origin: SimTime) -> std::io::Result<Vec<u8>> {
     let mut table = Vec::new();
     csv::starts(&mut table, origin, &schedule(world, SimTime::MAX), world.names())?;
@@ -83,7 +83,7 @@ fn ledger_columns(world: &World, ledger: &UsageLedger) -> Vec<(String, String)> 
     columns
 }
 
-/// All attempts so far; those that run end at `open_end`.
+/// All attempts so far. Running attempts are treated as ending at `open_end`.
 fn schedule(world: &World, open_end: SimTime) -> Run {
     let span = |place| {
         let attempt = world.attempts().get(place)?;
@@ -107,7 +107,7 @@ fn schedule(world: &World, open_end: SimTime) -> Run {
                 }
                 JobState::Finished(outcome) if attempt.lost.is_none() => outcome,
                 _ if preempted.is_some() && attempt.until.is_some() => Outcome::Preempted,
-                // To the figures this means: not finished, and not preempted.
+                // The metrics treat this as neither finished nor preempted.
                 _ => Outcome::NodeFail,
             },
             preempted_at: preempted.map(|preempted| preempted.at),

@@ -1,4 +1,4 @@
-//! What is exported gives the same run, and reads as the command line's tables do.
+//! Tests that exports reproduce the run and match the command line's tables.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::testing::pass;
@@ -10,7 +10,7 @@ use switchyard_workload::{ReadOptions, read};
 
 use super::*;
 
-/// Its clock begins at 1000 s, and its last row is damaged.
+/// A trace that starts at 1000 s and has a malformed last row.
 const TRACE: &str = "; MaxProcs: 4
 1 1000 -1 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1
 2 1030 -1 900 4 -1 -1 4 -1 -1 0 7 3 -1 -1 -1 -1 -1

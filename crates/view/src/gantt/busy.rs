@@ -1,4 +1,4 @@
-//! How busy the machines were above the lanes that say with what.
+//! The utilization strip above the Gantt chart.
 
 use switchyard_actions::words::percent;
 use switchyard_model::SimTime;
@@ -7,17 +7,17 @@ use switchyard_sim::World;
 use super::hours;
 use crate::charts::{TimeMark, marks};
 
-/// A strip has at most this many points, and one for now.
+/// Maximum number of points in the strip, plus one for the current time.
 const POINTS: usize = 1_000;
 
-/// What was busy over time, with marks for what was done and what it led to.
+/// Utilization over time, with markers for actions and their effects.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Busy {
-    /// Time in hours, and the busy share of all there is, 0 to 1. It holds until the next point.
+    /// A step curve of time in hours and utilization from 0 to 1.
     pub points: Vec<(f64, f64)>,
-    /// The share now, in words.
+    /// The current utilization, formatted.
     pub now: String,
-    /// What was done, and what followed.
+    /// Markers for actions and their effects.
     pub marks: Vec<TimeMark>,
 }
 
@@ -26,7 +26,7 @@ impl Busy {
     pub(super) fn of(world: &World, begin: SimTime) -> Self {
         let (now, all) = (world.figures(), world.units());
         let samples = world.samples();
-        // The last sample before the window holds at its left edge.
+        // The last sample before the window gives the value at its left edge.
         let first = samples.binary_search_by_key(&begin, |sample| sample.at);
         let first = first.unwrap_or_else(|next| next.saturating_sub(1));
         let stride = samples.len().saturating_sub(first).div_ceil(POINTS).max(1);

@@ -1,4 +1,4 @@
-//! Lanes of jobs: those that ran or run in the order in which they started, then those that wait in queue order.
+//! Gantt rows by job: started jobs in start order, then pending jobs in queue order.
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::policy::Expected;
@@ -8,38 +8,37 @@ use switchyard_sim::{Attempts, World};
 
 use super::{Kind, hours};
 
-/// A part of a lane.
+/// One bar in a job's row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
-    /// What it stands for.
     pub kind: Kind,
-    /// Begin and end, in hours since the start.
+    /// Start and end, in hours since the run began.
     pub hours: (f64, f64),
 }
 
-/// One attempt to run a job, or a job that waits.
+/// The row of one job attempt or one pending job.
 #[derive(Clone, Debug, PartialEq)]
 pub struct JobLane {
     pub job: JobId,
     pub name: String,
-    /// The number of its account.
+    /// The account's color index.
     pub account: u8,
-    /// Whether the job was started past one that waited before it.
+    /// Whether the job started ahead of one that was earlier in the queue.
     pub backfilled: bool,
-    /// Its how-manieth attempt this is, from 1; 0 for who waits.
+    /// Attempt number, starting at 1, or 0 for a pending job.
     pub attempt: u32,
-    /// What there is in the lane; nothing where nobody can tell when the job starts.
+    /// The row's bars. Empty if the job's start time is unknown.
     pub stretches: Vec<Stretch>,
-    /// Why it waits, in a sentence; empty once it was started.
+    /// Why the job is pending. Empty once it has started.
     pub why: String,
 }
 
-/// The lanes. Each is looked up when it is drawn, so that a long history costs no more than a short one.
+/// The job rows. Each is built only when drawn, so a long history adds no cost.
 #[derive(Clone, Debug)]
 pub struct JobLanes {
     now: SimTime,
     attempts: Attempts,
-    /// The places of the attempts that are in sight.
+    /// Indexes of the attempts in the time window.
     started: Vec<usize>,
     waiters: Waiters,
     accounts: Accounts,
@@ -47,7 +46,7 @@ pub struct JobLanes {
 }
 
 impl JobLanes {
-    /// The lanes of all that ran since `begin`, and of those that wait.
+    /// Rows for all attempts that ran since `begin` and all pending jobs.
     pub(super) fn of(world: &World, accounts: &Accounts, begin: SimTime) -> Self {
         JobLanes {
             now: world.now(),
@@ -59,22 +58,20 @@ impl JobLanes {
         }
     }
 
-    /// How many lanes there are.
     pub fn len(&self) -> usize {
         self.started.len() + self.waiters.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How many belong to jobs that wait; these are the last ones.
+    /// Number of rows for pending jobs, which come last.
     pub fn waiting(&self) -> usize {
         self.waiters.len()
     }
 
-    /// A lane; 0 is the uppermost.
+    /// The row at this index, counting from the top.
     pub fn lane(&self, lane: usize) -> Option<JobLane> {
         match self.started.get(lane) {
             Some(place) => self.started(*place),
@@ -111,7 +108,7 @@ impl JobLanes {
         let kind = if self.reserved == Some(job) { Kind::Reserved } else { Kind::Planned };
         let stretch = match waiter.expected() {
             Expected::At(at) => Some(Stretch { kind, hours: (hours(at), hours(at + spec.limit)) }),
-            // It starts at this very moment.
+            // The job is starting right now.
             Expected::Unknown(_) if waiter.why == Why::Starting => {
                 Some(Stretch { kind, hours: (hours(self.now), hours(self.now + spec.limit)) })
             }

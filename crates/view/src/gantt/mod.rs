@@ -1,4 +1,4 @@
-//! Who ran when, who runs until when at the latest, and what is planned for whom: lanes of nodes or of jobs over time.
+//! The Gantt chart: past, running and planned jobs over time, by node or by job.
 
 mod busy;
 mod jobs;
@@ -16,7 +16,8 @@ pub use busy::Busy;
 pub use jobs::{JobLane, JobLanes, Stretch};
 pub use nodes::{Bar, Group, NodeLanes};
 
-/// The past is shown for the shortest of these that holds all of it, or for the longest, in minutes.
+/// Possible lengths of the visible history, in minutes. The chart uses the shortest that fits the run, or
+/// else the longest.
 const PASTS: [u64; 6] = [15, 30, 60, 120, 240, 480];
 
 /// The future is one of these multiples of the past. With more, the past would be too narrow to see.
@@ -27,13 +28,13 @@ const FUTURES: [u64; 10] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32];
 pub enum Kind {
     /// The job ran, and has ended.
     Ran,
-    /// It has run until now.
+    /// The elapsed part of a running job.
     Runs,
-    /// It may run on until its limit.
+    /// The time remaining until a running job's limit.
     UntilLimit,
-    /// The plan has it for a job further back in the queue.
+    /// The planned run of a job further back in the queue.
     Planned,
-    /// It is kept for the first in line.
+    /// The reservation of the first job in the queue.
     Reserved,
 }
 
@@ -50,16 +51,14 @@ pub struct GanttView {
     pub window: (f64, f64),
     /// Now, in hours.
     pub now: f64,
-    /// When the first in line is to start, and who that is.
+    /// The reserved start time and ID of the first job in the queue.
     pub shadow: Option<(f64, JobId)>,
-    /// How busy the machines were.
+    /// Utilization over time.
     pub busy: Busy,
-    /// What stands there.
     pub lanes: Lanes,
 }
 
 impl GanttView {
-    /// The picture of a world.
     pub fn of(world: &World, accounts: &Accounts, lane: LaneOf) -> Self {
         let now = world.now();
         let mut past = PASTS.into_iter().map(|minutes| SimDuration::from_secs(minutes * 60));
@@ -99,7 +98,7 @@ impl GanttView {
         }
     }
 
-    /// Whether the plan holds more than the reservation of the first in line; most policies plan no further.
+    /// Whether the plan goes beyond the first job's reservation. Most policies plan no further.
     pub fn has_plan(&self) -> bool {
         match &self.lanes {
             Lanes::Nodes(lanes) => lanes.bars.iter().any(|bar| bar.kind == Kind::Planned),

@@ -1,4 +1,4 @@
-//! Lanes of nodes: what each was busy with, may be busy with, and is kept for.
+//! Gantt rows by node: each node's past jobs, running jobs and reservations.
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::words::rack_name;
@@ -8,22 +8,21 @@ use switchyard_sim::World;
 use super::stacks::Stacks;
 use super::{Kind, hours};
 
-/// More bars than this are not drawn; how many are left out is told.
+/// Maximum number of bars drawn. The chart says how many were omitted.
 const BARS: usize = 6_000;
 
-/// A job on neighbouring nodes for a time.
+/// A job on adjacent nodes over a time interval.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
     pub job: JobId,
-    /// The number of its account.
+    /// The account's color index.
     pub account: u8,
-    /// What the bar stands for.
     pub kind: Kind,
-    /// Whether the job was started past one that waits before it.
+    /// Whether the job started ahead of one that was earlier in the queue.
     pub backfilled: bool,
-    /// Begin and end, in hours since the start.
+    /// Start and end, in hours since the run began.
     pub hours: (f64, f64),
-    /// Upper and lower edge, in nodes from the top.
+    /// Top and bottom edges, measured in node rows.
     pub lanes: (f32, f32),
 }
 
@@ -31,7 +30,7 @@ pub struct Bar {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
     pub name: String,
-    /// Upper and lower edge, in nodes from the top.
+    /// Top and bottom edges, measured in node rows.
     pub lanes: (f32, f32),
 }
 
@@ -43,7 +42,7 @@ pub struct NodeLanes {
     pub groups: Vec<Group>,
     /// How many nodes there are.
     pub nodes: f32,
-    /// What was left out, in words; usually nothing.
+    /// A note about omitted bars. Usually empty.
     pub left_out: String,
     /// What the jobs are called.
     pub names: Names,
@@ -51,7 +50,7 @@ pub struct NodeLanes {
 }
 
 impl NodeLanes {
-    /// All that was to be seen since `begin`, within the window.
+    /// Builds the bars for all activity since `begin` that falls within `window`.
     pub(super) fn of(world: &World, accounts: &Accounts, begin: SimTime, window: (f64, f64)) -> Self {
         let now = world.now();
         let mut view = NodeLanes {
@@ -100,7 +99,7 @@ impl NodeLanes {
         view
     }
 
-    /// Adds a bar for each group of lanes that touch each other, if it is in sight.
+    /// Adds a bar for each group of adjacent rows, unless it is outside the time window.
     fn add(&mut self, bar: &Bar, lanes: &[(f32, f32)]) {
         if bar.hours.1 < self.window.0 || bar.hours.0 > self.window.1 {
             return;
@@ -127,7 +126,7 @@ impl NodeLanes {
         }
     }
 
-    /// What stands at a place, topmost first.
+    /// The topmost bar at a position.
     pub fn at(&self, hours: f64, lane: f32) -> Option<&Bar> {
         let within = |bar: &&Bar| {
             (bar.hours.0..bar.hours.1).contains(&hours) && (bar.lanes.0..bar.lanes.1).contains(&lane)

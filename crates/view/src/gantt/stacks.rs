@@ -1,11 +1,11 @@
-//! Where in a node's lane a job stands.
+//! The vertical position of jobs within a node's Gantt row.
 
 use switchyard_model::{Fleet, NodeShare, SharedSort, SimTime};
 
-/// Where in a node's lane a job stands: at its GPUs, or, where only processors tell jobs apart, at the first place that is free.
+/// Positions jobs within a node's row: by GPU index, or in the first free range for CPU-only jobs.
 pub(super) struct Stacks<'a> {
     fleet: &'a Fleet,
-    /// For each node: until when which processors are taken.
+    /// Each node's occupied CPU ranges, with the time each is released.
     taken: Vec<Vec<(SimTime, u32, u32)>>,
 }
 

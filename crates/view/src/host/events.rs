@@ -1,4 +1,4 @@
-//! The payloads of `event`.
+//! Payloads of the `event` messages sent to the host page.
 
 use serde::Serialize;
 use switchyard_actions::events::sentence;
@@ -20,12 +20,12 @@ pub struct HostEvent {
     count: Option<u64>,
 }
 
-/// How many of a run's events the host has been told, or has passed over.
+/// How many of a run's events have been sent to the host page or skipped.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct EventCursor(u64);
 
 impl EventCursor {
-    /// Passes over all that has happened so far.
+    /// Skips all events so far.
     pub fn skip(&mut self, world: &World) {
         self.0 = world.events_dropped() + world.events().len() as u64;
     }

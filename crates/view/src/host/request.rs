@@ -1,4 +1,4 @@
-//! A host's request as the page's script hands it over, and whether this run can carry it out.
+//! Parses and validates requests from the host page.
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
@@ -9,7 +9,7 @@ use switchyard_actions::switch::backfill_wanted;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
 
-/// What is to be done before the host is answered.
+/// A request to carry out before replying to the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request<'a> {
     /// Nothing.
@@ -51,7 +51,7 @@ impl<'a> Request<'a> {
                 _,
             )
             | (Self::Seek(_) | Self::Captions(_), Some(_)) => Ok(request),
-            // Even a refusal would tell which jobs and nodes the file has.
+            // Even an error message would reveal which jobs and nodes the file has.
             (_, None) => Err(Refusal::new(
                 "private",
                 "This run uses the visitor's own files, so it is private. Call setState to replace it.",
@@ -85,7 +85,7 @@ fn stands(intent: &Intent, world: &World) -> bool {
     }
 }
 
-/// On a copy, so that a refusal goes to the host and not to the visitor, who did not ask.
+/// Tries an intent on a copy of the world, so that errors go to the host page instead of the user.
 fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
     if let Intent::Select(thing) = intent {
         selection::only(world, *thing)?;

@@ -1,4 +1,4 @@
-//! The payload of `state`.
+//! The payload of the `state` message sent to the host page.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use switchyard_sim::{JobState, World};
 
 const QUEUE_TOLD: usize = 20;
 
-/// What the page knows beside the world.
+/// Page state that isn't part of the simulation.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Shown<'a> {
     pub playing: bool,

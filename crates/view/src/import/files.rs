@@ -1,4 +1,4 @@
-//! What is said of the visitor's files: in the dialog, in a notice, and to scripts.
+//! Describes the user's files for the import dialog, notices and scripts.
 
 use std::sync::Arc;
 
@@ -15,28 +15,28 @@ use switchyard_settings::quotas::team_names;
 use super::ImportDialog;
 use super::size::describe_offer;
 
-/// A notice tells of so many files.
+/// Maximum number of files mentioned in a notice.
 const MOST_TOLD: usize = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dialog {
-    /// None while a run is loaded.
+    /// `None` while a run is loading.
     pub files: Option<Arc<FilesView>>,
-    /// The share that is done of what is being read, and its words.
+    /// The fraction read so far, and a progress label.
     pub progress: Option<(f32, String)>,
 }
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct FilesView {
-    /// What is wrong, but not with one file alone.
+    /// Problems that aren't specific to one file.
     pub problems: Vec<String>,
     pub rows: Vec<FileRow>,
     pub sections: Vec<Section>,
-    /// The likeliest first.
+    /// The clusters to offer, most likely first.
     pub offers: Vec<FleetOffer>,
     /// If the likeliest offer is a guessed cluster.
     pub size: Option<SizeQuestion>,
-    /// What to do while there is no offer.
+    /// Advice to show when there are no offers.
     pub hint: &'static str,
     /// Whether the New cluster form can use any of the files.
     pub can_plan: bool,
@@ -46,7 +46,7 @@ pub struct FilesView {
 pub struct FileRow {
     pub name: Arc<str>,
     pub standing: Standing,
-    /// What it is, or why it is left out.
+    /// The file's type, or why it was skipped.
     pub role: String,
     /// The word for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
     #[serde(skip)]
@@ -68,18 +68,18 @@ pub struct Section {
     pub lines: Vec<String>,
 }
 
-/// What a script is told of the files that came last.
+/// The result of the latest import, as reported to scripts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
 pub enum ImportView {
-    /// None of them could be read.
+    /// None of the files could be read.
     Failed { file: String, sentence: String },
     /// The trace that is chosen.
     Read(TraceReport),
 }
 
 impl FilesView {
-    /// What the list holds, for a screen that shows only its top.
+    /// A summary of the list, for screens too small to show all of it.
     pub fn tally(&self) -> String {
         let refused = self.rows.iter().filter(|row| row.standing == Standing::Refused).count();
         let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
@@ -251,7 +251,7 @@ impl ImportDialog {
                 .concat(),
             );
         }
-        // The assumptions of a snapshot have these notes among them.
+        // A snapshot already lists these notes among its assumptions.
         if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
             // The first notes are about ignored files, whose rows already give the reason.
             let in_rows = site.unused.iter().filter(|(_, why)| why.is_some()).count();
@@ -270,7 +270,7 @@ impl ImportDialog {
         sections
     }
 
-    /// Of the files that came last.
+    /// A notice about the most recently added files.
     pub(super) fn news(&self) -> String {
         let fresh = self.fresh().map(|entry| (entry, self.row(entry)));
         let said = fresh.filter(|(_, row)| row.action != Some("Play")).map(|(entry, row)| {

@@ -1,4 +1,4 @@
-//! Files in any order and company are each what they are.
+//! Tests that files are recognized in any order and combination.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_engine::import::{FleetChoice, Output, Reader, Receiver, TraceReport};

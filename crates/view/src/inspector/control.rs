@@ -1,4 +1,4 @@
-//! Replicas of the control plane and the signal, explained.
+//! Inspector views for control plane replicas and the queue's signal light.
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;

@@ -1,4 +1,4 @@
-//! A job, explained.
+//! The inspector view for a job.
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::inference::is_scaled_down;

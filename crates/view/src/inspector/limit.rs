@@ -6,14 +6,14 @@ use switchyard_model::{JobId, SimDuration};
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_sim::{JobState, Op, Order, World};
 
-/// The minutes that the buttons beside the field go through.
+/// The preset limits, in minutes, that the field's buttons step through.
 const STEPS: [u64; 19] =
     [1, 2, 5, 10, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 240, 480, 1_440, 2_880, 10_080];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LimitView {
     pub job: JobId,
-    /// The limit in force, or the last one that was asked for.
+    /// The current limit, or the most recently requested one.
     pub limit: SimDuration,
     is_committed: bool,
     /// How long the job has run.
@@ -21,7 +21,7 @@ pub struct LimitView {
 }
 
 impl LimitView {
-    /// Of a job that waits or runs.
+    /// Returns `None` unless `thing` is a pending or running job.
     pub fn of(world: &World, thing: Thing) -> Option<Self> {
         let Thing::Job(job) = thing else { return None };
         let record = world.cluster_state().job(job).filter(|_| !world.is_model_replica(job))?;
@@ -46,7 +46,7 @@ impl LimitView {
         }
     }
 
-    /// The next round limit above or below the field's.
+    /// The next preset limit above or below the field's value.
     pub fn step(&self, text: &str, longer: bool) -> Option<String> {
         let from = parse(text).unwrap_or(self.limit);
         let length = |minutes: &&u64| SimDuration::from_secs(*minutes * 60);
@@ -57,13 +57,13 @@ impl LimitView {
         next.map(u64::to_string)
     }
 
-    /// The order that the field asks for, if it holds another limit.
+    /// The intent to set the limit, if the field has a new, valid value.
     pub fn intent(&self, text: &str) -> Option<Intent> {
         let limit = parse(text).filter(|limit| *limit != self.limit && text != self.text())?;
         Some(Intent::Order(Order::SetLimit { job: self.job, limit }))
     }
 
-    /// What stands below the field.
+    /// The hint shown below the field.
     pub fn note(&self, text: &str) -> Option<&'static str> {
         match parse(text) {
             _ if text == self.text() => {

@@ -1,4 +1,4 @@
-//! Nodes, their GPUs, racks and switches, explained.
+//! Inspector views for nodes, GPUs, racks and switches.
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::Intent;
@@ -78,7 +78,7 @@ fn reliability(world: &World, id: NodeId, view: &mut InspectorView) {
     }
 }
 
-/// What the control plane holds of the node, and what is true; the two may differ for a while.
+/// Adds the node's actual state and the control plane's view of it, which may lag behind.
 fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
     let known = world.node_state(id).unwrap_or(NodeState::Joining);
     match known {
@@ -208,13 +208,13 @@ fn usage(world: &World, id: NodeId) -> (u32, u32) {
     (busy, fleet.node(id).map_or(0, |node| units_on(fleet, id, &node.capacity)))
 }
 
-/// Whether the control plane has heard what is wrong with a GPU.
+/// Whether the control plane knows a GPU's actual fault state.
 fn knows(world: &World, node: NodeId, gpu: u32) -> bool {
     let truth = world.agents().get(node.index()).and_then(|agent| agent.gpus().of(gpu));
     world.cluster_state().gpu_faults(node).of(gpu) == truth
 }
 
-/// Whether a cut stands between this end and the leader, or any replica if nobody leads.
+/// Whether this endpoint is partitioned from the leader or, if there is none, from any replica.
 pub(super) fn is_cut(world: &World, end: Endpoint) -> bool {
     let net = world.network();
     match world.leader() {
@@ -310,9 +310,9 @@ pub(crate) fn job_of(world: &World, thing: Thing) -> Option<JobId> {
     Some(part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units)?.job)
 }
 
-/// What runs on these units of a node.
+/// The job part running on these GPUs or CPUs of a node.
 fn part_on(gpus: bool, agent: &Agent, units: &[u32]) -> Option<RunningPart> {
-    // GPUs have numbers; processors are taken in the order of the jobs.
+    // GPUs have explicit indexes, while CPUs are assigned in job order.
     let mut before = 0;
     agent.running().find(|part| {
         let cpus = before..before + part.share.cpus;

@@ -43,7 +43,7 @@ pub enum Tone {
     Leader,
 }
 
-/// A state in a word or two.
+/// A short status badge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chip {
     pub words: String,
@@ -54,32 +54,32 @@ pub struct Chip {
     is_all_clear: bool,
 }
 
-/// One line of facts.
+/// A labeled value in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
     pub label: &'static str,
     /// Its value, with unit.
     pub value: String,
-    /// A link to what it names.
+    /// The object that the value links to.
     pub link: Option<Thing>,
-    /// How it is defined, where that is not plain.
+    /// A definition, if the label needs one.
     pub about: Option<String>,
 }
 
-/// Something that can be done to the thing.
+/// An action button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Act {
     pub intent: Intent,
-    /// The words on the button.
+    /// The button label.
     pub words: String,
-    /// The label of its key.
+    /// The keyboard shortcut's label.
     pub key: Option<String>,
 }
 
-/// Free units on each node, against what one node must give.
+/// A bar chart of free GPUs or CPUs per node, compared with what a job needs per node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FreeBars {
-    /// Free units by node.
+    /// Free GPUs or CPUs on each node.
     pub free: Vec<u32>,
     /// What is needed on one node.
     pub need: u32,
@@ -95,9 +95,9 @@ pub struct InspectorView {
     pub thing: Thing,
     /// Its name.
     pub title: String,
-    /// The number of its account, for a swatch.
+    /// The account's color index, for a swatch.
     pub account: Option<u8>,
-    /// What else is selected, and so shares what is done.
+    /// Names the other selected objects, which actions also apply to.
     pub with: Option<String>,
     /// How it stands.
     pub chips: Vec<Chip>,
@@ -107,21 +107,21 @@ pub struct InspectorView {
     pub detail: String,
     /// Further explanation for the full inspector; may be empty.
     pub evidence: String,
-    /// Free units by node, for a job that waits.
+    /// Free GPUs or CPUs per node, for a pending job.
     pub bars: Option<FreeBars>,
-    /// The time limit of a job that waits or runs.
+    /// The time limit of a pending or running job.
     pub limit: Option<limit::LimitView>,
     /// The priority of a pending job.
     pub priority: Option<priority::PriorityView>,
     pub facts: Vec<Fact>,
-    /// What can be done.
+    /// The available actions.
     pub acts: Vec<Act>,
     /// The node that shows the thing when it is opened.
     pub opens: Option<NodeId>,
 }
 
 impl InspectorView {
-    /// Explains a thing of a world; nothing if the world has no such thing.
+    /// Describes an object, or returns `None` if it doesn't exist.
     pub fn of(world: &World, accounts: &Accounts, thing: Thing) -> Option<Self> {
         let mut view = match thing {
             Thing::Job(job) => job::view(world, accounts, job),
@@ -175,7 +175,7 @@ impl InspectorView {
         Some(view)
     }
 
-    /// Explains the last of what is selected, and names the others.
+    /// Describes the most recently selected object and lists the others.
     pub fn of_selection(world: &World, accounts: &Accounts, selection: &[Thing]) -> Option<Self> {
         let (last, others) = selection.split_last()?;
         let mut view = Self::of(world, accounts, *last)?;
@@ -218,7 +218,7 @@ impl InspectorView {
         self.facts.push(Fact { label, value: value.into(), link: None, about: None });
     }
 
-    /// How the last fact is defined.
+    /// Adds a definition to the most recently added fact.
     fn about(&mut self, about: impl Into<String>) {
         if let Some(fact) = self.facts.last_mut() {
             fact.about = Some(about.into());
@@ -248,7 +248,7 @@ fn is_on(fault: &Fault, thing: Thing) -> bool {
     }
 }
 
-/// The button of a command, labelled as its row says.
+/// A button for a command, with the label from `describe_command`.
 pub(crate) fn command_act(world: &World, command: Command) -> Act {
     let label = describe_command(world.fleet(), world.names(), &command).label;
     act(Intent::Do(command), &label)

@@ -1,4 +1,4 @@
-//! The services beside the control plane, explained.
+//! Inspector views for the storage and accounting services.
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;

@@ -1,4 +1,4 @@
-//! What the scene draws beside the things that can be selected: crown, rings, cables, walls. These can be pointed at, too.
+//! Hit testing for scene details that can be hovered but not selected, such as the crown, rings, cables and walls.
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
@@ -13,9 +13,9 @@ use super::racks::{PlacedRack, full_racks, spine_poses};
 use super::services::service_pipe;
 use crate::scene_state::{Health, Kind, LOG_CELLS, Node, Role, SceneState};
 
-/// How far a ray may miss a thin line, in metres.
+/// Hit tolerance for thin lines, in meters.
 const THIN: f32 = 0.07;
-/// Of more messages than these, none could be pointed at.
+/// Message limit for hit testing. With more, they are too dense to point at.
 const MESSAGES: usize = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub enum Detail {
     Message(Kind),
     ReplicaLink,
     Reservation,
-    /// What a node wears that is not up.
+    /// The status icon of a node that isn't up.
     NodeMark(Health),
     Wall,
     Cable,
@@ -37,7 +37,7 @@ pub enum Detail {
     Lane,
 }
 
-/// A detail as a line through the scene.
+/// A detail's shape as a polyline, for hit testing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outline {
     pub detail: Detail,
@@ -47,7 +47,7 @@ pub struct Outline {
 }
 
 impl Outline {
-    /// Its point that is nearest to the ray, if the ray touches it.
+    /// The point on the outline nearest to the ray, if the ray hits it.
     fn touched(&self, ray: &Ray) -> Option<Vec3> {
         let across = |point: Vec3| (point - ray.origin).reject_from_normalized(ray.direction);
         let nearest = self.points.windows(2).map(|pair| {
@@ -59,7 +59,7 @@ impl Outline {
     }
 }
 
-/// All details, the fine ones before those that they lie on.
+/// The outlines of all details, with small ones before the larger ones beneath them.
 pub fn outlines(scene: &SceneState) -> Vec<Outline> {
     let mut all = Vec::new();
     let mut add = |detail, points, reach| all.push(Outline { detail, points, reach });
@@ -152,7 +152,7 @@ pub fn pick_detail(scene: &SceneState, ray: &Ray) -> Option<(Detail, Vec3)> {
     }
     outlines(scene).iter().find_map(|outline| {
         let at = outline.touched(ray)?;
-        // One looks through a wall at what is behind it.
+        // Walls are transparent, so objects behind them take priority.
         let is_before = |distance| {
             outline.detail != Detail::Wall && at.distance(ray.origin) < distance + 1.5 * outline.reach
         };

@@ -1,4 +1,4 @@
-//! Where the camera has to stand so that the yard, or one thing, fills the free part of the canvas.
+//! Positions the camera so that the cluster, or one object, fills the uncovered part of the canvas.
 
 use glam::{Vec2, Vec3, vec3};
 use switchyard_actions::camera::{DISTANCE, View};
@@ -23,7 +23,7 @@ use crate::staging::Formation;
 
 /// The vertical field of view, in degrees.
 pub const FOV_DEG: f32 = 18.0;
-/// Height of the camera at home, in degrees over the horizon.
+/// The default camera pitch, in degrees above the horizon.
 pub const HOME_PITCH_DEG: f32 = 15.5;
 
 /// The view from a yaw and a pitch in which all `points` just fit into a rectangle of `free` pixels. If they are drawn at a smaller
@@ -203,7 +203,7 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
     points
 }
 
-/// The view that frames one thing, from where the camera looks now.
+/// A view that frames one object from the camera's current direction.
 pub fn frame(bounds: &Bounds, now: &View, free: Vec2, canvas_height: f32) -> View {
     // A small thing is shown with its surroundings: at least 1.6 m.
     let half = (bounds.size * 0.5).max(Vec3::splat(0.8)) * bounds.pose.scale;

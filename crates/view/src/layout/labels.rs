@@ -1,4 +1,4 @@
-//! Words that belong to places in the picture; the panels paint them flat on the screen.
+//! Text labels anchored to 3D positions. The panels draw them in screen space.
 
 use glam::{Vec3, vec2, vec3};
 use switchyard_actions::thing::Thing;
@@ -21,18 +21,18 @@ use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, S
 /// Where the labels of the queue are, relative to the lane.
 const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
 
-/// Words at a place.
+/// Text anchored to a position in the scene.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// The place in the world; the text is centred on it.
+    /// The world position that the text is centered on.
     pub at: Vec3,
     /// The words.
     pub text: String,
-    /// What they are, which gives their looks.
+    /// Determines the label's style.
     pub kind: LabelKind,
-    /// What they belong to.
+    /// The object that the label belongs to.
     pub thing: Option<Thing>,
-    /// Where something else begins that the words must not cover; they are left out while the picture is too small.
+    /// A point that the text must not reach. The label is hidden if it doesn't fit.
     pub until: Option<Vec3>,
 }
 
@@ -42,9 +42,9 @@ pub enum LabelKind {
     Part,
     /// Name of a smaller part, to the right of it.
     Aside,
-    /// Name of a rack, on the floor before it.
+    /// A rack's name, on the floor in front of it.
     Rack,
-    /// Names of the racks of a far row, left of it.
+    /// The rack names of a distant row, to its left.
     Row,
     /// The role of a replica, to the right of its point.
     Replica,
@@ -91,7 +91,6 @@ impl Label {
     }
 }
 
-/// All labels of a scene state.
 pub fn labels(scene: &SceneState) -> Vec<Label> {
     let mut out = state_labels(scene);
     rack_names(scene, &mut out);
@@ -200,7 +199,7 @@ fn nvswitch(scene: &SceneState) -> Option<Label> {
     Some(Label { until: Some(place.pose.world(edge)), ..label })
 }
 
-/// Words in a box above the rack of a node.
+/// A boxed label above a node's rack.
 pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
     let rack = scene.find_node(node)?.0;
     let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
@@ -208,7 +207,7 @@ pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
     Some(Label::new(at, text, LabelKind::Tag))
 }
 
-/// For whom nodes are kept free, above the rack that has the most of them.
+/// A label naming the job with the reservation, above the rack with the most reserved nodes.
 fn reservation(scene: &SceneState) -> Option<Label> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
@@ -242,7 +241,7 @@ pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         {
             let lip = shape.face(i).0.part(vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
             let edge = place.pose.world(lip - Vec3::X * shape.size.x / 2.0);
-            // Left of the first rack is the floor; the names of others stand on half of their own trays.
+            // The first rack has free space to its left. In other racks, names overlap half of their own trays.
             let is_first = rack.id == scene.racks[0].id;
             out.push(Label {
                 at: if is_first { edge } else { place.pose.world(lip) },
@@ -348,7 +347,7 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     }
 }
 
-/// Stands for the waiting jobs that the lane has no room for.
+/// A label for the pending jobs that don't fit in the queue lane.
 pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
     let blocks = lane_blocks(scene);
     let more =

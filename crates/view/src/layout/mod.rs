@@ -1,4 +1,4 @@
-//! Where everything stands: plain geometry over a [`SceneState`](crate::scene_state::SceneState), in metres.
+//! Scene layout: geometry computed from a [`SceneState`](crate::scene_state::SceneState), in meters.
 //!
 //! The queue is in front, the replicas are behind it, and the racks are at the back, on an arc or in a [`hall`]. Drawing, the
 //! camera and the pointer all use this geometry, so they agree.

@@ -11,7 +11,7 @@ use super::racks::node_face;
 use crate::scene_state::SceneState;
 use crate::staging::Formation;
 
-/// A hanging cable from `a` to `b` as `steps` pieces.
+/// A sagging cable from `a` to `b`, with `steps` segments.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
     (0..=steps)
         .map(|i| {
@@ -80,7 +80,7 @@ impl Way {
     }
 }
 
-/// The middle of the underside of a slot in the world, and the pose it stands in.
+/// The world pose of a slot's bottom center.
 pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -> Option<Pose> {
     let (node, face, rack) = node_face(scene, node)?;
     Some(face.tile(usize::from(slot), node.slots.len()).bounds(&rack, 0.0).pose)

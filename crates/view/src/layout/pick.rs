@@ -1,4 +1,4 @@
-//! What a pointer's ray hits first: upright boxes about the things of the scene state.
+//! Ray picking against the bounding boxes of scene objects.
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
@@ -15,16 +15,15 @@ use crate::scene_state::{SceneState, ServiceKind};
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ray {
-    /// Where it begins.
     pub origin: Vec3,
-    /// Its direction, of length 1.
+    /// A unit vector.
     pub direction: Vec3,
 }
 
-/// A box that stands upright on the middle of its underside.
+/// An upright bounding box, anchored at its bottom center.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bounds {
-    /// Middle of the underside and turn.
+    /// The position of the bottom center, and the rotation.
     pub pose: Pose,
     /// Width, height and depth.
     pub size: Vec3,
@@ -89,7 +88,7 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     best
 }
 
-/// The box about a thing, for outlines and for framing; `None` if it is not on the scene state.
+/// An object's bounding box, for outlines and framing, or `None` if it isn't in the scene.
 pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     match thing {
         Thing::Rack(_)
@@ -113,8 +112,8 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     }
 }
 
-/// The box that the camera shows of a thing: of a job that runs, the one about all its slots; of one that waits beyond the
-/// lane, the lane's end.
+/// The box that the camera frames for an object. This covers all slots of a running job, or the end of the
+/// lane for a pending job that isn't drawn.
 pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     if let Thing::Replica(_) = thing {
         // Its neighbors are partly in view, even on a phone.

@@ -1,29 +1,29 @@
-//! A place on the floor plan with the direction that it faces.
+//! Positions and orientations in the scene.
 
 use glam::{Quat, Vec3};
 
 use super::measures::CENTRE;
 
-/// A position and a turn about the upright axis.
+/// A position, a rotation around the vertical axis and a scale.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pose {
     /// Position in the world.
     pub at: Vec3,
-    /// Turn about y in radians; 0 faces the viewer (+z).
+    /// Rotation around y in radians, where 0 faces the viewer (+z).
     pub yaw: f32,
     /// The length in the world of one meter of its own frame. It is below 1 in a large [hall](super::hall).
     pub scale: f32,
 }
 
 impl Pose {
-    /// A pose on a circle about the centre of the yard, facing the centre; `angle` in radians, 0 straight
-    /// behind the centre, positive to the right.
+    /// A pose on a circle around the scene's center, facing inward. `angle` is in radians, with 0 directly
+    /// behind the center and positive to the right.
     pub fn on_arc(radius: f32, angle: f32) -> Self {
         let at = CENTRE + radius * Vec3::new(angle.sin(), 0.0, -angle.cos());
         Self { at, yaw: -angle, scale: 1.0 }
     }
 
-    /// A pose without turn.
+    /// A pose with no rotation.
     pub const fn upright(at: Vec3) -> Self {
         Self { at, yaw: 0.0, scale: 1.0 }
     }
@@ -33,22 +33,22 @@ impl Pose {
         Self { at: self.at.with_y(y), ..self }
     }
 
-    /// Where a point of this pose's own frame lies in the world.
+    /// Transforms a point from local to world space.
     pub fn world(&self, local: Vec3) -> Vec3 {
         self.at + Quat::from_rotation_y(self.yaw) * local * self.scale
     }
 
-    /// Where a point of the world lies in this pose's own frame.
+    /// Transforms a point from world to local space.
     pub fn local(&self, world: Vec3) -> Vec3 {
         Quat::from_rotation_y(-self.yaw) * (world - self.at) / self.scale
     }
 
-    /// A direction of the world, seen in this pose's own frame.
+    /// Transforms a direction from world to local space.
     pub fn local_direction(&self, world: Vec3) -> Vec3 {
         Quat::from_rotation_y(-self.yaw) * world / self.scale
     }
 
-    /// The pose of something that stands at `local` in this pose's own frame and faces the same way.
+    /// A pose at the local position `local`, with the same orientation.
     pub fn child(&self, local: Vec3) -> Self {
         Self { at: self.world(local), ..*self }
     }

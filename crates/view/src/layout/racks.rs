@@ -17,19 +17,19 @@ use crate::scene_state::{Health, Node, Rack, SceneState};
 /// A rack's place: its row from the front, its pod, and its pose.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RackPlace {
-    /// Row, 0 is the first.
+    /// Row index, starting at 0.
     pub row: usize,
     pub pod: usize,
     /// Its angle on the arc in radians, where 0 is straight behind the center. `None` in a hall.
     pub angle: Option<f32>,
-    /// Where it stands, on the floor.
+    /// The rack's position on the floor.
     pub pose: Pose,
 }
 
-/// Up to this many racks are all drawn with what stands in them.
+/// With up to this many racks, all are drawn in full detail.
 const ALL_NEAR: usize = 40;
 
-/// Whether some of `count` racks are too far to see what stands in them.
+/// Whether some of `count` racks are too distant to draw in full detail.
 pub const fn has_far_racks(count: usize) -> bool {
     count > ALL_NEAR
 }
@@ -171,7 +171,7 @@ fn rack_place(rack: usize, count: usize) -> RackPlace {
     RackPlace { row: 0, pod: 0, angle: Some(angle), pose: Pose::on_arc(RACK_RADIUS, angle) }
 }
 
-/// Poses of `count` spine switches, on their underside.
+/// The poses of `count` spine switches, anchored at the bottom.
 pub fn spine_poses(count: usize) -> Vec<Pose> {
     (0..count)
         .map(|i| {

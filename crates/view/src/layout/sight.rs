@@ -1,5 +1,5 @@
-//! How the world falls onto the canvas: a perspective lens whose middle can lie anywhere on it, so that the yard stands in the
-//! middle of the free rectangle without being looked at askew.
+//! An off-axis perspective projection, which centers the cluster in the uncovered part of the canvas without
+//! rotating the camera.
 
 use glam::{Mat4, Quat, Vec2, Vec3};
 use switchyard_actions::camera::View;
@@ -32,12 +32,12 @@ pub(super) fn on_picture_plane(view: &View, points: &[Vec3]) -> impl Iterator<It
     })
 }
 
-/// A view through the lens onto a canvas.
+/// A camera and its projection onto the canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sight {
-    /// Where the eye is.
+    /// The camera's position.
     pub position: Vec3,
-    /// How it is turned from its rest, looking along -z.
+    /// The camera's rotation, relative to looking along -z.
     pub turn: Quat,
     /// Size of the canvas in logical pixels.
     pub canvas: Vec2,
@@ -45,12 +45,12 @@ pub struct Sight {
     middle: Vec2,
     /// Half the height of the picture at a depth of one meter.
     half_height: f32,
-    /// Nearest distance that is seen.
+    /// Distance to the near clipping plane.
     near: f32,
 }
 
 impl Sight {
-    /// Looks at the view's target, which lies at the point `target` of a canvas; both in logical pixels.
+    /// Projects the view's target onto the canvas point `target`. `canvas` and `target` are in logical pixels.
     pub fn new(view: &View, canvas: Vec2, target: Vec2) -> Self {
         let canvas = canvas.max(Vec2::ONE);
         let off = (target - canvas / 2.0) / (canvas / 2.0);
@@ -70,7 +70,7 @@ impl Sight {
         self.canvas.x / self.canvas.y
     }
 
-    /// Turns places of the world into those on the canvas. Depths go from 1 for the nearest to 0 for what is endlessly far away.
+    /// The view-projection matrix. Depth is reversed: 1 at the near plane and 0 at infinity.
     pub fn clip_from_world(&self) -> Mat4 {
         let mut clip =
             Mat4::perspective_infinite_reverse_rh(2.0 * self.half_height.atan(), self.aspect(), self.near);
@@ -79,7 +79,7 @@ impl Sight {
         clip * Mat4::from_rotation_translation(self.turn, self.position).inverse()
     }
 
-    /// Where a place of the world is seen, in logical pixels; nothing if it lies behind the eye.
+    /// Projects a world position to logical pixels, or returns `None` if it is behind the camera.
     pub fn point(&self, at: Vec3) -> Option<Vec2> {
         let clip = self.clip_from_world() * at.extend(1.0);
         let share = Vec2::new(clip.x, -clip.y) / clip.w;
@@ -92,7 +92,7 @@ impl Sight {
             / (2.0 * self.half_height * (self.position - at).dot(self.turn * Vec3::Z).max(self.near))
     }
 
-    /// What a point of the canvas looks along.
+    /// The ray through a point on the canvas.
     pub fn ray(&self, at: Vec2) -> Ray {
         let share = at / self.canvas * 2.0 - 1.0;
         let plane = (Vec2::new(share.x, -share.y) - self.middle) * self.half_height;

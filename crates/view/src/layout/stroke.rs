@@ -1,6 +1,6 @@
-//! A line drawn over the picture by hand, and whom it parts from the others.
+//! Finds the hosts that a freehand stroke separates from the rest.
 //!
-//! A line parts the whole plane: it goes on beyond its ends. One that comes back to its begin is a ring round some.
+//! An open stroke is extended at both ends to divide the plane. A closed stroke encircles hosts.
 
 use std::collections::BTreeSet;
 use std::f32::consts::{PI, TAU};
@@ -14,11 +14,11 @@ use super::measures::{REPLICA, SIGNAL};
 use super::racks::placed_racks;
 use crate::scene_state::SceneState;
 
-/// Shorter strokes are slips of the hand, in pixels.
+/// Minimum stroke length in pixels. Shorter strokes are treated as accidental.
 const SHORTEST: f32 = 24.0;
-/// A stroke whose ends are nearer than this share of its length is a ring.
+/// A stroke is closed if the gap between its ends is less than this fraction of its length.
 const RING: f32 = 0.2;
-/// The last pixels at each end give the direction in which the line goes on.
+/// How many pixels at each end determine the direction in which a stroke is extended.
 const END: f32 = 24.0;
 /// Farther than any canvas reaches, in pixels.
 const FAR: f32 = 20_000.0;
@@ -37,14 +37,14 @@ pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
     replicas.chain(nodes).chain([login]).collect()
 }
 
-/// Whether a stroke comes back to its begin.
+/// Whether a stroke ends near its start.
 pub fn is_ring(stroke: &[Vec2]) -> bool {
     let (Some(first), Some(last)) = (stroke.first(), stroke.last()) else { return false };
     first.distance(*last) < RING * length(stroke)
 }
 
-/// Those that a stroke parts from the others: who is inside a ring, or the fewer on one side of a line. Empty if it parts
-/// nobody from nobody.
+/// The hosts inside a closed stroke, or the smaller group on one side of an open stroke. Empty if the stroke
+/// separates nothing.
 pub fn parted(stroke: &[Vec2], hosts: &[(Endpoint, Vec2)]) -> BTreeSet<Endpoint> {
     if length(stroke) < SHORTEST {
         return BTreeSet::new();
@@ -64,7 +64,7 @@ fn length(stroke: &[Vec2]) -> f32 {
     stroke.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }
 
-/// The stroke with straight ends that leave the canvas, closed far outside of it.
+/// Extends a stroke at both ends and closes it into a polygon far outside the canvas.
 pub fn beyond(stroke: &[Vec2]) -> Vec<Vec2> {
     let (Some(&first), Some(&last)) = (stroke.first(), stroke.last()) else { return Vec::new() };
     let before = |end: Vec2, mut others: std::slice::Iter<'_, Vec2>, back: bool| {
@@ -76,7 +76,7 @@ pub fn beyond(stroke: &[Vec2]) -> Vec<Vec2> {
     let mut border = vec![first + out * FAR];
     border.extend_from_slice(stroke);
     border.push(last + on * FAR);
-    // Back to the begin on a circle about everything.
+    // Close the polygon along a circle that encloses everything.
     let (from, to) = (on.to_angle(), out.to_angle());
     let turn = (to - from).rem_euclid(TAU);
     let steps = (turn / (PI / 6.0)).ceil().max(1.0) as u32;

@@ -1,4 +1,4 @@
-//! What the visitor did in the scene or the terminal, as changes to the snapshot.
+//! Converts the user's actions in the scene or terminal into changes to the snapshot.
 
 use switchyard_actions::words::node_name;
 use switchyard_model::SimTime;
@@ -6,11 +6,11 @@ use switchyard_sim::{Command, Intervention, Order};
 
 use super::{Change, ChangeKind, LiveCluster};
 
-/// The changes, and whether something was done that is none.
+/// Returns the changes, and whether any action couldn't be converted.
 pub(super) fn changes(live: &LiveCluster, acts: &[Intervention]) -> (Vec<Change>, bool) {
     let (mut all, mut left_out) = (Vec::<Change>::new(), false);
     for Intervention { command, .. } in acts {
-        // Its running jobs are requeued in the scene, and run on in the tab.
+        // The scene requeues the node's running jobs, but the forecast lets them continue.
         left_out |= matches!(command, Command::Drain { down: true, .. });
         match (change(live, command), all.last_mut()) {
             (None, _) => left_out = true,

@@ -20,10 +20,10 @@ pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 use crate::queues::QueuesView;
 
-/// Where the site has the example.
+/// The example snapshot's path on the website.
 pub const EXAMPLE: &str = "snapshots/example.txt";
 
-/// The changes that can be typed: each kind, what it is called after "What if I", and what to type.
+/// Each kind of typed change, its label after "What if I", and an input hint.
 pub const CHANGES: [(ChangeKind, &str, &str); 9] = [
     (ChangeKind::Drain, "drain", "nodes, e.g. n[01-04]"),
     (ChangeKind::Resume, "resume", "nodes, or all"),
@@ -36,7 +36,7 @@ pub const CHANGES: [(ChangeKind, &str, &str); 9] = [
     (ChangeKind::Policy, "schedule with", "bf_window=2880"),
 ];
 
-/// Policies to put beside the site's own: their names on the page, and as `--policy` takes them.
+/// Policies to compare with the site's own, as display names and `--policy` values.
 pub const POLICIES: [(&str, &str); 7] = [
     ("Same order, no backfill", "backfill=off"),
     ("Same order, EASY backfill", "discipline=easy-machine"),
@@ -56,22 +56,22 @@ pub struct NowView {
     /// None without a snapshot.
     pub live: Option<Arc<LiveCluster>>,
     pub find: String,
-    /// Those made in the tab.
+    /// The changes made in this tab.
     pub changes: Vec<Change>,
     /// Why the last change was refused, or the forecast failed.
     pub problem: Option<String>,
-    /// How the tab relates to a scene that has moved on.
+    /// A note on how the forecast relates to the scene, once the scene has changed.
     pub scene_note: &'static str,
     pub answer: Option<Arc<Answer>>,
     /// The answer's queues, with a caption that says which moment they show.
     pub queues: Option<Arc<(&'static str, QueuesView)>>,
     /// Whether the answer is to an earlier question.
     pub is_stale: bool,
-    /// The share of the runs that is done, while some are missing.
+    /// The fraction of runs completed, while the forecast is in progress.
     pub progress: Option<f32>,
-    /// How far ahead the bars of starts reach.
+    /// The length of the start time axis.
     pub axis: SimDuration,
-    /// The command line that gives the same.
+    /// The equivalent command line.
     pub command: String,
 }
 

@@ -10,9 +10,9 @@ use switchyard_sim::Intervention;
 use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
 use crate::queues::QueuesView;
 
-/// So many jobs are listed; a search finds the others.
+/// Maximum number of jobs listed. The rest can be found by searching.
 const ROWS: usize = 500;
-/// "Look further" multiplies the work by this.
+/// The factor by which "Look further" raises the work budget.
 const FURTHER: u32 = 4;
 const AXIS_HOURS: [u64; 10] = [1, 2, 4, 8, 12, 24, 48, 96, 168, 336];
 
@@ -22,9 +22,9 @@ pub struct NowState {
     job: Option<JobId>,
     effort: u32,
     price: Option<Price>,
-    /// Those made in the scene or the terminal.
+    /// The changes made in the scene or the terminal.
     acts: Vec<Change>,
-    /// What the worker is busy with, and what it last answered or failed at.
+    /// The question that the worker is processing. `answered` is the last one that it finished or failed.
     asked: Option<Question>,
     answered: Option<Question>,
 }
@@ -38,7 +38,7 @@ impl NowState {
         self.view.live.as_ref()
     }
 
-    /// Returns why it is refused, if it is.
+    /// Applies an intent, and returns an error message if it is rejected.
     pub fn apply(&mut self, intent: &NowIntent) -> Option<String> {
         let view = &mut self.view;
         view.problem = None;
@@ -64,12 +64,12 @@ impl NowState {
         std::mem::replace(&mut self.price, price) != price
     }
 
-    /// The tab tells about the job that is selected in the scene.
+    /// Focuses the tab on the job selected in the scene.
     pub fn select(&mut self, job: Option<JobId>) {
         self.job = job.filter(|job| self.live().is_some_and(|live| live.reported(*job).is_some()));
     }
 
-    /// `has_moved` tells whether the scene's time has left the snapshot's.
+    /// Syncs with the scene's actions. `has_moved` is whether the scene has advanced past the snapshot's time.
     pub fn follow_scene(&mut self, acts: &[Intervention], has_moved: bool) {
         let Some(live) = self.live() else { return };
         let (changes, left_out) = acts::changes(live, acts);
@@ -92,7 +92,7 @@ impl NowState {
         self.acts = changes;
     }
 
-    /// Without remedies, which take longer and are asked for afterwards.
+    /// The current question, without remedies. Those take longer and are requested afterward.
     fn question(&self) -> Question {
         let changes = [self.acts.clone(), self.view.changes.clone()].concat();
         Question {
@@ -122,7 +122,7 @@ impl NowState {
         self.asked.as_ref()
     }
 
-    /// Returns what to tell a screen reader.
+    /// Handles a reply from the worker, and returns an announcement for screen readers.
     pub fn receive(&mut self, reply: Result<Step, String>) -> Option<String> {
         let asked = self.asked.take()?;
         self.view.progress = None;
@@ -189,7 +189,7 @@ fn queues(live: &LiveCluster, answer: &Answer) -> Option<(&'static str, QueuesVi
     Some((caption, QueuesView::of_forecast(chart, live)))
 }
 
-/// A round length that holds the likely starts of most listed jobs.
+/// A round axis length that covers the likely start times of most listed jobs.
 fn axis(live: &LiveCluster, answer: &Answer) -> SimDuration {
     let starts = || answer.rows.iter().filter_map(|row| row.start.about.at());
     let lengths = AXIS_HOURS.map(|hours| SimDuration::from_secs(hours * 3_600));

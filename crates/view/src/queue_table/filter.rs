@@ -1,4 +1,4 @@
-//! Which part of the queue is shown: all jobs, those of one account or for one reason, or how many there are of each.
+//! Filters and groups the queue by account or pending reason.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,14 +8,13 @@ use switchyard_actions::queue::{Cause, QueueFilter, Waiters, Why};
 use switchyard_model::SimTime;
 use switchyard_sim::JobRecord;
 
-/// What several waiting jobs come to.
+/// Totals for a set of pending jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// How many there are.
     pub jobs: usize,
-    /// GPUs that they ask for.
+    /// Total GPUs requested.
     pub gpus: u64,
-    /// Processors that they ask for.
+    /// Total CPUs requested.
     pub cpus: u64,
     /// When the first of them entered the queue.
     pub oldest: Option<SimTime>,
@@ -34,20 +33,20 @@ impl Tally {
     }
 }
 
-/// Jobs that wait and have something in common.
+/// Pending jobs with the same account or reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// What shows them.
+    /// The filter that selects these jobs.
     pub filter: QueueFilter,
-    /// What they have in common.
+    /// The account or reason.
     pub name: Arc<str>,
-    /// The number of their account, if that is what they have in common.
+    /// The account's color index, when grouping by account.
     pub account: Option<u8>,
-    /// What they come to.
+    /// The group's totals.
     pub tally: Tally,
 }
 
-/// The groups of those who wait, the largest first.
+/// Groups the pending jobs, largest group first.
 pub(super) fn groups(waiters: &Waiters, accounts: &Accounts, by: QueueFilter) -> Vec<Group> {
     let mut tallies: BTreeMap<QueueFilter, Tally> = BTreeMap::new();
     for waiter in waiters.all() {
@@ -76,7 +75,7 @@ pub(super) fn groups(waiters: &Waiters, accounts: &Accounts, by: QueueFilter) ->
     groups
 }
 
-/// The places of those that a filter shows, in queue order, and what they come to.
+/// The queue positions of the jobs that match a filter, in order, and their totals.
 pub(super) fn chosen(waiters: &Waiters, accounts: &Accounts, filter: QueueFilter) -> (Vec<u32>, Tally) {
     let mut tally = Tally::default();
     let mut places = Vec::new();

@@ -1,4 +1,4 @@
-//! Which rows the table has, in which order: worked out anew only when the queue itself has changed.
+//! The queue table's rows and their order, cached until the queue changes.
 
 use std::sync::Arc;
 
@@ -12,23 +12,23 @@ use super::sort::{self, Sort};
 /// The rows of the table.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Listing {
-    /// The places of the rows, unless they are all, in queue order.
+    /// Each row's queue position, or `None` if all jobs are shown in queue order.
     pub(super) order: Option<Arc<[u32]>>,
     /// Rows for groups of jobs, if the filter asks for them.
     pub(super) groups: Arc<[Group]>,
-    /// What the rows come to, unless they are all.
+    /// Totals for the filtered rows, or `None` without a filter.
     pub(super) tally: Option<Tally>,
-    /// Priorities by place, if the policy has any.
+    /// Priorities by queue position, if the policy uses them.
     pub(super) priorities: Option<Arc<[f64]>>,
     /// Whether they come from a script.
     pub(super) is_scripted: bool,
-    /// What it was made of.
+    /// The cache key of the queue that this listing was built from.
     line: Option<Line>,
     asked: (Sort, QueueFilter),
 }
 
 impl Listing {
-    /// The rows of this queue; `before` is taken as it is if nothing has changed since.
+    /// Builds the rows, reusing `before` if nothing has changed.
     pub(super) fn of(
         world: &World,
         waiters: &Waiters,
@@ -61,7 +61,7 @@ impl Listing {
     }
 }
 
-/// What the leader's scheduler gives each, by place; nothing under a policy without priorities.
+/// Each job's priority by queue position, or `None` if the policy has no priorities.
 fn priorities(world: &World, waiters: &Waiters) -> Option<Arc<[f64]>> {
     let controller = world.leader()?.0.controller()?;
     let of = |job| {
@@ -69,7 +69,7 @@ fn priorities(world: &World, waiters: &Waiters) -> Option<Arc<[f64]>> {
             .score_of(job, controller.planned_at())
             .or_else(|| Some(controller.priority_of(job, world.now())?.priority))
     };
-    // The first that the scheduler knows tells whether there are any.
+    // Return early if no job has a priority.
     waiters.jobs().find_map(of)?;
     Some(waiters.jobs().map(|job| of(job).unwrap_or(f64::NAN)).collect())
 }

@@ -1,7 +1,6 @@
-//! The queue as a table: who waits, in which order, and the one reason why.
+//! The queue table: pending jobs in order, each with its reason.
 //!
-//! A row holds what its words are made of and not the words, so that a queue of thousands costs little and only the
-//! rows on screen are written out.
+//! Rows hold data instead of text. Only visible rows are formatted, which keeps long queues cheap.
 
 mod filter;
 mod listing;
@@ -23,19 +22,19 @@ use listing::Listing;
 pub use filter::{Group, Tally};
 pub use sort::Sort;
 
-/// The axis of expected starts is one of these, in minutes.
+/// Possible lengths of the expected start axis, in minutes.
 const AXES: [u64; 9] = [15, 30, 60, 120, 240, 480, 1_440, 2_880, 10_080];
-/// The axis fits so many jobs at the front of the queue.
+/// The axis is sized to fit this many jobs from the front of the queue.
 const FIRST: usize = 40;
 
-/// A job that waits.
+/// The row of a pending job.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QueueRow {
     /// Its place in the queue, from 1.
     pub place: usize,
-    /// What it asks for.
+    /// The job's request.
     pub spec: Arc<JobSpec>,
-    /// The number of its account.
+    /// The account's color index.
     pub account: u8,
     /// The GPUs that it requests, or the CPUs on a cluster without GPUs.
     pub units: u32,
@@ -48,7 +47,7 @@ pub struct QueueRow {
 }
 
 impl QueueRow {
-    /// Where its expected start stands on an axis that begins `now`: 1 is its end, and more lies beyond it.
+    /// The expected start as a fraction of an axis that begins at `now`. Values above 1 are past its end.
     pub fn start_on(&self, now: SimTime, axis: SimDuration) -> Option<f32> {
         let Expected::At(at) = self.waiter.expected() else { return None };
         Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
@@ -85,15 +84,14 @@ impl QueueRow {
 /// The queue. Rows are looked up when they are drawn, so that a long one costs no more than a short one.
 #[derive(Clone, Debug)]
 pub struct QueueView {
-    /// The moment that waits are counted to.
+    /// The time up to which waits are measured.
     pub now: SimTime,
     /// How far into the future the axis of expected starts reaches.
     pub axis: SimDuration,
-    /// All of it in a sentence.
+    /// A one-sentence summary of the queue.
     pub summary: String,
-    /// In which order the rows are.
     pub sort: Sort,
-    /// Which part of it is shown.
+    /// Which jobs or groups are shown.
     pub filter: QueueFilter,
     start_label: &'static str,
     has_gpus: bool,
@@ -103,7 +101,7 @@ pub struct QueueView {
 }
 
 impl QueueView {
-    /// The queue of a world. `before`, the view of a moment ago, spares sorting a queue that has not changed.
+    /// Builds the view. Pass the previous view as `before` to avoid sorting an unchanged queue.
     pub fn of(
         world: &World,
         accounts: &Accounts,
@@ -172,12 +170,11 @@ impl QueueView {
         self.waiters.names().jobs().map(|(_, name)| name.len()).max().unwrap_or(0)
     }
 
-    /// Whether nobody waits.
     pub fn is_empty(&self) -> bool {
         self.waiters.is_empty()
     }
 
-    /// A row; 0 is the uppermost.
+    /// The row at this index, counting from the top.
     pub fn row(&self, row: usize) -> Option<QueueRow> {
         let place = match &self.listing.order {
             Some(order) => *order.get(row)? as usize,
@@ -230,7 +227,7 @@ pub fn score_text(score: f64) -> String {
     }
 }
 
-/// The shortest axis that shows when each of the first in line is expected to start.
+/// The shortest axis that covers the expected starts of the first jobs in the queue.
 fn axis(now: SimTime, waiters: &Waiters) -> SimDuration {
     let first = (0..FIRST.min(waiters.len())).filter_map(|place| waiters.get(place)?.planned);
     let latest = first.map(|at| at.since(now)).max().unwrap_or_default();

@@ -3,17 +3,17 @@
 use switchyard_actions::queue::{Column, Waiters};
 use switchyard_model::{JobSpec, SimTime};
 
-/// An order of rows.
+/// A sort column and direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sort {
     /// What counts.
     pub by: Column,
-    /// Whether the highest comes first.
+    /// Whether the order is descending.
     pub falls: bool,
 }
 
 impl Sort {
-    /// The order after a click on the head of a column: a second click turns it round.
+    /// The sort order after a click on a column header. A second click reverses it.
     #[must_use]
     pub fn after(self, by: Column) -> Self {
         match self.by == by {
@@ -24,7 +24,7 @@ impl Sort {
     }
 }
 
-/// These places in this order; equals stand in the order of the queue.
+/// Sorts queue positions. Ties stay in queue order.
 pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, sort: Sort) -> Vec<u32> {
     struct Entry<'a> {
         spec: &'a JobSpec,

@@ -13,7 +13,7 @@ use switchyard_workload::LimitModel;
 use super::{Calibrated, CheckView, Results};
 use crate::compare::Checked;
 
-/// What the app has to do.
+/// A side effect for the app to perform.
 #[derive(Debug)]
 pub enum Effect {
     /// Save this as a CSV file.

@@ -8,7 +8,7 @@ use switchyard_sim::World;
 
 use crate::scene_state::Waiting;
 
-/// How a waiting job stands in the lane: nodes and slots of each.
+/// A pending job's size in the queue lane, as nodes and slots per node.
 pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
     let gpus = world.fleet().has_gpus();
     let node = world.fleet().nodes().first().map(|node| node.capacity).unwrap_or_default();

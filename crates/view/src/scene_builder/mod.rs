@@ -34,14 +34,14 @@ use crate::services::services;
 use crate::situation::{has_new_term, unaccepted};
 use crate::staging::Staging;
 
-/// Jobs that stand in the lane; the rest is told as a number.
+/// Maximum number of jobs drawn in the queue lane. The rest are shown as a count.
 const QUEUE_SHOWN: usize = 14;
-/// Happenings shown of one frame: more at once could not be followed anyway.
+/// Maximum number of new animations per frame. More would be impossible to follow.
 const ANIMATIONS_SHOWN: usize = 4;
 /// So many messages per node and picture light the link of its rack fully.
 const FULL_RACK: f32 = 6.0;
 
-/// What has to be remembered from one scene state to the next.
+/// Builds scene states, and holds the data that persists between them.
 #[derive(Clone, Debug, Default)]
 pub struct SceneBuilder {
     /// The open node and the selection, whose hardware is drawn in more detail.
@@ -67,22 +67,21 @@ impl SceneBuilder {
         SceneBuilder { job_colours: JobColours::for_world(world), ..SceneBuilder::default() }
     }
 
-    /// The accounts of the run.
     pub const fn accounts(&self) -> &Accounts {
         self.job_colours.accounts()
     }
 
-    /// What the colours of jobs stand for.
+    /// The current job coloring.
     pub const fn job_colours(&self) -> &JobColours {
         &self.job_colours
     }
 
-    /// From now on colours stand for this.
+    /// Sets what job colors represent.
     pub fn colour_by(&mut self, by: Colouring) {
         self.job_colours.by = by;
     }
 
-    /// The scene state now. Messages are shown one by one only if time is slow enough to see them (`messages`).
+    /// Builds the current scene state. Set `messages` when playback is slow enough to show individual messages.
     pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
         self.follow_traffic(world);
         let reference = reference(world);
@@ -193,7 +192,7 @@ impl SceneBuilder {
             .collect()
     }
 
-    /// What stands on a node. `last` is what ran on the one before: large jobs run on many neighbours.
+    /// A node's slots. `last` caches the previous node's job, since large jobs span adjacent nodes.
     fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
         let Some(node) = world.fleet().node(id) else { return Vec::new() };
         let gpus = node.capacity.gpus > 0;
@@ -254,7 +253,7 @@ impl SceneBuilder {
         slots
     }
 
-    /// The colour of a job wherever it doesn't stand on a node.
+    /// A job's color index when it isn't drawn on a node.
     pub fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
         let wants = || usize::from(footprint(world, &record.spec).1);
         let node = world.fleet().nodes().first().map_or(0, |node| node.capacity.gpus as usize);
@@ -326,7 +325,7 @@ impl SceneBuilder {
         let new = world
             .losses_total()
             .saturating_sub(std::mem::replace(&mut self.losses_seen, world.losses_total()));
-        // Without cuts, single losses are seen only in slow motion.
+        // Without a partition, lost messages are shown only in slow motion.
         let network = world.network();
         if !messages && !network.is_cut_anywhere() {
             return Vec::new();
@@ -380,7 +379,7 @@ fn phase(world: &World, job: JobId, attempt: u32) -> Phase {
     loading().unwrap_or(Phase::Working)
 }
 
-/// Keeps so many slots for a job, free ones first. If those are all, the whole node wears its colour.
+/// Reserves `count` slots, free ones first. Returns the color instead if the whole node is reserved.
 fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
     if count >= slots.len() {
         return Some(colour);
@@ -391,7 +390,7 @@ fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
     None
 }
 
-/// The power feeds, as the racks hang on them.
+/// The power feeds and the racks that each supplies.
 fn feeds(world: &World) -> Vec<Feed> {
     let hosts = world.network().hosts();
     let racks: Vec<_> = world.fleet().racks().iter().map(|rack| hosts.feed_of(rack.id)).collect();
@@ -409,7 +408,7 @@ fn health(world: &World, node: NodeId) -> Health {
     match world.node_state(node) {
         _ if !agent.is_up() => Health::Down,
         _ if agent.is_fenced() => Health::Fenced,
-        // Declaring a node down stops nothing on it.
+        // Declaring a node down doesn't stop its jobs.
         Some(NodeState::Suspect | NodeState::Down) => Health::Suspect,
         _ => match world.cluster_state().node(node) {
             Some(record) if record.drained && record.is_idle() => Health::Drained,

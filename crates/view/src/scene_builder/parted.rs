@@ -1,4 +1,4 @@
-//! Who is cut off from whom, and which way messages still pass.
+//! Which hosts are partitioned from each other, and in which direction.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,8 @@ use switchyard_sim::{Endpoint, World};
 
 use crate::scene_state::Passes;
 
-/// The host from which the network is looked at: a replica of the larger side, the leader if it is there. So the sides don't
-/// swap when the majority elects a leader of its own.
+/// The host that defines the main side of a partition: a replica on the larger side, preferably the leader.
+/// This keeps the sides from swapping when the majority elects a new leader.
 pub(super) fn reference(world: &World) -> Option<Endpoint> {
     if world.network().partitions().is_empty() && world.network().muted().is_empty() {
         return None;
@@ -19,18 +19,18 @@ pub(super) fn reference(world: &World) -> Option<Endpoint> {
     })
 }
 
-/// Whether a cut that was drawn around some stands between the two, in either direction.
+/// Whether a partition separates the two endpoints in either direction.
 pub(super) fn are_parted(world: &World, one: Endpoint, other: Endpoint) -> bool {
     let net = world.network();
     net.separates(one, other) || net.muted().iter().any(|side| side.contains(&one) != side.contains(&other))
 }
 
-/// Which way messages still pass, if all cuts are one-way and alike.
+/// The direction in which messages still pass, if all partitions are one-way in the same direction.
 pub(super) fn passes(world: &World, reference: Endpoint) -> Option<Passes> {
     let net = world.network();
     let (first, others) = net.muted().split_first()?;
     let heard = |side: &BTreeSet<Endpoint>| side.contains(&reference);
     let alike = net.partitions().is_empty() && others.iter().all(|side| heard(side) == heard(first));
-    // Those who are muted still hear the others.
+    // Muted hosts still receive messages.
     alike.then(|| if heard(first) { Passes::Out } else { Passes::In })
 }

@@ -1,4 +1,4 @@
-//! Small yards, and what of them is on the scene state.
+//! Tests the scene states built from small clusters.
 
 #![allow(clippy::unwrap_used)]
 use crate::scene_state::Role;

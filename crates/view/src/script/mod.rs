@@ -30,7 +30,7 @@ use switchyard_workload::LimitModel;
 /// What the view is about.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting<'a> {
-    /// Counts the runs of this visit.
+    /// The run's sequence number in this session.
     pub run: u64,
     pub source: &'a RunSource,
     pub world: &'a World,

@@ -78,7 +78,7 @@ impl Outage {
     }
 }
 
-/// The votes that a leader needs, and how many there are.
+/// The quorum size and the number of voters.
 pub(crate) fn majority(world: &World) -> (usize, usize) {
     let voters = world.voters().count();
     (voters / 2 + 1, voters)
