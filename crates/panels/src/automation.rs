@@ -1,4 +1,4 @@
-//! The Automation tab: the daemons' switches, faults to try them on, and the figures.
+//! The Automation tab: daemon controls, faults to test them with, and metrics.
 
 use egui::{Grid, RichText, ScrollArea, Ui, vec2};
 use switchyard_actions::intent::Intent;

@@ -15,7 +15,7 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
-/// A chart needs this much room.
+/// The minimum size of a chart.
 const LEAST: Vec2 = vec2(250.0, 130.0);
 
 /// The charts, in two columns if `room` is wide enough. They take most of its height, so that what follows peeks out. A click
@@ -113,8 +113,8 @@ fn readings(chart: &Chart, hours: f64) -> String {
     time_of(hours, &(0.0..=0.0)) + &chart.curves.iter().filter_map(reading).collect::<String>()
 }
 
-/// Elections on the upper edge, interventions in the last row; where marks of a row would cover each other only the later one is
-/// painted. `x` tells where a time is.
+/// Draws election markers in the top row and the others in the last row. Of overlapping markers, only the
+/// later is drawn. `x` maps a time to a position.
 pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, x: impl Fn(f64) -> f32) {
     let mut free_to = vec![f32::INFINITY; rows];
     for (number, mark) in marks.iter().enumerate().rev() {

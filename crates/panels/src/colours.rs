@@ -1,11 +1,11 @@
-//! The colours that things share wherever they are drawn: those of jobs and those of terms.
+//! Job and term colors, shared by all views.
 
 use switchyard_actions::intent::Palette;
 pub use switchyard_drawing::palette;
 
-/// Accounts with a colour of their own; later ones share them.
+/// Number of distinct account colors. Further accounts reuse them.
 pub const ACCOUNTS: usize = palette::ACCOUNTS.len();
-/// Terms with a colour of their own; they repeat.
+/// Number of distinct term colors before they repeat.
 pub const TERMS: usize = 2;
 
 /// Slate and ivory. Term 1 is slate.

@@ -1,4 +1,4 @@
-//! What happened, newest first.
+//! The event log, newest first.
 
 use std::sync::Arc;
 
@@ -73,7 +73,7 @@ fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) 
     }
 }
 
-/// Which events are shown; from the right.
+/// Draws the event filter buttons, in a right-to-left layout.
 pub(crate) fn filter_ui(ui: &mut Ui, chosen: EventFilter, out: &mut Outbox) {
     for filter in EventFilter::ALL.into_iter().rev() {
         if ui.selectable_label(filter == chosen, filter.name()).clicked() {

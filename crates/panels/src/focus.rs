@@ -8,7 +8,8 @@ use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;
 use crate::ui_colours::UiColours;
 
-/// A text field has its cursor instead. Asking for its response again during a click would also take its focus away.
+/// The focused control, unless it is a text field. Those show a cursor instead, and reading their response
+/// during a click would remove their focus.
 fn focused_control(ctx: &Context) -> Option<Response> {
     ctx.read_response(ctx.memory(egui::Memory::focused).filter(|_| !ctx.text_edit_focused())?)
 }
@@ -23,7 +24,7 @@ pub(crate) fn paint_focus_ring(ctx: &Context) {
     }
 }
 
-/// For a row of a list that lays out only the rows in sight: in the middle it has neighbours for Tab to reach.
+/// Centers a newly focused row of a virtualized list, so that its neighbors are laid out and Tab can reach them.
 pub(crate) fn scroll_to_if_focused(row: Response) -> Response {
     if row.gained_focus() {
         row.scroll_to_me(Some(Align::Center));
@@ -56,7 +57,7 @@ pub(crate) fn slider_key(ui: &Ui, slider: &Response) -> Option<Key> {
 }
 
 pub(crate) trait KeyboardScroll {
-    /// As `ScrollArea::show`, and it follows the focus, Page Up and Page Down.
+    /// Like `ScrollArea::show`, but also scrolls with the focus, Page Up and Page Down.
     fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui));
 }
 

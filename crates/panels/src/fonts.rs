@@ -1,15 +1,15 @@
-//! The fonts: IBM Plex Sans Condensed in three weights and IBM Plex Mono, subset and part of the program.
+//! Embedded font subsets: IBM Plex Sans Condensed in three weights, and IBM Plex Mono.
 
 use std::sync::Arc;
 
 use egui::{FontData, FontDefinitions, FontFamily};
 
-/// The family of buttons, tabs and labels.
+/// The font family for buttons, tabs and labels.
 pub(crate) const MEDIUM: &str = "medium";
-/// The family of figures, headings and reasons.
+/// The font family for metrics, headings and reasons.
 pub(crate) const STRONG: &str = "strong";
 
-/// All fonts; without them egui draws no words at all.
+/// The font definitions, which egui needs before it can draw text.
 pub(crate) fn definitions() -> FontDefinitions {
     let fonts: [(&str, &'static [u8], FontFamily); 4] = [
         ("text", include_bytes!("../fonts/sans-condensed-400.ttf"), FontFamily::Proportional),

@@ -1,4 +1,4 @@
-//! The tag beside the pointer: what is under it.
+//! The tooltip for the scene object under the pointer.
 
 use egui::{Context, FontId, Id, LayerId, Order, Rect, Stroke, StrokeKind, Vec2, vec2};
 
@@ -14,9 +14,9 @@ const OFFSET: Vec2 = vec2(16.0, 14.0);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoverTag {
     pub title: String,
-    /// How it stands; may be empty.
+    /// The object's status. May be empty.
     pub state: String,
-    /// What such a thing is.
+    /// An explanation of this kind of object.
     pub about: &'static str,
 }
 

@@ -1,4 +1,4 @@
-//! The dialog of the visitor's files: what each is, what was left out, and what can be run.
+//! The import dialog: each file's type, what was skipped and what can be run.
 
 use egui::Context;
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
@@ -15,10 +15,10 @@ use crate::ui_colours::UiColours;
 /// How many lines of a section are shown at first. "Show more" doubles that.
 const LINES: usize = 40;
 
-/// The list scrolls between the title and what can be run.
+/// Draws the import dialog. The file list scrolls between the title and the run buttons.
 pub(crate) fn import_ui(ctx: &Context, dialog: &Dialog, out: &mut Outbox) {
     let is_idle = dialog.progress.is_none();
-    // A stray click beside it must not end a long read.
+    // A stray click outside the dialog must not cancel a long import.
     let frame = html::Dialog {
         has_light_dismiss: is_idle,
         ..html::Dialog::new("files", "Your files", Intent::CloseImport)

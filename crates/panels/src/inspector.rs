@@ -1,4 +1,4 @@
-//! What is selected, explained.
+//! The inspector, which describes the selected object.
 
 mod limit;
 mod priority;
@@ -90,13 +90,13 @@ fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     let mut last = "";
     for fact in &view.facts {
         ui.horizontal_top(|ui| {
-            // Several lines of one kind name it once.
+            // Don't repeat the label on consecutive rows.
             let label = if fact.label == last { "" } else { fact.label };
             ui.allocate_ui_with_layout(vec2(LABELS, 18.0), Layout::left_to_right(Align::Min), |ui| {
                 ui.set_min_width(LABELS);
                 ui.label(muted(ui, label));
             });
-            // A column of its own, so that long words wrap in it.
+            // Use a separate column so that long values wrap within it.
             ui.vertical(|ui| {
                 let words = RichText::new(&fact.value).font(medium_font(13.0));
                 match fact.link {

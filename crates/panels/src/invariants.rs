@@ -1,4 +1,4 @@
-//! The invariants, with what was seen when one broke, and beside each the rules that protect it, which can be broken on purpose.
+//! The Invariants tab: each invariant, its violations, and switches to break the rules that protect it.
 
 use egui::{Align, Label, Layout, RichText, ScrollArea, Sense, Ui, vec2};
 use switchyard_actions::intent::Intent;
@@ -14,10 +14,9 @@ use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, rule, toggle};
 
-/// The share of the width that the invariants have beside their rules.
+/// The fraction of the width used by the invariants column.
 const INVARIANTS: f32 = 0.5;
 
-/// The invariants and their rules.
 pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox) {
     let wide = ui.available_width() >= MIDDLE;
     ui.spacing_mut().item_spacing.y = 4.0;

@@ -1,7 +1,7 @@
 //! Everything flat on the page: the caption, metrics, the action bar, Details, dialogs, and the scene's labels.
 //!
-//! Plain egui, drawn from the views of `switchyard-view`. A visitor's intents go into an [`Outbox`]; nothing here changes the
-//! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
+//! Panels use plain egui to draw the views from `switchyard-view`, and put user intents in an [`Outbox`].
+//! They never change the world or depend on Bevy or the browser, so each can be tested in isolation.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 pub mod access;

@@ -1,4 +1,4 @@
-//! Flat marks and icons, painted: the fonts have none, and a mark must look the same everywhere.
+//! Icons drawn as vector shapes, because the fonts have none and they must look the same everywhere.
 
 use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2};
 use switchyard_actions::accounts::TRAINING;
@@ -8,7 +8,7 @@ use crate::html::{Element, icon, path, text};
 use crate::ui_colours::UiColours;
 use crate::widgets::paint_dashed_rect;
 
-/// What buttons wear.
+/// A button icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
     /// Time passes.
@@ -31,7 +31,7 @@ pub(crate) enum Icon {
     Check,
 }
 
-/// A mark of 14 px in a row of words.
+/// Draws a 14 px icon inline with text.
 pub(crate) fn mark_ui(ui: &mut Ui, mark: Mark) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(14.0), Sense::hover());
     paint_mark(ui.painter(), rect, mark, UiColours::of(ui));
@@ -246,7 +246,7 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
     }
 }
 
-/// The project's sign: tracks that part.
+/// Paints the project's logo, a set of diverging tracks.
 pub(crate) fn paint_logo(painter: &Painter, rect: Rect, colours: &UiColours) {
     let pen = Pen { painter, rect, stroke: Stroke::new(2.2, colours.text) };
     pen.line(&[(0.0, 0.5), (0.38, 0.5)]);
@@ -281,7 +281,7 @@ impl Pen<'_> {
         self.painter.add(Shape::closed_line(self.points(points), self.stroke));
     }
 
-    /// Fills a polygon that its middle sees all of, in triangles about it.
+    /// Fills a polygon as a triangle fan. Every vertex must be visible from the center.
     fn fill(&self, points: &[(f32, f32)]) {
         let points = self.points(points);
         let sum = points.iter().fold(Vec2::ZERO, |sum, point| sum + point.to_vec2());
@@ -296,7 +296,7 @@ impl Pen<'_> {
             mesh.add_triangle(0, 1 + corner, 1 + (corner + 1) % count);
         }
         self.painter.add(mesh);
-        // The edge of a mesh is hard; a line over it is not.
+        // Meshes aren't antialiased, so draw a line over the edge.
         self.painter.add(Shape::closed_line(points, Stroke::new(1.0, self.stroke.color)));
     }
 }

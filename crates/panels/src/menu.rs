@@ -1,4 +1,4 @@
-//! The menu at the pointer: what can be done to the thing below it.
+//! The context menu for the object under the pointer.
 
 use egui::Context;
 use switchyard_actions::intent::Intent;

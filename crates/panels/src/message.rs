@@ -1,4 +1,4 @@
-//! The messages between replicas beside their logs: a list of those under way, and one of them read closely.
+//! The list of in-flight Raft messages, and the details of the selected one.
 
 use egui::{Align, CornerRadius, Grid, Label, Layout, Rect, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
@@ -12,10 +12,10 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, paint_label, strong, strong_font};
 
-/// Height of a row; more where fingers are expected.
+/// Row height when using a mouse. Rows are taller for touch.
 const ROW: f32 = 22.0;
 
-/// The messages under way. A click stops time at the moment that is shown, and reads the message.
+/// Lists in-flight messages. Clicking one pauses at the displayed time and shows its details.
 pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     if view.messages.is_empty() {
         ui.add(Label::new(muted(ui, "No Raft messages are in flight.")).wrap());
@@ -34,7 +34,7 @@ pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     }
 }
 
-/// Goes on until replicas say something to each other.
+/// Draws the button that runs to the next Raft message.
 pub(crate) fn next_ui(ui: &mut Ui, out: &mut Outbox) {
     let hint = "Run until the next Raft message other than a heartbeat, then pause";
     if ui.button("Next message").on_hover_text(hint).clicked() {
@@ -69,7 +69,7 @@ fn row_ui(ui: &mut Ui, height: f32, row: &MessageRow, read: bool) -> bool {
     response.clicked()
 }
 
-/// A message read closely: what it will bring about, and what stands in it.
+/// Shows a message's expected effect and its fields.
 pub(crate) fn message_ui(ui: &mut Ui, message: &MessageView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 2.0;
     ui.horizontal(|ui| {
@@ -114,7 +114,7 @@ fn wedge(ui: &Ui, tip: egui::Pos2, back: f32, colour: egui::Color32) {
     ui.painter().add(egui::Shape::convex_polygon(points, colour, Stroke::NONE));
 }
 
-/// The flat mark of a message, as the scene has it.
+/// Paints a 2D version of a message's shape in the scene.
 fn paint_shape(ui: &Ui, rect: Rect, shape: Shape, colour: egui::Color32) {
     let painter = ui.painter();
     match shape {

@@ -1,5 +1,5 @@
-//! Where panels put their intents. egui may draw a frame twice, so the box is emptied as a drawing begins and
-//! read once after the last one.
+//! Collects intents from panels. egui may run two passes per frame, so the outbox is cleared before each pass
+//! and read after the last.
 
 use switchyard_actions::intent::Intent;
 

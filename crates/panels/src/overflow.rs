@@ -1,4 +1,5 @@
-//! Which lists are longer than their room. In a frame only those may have the wheel or a finger; the host gets all else.
+//! Tracks which lists overflow. In an iframe, only those capture wheel and touch scrolling, and the host page
+//! gets the rest.
 
 use egui::scroll_area::ScrollAreaOutput;
 use egui::{Context, Id, Ui};
@@ -13,7 +14,7 @@ pub(crate) fn note_overflow(ui: &Ui, list: &ScrollAreaOutput<()>) {
     }
 }
 
-/// The lists since the last call, each as its four edges and whether it goes on above and below.
+/// The overflowing lists since the last call. Each is six numbers: four edges, then whether it can scroll up and down.
 pub fn take_overflows(ctx: &Context) -> Vec<f32> {
     ctx.data_mut(|data| std::mem::take(data.get_temp_mut_or_default(id())))
 }

@@ -79,7 +79,7 @@ pub struct PageView {
     pub baseline_progress: Option<u8>,
     /// Only while the charts are open.
     pub ledger: Option<LedgerView>,
-    /// The visitor's files.
+    /// The import dialog, if open.
     pub import: Option<Dialog>,
     /// The actions for a thing, while that menu is open.
     pub menu: Option<MenuView>,
@@ -100,7 +100,7 @@ pub struct Stage {
 /// The result of drawing the page.
 #[derive(Clone, Debug)]
 pub struct Drawn {
-    /// What is left to the scene.
+    /// The area left for the scene.
     pub free: Rect,
     pub caption: Option<Rect>,
     pub breadcrumb: Option<Rect>,
@@ -111,7 +111,7 @@ pub struct Drawn {
 
     /// Whether a diagram is moving by itself, and so needs another frame.
     pub is_animated: bool,
-    /// What the visitor has asked of the browser.
+    /// The user's request to enlarge the page, if any.
     pub enlarge: Option<Enlarge>,
 }
 
@@ -296,7 +296,7 @@ impl PageUi {
     }
 }
 
-/// What lies over all panels.
+/// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
     if view.state.help {
         help_ui(ctx);

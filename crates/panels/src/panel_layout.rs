@@ -50,7 +50,7 @@ impl LayoutKind {
     }
 }
 
-/// What asks for room.
+/// The content that the layout must make room for.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Contents {
     pub controls: Controls,

@@ -1,4 +1,4 @@
-//! The pen that cuts the network: a line or a ring drawn over the scene parts hosts from the others.
+//! The partition tool: draw a line or loop over the scene to isolate hosts.
 
 use std::collections::BTreeSet;
 
@@ -17,24 +17,24 @@ use crate::widgets::{card, close_button, toggle};
 
 /// Pixels between the points of a stroke.
 const STEP: f32 = 4.0;
-/// From this width on the hint and its switch stand in one line.
+/// Minimum width for showing the hint and its toggle on one line.
 const ONE_LINE: f32 = 540.0;
-/// Farther than a page reaches.
+/// A distance in pixels that reaches past the edge of the page.
 const FAR: f32 = 3_000.0;
 
-/// What the pen needs to know of the scene.
+/// The scene data that the partition tool needs.
 pub struct PenView<'a> {
-    /// Which ways it cuts. While Shift is held it is the other one.
+    /// The partition's direction. Holding Shift selects the other option.
     pub direction: CutDirection,
     /// Whether the new partition takes the place of an existing one.
     pub replaces: bool,
-    /// All hosts, where the camera sees them.
+    /// All hosts and their screen positions.
     pub hosts: &'a [(Endpoint, Pos2)],
     /// Names a group of hosts.
     pub name: &'a dyn Fn(&BTreeSet<Endpoint>) -> String,
 }
 
-/// Lets the visitor draw over the page; `free` is what no panel covers.
+/// Lets the user draw a partition. `free` is the area that no panel covers.
 pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
     let flip = ctx.input(|input| input.modifiers.shift);
     let direction = if flip { other(view.direction) } else { view.direction };
@@ -46,7 +46,7 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             let response = ui.allocate_rect(page, Sense::drag()).on_hover_cursor(CursorIcon::Crosshair);
             let id = response.id;
             let mut stroke: Vec<Pos2> = ui.data(|data| data.get_temp(id)).unwrap_or_default();
-            // It is forgotten as the next one begins, not as it ends: a frame may be drawn twice.
+            // Clear the stroke when the next one starts instead of when it ends, because a frame may be drawn twice.
             if response.drag_started() {
                 stroke = ui.input(|input| input.pointer.press_origin()).into_iter().collect();
             }
@@ -107,7 +107,7 @@ fn hosts(view: &PenView<'_>) -> Vec<(Endpoint, glam::Vec2)> {
     view.hosts.iter().map(|(host, at)| (*host, glam::Vec2::new(at.x, at.y))).collect()
 }
 
-/// The stroke, how it goes on beyond its ends, and a ring round each host that it cuts off.
+/// Paints the stroke, its extensions and a ring around each host that it isolates.
 fn paint(
     painter: &Painter,
     stroke: &[Pos2],
@@ -132,7 +132,7 @@ fn paint(
     }
 }
 
-/// What to do, or whom the stroke cuts off, and the switch for one way.
+/// Shows instructions or the hosts that the stroke isolates, and the one-way toggle.
 fn hint(
     ctx: &Context,
     free: Rect,
@@ -140,7 +140,7 @@ fn hint(
     (direction, side): (CutDirection, Option<BTreeSet<Endpoint>>),
     out: &mut Outbox,
 ) {
-    // Over the queue, which can't be cut.
+    // Place the hint over the queue, where it hides no hosts.
     let at = free.center_bottom() - Vec2::new(0.0, 8.0);
     let area = Area::new(Id::new("pen hint")).order(Order::Middle).pivot(egui::Align2::CENTER_BOTTOM);
     area.fixed_pos(at).fade_in(false).show(ctx, |ui| {
@@ -166,7 +166,7 @@ fn hint(
     });
 }
 
-/// One way or both, and away with the pen.
+/// Draws the one-way toggle and the button that closes the tool.
 fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Outbox) {
     if toggle(ui, now == CutDirection::Out, "One way", UiColours::of(ui).info).clicked() {
         out.push(Intent::TakePen(Some(other(chosen))));

@@ -82,7 +82,7 @@ fn row_ui(ui: &mut Ui, choice: &PolicyChoice) -> Response {
     .inner
 }
 
-/// The name, and below it what it means.
+/// Lays out a policy's title with its description below.
 fn words(ui: &Ui, choice: &PolicyChoice, width: f32) -> LayoutJob {
     let colours = UiColours::of(ui);
     let format = |font_id, color| TextFormat { font_id, color, ..TextFormat::default() };

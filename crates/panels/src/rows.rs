@@ -1,10 +1,10 @@
-//! Rows of a list that opens over the page: the arrow keys go from one to the next.
+//! Arrow key navigation for popup lists.
 
 use egui::{Align, EventFilter, Key, Response, Ui};
 
 use crate::focus::is_pressed;
 
-/// Up and down go from row to row, and into the list; left to egui they would go to what lies under it, too.
+/// Moves the focus into and through the list with Up and Down. By default, egui would also focus widgets behind it.
 pub(crate) fn follow_arrows(ui: &Ui, rows: &[Response]) {
     let (down, up) = (is_pressed(ui, Key::ArrowDown), is_pressed(ui, Key::ArrowUp));
     let Some(place) = rows.iter().position(Response::has_focus) else {
@@ -23,7 +23,7 @@ pub(crate) fn follow_arrows(ui: &Ui, rows: &[Response]) {
     next.into_iter().for_each(focus);
 }
 
-/// The keyboard goes to this row.
+/// Focuses a row and scrolls it into view.
 pub(crate) fn focus(row: &Response) {
     row.request_focus();
     row.scroll_to_me(Some(Align::Center));

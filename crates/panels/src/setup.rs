@@ -1,4 +1,4 @@
-//! Makes an egui context ready for the page: fonts, both looks, and the digits that run.
+//! Sets up an egui context: fonts, themes and preloaded digit glyphs.
 
 use egui::{Color32, Context, Theme};
 use switchyard_view::embed::{Controls, Surroundings};
@@ -7,12 +7,12 @@ use crate::panel_layout::MIDDLE;
 use crate::widgets::medium_font;
 use crate::{fonts, style};
 
-/// How a context was set up last: nothing yet, or theme, room for fingers, and reduced motion.
+/// The last applied theme, touch spacing and reduced motion settings, if any.
 #[derive(Debug, Default, PartialEq, Eq, Clone, Copy)]
 pub struct SetUp(Option<(Theme, bool, bool)>);
 
 impl SetUp {
-    /// Fonts and styles. Tells whether words can be drawn: fonts count from the next pass on.
+    /// Applies fonts and styles. Returns whether text can be drawn yet, since fonts take effect on the next pass.
     pub fn follow(&mut self, ctx: &Context, theme: Theme, around: Surroundings) -> bool {
         // An embed is often narrow without being on a phone.
         let roomy =
@@ -32,8 +32,8 @@ impl SetUp {
     }
 }
 
-/// Has all digits of the running figures ready: a letter that is drawn for the first time shows a frame late, and egui draws
-/// it anew for each fraction of a pixel that it may stand at. Digits are of one width, so one text for each is enough.
+/// Preloads the digits of live counters. A new glyph appears one frame late, and egui rasterizes it for each
+/// subpixel offset. Digits have equal widths, so one sample per digit is enough.
 pub fn draw_digits(ctx: &Context) {
     let fonts = [medium_font(40.0), medium_font(26.0), medium_font(24.0), egui::FontId::proportional(15.0)];
     ctx.fonts_mut(|all| {

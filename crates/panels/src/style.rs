@@ -1,4 +1,4 @@
-//! The look of egui's own widgets, made from the flat colours.
+//! Styles for egui's built-in widgets, based on the UI colors.
 
 use std::collections::BTreeMap;
 
@@ -10,10 +10,10 @@ use crate::fonts::{MEDIUM, STRONG};
 use crate::ui_colours::UiColours;
 
 pub(crate) const CARD_RADIUS: u8 = 8;
-/// Radius of what can be pressed.
+/// Corner radius of controls.
 pub(crate) const CONTROL_RADIUS: u8 = 5;
 
-/// The style of a theme; `roomy` is for fingers.
+/// The style for a theme. `roomy` adds spacing for touch.
 pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
     let colours = UiColours::of_theme(theme);
     let mut style = Style {
@@ -52,7 +52,7 @@ fn text_styles(roomy: bool) -> BTreeMap<TextStyle, FontId> {
 }
 
 fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
-    // One way to draw letters, so that the letters drawn so far serve both themes.
+    // Use the same text options in both themes, so that they share cached glyphs.
     visuals.text_options = Visuals::dark().text_options;
     visuals.override_text_color = None;
     visuals.weak_text_color = Some(colours.muted);
@@ -88,7 +88,7 @@ fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
     visuals
 }
 
-/// The one soft shadow.
+/// The drop shadow used throughout the UI.
 pub(crate) fn shadow(colours: &UiColours) -> Shadow {
     Shadow { offset: [0, 6], blur: 24, spread: 0, color: colours.shadow }
 }

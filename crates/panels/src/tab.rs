@@ -22,13 +22,12 @@ use switchyard_view::queue_table::QueueView;
 use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::RaftView;
 
-/// What the open tab shows.
 #[derive(Clone, Debug)]
 #[allow(clippy::large_enum_variant, reason = "only one tab is open at a time")]
 pub enum TabView {
-    /// Figures over time.
+    /// Metrics over time.
     Charts(ChartsView),
-    /// Who ran where and when.
+    /// Where and when jobs ran.
     Gantt(GanttView),
     /// Who waits.
     Queue(QueueView),
@@ -41,7 +40,7 @@ pub enum TabView {
     Inference(Option<Box<InferenceView>>),
     /// Logs.
     Raft(RaftView),
-    /// What the operator typed.
+    /// The operator's command line.
     Terminal(TerminalView),
     /// What happened.
     Events(EventsView),
@@ -51,18 +50,18 @@ pub enum TabView {
     Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
-    /// A snapshot played forward.
+    /// A forecast from a cluster snapshot.
     Now(Arc<NowView>),
     /// The editor for a scheduler script, which the browser draws.
     Script,
     Policy,
-    /// What is selected; on a narrow page.
+    /// The inspector, which is a tab on narrow pages.
     Selected(Option<InspectorView>),
 }
 
 impl TabView {
-    /// What `tab` shows of a run at its moment, as the page is set. `inspector` explains what is selected;
-    /// `before` is what the dock showed a moment ago.
+    /// Builds the view for `tab` at the displayed time. `inspector` describes the selection, and `before` is
+    /// the previous view.
     pub fn of(
         tab: Tab,
         time: &Timeline,

@@ -18,7 +18,7 @@ use crate::widgets::{medium_font, strong_font, tooltip};
 
 /// Room for the button that returns to the present.
 const LIVE: f32 = 66.0;
-/// Room for the button that chooses a branch.
+/// Width of the branch selector.
 const BRANCHES: f32 = 220.0;
 /// An arrow key moves by this fraction of the run.
 const STEPS: f32 = 100.0;
@@ -131,7 +131,7 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     response
 }
 
-/// Once the tape has the focus, arrows go back and forth a hundredth of the run, Home to its start and End to now.
+/// Handles keys for the focused timeline. Arrows move by 1% of the run, Home goes to the start and End goes live.
 fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
     let step = view.reached / STEPS;
     let to = match slider_key(ui, tape) {

@@ -13,18 +13,18 @@ use crate::ui_colours::UiColours;
 
 const INTRODUCTION: &str = "Run commands such as squeue and sinfo against this cluster. Type help for a list. \
     Press Tab to complete a command, or Esc to leave the terminal.";
-/// Stands in place of the prompt while a command hangs.
+/// Replaces the prompt while a command is blocked.
 const WAITING: &str = "(waiting; press Enter to cancel) ";
 
 /// The line that is being typed.
 #[derive(Clone, Default)]
 struct Typed {
     line: String,
-    /// The last completion that was taken over.
+    /// The number of the last completion applied.
     completed: u32,
-    /// How far back in what was entered; 0 is the line itself.
+    /// The offset into the command history, where 0 is the current line.
     back: usize,
-    /// When it was last drawn, in passes of egui.
+    /// The egui pass in which the line was last drawn.
     drawn: u64,
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
         let colours = UiColours::of(ui);
         let (prompt, colour) = if view.is_waiting { (WAITING, colours.warn) } else { (PROMPT, colours.info) };
         ui.label(RichText::new(prompt).font(font.clone()).color(colour));
-        // Whoever clicks anywhere in a terminal wants to type.
+        // A click anywhere in the terminal focuses the input.
         let clicked = html::was_set(ui.ctx(), "terminal")
             || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, LineStyle { font, height: 20.0, placeholder: "", takes_focus: true }, clicked, out);
@@ -114,7 +114,7 @@ pub(crate) fn line_ui(ui: &mut Ui, view: &TerminalView, style: LineStyle, clicke
         typed.line = view.completed.1.to_string();
         cursor_to_end(ui, id.with("edit"), &typed.line);
     }
-    // An empty line has nothing to complete: Tab goes on to the next control. The filter counts from the next frame on.
+    // On an empty line, Tab moves to the next control instead of completing. The filter takes effect next frame.
     let types = ui.input(|input| input.events.iter().any(|event| matches!(event, egui::Event::Text(_))));
     let tab = types || !typed.line.is_empty();
     let filter =
@@ -128,14 +128,14 @@ pub(crate) fn line_ui(ui: &mut Ui, view: &TerminalView, style: LineStyle, clicke
     let response = ui.add_sized(vec2(width, style.height), line.margin(vec2(0.0, 2.0)).event_filter(filter));
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::TextEdit, true, "Command line"));
     let response = response.with_node(|node| node.set_auto_complete(egui::accesskit::AutoComplete::Inline));
-    // So does who opens it, but a phone would put its keyboard over the page. After the line was drawn, or the key that opened the
-    // tab would stand in it.
+    // Opening the terminal also focuses the input, except on touch screens, where the keyboard would cover
+    // the page. Do this after drawing the input, or the shortcut key would be typed into it.
     let pass = ui.ctx().cumulative_pass_nr();
     let opened = style.takes_focus && typed.drawn + 2 < pass && !ui.input(egui::InputState::has_touch_screen);
     if style.takes_focus {
         typed.drawn = pass;
     }
-    // Its key also asks for a terminal that is open already, and shows that there is a keyboard.
+    // The shortcut focuses the input even if the terminal is already open, and implies a physical keyboard.
     let by_key = is_key_pressed_for(ui, &Intent::OpenTab(Tab::Terminal));
     if clicked || opened || (by_key && !response.has_focus()) {
         response.request_focus();
@@ -170,7 +170,7 @@ fn cursor_to_end(ui: &Ui, field: Id, line: &str) {
     }
 }
 
-/// What a click enters, and a way to take all of it along; from the right.
+/// Draws the command shortcuts and the Copy button, in a right-to-left layout.
 pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, roomy: bool, out: &mut Outbox) {
     let copy = Button::new("Copy");
     let copied = ui.add_enabled(!view.transcript.is_empty(), copy).on_hover_text("Copy the terminal output");

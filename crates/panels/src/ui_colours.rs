@@ -1,4 +1,4 @@
-//! Colours of panels, text and marks. Those of jobs and terms are in `colours.rs`.
+//! Colors for panels, text and icons. Job and term colors are in `colours.rs`.
 
 use egui::{Color32, Theme};
 use switchyard_actions::accounts::INFERENCE;
@@ -7,28 +7,28 @@ use switchyard_view::captions::Tone;
 
 use crate::colours::{self, palette};
 
-/// The flat colours of a theme.
+/// A theme's UI colors.
 #[derive(Debug)]
 pub struct UiColours {
     theme: Theme,
     /// Behind the caption: the color that the scene fades to.
     pub backdrop: Color32,
     pub panel: Color32,
-    /// Rows and wells on panels.
+    /// The background of rows and inset areas.
     pub panel_alt: Color32,
     /// Buttons.
     pub raised: Color32,
-    /// Edges and rules.
+    /// Borders and dividers.
     pub line: Color32,
-    /// Edges of what can be pressed.
+    /// Control borders.
     pub line_strong: Color32,
     /// Words.
     pub text: Color32,
-    /// Words that matter less.
+    /// Secondary text.
     pub muted: Color32,
-    /// Lines and marks that matter less; too weak for words.
+    /// Secondary lines and icons. The contrast is too low for text.
     pub faint: Color32,
-    /// Gold: the leader, now, the one act that is asked for.
+    /// Gold, for the leader, the current time and the primary action.
     pub accent: Color32,
     /// Gold that can be read as text.
     pub leader_text: Color32,
@@ -38,13 +38,13 @@ pub struct UiColours {
     pub info: Color32,
     /// What holds.
     pub ok: Color32,
-    /// What is unknown.
+    /// Warnings and unknown states.
     pub warn: Color32,
     /// What is broken.
     pub bad: Color32,
     /// The soft shadow under cards.
     pub shadow: Color32,
-    /// Words on the colour of a term.
+    /// Text on a term's color.
     pub on_term: Color32,
     pub swatch_edge: Color32,
 }
@@ -107,12 +107,12 @@ impl UiColours {
         }
     }
 
-    /// The colours that fit the style of this page.
+    /// The colors of the current theme.
     pub fn of(ui: &egui::Ui) -> &'static UiColours {
         if ui.visuals().dark_mode { &DARK } else { &LIGHT }
     }
 
-    /// The same where there is no `Ui` yet.
+    /// Like `of`, for use without a `Ui`.
     pub fn of_context(ctx: &egui::Context) -> &'static UiColours {
         Self::of_theme(ctx.theme())
     }
@@ -129,7 +129,7 @@ impl UiColours {
         self.job(Palette::Kinds, number)
     }
 
-    /// The colour of a job in the picture, by its number.
+    /// The job color at this palette index.
     pub fn job(&self, palette: Palette, number: u8) -> Color32 {
         if number == INFERENCE {
             return self.text;

@@ -1,4 +1,4 @@
-//! Small things that several panels are made of.
+//! Small widgets shared by several panels.
 
 use egui::style::ScrollStyle;
 use egui::{
@@ -30,12 +30,12 @@ pub(crate) fn strong(words: impl Into<String>, size: f32) -> RichText {
     RichText::new(words).font(strong_font(size))
 }
 
-/// Words that matter less.
+/// Secondary text.
 pub(crate) fn muted(ui: &Ui, words: impl Into<String>) -> RichText {
     RichText::new(words).color(UiColours::of(ui).muted)
 }
 
-/// Small words that matter less.
+/// Small secondary text.
 pub(crate) fn small(ui: &Ui, words: impl Into<String>) -> RichText {
     muted(ui, words).text_style(egui::TextStyle::Small)
 }
@@ -61,13 +61,13 @@ pub(crate) fn scroll_area(height: f32) -> ScrollArea {
     ScrollArea::vertical().max_height(height).min_scrolled_height(height)
 }
 
-/// A rule across a card, from edge to edge.
+/// A full-width divider.
 pub(crate) fn rule(ui: &mut Ui) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 1.0), Sense::hover());
     ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, UiColours::of(ui).line));
 }
 
-/// An intent with its words and key, as a hover text.
+/// Tooltip text, with the intent's keyboard shortcut if it has one.
 pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
     match keymap::key_for(intent) {
         Some(key) => format!("{words} ({key})"),
@@ -75,12 +75,12 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
     }
 }
 
-/// A button with words, a key cap if there is a key for it, and an intent.
+/// A button that sends an intent and shows its keyboard shortcut, if any.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     button_with_key(ui, Button::new(words), (medium_font(12.0), UiColours::of(ui).muted), intent, out)
 }
 
-/// The one gold button of the page.
+/// The page's primary button.
 pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
     let size = egui::TextStyle::Button.resolve(ui.style()).size;
@@ -119,7 +119,7 @@ pub(crate) fn copy_button(ui: &mut Ui, id: Id, label: &str, text: &str) -> Respo
     button
 }
 
-/// Whether key caps are worth their room: hardly where fingers are expected.
+/// Whether to show keyboard shortcuts. They are hidden in the touch layout.
 pub(crate) fn has_keys(ui: &Ui) -> bool {
     ui.spacing().interact_size.y < 36.0
 }
@@ -183,7 +183,7 @@ pub(crate) fn paint_hatch(painter: &Painter, rect: Rect, stroke: Stroke) {
     }
 }
 
-/// A word in a rounded edge, with a mark if there is one.
+/// A rounded badge with an optional icon.
 pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_actions::mark::Mark>) {
     Frame::new()
         .stroke(Stroke::new(1.0, colour))
@@ -201,7 +201,7 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
         });
 }
 
-/// A switch that is on, in this colour, or off.
+/// A toggle switch that uses the given color when on.
 pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Response {
     let (rect, response) = ui.allocate_exact_size(vec2(36.0, 20.0), Sense::click());
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Checkbox, true, on, words));

@@ -1,4 +1,4 @@
-//! One AccessKit node in the terms of HTML: an ARIA role, a name and attributes.
+//! Converts an accessibility tree node to an ARIA role, a name and HTML attributes.
 
 use egui::Rect;
 use egui::accesskit::{Action, Node, Role, Toggled};
@@ -12,7 +12,7 @@ pub struct Item {
     /// An ARIA role, or `text` for a label.
     pub role: &'static str,
     pub name: String,
-    /// Its place, in logical pixels.
+    /// The bounds, in logical pixels.
     pub rect: Rect,
     /// States and values, as HTML attributes.
     pub attributes: Vec<(&'static str, String)>,
@@ -24,7 +24,7 @@ impl Item {
         Item { id, role, name: name.to_owned(), rect, attributes: Vec::new(), children: Vec::new() }
     }
 
-    /// None for a node that only holds others, or has nothing to say.
+    /// Returns `None` for a node that is only a container or has no text.
     pub(super) fn of(id: u64, node: &Node, rect: Rect) -> Option<Self> {
         let role = role(node)?;
         let is_text = matches!(node.role(), Role::Label | Role::Paragraph);
@@ -121,7 +121,7 @@ fn role(node: &Node) -> Option<&'static str> {
     })
 }
 
-/// `Heal H` and `Pause (Space)` as name and key.
+/// Splits a label such as `Heal H` or `Pause (Space)` into name and shortcut.
 fn split_key<'a>(name: &'a str, key: Option<&'a str>) -> (&'a str, Option<&'a str>) {
     match name.strip_suffix(')').and_then(|name| name.rsplit_once(" (")) {
         Some((name, key)) if keymap::ROWS.iter().any(|row| row.key.label() == key) => (name, Some(key)),

@@ -1,6 +1,6 @@
-//! What panels tell screen readers beyond egui's own names: headings, groups, and words for what is only painted.
+//! Accessibility information beyond egui's defaults: headings, groups and alt text for painted content.
 //!
-//! Texts are closures because the AccessKit tree is built in few frames only.
+//! Text is passed as closures because most frames don't build the accessibility tree.
 
 mod item;
 mod tree;
@@ -25,12 +25,12 @@ pub trait Accessible: Sized {
         self.with_node(|node| node.set_level(2))
     }
 
-    /// The name of a control whose visible words are missing or say too little.
+    /// Sets the accessible name of a control whose visible label is missing or unclear.
     fn named(self, name: impl FnOnce() -> String) -> Self {
         self.with_node(|node| node.set_label(name()))
     }
 
-    /// What painted words say, or a label in other words. An empty text hides the widget from screen readers.
+    /// Sets the text that screen readers read for this widget. Empty text hides the widget from them.
     fn reads(self, text: impl FnOnce() -> String) -> Self {
         self.with_node(|node| {
             node.set_role(Role::Paragraph);
@@ -38,12 +38,12 @@ pub trait Accessible: Sized {
         })
     }
 
-    /// What a chart or drawing shows.
+    /// Sets the alt text of a chart or drawing.
     fn picture(self, text: impl FnOnce() -> String) -> Self {
         self.named(text).with_node(|node| node.set_role(Role::Image))
     }
 
-    /// The key that does the same; its cap is then left out of the name.
+    /// Sets the keyboard shortcut, which is then omitted from the accessible name.
     fn shortcut(self, key: Option<&str>) -> Self {
         self.with_node(|node| key.into_iter().for_each(|key| node.set_keyboard_shortcut(key)))
     }
@@ -60,7 +60,7 @@ impl Accessible for Response {
     }
 }
 
-/// Makes all that is in `ui` a group with this name.
+/// Marks the contents of `ui` as a named group.
 pub fn group(ui: &Ui, name: impl FnOnce() -> String) {
     ui.ctx().accesskit_node_builder(ui.unique_id(), |node| {
         node.set_role(Role::Group);
@@ -68,7 +68,7 @@ pub fn group(ui: &Ui, name: impl FnOnce() -> String) {
     });
 }
 
-/// Completes a painted slider, which moves in steps of one, and returns the value that a screen reader has set.
+/// Makes a custom slider accessible, with a step of 1. Returns the value that a screen reader set, if any.
 pub fn slider(
     response: &Response,
     value: f64,

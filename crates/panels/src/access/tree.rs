@@ -26,10 +26,10 @@ const REGIONS: [(&str, &str); 15] = [
     ("scene bottom", "Stepping"),
 ];
 const OTHERS: &str = "";
-/// Items whose middles differ by less than this stand on one line, in logical pixels.
+/// Items are on the same line if their centers are within this many logical pixels vertically.
 const SAME_LINE: f32 = 8.0;
 
-/// The regions and dialogs of the pass that has just ended with this tree.
+/// Extracts the regions and dialogs from the tree of the egui pass that just ended.
 pub fn regions(ctx: &Context, update: &TreeUpdate) -> Vec<Item> {
     let mut tree = Tree {
         nodes: update.nodes.iter().map(|(id, node)| (*id, (node, None))).collect(),
@@ -137,7 +137,7 @@ impl Tree<'_> {
     }
 }
 
-/// Orders each line from the left, also where it was laid out from the right, and joins its labels: a table is read by rows.
+/// Sorts each line left to right, even in right-to-left layouts, and joins its labels so that tables are read by row.
 fn by_lines(items: Vec<Item>) -> Vec<Item> {
     let same_line = |a: &Item, b: &Item| (a.rect.center().y - b.rect.center().y).abs() < SAME_LINE;
     let mut ordered: Vec<Item> = Vec::with_capacity(items.len());

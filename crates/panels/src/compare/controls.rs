@@ -48,7 +48,7 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
     });
 }
 
-/// An item that closes its menu; tells whether it was clicked.
+/// A menu item that closes its menu. Returns whether it was clicked.
 pub(crate) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
     let clicked = ui.add(Button::selectable(chosen, words)).clicked();
     if clicked {

@@ -20,17 +20,17 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{copy_button, muted, rule, small, strong};
 
-/// From this width on, the curves stand beside the table.
+/// Minimum width for showing the curves next to the table.
 const WIDE: f32 = 900.0;
 
-/// Which part of the results is looked at.
+/// The selected part of the results.
 #[derive(Clone, Copy, Default)]
 struct Shown {
     table: usize,
     plot: usize,
-    /// The one that a click on the curves opens.
+    /// The variant that a click on the curves opens.
     variant: usize,
-    /// The chosen moment, as a share of the time.
+    /// The selected time, as a fraction of the time range.
     share: f64,
 }
 
@@ -66,7 +66,7 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
 /// `bottom` is where the tab ends before it is scrolled.
 fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) {
     let results = &finished.results;
-    // Other results have other tables and variants.
+    // Key the selection by result, since tables and variants differ between results.
     let id = Id::new((&finished.command, results.tables.len(), results.plots.len()));
     let kept = ui.data(|data| data.get_temp(id));
     let mut shown = kept.unwrap_or(Shown { share: 0.5, ..Shown::default() });
@@ -83,7 +83,7 @@ fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) 
         rule(ui);
         plot_ui(ui, finished, 140.0, &mut shown, out);
     } else {
-        // Three rows of buttons: above the curves, below them, and that of the command.
+        // Leave room for three rows of buttons: above the curves, below them and for the command.
         let height =
             (bottom - ui.cursor().top() - 3.0 * (ui.spacing().interact_size.y + 8.0)).clamp(110.0, 420.0);
         let gap = std::mem::replace(&mut ui.spacing_mut().item_spacing.x, 28.0);
@@ -163,7 +163,7 @@ fn command_ui(ui: &mut Ui, finished: &Finished) {
     }
 }
 
-/// The same as in the saved report.
+/// A variant's color, which matches the saved report.
 fn variant_colour(ui: &Ui, variant: usize) -> Color32 {
     drawing::color(ui, Color::Series(variant))
 }

@@ -1,4 +1,4 @@
-//! The variants' curves over each other. The plot is also the slider that chooses a moment to open in the scene.
+//! Overlays the variants' curves. The plot doubles as a slider for choosing a time to open in the scene.
 
 use egui::{CursorIcon, EventFilter, Key, Response, RichText, Sense, Stroke, Ui, WidgetInfo, vec2};
 use switchyard_actions::intent::{CompareIntent, Intent};
@@ -14,7 +14,7 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::small;
 
-/// Positions of the slider for keys and screen readers.
+/// Number of slider steps for the keyboard and screen readers.
 const STEPS: f64 = 400.0;
 /// Pixels by which a click may miss a peak.
 const REACH: f64 = 3.0;
@@ -92,7 +92,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
     }
 }
 
-/// A button in the colour of a variant's curve.
+/// A button in the color of a variant's curve.
 pub(super) fn variant_button(ui: &Ui, variant: usize, words: &str) -> egui::Button<'static> {
     egui::Button::new(RichText::new(words).color(variant_colour(ui, variant)))
         .wrap_mode(egui::TextWrapMode::Truncate)

@@ -16,7 +16,7 @@ use crate::widgets::medium_font;
 
 /// The room above and below a row's text, together.
 const PADDING: f32 = 5.0;
-/// The least and the most room between columns.
+/// Minimum and maximum gap between columns.
 const GAP: (f32, f32) = (9.0, 90.0);
 /// A longer column heading wraps.
 const HEADING_WIDTH: f32 = 96.0;

@@ -1,4 +1,4 @@
-//! The strip above the lanes: how busy the machines were, with marks for what was done.
+//! The utilization strip above the Gantt chart, with markers for actions.
 
 use egui::{Align2, CornerRadius, Mesh, Rect, Shape, Stroke, Ui, pos2, vec2};
 use switchyard_view::gantt::Busy;
@@ -14,7 +14,7 @@ pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
     paint_label(ui, name, Align2::RIGHT_CENTER, "In use");
     let painter = ui.painter_at(strip);
     painter.rect_filled(strip, CornerRadius::ZERO, colours.panel_alt);
-    // The top of the strip is left to the line when all is busy.
+    // Leave room at the top for the line at 100% utilization.
     let y = |share: f64| strip.bottom() - (strip.height() - 2.0) * share as f32;
     let mut ground = Mesh::default();
     let mut line = Vec::with_capacity(view.points.len() * 2);
@@ -30,7 +30,7 @@ pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
     time_marks(ui, &view.marks, strip, 1, |hours| scale.x(hours));
     if let Some(&(now, _)) = view.points.last() {
         let words = ui.painter().layout_no_wrap(view.now.clone(), medium_font(12.0), colours.text);
-        // Right after the start there is no room before the line.
+        // Early in a run, the label doesn't fit to the left of the line.
         let before = scale.x(now) - words.size().x - 6.0;
         let x = if before > strip.left() { before } else { scale.x(now) + 6.0 };
         let at = pos2(x, strip.center().y - words.size().y / 2.0);

@@ -1,4 +1,4 @@
-//! Lanes of jobs. There may be thousands; those on screen are looked up and painted.
+//! Gantt rows by job. There may be thousands, so only visible rows are built and drawn.
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
@@ -17,12 +17,12 @@ use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font};
 
-/// Room for the numbers of jobs.
+/// Width of the job ID column.
 pub(super) const NAMES: f32 = 58.0;
-/// Height of a lane, and where fingers are expected.
+/// Row height when using a mouse. `TALL_LANE` is for touch.
 const LANE: f32 = 16.0;
 const TALL_LANE: f32 = 24.0;
-/// Of the visible lanes, so many belong to jobs that were started, as long as the visitor doesn't scroll.
+/// The fraction of visible rows given to started jobs, until the user scrolls.
 const STARTED: f32 = 0.6;
 
 pub(super) fn lanes_ui(
@@ -34,13 +34,13 @@ pub(super) fn lanes_ui(
 ) {
     let whole = Rect::from_min_max(pos2(scale.lanes.left() - NAMES, scale.lanes.top()), scale.lanes.max);
     let height = if has_keys(ui) { LANE } else { TALL_LANE };
-    // Lanes move a little closer if then all are in sight.
+    // Shrink the rows slightly if that makes them all fit.
     let fitted = whole.height() / view.len().max(1) as f32;
     let height = if (0.875 * height..height).contains(&fitted) { fitted.floor() } else { height };
     let started = (view.len() - view.waiting()) as f32 * height;
     let most = (view.len() as f32 * height - whole.height()).max(0.0);
     let at_now = (started - whole.height() * STARTED).clamp(0.0, most);
-    // Once the visitor has scrolled, the lanes stay where they were put.
+    // Stop scrolling automatically once the user has scrolled.
     let id = Id::new("gantt held");
     let held = ui.data(|data| data.get_temp(id)).unwrap_or(false);
     ui.scope_builder(UiBuilder::new().max_rect(whole), |ui| {
@@ -103,7 +103,7 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
     words(&painter, lane, rect, scale, colours);
 }
 
-/// What the bars of a lane don't tell by themselves.
+/// Draws the text that accompanies a row's bars.
 fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: &UiColours) {
     let middle = rect.center().y;
     // Text that doesn't fit ends in an ellipsis; the tooltip has all of it.
@@ -118,7 +118,7 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
         }
     };
     match lane.stretches.as_slice() {
-        // Nobody can tell when it starts: at least why.
+        // The start time is unknown, so show the pending reason.
         [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colours.muted),
         [first, ..] if first.hours.0 > scale.window.1 => {
             let at = time_of(first.hours.0, &(0.0..=1.0));

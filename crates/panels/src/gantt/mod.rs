@@ -1,4 +1,4 @@
-//! Lanes over time: what ran, what may run on, what is planned and kept; of nodes or of jobs.
+//! The Gantt chart: past, running and planned jobs over time, by node or by job.
 
 mod busy;
 mod jobs;
@@ -21,15 +21,15 @@ use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted};
 
-/// Room for the times below the lanes.
+/// Height of the time axis.
 const AXIS: f32 = 19.0;
-/// Height of the strip above the lanes, with the gap to them.
+/// Height of the utilization strip, including the gap below it.
 const STRIP: f32 = 26.0;
 const GAP: f32 = 4.0;
-/// With less height than this the lanes need all of it.
+/// Minimum chart height for showing the utilization strip.
 const ROOM_FOR_STRIP: f32 = 110.0;
 
-/// Where in the picture a moment is.
+/// Maps times to x coordinates.
 struct Scale {
     lanes: Rect,
     window: (f64, f64),
@@ -49,7 +49,7 @@ impl Scale {
     }
 }
 
-/// The lanes, `with_strip` under the share that is busy; a click selects the job under the pointer.
+/// Draws the Gantt chart, with a utilization strip if `with_strip` is set. A click selects the job under the pointer.
 pub(crate) fn gantt_ui(
     ui: &mut Ui,
     view: &GanttView,
@@ -91,7 +91,7 @@ pub(crate) fn gantt_ui(
     }
 }
 
-/// Whose lanes are shown; from the right.
+/// Draws the switch between node and job rows, in a right-to-left layout.
 pub(crate) fn lanes_switch(ui: &mut Ui, view: &GanttView, out: &mut Outbox) {
     for lane in LaneOf::ALL.into_iter().rev() {
         let about = match lane {
@@ -213,7 +213,7 @@ fn backfilled_mark(painter: &Painter, bar: Rect, colours: &UiColours) {
     }
 }
 
-/// Words that can be read on an account's colour.
+/// A text color that is readable on this background.
 fn words_on(colour: Color32) -> Color32 {
     let [r, g, b, _] = colour.to_array().map(f32::from);
     if 0.3 * r + 0.6 * g + 0.1 * b > 140.0 { Color32::from_rgb(0x10, 0x15, 0x1D) } else { Color32::WHITE }

@@ -1,4 +1,4 @@
-//! Lanes of nodes, rack by rack.
+//! Gantt rows by node, grouped by rack.
 
 use egui::{Align2, CornerRadius, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
@@ -11,9 +11,9 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
-/// Room for the names of racks.
+/// Width of the rack name column.
 pub(super) const NAMES: f32 = 40.0;
-/// A name needs this much height.
+/// Minimum height for showing a name.
 const NAME: f32 = 13.0;
 
 struct Places<'a> {

@@ -16,7 +16,7 @@ use crate::widgets::muted;
 
 pub(super) fn find_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     let id = Id::new("now find");
-    // The view is a frame behind the keys.
+    // The view lags keyboard input by one frame.
     let is_typing = ui.memory(|memory| memory.has_focus(id));
     let mut text =
         ui.data(|data| data.get_temp(id)).filter(|_| is_typing).unwrap_or_else(|| view.find.clone());

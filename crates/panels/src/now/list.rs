@@ -1,4 +1,4 @@
-//! The waiting jobs with their ranges of starts; only the rows in sight are written out.
+//! Pending jobs and their forecast start ranges. Only visible rows are formatted.
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align2, Color32, FontId, Id, Rect, Sense, Stroke, Ui, pos2, vec2};
@@ -29,7 +29,7 @@ enum Column {
     Bar,
 }
 
-/// Each with its rank (the highest are left out first), least width, name and meaning.
+/// Each column's rank, minimum width, name and description. The highest ranks are hidden first.
 #[rustfmt::skip]
 const COLUMNS: [(Column, u8, f32, &str, &str); 12] = [
     (Column::Place, 7, 38.0, "#", "Position in the queue"),
@@ -91,7 +91,7 @@ impl<'a> List<'a> {
         List { view, live, answer, widths }
     }
 
-    /// The places of the shown columns, with their parts of a row.
+    /// The index and cell rectangle of each visible column.
     fn cells(&self, row: Rect) -> impl Iterator<Item = (usize, Rect)> {
         let mut right = row.left() + 4.0;
         self.widths.into_iter().enumerate().filter(|(_, width)| *width > 0.0).map(move |(place, width)| {
@@ -132,7 +132,7 @@ impl<'a> List<'a> {
         for (place, row) in rows.iter().enumerate() {
             let rect =
                 Rect::from_min_size(all.min + vec2(0.0, place as f32 * height), vec2(all.width(), height));
-            // With their neighbours and the first, for Tab to reach.
+            // Also lay out the first row and the rows just out of view, so that Tab can reach them.
             if place > 0 && !ui.clip_rect().expand(height).intersects(rect) {
                 continue;
             }

@@ -19,10 +19,10 @@ use crate::page::scrolling;
 use crate::ui_colours::UiColours;
 use crate::widgets::{intent_button, medium_font, muted, small, strong};
 
-/// From this width on, the jobs stand beside the answer.
+/// Minimum width for showing the job list next to the answer.
 const WIDE: f32 = 960.0;
 
-/// What stands below the answer.
+/// The section shown below the answer.
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
     Jobs,
@@ -96,7 +96,7 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     let headline = ui
         .label(strong(&answer.headline, 16.0).color(if view.is_stale { colours.muted } else { colours.text }))
         .heading();
-    // A job may be chosen far below the sentence about it.
+    // Detect a new selection, since the job's row may be far below the answer about it.
     let told =
         ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(Id::new("now told")), answer.job));
     if told != answer.job {
@@ -169,7 +169,7 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     }
 }
 
-/// What the what-if comes to, beside a rule in the colour of its marks in the list.
+/// Shows the what-if's effect, next to a line in the same color as its markers in the list.
 fn effect_ui(ui: &mut Ui, view: &NowView, answer: &Answer) {
     let Some(line) = answer.what_ifs.first() else { return };
     let colours = UiColours::of(ui);

@@ -1,4 +1,4 @@
-//! The queue counted: a row for each account or kind of reason, and the switch between these ways to look at it.
+//! The queue grouped by account or pending reason, and the switch between these views.
 
 use egui::{Align, Label, Layout, Sense, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
@@ -84,7 +84,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
     note_overflow(ui, &list);
 }
 
-/// A bar as long as this share of the room.
+/// Draws a bar that fills this fraction of the available width.
 fn share_ui(ui: &mut Ui, share: f32, account: Option<u8>) {
     let colours = UiColours::of(ui);
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width() - 12.0, 9.0), Sense::hover());

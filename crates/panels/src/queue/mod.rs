@@ -1,4 +1,4 @@
-//! The queue as a table; only the rows on screen are written out.
+//! The queue table. Only visible rows are formatted.
 
 mod groups;
 
@@ -54,7 +54,7 @@ const EVIDENCE: Head = ("Evidence", "The numbers behind the reason", None);
 const CODE: Head = ("Reason code", "What squeue shows in NODELIST(REASON)", None);
 /// Width of the axis of predicted starts.
 const AXIS: f32 = 96.0;
-/// Slices of a job that are painted beside its shape.
+/// Maximum number of node or task blocks drawn next to a job's request.
 const SLICES: u32 = 6;
 
 pub(crate) fn queue_ui(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
@@ -86,7 +86,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
     let row_height = if ui.available_height() >= HIGH { ROOMY_ROW } else { ROW };
     ui.style_mut().text_styles.insert(TextStyle::Body, FontId::proportional(14.0));
     let mut table = TableBuilder::new(ui)
-        // The keyboard goes from job to job and not from cell to cell: the number of a job takes the focus.
+        // Only the job ID takes focus, so the keyboard moves by row instead of by cell.
         .sense(Sense::CLICK)
         .min_scrolled_height(0.0)
         .cell_layout(Layout::left_to_right(Align::Center));
@@ -169,7 +169,7 @@ fn words(row: &mut egui_extras::TableRow<'_, '_>, words: impl Into<RichText>) {
     row.col(|ui| drop(ui.add(Label::new(words.into()).truncate())));
 }
 
-/// The head of a column; a click sorts by it, and a second one turns the order round.
+/// Draws a column header. A click sorts by it, and a second click reverses the order.
 fn head_ui(ui: &mut Ui, (name, about, by): Head, sort: Sort, out: &mut Outbox) {
     let Some(by) = by else {
         ui.label(small(ui, name)).on_hover_text(about);
@@ -191,7 +191,7 @@ fn head_ui(ui: &mut Ui, (name, about, by): Head, sort: Sort, out: &mut Outbox) {
     }
 }
 
-/// The row of what was selected since the last drawing, here or elsewhere.
+/// The row of the selected job, if the selection changed since the last frame.
 fn newly_selected(ui: &Ui, view: &QueueView, selected: Option<Thing>) -> Option<usize> {
     let id = egui::Id::new("selected in the queue");
     let before = ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(id), selected));
@@ -201,7 +201,7 @@ fn newly_selected(ui: &Ui, view: &QueueView, selected: Option<Thing>) -> Option<
     }
 }
 
-/// Fills a row; tells whether the job's number was pressed.
+/// Draws a row's cells, and returns whether the job ID was clicked.
 fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueRow, width: f32) -> bool {
     let (has_requests, wide) = (width >= WITH_REQUESTS, width >= WITH_EVIDENCE);
     if has_requests {
@@ -267,7 +267,7 @@ fn reason_ui(ui: &mut Ui, job: &QueueRow) {
     ui.add(Label::new(text).show_tooltip_when_elided(false)).explained(&job.waiter.reason());
 }
 
-/// When a job is expected to start, on an axis that begins now; the first in line stands out.
+/// Draws a job's expected start on an axis that begins now. The first job in the queue is highlighted.
 fn axis(ui: &mut Ui, start: Option<f32>, first: bool) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width() - 8.0, 12.0), Sense::hover());
     let (colours, painter) = (UiColours::of(ui), ui.painter());
@@ -281,13 +281,13 @@ fn axis(ui: &mut Ui, start: Option<f32>, first: bool) {
     let Some(start) = start else { return };
     let (colour, fill) = if first { (colours.text, colours.text) } else { (colours.muted, colours.panel) };
     painter.hline(x(0.0)..=x(start.min(1.0)), middle, Stroke::new(1.6, colour));
-    // Beyond the end there is a line and no ring.
+    // Omit the ring if the start is past the end of the axis.
     if start <= 1.0 {
         painter.circle(pos2(x(start), middle), 3.4, fill, Stroke::new(1.6, colour));
     }
 }
 
-/// One small slice for each node or task, in the account's colour.
+/// Draws a small block for each node or task, in the account's color.
 fn slices(ui: &mut Ui, job: &QueueRow) {
     let count = job.spec.shape.parts().0.min(SLICES);
     let (rect, _) = ui.allocate_exact_size(vec2(count as f32 * 6.0, 9.0), Sense::hover());
@@ -299,7 +299,7 @@ fn slices(ui: &mut Ui, job: &QueueRow) {
     }
 }
 
-/// Two lines for each job.
+/// Draws the queue as a list with two lines per job.
 fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 0.0;
     let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, TALL_ROW, view.len(), |ui, range| {
@@ -313,7 +313,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);
             }
             let inside = egui::UiBuilder::new().max_rect(rect.shrink2(Vec2::new(4.0, 3.0)));
-            // A scope of `ui` itself would draw the next row up into this one.
+            // Using `ui.scope` directly would make the next row overlap this one.
             ui.new_child(inside).scope(|ui| {
                 ui.spacing_mut().interact_size.y = 18.0;
                 ui.horizontal(|ui| {

@@ -92,7 +92,7 @@ fn a_resized_page_is_laid_out_as_a_fresh_one() {
 
 #[test]
 fn the_value_axis_has_a_unit() {
-    // A phone has one chart in sight.
+    // Only one chart is visible on a phone.
     for (size, lowest_tick) in [(SIZES[0], "0 min"), (SIZES[2], "0%")] {
         let page = page(yard(1_800), size, with_tab(Tab::Charts));
         assert!(texts(&page).iter().any(|(text, _)| text == lowest_tick), "{size:?}");

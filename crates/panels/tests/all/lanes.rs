@@ -30,7 +30,7 @@ fn lanes_belong_to_nodes_or_jobs_and_a_lane_selects_its_job() {
     let mut page = open(world.clone(), Tab::Gantt);
     page.get_by_label("By node").click();
     assert_eq!(sent(&mut page), [Intent::GanttBy(LaneOf::Node)]);
-    // Without scrolling, those are in sight that started last and those that are first in line.
+    // Without scrolling, the most recently started jobs and the first pending jobs are visible.
     let first = world.plan().unwrap().waiting.first().unwrap().job;
     let last = world.attempts().get(world.attempts().len() - 1).unwrap().job;
     for job in [first, last] {

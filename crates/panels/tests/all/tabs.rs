@@ -15,7 +15,7 @@ fn open(world: World, tab: Tab, message: Option<u64>) -> Harness<'static, Shown>
     page(world, SIZES[0], Open { tab: Some(tab), message, ..Open::default() })
 }
 
-/// Presses what has this label, and tells what is requested then.
+/// Clicks the widget with this label and returns the resulting intents.
 fn press(page: &mut Harness<'static, Shown>, label: &str) -> Vec<Intent> {
     page.get_by_label(label).scroll_to_me();
     page.run_steps(3);

@@ -1,4 +1,4 @@
-//! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
+//! A test harness that draws the whole page without a browser and records the intents that it sends.
 #![allow(dead_code)]
 
 use egui_kittest::Harness;
@@ -37,14 +37,14 @@ pub(crate) struct Screen {
     pub(crate) caption: Caption,
 }
 
-/// A page that is drawn again and again.
+/// The state of the page under test.
 pub(crate) struct Shown {
     pub(crate) screen: Screen,
     ui: PageUi,
     set: SetUp,
     theme: Theme,
     out: Outbox,
-    /// What was requested last.
+    /// The most recently sent intents.
     pub(crate) sent: Vec<Intent>,
     pub(crate) drawn: Option<Drawn>,
     pub(crate) blocks: Vec<Block>,
@@ -86,7 +86,7 @@ pub(crate) fn set(page: &Harness<'_, Shown>, name: &str, typed: Option<&str>) {
     );
 }
 
-/// What of the page is open.
+/// Which parts of the page are open.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Open {
     pub(crate) tab: Option<Tab>,
@@ -97,7 +97,7 @@ pub(crate) struct Open {
     pub(crate) part: QueueFilter,
 }
 
-/// The yard of the first screen after `secs` seconds.
+/// The default cluster after `secs` seconds.
 pub(crate) fn yard(secs: u64) -> World {
     let mut world = World::from_scenario(&Scenario::yard(5), None).unwrap().0;
     pass(&mut world, secs);
@@ -120,7 +120,7 @@ pub(crate) fn pass(world: &mut World, secs: u64) {
     world.run_until(until, u64::MAX);
 }
 
-/// Lets time pass until a replica has sent entries to another that are on their way.
+/// Runs until a message with log entries is in flight.
 pub(crate) fn until_entries(world: &mut World) -> u64 {
     loop {
         world.step();
@@ -182,7 +182,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     Screen { view, caption: caption.unwrap_or_else(|| headline(world, Controls::Full, false)) }
 }
 
-/// The page of a world, at rest.
+/// A harness for a world's page, after its layout has settled.
 pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'static, Shown> {
     let theme = if open.light { Theme::Light } else { Theme::Dark };
     show(screen(&Timeline::new(world), None, open), size, theme)
