@@ -1,16 +1,16 @@
-//! Dates for traces that know them; all are in UTC, as sacct's stamps are taken.
+//! Calendar dates for traces that have them. All dates, including sacct timestamps, are treated as UTC.
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
-/// Seconds since 1970 of a date as in `2026-03-01T14:30`, or `2026-03-01`.
+/// Parses a date such as `2026-03-01T14:30` or `2026-03-01` into a Unix timestamp.
 pub(crate) fn seconds_of(text: &str) -> Option<i64> {
     let date: DateTime = text.parse().ok()?;
     Some(date.to_zoned(TimeZone::UTC).ok()?.timestamp().as_second())
 }
 
-/// `2026-03-01 14:30:00`; none for what is no date.
+/// Formats a Unix timestamp as `2026-03-01 14:30:00`, or returns `None` if it is out of range.
 pub(crate) fn shown(unix_secs: u64) -> Option<String> {
     let stamp = Timestamp::from_second(i64::try_from(unix_secs).ok()?).ok()?;
     Some(stamp.strftime("%Y-%m-%d %H:%M:%S").to_string())
@@ -20,7 +20,7 @@ pub(crate) fn shown(unix_secs: u64) -> Option<String> {
 mod tests {
     use super::*;
 
-    /// `date -u -d @1482390912`.
+    /// The expected date comes from `date -u -d @1482390912`.
     #[test]
     fn dates_are_read_and_written_in_utc() {
         assert_eq!(shown(1_482_390_912).as_deref(), Some("2016-12-22 07:15:12"));

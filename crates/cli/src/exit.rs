@@ -8,17 +8,17 @@ pub(crate) enum Exit {
     Ok = 0,
     /// A usage error (clap's own code).
     Usage = 2,
-    /// A file can't be read or isn't what it should be.
+    /// An input file is unreadable or invalid.
     Input = 3,
     /// A result can't be written.
     Output = 4,
-    /// Nothing could run, since no job fits the fleet; or jobs are left, and nothing moves any more.
+    /// No job fits the cluster, or the simulation stalled with jobs remaining.
     NoProgress = 5,
-    /// A rule of the simulation was broken: an error of this program.
+    /// An invariant was violated, which indicates a bug in this program.
     Violation = 6,
     /// A scenario's expectations were not met, or a broken rule went unnoticed.
     Unmet = 7,
-    /// Ended from outside, as a shell has it.
+    /// Interrupted by a signal. The code follows the shell convention.
     Interrupted = 130,
 }
 

@@ -1,4 +1,4 @@
-//! Everything that can go wrong, each with its sentence and its exit code.
+//! The CLI's errors, with their messages and exit codes.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! What happens when somebody interrupts long work: by Ctrl-C, or as a scheduler ends a job.
+//! Handles interruption by Ctrl-C or by a batch scheduler's termination signal.
 
 use std::path::PathBuf;
 use std::process;
@@ -12,12 +12,12 @@ struct OnInterrupt {
     remove: Option<PathBuf>,
 }
 
-/// From now on an interruption says this and ends the program.
+/// Sets the message to print before exiting on an interrupt.
 pub(crate) fn announce(text: String) {
     on_interrupt().say = text;
 }
 
-/// From now on an interruption removes this unfinished file.
+/// Sets the partial file to delete on an interrupt.
 pub(crate) fn removes(file: Option<PathBuf>) {
     on_interrupt().remove = file;
 }
@@ -41,7 +41,7 @@ fn on_interrupt() -> MutexGuard<'static, OnInterrupt> {
     STATE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Tells whether SIGHUP was ignored already.
+/// Ignores SIGHUP, and returns whether it was already ignored.
 #[cfg(unix)]
 #[allow(unsafe_code, reason = "no safe interface tells whether a signal is ignored")]
 fn ignore_hangup() -> bool {

@@ -1,4 +1,4 @@
-//! Plays a lab file without the page, and measures its figures over seeds.
+//! Plays a lab file without the page, and measures its metrics across seeds.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show;
 
-/// A way through a lab that is longer goes in a circle.
+/// A lab that takes more steps than this is assumed to be looping.
 const MOST_STEPS: usize = 200;
 
 #[derive(Args, Debug)]
@@ -77,12 +77,12 @@ pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, F
         describe(&lab, view, &mut lines);
         true
     });
-    // The steps before a mistake help to find it.
+    // Print the steps even on an error, since they help locate it.
     show::result(&lines.join("\n"))?;
     played.map(|()| Exit::Ok).map_err(refused)
 }
 
-/// Shows each step to `goes_on`, until that says no or the lab ends.
+/// Plays a lab, calling `goes_on` at each step until it returns false or the lab ends.
 fn play(
     lab: &Arc<Lab>,
     seed: Option<u64>,
@@ -176,7 +176,7 @@ fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
     add(controls(&view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
 }
 
-/// A line for each measure. A step that is entered several times counts the first time.
+/// Summarizes each measure across seeds, one per line. Only the first visit to a step counts.
 fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
     let mut values = vec![Vec::new(); args.measure.len()];
     for (round, seed) in (0..args.seeds).enumerate() {

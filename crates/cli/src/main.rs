@@ -1,4 +1,4 @@
-//! The command `switchyard`: replays traces and runs the simulated cluster without a picture.
+//! The `switchyard` command, which replays traces and runs the simulated cluster headlessly.
 
 mod builtin;
 mod commands;
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
     ExitCode::from(exit as u8)
 }
 
-/// This call as it can be given again.
+/// The current command line, quoted for a shell.
 fn command_line() -> String {
     let arguments = std::env::args_os().skip(1);
     let arguments: Vec<String> = arguments.map(|argument| quoted(&argument.to_string_lossy())).collect();

@@ -24,7 +24,7 @@ pub(crate) fn reader_of(path: &Path) -> Result<Box<dyn BufRead>, Failure> {
     Ok(session::new().reader_of(path)?)
 }
 
-/// What is in a configuration, as text.
+/// Reads a configuration file as text.
 pub(crate) fn text_of(path: &Path) -> Result<String, Failure> {
     Ok(session::new().text_of(path)?)
 }

@@ -1,4 +1,4 @@
-//! Writes a file beside its place and moves it there, so that a full disk or a signal leaves the old one whole.
+//! Replaces files atomically through a temporary file, so that a full disk or a signal leaves the old file intact.
 
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::failure::Failure;
 use crate::interrupt;
 
-/// Names of files that are open already; a file moved there would not be the one that the shell holds.
+/// Paths of open file descriptors. These are written in place, since a rename would bypass the shell's open file.
 const DESCRIPTORS: [&str; 4] = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"];
 
 pub(crate) fn replace(path: &Path, content: impl AsRef<[u8]>) -> Result<(), Failure> {
@@ -30,9 +30,9 @@ fn write_aside<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>) -> io:
     if is_special || DESCRIPTORS.iter().any(|name| path.starts_with(name)) {
         return fill(&File::create(path)?);
     }
-    // A link stays what it is; what it points to is replaced.
+    // Preserve a symlink and replace its target.
     let place = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    // Opening it refuses a file that is protected against writing.
+    // Open the existing file first, to fail if it is read-only.
     let old = place.exists().then(|| File::options().write(true).open(&place)?.metadata()).transpose()?;
     let (aside, file) = match temporary_beside(&place) {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => return fill(&File::create(path)?),
@@ -55,7 +55,7 @@ fn write_aside<T>(path: &Path, fill: impl FnOnce(&File) -> io::Result<T>) -> io:
     written
 }
 
-/// A new file under a name that was free.
+/// Creates a temporary file with an unused name in the same folder as `place`.
 fn temporary_beside(place: &Path) -> io::Result<(PathBuf, File)> {
     let mut number = std::process::id();
     loop {

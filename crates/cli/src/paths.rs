@@ -1,4 +1,4 @@
-//! Keeps results from being written over what is read, or over each other.
+//! Prevents outputs from overwriting inputs or each other.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -12,19 +12,19 @@ use crate::picture;
 /// The files that this call writes, each with its option.
 static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
 
-/// The files that a command names to be read.
+/// The input files named in a command's arguments.
 pub(crate) fn read_by<'a>(input: &'a InputArgs, settings: &'a SettingArgs) -> Vec<&'a Path> {
     let inputs = input.trace.iter().chain(&input.scheduler_config).chain(input.slurm.files());
     let inputs = inputs.chain(&input.scenario).chain(&input.events).chain(&input.reservations);
     inputs.map(PathBuf::as_path).chain(settings.files()).collect()
 }
 
-/// Refuses a file that is written and read, or written twice, and one that can't be there: nobody wants to hear that after
-/// an hour. Each output comes with its option.
+/// Rejects outputs that are also inputs, are named twice or can't be created, before any long work starts.
+/// Each output is paired with its option name.
 pub(crate) fn check(inputs: &[&Path], outputs: &[(&'static str, Option<&Path>)]) -> Result<(), Failure> {
     let mut taken: Vec<(&'static str, PathBuf)> = Vec::new();
     for (option, path) in outputs.iter().filter_map(|(option, path)| Some((*option, (*path)?))) {
-        // Only --output is the result itself.
+        // Only --output may write to standard output.
         if path.as_os_str() == "-" && option != "--output" {
             return Err(Failure::OnlyFiles { option });
         }
@@ -62,13 +62,13 @@ pub(crate) fn check_found(input: &Path) -> Result<(), Failure> {
     }
 }
 
-/// Whether two names mean one file, by symbolic or hard links too.
+/// Whether two paths refer to the same file, including through symbolic or hard links.
 fn is_same(one: &Path, other: &Path) -> bool {
     let same = |(one, other)| one == other || same_file::is_same_file(one, other).unwrap_or(false);
     place(one).zip(place(other)).is_some_and(same)
 }
 
-/// Refuses a name that promises what is not written: pictures are SVG or PNG, and nothing is packed.
+/// Rejects misleading file extensions. Images are SVG or PNG, and output is never compressed.
 fn check_ending(option: &'static str, path: &Path) -> Result<(), Failure> {
     let ending = path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
     let is_one_of = |endings: &[&str]| endings.contains(&ending.as_str());
@@ -85,14 +85,14 @@ fn check_ending(option: &'static str, path: &Path) -> Result<(), Failure> {
     refuse!("can't write {}: {option} only writes {what}", path.display())
 }
 
-/// Where a file is, by whatever name; `None` for what is no file: standard input and output, devices.
+/// A file's canonical path, or `None` for standard streams and devices.
 fn place(path: &Path) -> Option<PathBuf> {
     if path.as_os_str() == "-" {
         return None;
     }
     match std::fs::canonicalize(path) {
         Ok(known) => known.is_file().then_some(known),
-        // It is not there yet.
+        // The file doesn't exist yet.
         Err(_) => {
             let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
             let folder = std::fs::canonicalize(folder.unwrap_or(Path::new("."))).ok()?;

@@ -1,11 +1,11 @@
-//! A drawing as a file: SVG, where the reader's fonts are used, or PNG with a font that is built in.
+//! Writes a drawing as SVG, which uses the viewer's fonts, or as PNG with an embedded font.
 
 use std::path::Path;
 
 use crate::failure::Failure;
 use crate::{output, show};
 
-/// As PNG, with two pixels for each of the drawing's, so that it is sharp on paper and on fine screens.
+/// Renders a PNG at 2× scale, so that it is sharp in print and on high-DPI screens.
 #[cfg(feature = "png")]
 fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     use resvg::tiny_skia::{Pixmap, Transform};
@@ -41,7 +41,7 @@ pub(crate) fn check_format(path: &Path) -> Result<(), Failure> {
 /// Writes a PNG if the file name ends in `.png`, and an SVG otherwise.
 pub(crate) fn write(path: &Path, svg: &str) -> Result<(), Failure> {
     check_format(path)?;
-    // XML has no control characters.
+    // XML doesn't allow control characters.
     let svg = show::visible(svg);
     #[cfg(feature = "png")]
     if is_png(path) {

@@ -1,4 +1,4 @@
-//! Writes jobs to a file or to standard output, and says what the format has no place for.
+//! Writes jobs to a file or standard output, and reports what the format can't represent.
 
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::options::formats::{OutputArgs, RewriteArgs};
 use crate::{output, show};
 
-/// Changes the jobs as asked for, and writes them.
+/// Applies the requested transformations and writes the jobs.
 pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {
     let spec = args.settings.spec()?;
     spec.load_warning().iter().for_each(|warning| show::say(warning));
@@ -45,7 +45,7 @@ fn write_to(args: &OutputArgs, workload: &Workload) -> Result<(), Failure> {
         _ => {
             let mut out = BufWriter::with_capacity(1 << 16, io::stdout().lock());
             match write(workload, format, &mut out).and_then(|report| out.flush().map(|()| report)) {
-                // A reader that has seen enough is no error.
+                // A broken pipe is not an error.
                 Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(()),
                 written => written.map_err(Failure::Result),
             }

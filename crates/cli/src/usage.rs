@@ -17,7 +17,7 @@ pub(crate) fn parse() -> Args {
     })
 }
 
-/// clap's own tip, `-- -1`, holds for positional arguments only.
+/// A tip for option values that start with a dash. clap's own tip, `-- -1`, only works for positional arguments.
 fn tip(error: &clap::Error) -> Option<String> {
     let found = error
         .get(ContextKind::InvalidArg)

@@ -1,4 +1,4 @@
-//! `switchyard check`: random faults by the thousand, and rules broken on purpose to see that somebody notices.
+//! `switchyard check`: randomized fault injection, and deliberately broken rules that the invariants must detect.
 
 use std::path::{Path, PathBuf};
 use std::str::FromStr as _;
@@ -16,7 +16,7 @@ use crate::failure::Failure;
 use crate::show;
 use crate::show::progress::Runs;
 
-/// More fit in several searches: `--from` goes on where one ended.
+/// Maximum seeds per search. Use `--from` to continue in another search.
 const SEEDS_MAX: u64 = 100_000_000;
 
 /// Results go to standard output, everything else to standard error.
@@ -58,7 +58,8 @@ pub(crate) struct CheckArgs {
 }
 
 impl CheckArgs {
-    /// A search for a broken rule ends with the first seed that notices, so it may look further.
+    /// The number of seeds to try. The default is higher for a broken rule, since that search stops at the
+    /// first detection.
     pub(crate) fn seeds(&self) -> u64 {
         self.seeds.unwrap_or(if self.sabotage.is_some() { 10_000 } else { 1_000 })
     }
@@ -75,9 +76,9 @@ fn rules(word: &str) -> Result<Rules, String> {
     Sabotage::from_str(word).map(|rule| Rules(vec![rule])).map_err(|error| format!("{error}, or all"))
 }
 
-/// Runs that a failing seed may take to be made small.
+/// Maximum number of runs spent shrinking a failing case.
 const SHRINKING: u32 = 600;
-/// This many seeds go to a thread at once while a broken rule is looked for. Few, because most rules are missed early.
+/// Seeds per thread in each batch when testing a broken rule. It is small because most are detected early.
 const STRIDE: usize = 8;
 
 /// A seed that failed.
@@ -89,7 +90,7 @@ struct Found {
     scenario: PathBuf,
 }
 
-/// The whole search.
+/// The results of a search.
 #[derive(Serialize)]
 struct Searched {
     seeds: u64,
@@ -99,21 +100,21 @@ struct Searched {
     failures: Vec<Found>,
 }
 
-/// What became of a broken rule.
+/// Whether and how a broken rule was detected.
 #[derive(Serialize)]
 struct Noticed {
     rule: &'static str,
     /// Another rule that prevents the same harm, and was broken too.
     with: Option<&'static str>,
     invariant: &'static str,
-    /// How many seeds it took; nothing if it went unnoticed.
+    /// How many seeds it took, or `None` if it went undetected.
     seeds: Option<u64>,
     interventions: Option<usize>,
 }
 
 pub(crate) fn run(args: &CheckArgs) -> Result<Exit, Failure> {
     let threads = pool::threads(args.threads);
-    // Better now than after an hour of searching.
+    // Fail on an unwritable folder before the long search starts.
     if let Some(folder) = &args.scenarios {
         let failed = |source| Failure::Write { path: folder.clone(), source };
         std::fs::create_dir_all(folder).map_err(failed)?;
@@ -227,7 +228,7 @@ fn row(noticed: &Noticed) -> String {
     format!("{rule:<28} {invariant:<20} {outcome}{with}")
 }
 
-/// The lowest seed whose run breaks the invariant that must notice.
+/// The lowest seed that violates the invariant expected to detect this broken rule.
 fn first_to_notice(
     rule: Sabotage,
     args: &CheckArgs,

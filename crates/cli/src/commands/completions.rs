@@ -1,4 +1,4 @@
-//! `switchyard completions`: what makes a shell complete this command.
+//! `switchyard completions`: generates shell completion scripts.
 
 use clap_complete::Shell;
 

@@ -57,14 +57,14 @@ fn only_for_replays(arg: Arg) -> Arg {
     }
 }
 
-/// A moment of a trace.
+/// A point in time in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Point {
-    /// By the trace's own clock.
+    /// A time on the trace's own clock.
     OfTrace(SimTime),
-    /// After the first submission.
+    /// An offset from the first submission.
     AfterFirst(SimTime),
-    /// By the calendar, in seconds since 1970.
+    /// A Unix timestamp, in seconds.
     Date(i64),
 }
 
@@ -165,14 +165,14 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     Ok(Exit::Ok)
 }
 
-/// In the run's own time, which begins with the first submission.
+/// Converts a point to simulation time, which starts at the first submission.
 fn moment(point: Point, workload: &Workload) -> Result<SimTime, Failure> {
     let origin = workload.origin;
     match point {
         Point::AfterFirst(at) => Ok(at),
         Point::Date(unix) => {
             let began = workload.unix_start.ok_or(Failure::NoDates)?;
-            // What is before the trace's clock is before its first submission too.
+            // Clamping is safe: a date before the trace's epoch is also before its first submission.
             let secs = u64::try_from(unix).unwrap_or(0).saturating_sub(began);
             moment(Point::OfTrace(SimTime::from_secs(secs)), workload)
         }

@@ -1,4 +1,4 @@
-//! `switchyard generate`: jobs by a recipe, as a file.
+//! `switchyard generate`: writes a synthetic workload.
 
 use switchyard_workload::Recipe;
 

@@ -1,4 +1,4 @@
-//! `switchyard man`: the manual's pages.
+//! `switchyard man`: generates man pages.
 
 use std::path::PathBuf;
 

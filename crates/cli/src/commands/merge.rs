@@ -1,4 +1,4 @@
-//! `switchyard merge`: the shards of a sweep as one table, the same that one machine would have written.
+//! `switchyard merge`: combines a sweep's shards into the table that an unsharded sweep would write.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -27,12 +27,12 @@ pub(crate) struct MergeArgs {
 /// The rows so far.
 #[derive(Default)]
 struct Merged {
-    /// Of the first file: its path and its columns.
+    /// The first file's path and header.
     first: Option<(PathBuf, String)>,
-    /// Of the first row: the sweep and its number of runs.
+    /// The sweep ID and run count from the first row.
     sweep: Option<(String, usize)>,
     rows: BTreeMap<usize, (PathBuf, String)>,
-    /// Into how many parts the sweep was cut.
+    /// The shard counts seen in the inputs.
     parts: BTreeSet<usize>,
 }
 
@@ -116,7 +116,7 @@ impl Merged {
         }
     }
 
-    /// Whether all runs are there.
+    /// Checks that no run is missing.
     fn check(&self) -> Result<(), TableError> {
         let runs = self.sweep.as_ref().map_or(0, |(_, runs)| *runs);
         let missing: Vec<usize> = (0..runs).filter(|run| !self.rows.contains_key(run)).collect();

@@ -38,7 +38,7 @@ pub(crate) struct Args {
     pub(crate) command: Command,
 }
 
-/// In the order in which people say it: which job, of which workload, when.
+/// The usage line for `explain`, in natural order: job, workload, time.
 const EXPLAIN_USAGE: &str =
     "switchyard explain <JOB> <TRACE|--generate <SPEC>|--mix <NAME>> [--at <TIME>] [OPTIONS]";
 

@@ -1,4 +1,4 @@
-//! `switchyard now`: a snapshot of a real cluster, played forward.
+//! `switchyard now`: forecasts from a snapshot of a real cluster.
 
 mod backtest;
 
@@ -101,7 +101,7 @@ pub(crate) struct NowArgs {
     pub(crate) what_if: WhatIfArgs,
 }
 
-/// So many jobs are listed without `--all`.
+/// Maximum number of jobs listed without `--all`.
 const LISTED: usize = 20;
 
 pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {

@@ -109,11 +109,11 @@ impl TiesArg {
     }
 }
 
-/// What is run and shown.
+/// The inputs of a pod placement run.
 pub(crate) struct Setting {
     pub(crate) workload: String,
     pub(crate) nodes: Vec<PodNode>,
-    /// In the order in which they come.
+    /// The pods in arrival order.
     pub(crate) pods: Vec<PodRecord>,
 }
 
@@ -149,7 +149,7 @@ pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
     Ok(if run.scheduled() == 0 { Exit::NoProgress } else { Exit::Ok })
 }
 
-/// The pods in their order, brought to the demand.
+/// Orders the pods and adjusts the list to the requested demand.
 fn incoming(args: &PodsArgs, pods: Vec<PodRecord>, nodes: &[PodNode]) -> Result<Vec<PodRecord>, Failure> {
     let pods = match args.order() {
         OrderArg::File => pods,

@@ -1,4 +1,4 @@
-//! `switchyard policies`: what there is to choose from.
+//! `switchyard policies`: lists the available policies.
 
 use switchyard_model::FleetSpec;
 use switchyard_scheduler::PodPolicy;

@@ -1,4 +1,4 @@
-//! `switchyard replay`: a workload against a policy, as fast as it goes.
+//! `switchyard replay`: runs a workload under a policy, as fast as possible.
 
 use std::path::PathBuf;
 

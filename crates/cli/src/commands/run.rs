@@ -71,7 +71,7 @@ pub(crate) struct RunArgs {
     pub(crate) settings: SettingArgs<ForScenario>,
 }
 
-/// The bar moves after so many events.
+/// Events between progress bar updates.
 const STEPS_PER_REPORT: u64 = 10_000;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
@@ -94,7 +94,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
                 "--without-rule needs a scenario with a \"without\" key, and {file} has none"
             ))
         })?;
-        // Harm may come late: with the last job.
+        // A violation may not occur until the last job.
         scenario.until = until;
     }
     let LiveRun { scenario, world: first, fitted, unused, .. } =
@@ -127,7 +127,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     }
     let mut told = 0;
     let mut events = args.events.then(|| EventPrinter::new(args.json));
-    // A bar would be drawn between the lines of the events.
+    // Hide the progress bar when printing events, or the two would interleave.
     let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));
     let mut watch = |world: &World| {
         if world.steps().is_multiple_of(STEPS_PER_REPORT) {
@@ -187,7 +187,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     Ok(Exit::Ok)
 }
 
-/// The run beside the same run without its last act, if it had one.
+/// Compares the run with the same run without its last action, if it has one.
 fn baseline(
     scenario: &Scenario,
     world: &World,
@@ -212,7 +212,7 @@ fn baseline(
     ))
 }
 
-/// Says what broke since the last time.
+/// Prints the invariant violations since the last call.
 fn tell(world: &World, told: &mut usize) {
     for broke in world.violations().iter().skip(*told) {
         show::say(&format!("{}: {}: {}", broke.at, broke.invariant.violation(), broke.seen));

@@ -159,7 +159,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         show::result(&submit::page(args, submit, &plan))?;
         return Ok(Exit::Ok);
     }
-    // One point with priorities has to say what all of them would.
+    // Points that use priorities all produce the same notes, so one is enough.
     let weighs = points.iter().find(|point| weighs_qos(&point.variant.policy));
     for point in points.iter().filter(|point| point.variant.grants_preemption).chain(weighs) {
         let experiment = experiments.get(point.machines);
@@ -169,7 +169,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     Ok(Exit::Ok)
 }
 
-/// One for each set of machines, all with the same workloads.
+/// One experiment per cluster configuration, all with the same workloads.
 fn experiments(
     args: &SweepArgs,
     machines: Vec<(RunRequest, Variant)>,

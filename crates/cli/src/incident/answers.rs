@@ -9,7 +9,7 @@ use super::Task;
 use crate::failure::Failure;
 use crate::open;
 
-/// An answer as a program or a file gives it.
+/// Parses and validates an answer from a program or file.
 pub(crate) fn parse(value: Value) -> Result<Answer, String> {
     let answer: Answer = serde_json::from_value(value).map_err(|error| error.to_string())?;
     if (0.0..=1.0).contains(&answer.confidence) {

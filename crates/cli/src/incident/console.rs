@@ -1,4 +1,4 @@
-//! The way of a program to a simulated cluster: the guard, and slurm-mcp's limits of rate, rows and time.
+//! A program's access to a simulated cluster, with the command guard and slurm-mcp's rate, row and time limits.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -13,14 +13,14 @@ const CACHED_FOR: Duration = Duration::from_secs(10);
 const CALLS_PER_MINUTE: usize = 30;
 const MOST_ROWS: usize = 200;
 const MOST_BYTES: usize = 64 * 1024;
-/// Simulated seconds that a command takes, and after which one that hangs is given up.
+/// How long a command takes, in simulated seconds. One that hangs is abandoned after `TIMEOUT_SECS`.
 const TAKES_SECS: u64 = 2;
 const TIMEOUT_SECS: u64 = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {
-    /// The command ran; what it printed may be an error of its own.
+    /// The command ran, though its output may be an error message.
     Ok,
     Refused,
     RateLimited,
@@ -35,7 +35,7 @@ pub(crate) struct Reply {
     #[serde(skip_serializing_if = "String::is_empty")]
     command: String,
     pub(crate) output: String,
-    /// Rows at the end that are not in the output.
+    /// Number of rows truncated from the output.
     rows_left_out: usize,
     cached: bool,
 }
@@ -62,7 +62,7 @@ impl Console {
         Duration::from_micros(self.world.now().as_micros())
     }
 
-    /// `now` is the clock by which cache and rate are counted.
+    /// Runs a command line. `now` is the time used for caching and rate limiting.
     pub(crate) fn run(&mut self, line: &str, now: Duration) -> Reply {
         if let Err(refusal) = guard::check(line) {
             return Reply::new(Status::Refused, refusal.to_string());
@@ -92,7 +92,8 @@ impl Console {
         self.world.run_until(self.world.now() + SimDuration::from_secs(secs), u64::MAX);
     }
 
-    /// What a line would order is dropped, so that a gap in the guard could change nothing either.
+    /// Runs a line and discards any changes it requests, so the cluster stays read-only even if the guard
+    /// misses something.
     fn execute(&mut self, line: &str) -> Reply {
         let answer = switchyard_terminal::answer(&self.world, line);
         self.pass(if answer.hangs { TIMEOUT_SECS } else { TAKES_SECS });

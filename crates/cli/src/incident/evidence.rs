@@ -1,11 +1,12 @@
-//! Tests a case against its file: the symptom is true, each hop shows in its time and only with the fault, each distractor shows what it should.
+//! Checks a case against its file: the symptom occurs, each hop appears on time and only with the fault, and
+//! each distractor appears as described.
 
 use switchyard_incident::{Case, Check};
 use switchyard_sim::World;
 
 const LINES_QUOTED: usize = 6;
 
-/// What the line comes to, if that is not what it should.
+/// Runs a check's command, and describes the result if it is unexpected.
 fn misfit(world: &World, check: &Check) -> Option<String> {
     let answer = switchyard_terminal::answer(world, &check.run);
     let seen = match answer.hangs {
@@ -16,7 +17,7 @@ fn misfit(world: &World, check: &Check) -> Option<String> {
             .take(LINES_QUOTED)
             .fold("prints".to_owned(), |seen, line| format!("{seen}\n    {line}")),
     };
-    // A mistyped line lacks everything.
+    // A mistyped command would trivially pass any check for absent text.
     let is_unknown = ["command not found", "not supported here", "usage: "]
         .iter()
         .any(|words| answer.text.contains(words));
@@ -32,7 +33,7 @@ pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
         for world in [&mut world, &mut healthy, &mut open] {
             world.run_until(case.seen_at(hop), u64::MAX);
         }
-        // The page replays the chain with the faults in the open.
+        // Also check with faults visible, which is how the page replays the chain.
         let seen =
             hop.evidence.iter().filter_map(|check| misfit(&world, check).or_else(|| misfit(&open, check)));
         problems.extend(seen.map(|seen| format!("{name}: {seen}")));

@@ -5,13 +5,13 @@ use super::console::{Console, Reply, Status};
 use super::guard::{Cause, allowed, check};
 use crate::commands::incident::FolderArgs;
 
-/// At the report of an incident.
+/// A console at the time an incident is reported.
 pub(super) fn console(id: &str) -> Console {
     let case = super::named(&super::catalogue(&FolderArgs { from: None }).unwrap(), id, None).unwrap();
     Console::new(super::run_to(case.world(), case.reported_at()).unwrap())
 }
 
-/// Whether the terminal has understood the line.
+/// Whether the terminal recognized the command.
 pub(super) fn is_answered(reply: &Reply) -> bool {
     let complaints = [
         "not supported",

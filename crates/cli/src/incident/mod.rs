@@ -1,4 +1,4 @@
-//! Incidents on the command line: which ones are meant, who may ask the cluster what, and who answers.
+//! Incidents on the command line: selection, guarded cluster access and answerers.
 
 pub(crate) mod answers;
 pub(crate) mod console;
@@ -65,7 +65,7 @@ fn by_id<'a>(catalogue: &'a Catalogue, id: &str) -> Result<&'a Incident, Failure
     })
 }
 
-/// The runnable incidents that are chosen.
+/// The runnable incidents that the arguments select.
 pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec<&'a Incident>, Failure> {
     let mut ranges = Vec::new();
     for word in &args.only {
@@ -81,7 +81,7 @@ pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec
     Ok(chosen)
 }
 
-/// In the order of their public names, which tells a program nothing.
+/// All tasks, sorted by seed and public name so that the order reveals nothing.
 pub(crate) fn tasks<'a>(incidents: &[&'a Incident], seeds: u64) -> Vec<Task<'a>> {
     let mut tasks: Vec<_> =
         incidents.iter().flat_map(|incident| (0..seeds).map(|seed| (*incident, seed))).collect();
@@ -94,7 +94,7 @@ pub(crate) fn case_of((incident, seed): Task<'_>) -> Result<Case, Failure> {
         .map_err(|problem| Failure::Incident(format!("{}, seed {seed}: {problem}", incident.id)))
 }
 
-/// The case that a number or an id means.
+/// Looks up a case by incident number or ID.
 pub(crate) fn named(catalogue: &Catalogue, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
     match (name.parse(), seed) {
         (Ok(ticket), None) => catalogue.case(ticket).map_err(Failure::Question),

@@ -1,4 +1,4 @@
-//! A program as answerer. It gets a task and the replies to its calls as JSON lines, and writes calls and an answer the same way.
+//! Runs an external program as the answerer. Tasks, calls, replies and the answer are exchanged as JSON lines.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::process::{Child, Command, Stdio};
@@ -17,10 +17,10 @@ use crate::commands::incident::{Config, RunArgs};
 use crate::failure::Failure;
 use crate::show;
 
-/// Lines that a program may write before its last one.
+/// Maximum number of calls that a program may make before answering.
 const MOST_CALLS: u32 = 60;
 const MOST_LINE_BYTES: u64 = 1 << 16;
-/// After its answer a program may take so long to end by itself.
+/// How long a program has to exit after answering.
 const GRACE: Duration = Duration::from_secs(2);
 const ABSTAIN_BELOW: f64 = 0.5;
 /// What the investigators of configuration D look at.
@@ -46,7 +46,7 @@ enum Outcome {
     Answer(Answer),
 }
 
-/// A running program. Threads carry its lines, so that one that neither reads nor writes can't stall this process.
+/// A running program. Its I/O is on separate threads, so an unresponsive program can't block this process.
 struct Process {
     child: Child,
     input: Option<Sender<Value>>,
@@ -84,7 +84,7 @@ impl Process {
     }
 
     fn send(&self, value: Value) {
-        // One that has closed its input may still answer.
+        // Ignore errors, since a program that closed its input may still answer.
         drop(self.input.as_ref().map(|input| input.send(value)));
     }
 }
@@ -101,7 +101,7 @@ impl Drop for Process {
     }
 }
 
-/// `world` stands at the report. `None` if the program gives no answer; why is said.
+/// Gets the program's answer, or prints why there is none. `world` must be at the time of the report.
 pub(crate) fn answer(args: &RunArgs, case: &Case, world: &World) -> Result<Option<Answer>, Failure> {
     let converse = |task: Value| -> Result<_, Failure> {
         let outcome = converse(&Process::start(args)?, args, &task, Console::new(world.clone()));
@@ -174,7 +174,7 @@ fn task(args: &RunArgs, case: &Case) -> Value {
     task
 }
 
-/// An error completes "the program".
+/// Exchanges messages with the program. An error is a phrase that follows "the program".
 fn converse(
     process: &Process,
     args: &RunArgs,

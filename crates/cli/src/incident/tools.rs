@@ -1,4 +1,5 @@
-//! The three tools of an agent, after slurm-mcp: `overview`, `query` and `describe`. Each comes to command lines, which pass the guard.
+//! An agent's three tools, modeled on slurm-mcp: `overview`, `query` and `describe`. Their commands all go
+//! through the guard.
 
 use std::time::Duration;
 
@@ -6,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::console::{Console, Reply, Status};
 
-/// Name, what it tells, its line, and the filters that may be added. A `{filter}` in the line is required.
+/// A topic's name, description, command line and optional filters. A `{filter}` in the line is required.
 type Topic = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 #[rustfmt::skip]
@@ -40,7 +41,7 @@ const OVERVIEW: [&str; 3] = ["sinfo", "sinfo -R", "squeue -t pending"];
 pub(crate) struct Tool {
     pub(crate) name: &'static str,
     pub(crate) about: &'static str,
-    /// Of its arguments.
+    /// The JSON schema of the tool's arguments.
     pub(crate) schema: Map<String, Value>,
 }
 
@@ -123,7 +124,8 @@ fn line(topic: &Topic, filters: Option<&Value>) -> Result<String, String> {
     }
 }
 
-/// What a tool answers, and whether it was turned away. `report` is the symptom, if there is one; `now` is as for [`Console::run`].
+/// Returns a tool's output and whether the call was rejected. `report` is the symptom, if any. For `now`, see
+/// [`Console::run`].
 pub(crate) fn call(
     console: &mut Console,
     report: Option<&str>,

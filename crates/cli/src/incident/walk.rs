@@ -1,4 +1,5 @@
-//! The answerer that walks the dependency graph: it probes each component, and names a sick one that no other sick one explains.
+//! An answerer that walks the dependency graph. It probes each component and blames an unhealthy one that no
+//! other failure explains.
 
 use switchyard_incident::Component::{self, *};
 use switchyard_incident::graph::path;
@@ -6,7 +7,7 @@ use switchyard_incident::{Action, Answer};
 
 use super::console::{Console, Reply, Status};
 
-/// A component, a line, and the words in its output that mean trouble; `""` stands for a timeout.
+/// Each component, its probe command and the output that indicates a problem. `""` means a timeout.
 const PROBES: [(Component, &str, &[&str]); 11] = [
     (SharedStorage, "ssh dbd df", &[""]),
     (StateDirectory, "ssh ctl ls -ld /var/spool/slurmctld", &["dr-x"]),
@@ -20,7 +21,7 @@ const PROBES: [(Component, &str, &[&str]); 11] = [
     (Fabric, "pdsh -a perfquery | grep Symbol", &[".1", ".2", ".3", ".4", ".5", ".6", ".7", ".8", ".9"]),
     (Network, "pdsh -a uptime", &["No route to host"]),
 ];
-/// Fixed, not calibrated.
+/// The confidence of a definite answer. It is a fixed value and isn't calibrated.
 const SURE: f64 = 0.9;
 const UNSURE: f64 = 0.6;
 

@@ -153,7 +153,7 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
     Ok(Exit::Ok)
 }
 
-/// With what there is to say about `--scheduler-config`.
+/// The configurations to compare, and any notes about `--scheduler-config`.
 fn configurations(
     args: &ComparisonArgs,
     scheduler: &str,
@@ -182,7 +182,7 @@ fn configurations(
     Ok((all, notes))
 }
 
-/// Does the runs that are not in `--output` yet, and returns the table of all.
+/// Performs the runs missing from `--output`, and returns the complete table.
 fn table_of(
     args: &ComparisonArgs,
     trace: &PodTrace,

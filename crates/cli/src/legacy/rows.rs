@@ -1,4 +1,4 @@
-//! The runs of a comparison as a table in the form of a sweep's, so that it can be sharded, continued and merged.
+//! Stores a comparison's runs in the sweep table format, so that it can be sharded, resumed and merged.
 
 use switchyard_report::legacy::figures::{Values, figures};
 use switchyard_report::legacy::results::Results;
@@ -6,7 +6,7 @@ use switchyard_report::legacy::results::Results;
 use crate::failure::Failure;
 use crate::sweep::table::{self, Key};
 
-/// Between the key of a row and its figures. Only run 0 has the notes, as a list in JSON.
+/// The columns between a row's key and its metrics. Only run 0 has the notes, as a JSON array.
 const COLUMNS: [&str; 5] = ["workload", "fleet", "configuration", "repeat", "notes"];
 
 pub(crate) fn header() -> String {
@@ -19,14 +19,14 @@ pub(crate) fn is_table(head: &[u8]) -> bool {
     String::from_utf8_lossy(head).trim_start_matches('\u{feff}').starts_with(&beginning)
 }
 
-/// `texts` are the values of the columns before the figures.
+/// Formats a row. `texts` holds the values for `COLUMNS`.
 pub(crate) fn row(key: &Key, texts: [String; COLUMNS.len()], values: &Values) -> String {
     let key = [key.experiment.clone(), key.run.to_string(), key.runs.to_string()];
     let values = values.iter().map(|value| value.map(|value| value.to_string()).unwrap_or_default());
     table::line(&key.into_iter().chain(texts).chain(values).collect::<Vec<_>>())
 }
 
-/// The results in a whole table, which messages call `file`.
+/// Parses a complete table. `file` is its name in error messages.
 pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
     let refused = |problem: String| Failure::in_file(file, problem);
     let mut lines = text.lines();

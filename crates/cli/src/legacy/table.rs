@@ -47,7 +47,7 @@ pub(crate) fn page(results: &Results) -> String {
     parts.join("\n\n")
 }
 
-/// A column for each figure that any run has, in as many tables as the width needs.
+/// Formats one column per metric, split into several tables if needed to fit the width.
 fn tables(results: &Results, names: &[String]) -> Vec<String> {
     let width = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
     let heads = ["", ""].into_iter().chain(names.iter().map(String::as_str));

@@ -35,7 +35,7 @@ pub(crate) struct OutputArgs {
 }
 
 impl OutputArgs {
-    /// The format that is asked for, else the one that the file is named after.
+    /// The requested format, or else the one implied by the file extension.
     pub(crate) fn named_format(&self) -> Option<WriteFormat> {
         let ending = self
             .output

@@ -20,20 +20,20 @@ pub(crate) fn policy_entries(width: usize) -> String {
     show::entries(&rows, width)
 }
 
-/// All orders with their sentences.
+/// The name and description of each queue order.
 pub(crate) fn order_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     let plain = Order::NAMES.into_iter().filter_map(Order::named);
     let lab = Policy::named("seed-lab-easy").ok().map(|policy| policy.order);
     plain.chain(lab).map(|order| (order.name(), order.sentence()))
 }
 
-/// All disciplines with their sentences.
+/// The name and description of each scheduling discipline.
 pub(crate) fn discipline_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     let named = Discipline::NAMES.into_iter().filter_map(Discipline::named);
     named.map(|discipline| (discipline.name(), discipline.sentence()))
 }
 
-/// All placements with their sentences.
+/// The name and description of each placement rule.
 pub(crate) fn placement_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     PlacementRule::all().map(|rule| (rule.name(), rule.sentence()))
 }

@@ -17,7 +17,7 @@ use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_workload::kubernetes::{KNOWN_SETTINGS, KnownSettings};
 
-/// Compares what stands between `<!-- generated: NAME -->` and `<!-- end -->` with the text for that name.
+/// Asserts that the text between `<!-- generated: NAME -->` and `<!-- end -->` is up to date.
 fn assert_current(page: &str, parts: &[(&str, String)]) {
     let path = format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"));
     let old = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");

@@ -227,7 +227,8 @@ fn quantity<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Quant
     }
 }
 
-/// Better and worse only where one way is.
+/// Summarizes paired differences. Better and worse are reported only if the metric has a preferred direction
+/// (`judged`).
 fn difference(paired: &Paired, judged: bool) -> Difference {
     Difference {
         mean: paired.difference.mean,

@@ -1,4 +1,4 @@
-//! A comparison for people, in 80 columns where the names of the policies allow it.
+//! Formats a comparison as text, within 80 columns if the policy names allow.
 
 use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_engine::fleet::described;
@@ -39,7 +39,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     format!("{unmodeled}{head}\n\n{figures}\n\n{reading}\n\n{sizes}{teams}{rest}{cautions}")
 }
 
-/// The usual figures, a block for each.
+/// The default metrics, one block each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
     let released = comparison.figures.iter().map(|compared| (&*compared.quantity.name, compared));
@@ -84,7 +84,7 @@ fn figures(comparison: &Comparison<'_>) -> String {
     lines.join("\n")
 }
 
-/// All figures, a line for each, without those that are the same everywhere.
+/// All metrics that differ between policies, one per line.
 fn all_figures(comparison: &Comparison<'_>) -> String {
     let differs = |compared: &&Compared| compared.differs();
     let shown: Vec<&Compared> = comparison.metrics.iter().filter(differs).collect();
@@ -100,7 +100,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
         comparison.design.policies.iter().map(|policy| policy.name.to_string()).collect();
     let label = column_width(&rows, 0);
     let named: usize = names.iter().map(|name| name.chars().count().max(10) + 4).sum();
-    // Where the names don't fit side by side, numbers stand for them.
+    // Use numbers as column headers if the names don't fit.
     let by_number = label + named > WIDTH;
     let number = |place: usize| format!("({})", place + 1);
     let heads: Vec<String> = if by_number {
@@ -123,7 +123,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     format!("\n\n{}{legend}\n\n{}", wrapped(&text), aligned(&rows))
 }
 
-/// With its mark, or room for it.
+/// Formats a mean, followed by its significance marker or a space.
 fn mean(unit: MetricUnit, row: &Row) -> String {
     if row.sample.n == 0 {
         return format!("{NOTHING} ");

@@ -1,4 +1,4 @@
-//! The events of a run, one a line, in the words of the page's Events tab.
+//! Prints a run's events, one per line, worded as in the page's Events tab.
 
 use serde::Serialize;
 use switchyard_actions::events::sentence;

@@ -1,4 +1,4 @@
-//! Why a job waits, runs or has ended, for people.
+//! Explains a job's state as text.
 
 use switchyard_model::{Fleet, JobSpec, NodeId, Outcome, Shape, SimTime};
 use switchyard_scheduler::{Pending, PriorityBreakdown, Running, Span, Waiting};
@@ -43,7 +43,7 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
     super::table(&rows)
 }
 
-/// A moment by the trace's own clock. Seconds since 1970 say nothing to people, so they become a date.
+/// Formats a time on the trace's own clock. Unix timestamps are shown as dates.
 pub(crate) fn clock(workload: &Workload, own: SimTime) -> String {
     let date = workload.unix_start.filter(|start| *start == 0);
     let date = date.and_then(|_| date::shown(own.as_micros() / 1_000_000));
@@ -51,7 +51,7 @@ pub(crate) fn clock(workload: &Workload, own: SimTime) -> String {
 }
 
 impl Explanation<'_> {
-    /// By the trace's own clock, and as reasons say it.
+    /// Formats a time both on the trace's clock and relative to the first submission.
     fn time(&self, at: SimTime) -> String {
         let own = at + self.single.instance.workload.origin.since(SimTime::ZERO);
         format!("{} ({at} after the first submission)", clock(&self.single.instance.workload, own))
@@ -185,7 +185,7 @@ fn asks_for(spec: &JobSpec) -> String {
     format!("{parts} {word} of {}, for {limit} s ({})", amounts.join(", "), spec.limit)
 }
 
-/// Without needless digits.
+/// Formats a number with two decimals, omitting `.00`.
 fn number(value: f64) -> String {
     let rounded = format!("{value:.2}");
     rounded.strip_suffix(".00").map_or(rounded.clone(), str::to_owned)

@@ -1,4 +1,4 @@
-//! Why a job waits, runs or has ended, as one JSON object.
+//! Explains a job's state as JSON.
 
 use std::sync::Arc;
 

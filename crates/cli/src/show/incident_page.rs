@@ -110,7 +110,7 @@ fn answer(case: &Case) -> String {
             "chain",
             format!(
                 "{} after {} s: {} See: {}",
-                // To name the component would be to blame it.
+                // Naming the component would suggest that it is the cause.
                 if incident.cause() == Component::Unknown { "seen" } else { hop.component.word() },
                 hop.at.as_secs_f64(),
                 hop.state,

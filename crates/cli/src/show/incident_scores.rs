@@ -1,4 +1,4 @@
-//! The scores of an answerer, beside those of the answerers that never look.
+//! An answerer's scores, compared with baselines that never query the cluster.
 
 use serde_json::{Value, json};
 use switchyard_format::counted;

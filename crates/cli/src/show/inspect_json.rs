@@ -1,4 +1,4 @@
-//! What is in a file, as one JSON object.
+//! The JSON output of `switchyard inspect`.
 
 use std::fmt::Debug;
 
@@ -113,7 +113,7 @@ fn groups(groups: &Groups) -> Value {
     json!({ "count": groups.count, "largest": groups.largest.iter().map(one).collect::<Vec<_>>() })
 }
 
-/// By the names of the kinds: `over_limit`, with count and place of the first.
+/// Maps each kind, such as `over_limit`, to its count and first location.
 fn tally<'a, K: Debug>(entries: impl Iterator<Item = (K, &'a Entry)>) -> Value {
     let one = |(kind, entry): (K, &Entry)| {
         let (of, at) = match entry.first {

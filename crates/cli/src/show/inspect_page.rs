@@ -1,4 +1,4 @@
-//! What is in a file, for people.
+//! The text output of `switchyard inspect`.
 
 use switchyard_engine::fleet::AMPLE_MEMORY_MIB;
 use switchyard_format::counted;
@@ -122,7 +122,7 @@ fn groups(groups: &Groups) -> String {
     format!("{}: {}{more}", groups.count, each.collect::<Vec<_>>().join(", "))
 }
 
-/// A distribution, and how its values are written.
+/// A label, a distribution and a formatter for its values.
 type Line<'a> = (&'a str, Option<Spread>, &'a dyn Fn(f64) -> String);
 
 /// Distributions, one to a line.
@@ -161,7 +161,7 @@ fn spreads(profile: &Profile) -> String {
     cells.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// `4h39m`: seven of them fit a line.
+/// Formats a duration compactly, as in `4h39m`, so that seven fit on a line.
 fn short(secs: f64) -> String {
     length(secs).replace("min", "m").replace(' ', "")
 }
@@ -212,7 +212,7 @@ fn nodes_page(name: &str, nodes: &[PodNode], report: &TableReport) -> String {
     format!("{name}: GPU nodes\n\n{}\n\n{report}", super::table(&rows))
 }
 
-/// As much as nobody has stands for what is not counted.
+/// Formats an amount of memory, or returns `if_ample` for the huge value that means memory isn't tracked.
 fn memory(mib: u64, if_ample: &str) -> String {
     match mib {
         mib if mib >= AMPLE_MEMORY_MIB => if_ample.to_owned(),
@@ -222,7 +222,7 @@ fn memory(mib: u64, if_ample: &str) -> String {
     }
 }
 
-/// The machines, and their classes one to a line.
+/// Describes a cluster, with one line per node class.
 fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
     let built = spec.build()?;
     let all = built.capacity();

@@ -1,4 +1,4 @@
-//! What is in the files that Slurm has beside its `slurm.conf`.
+//! Describes Slurm's configuration files other than `slurm.conf`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! All figures, each with its unit and its definition.
+//! All metrics, with their units and definitions.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ pub(crate) struct DetailedMetric {
     source: &'static str,
 }
 
-/// The figures that say something about these jobs: nothing about memory where nobody asks for any.
+/// The metrics relevant to these jobs. Memory metrics are omitted if no job requests memory.
 fn rows(metrics: &Metrics, jobs: &[Job]) -> Vec<Row> {
     let memory = jobs.iter().any(|job| job.spec.shape.total().memory_mib > 0);
     metrics.rows().into_iter().filter(|row| memory || row.of != "memory").collect()
@@ -50,7 +50,7 @@ pub(crate) fn by_key(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap
     rows(metrics, jobs).into_iter().map(metric).collect()
 }
 
-/// A table of them, with the meaning above each kind.
+/// A table of metrics, with a definition above each group.
 pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
     let rows = rows(metrics, jobs);
     let width = rows.iter().map(|row| row.key().len()).max().unwrap_or(0);

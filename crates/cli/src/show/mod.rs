@@ -1,4 +1,4 @@
-//! What is written where: results on standard output, everything else on standard error.
+//! Output helpers. Results go to standard output, and everything else to standard error.
 
 pub(crate) mod compare_json;
 pub(crate) mod compare_table;
@@ -35,8 +35,7 @@ use switchyard_model::JobId;
 
 use crate::failure::Failure;
 
-/// Says something that is no result: a sentence in each line, which a terminal shows in shorter ones. Nobody may be listening;
-/// that is no error.
+/// Prints a message to standard error, wrapping lines on a terminal. Write errors are ignored.
 pub(crate) fn say(text: &str) {
     let mut out = io::stderr().lock();
     let narrow = out.is_terminal();
@@ -45,7 +44,7 @@ pub(crate) fn say(text: &str) {
     }
 }
 
-/// Control characters from names in files as JSON writes them, so that they don't steer the terminal.
+/// Escapes control characters as JSON does, so that names from files can't control the terminal.
 pub(crate) fn visible(text: &str) -> String {
     let mut shown = String::with_capacity(text.len());
     for c in text.chars() {
@@ -57,7 +56,7 @@ pub(crate) fn visible(text: &str) -> String {
     shown
 }
 
-/// Writes the result. A reader that has seen enough and closed the pipe is no error.
+/// Prints the result to standard output. A broken pipe is not an error.
 pub(crate) fn result(page: &str) -> Result<(), Failure> {
     let mut out = io::stdout().lock();
     match writeln!(out, "{}", visible(page)).and_then(|()| out.flush()) {
@@ -69,7 +68,7 @@ pub(crate) fn result(page: &str) -> Result<(), Failure> {
 /// How wide tables and paragraphs are, so that they fit every terminal.
 pub(crate) const WIDTH: usize = switchyard_report::brief::WIDTH;
 
-/// A paragraph in lines.
+/// Wraps text to `WIDTH` columns.
 pub(crate) fn wrapped(text: &str) -> String {
     wrap(text, WIDTH).join("\n")
 }
@@ -80,7 +79,7 @@ pub(crate) fn with_headline(headline: &str, tables: &str) -> String {
     format!("{headline}\n\n{tables}")
 }
 
-/// Names and what they stand for, one below the other and moved in a little, in this width.
+/// Formats an indented list of names and descriptions, wrapped to `width`.
 pub(crate) fn entries(rows: &[(&str, Vec<&str>)], width: usize) -> String {
     let names = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
     let below = format!("\n{:1$}", "", names + 4);
@@ -98,11 +97,11 @@ pub(crate) fn table(rows: &[(&str, String)]) -> String {
 
 /// `figures` as indented JSON.
 pub(crate) fn json(figures: &impl serde::Serialize) -> String {
-    // Plain structs of numbers and texts always serialise.
+    // Plain structs of numbers and strings always serialize.
     serde_json::to_string_pretty(figures).unwrap_or_default()
 }
 
-/// More jobs or nodes than this are counted.
+/// Maximum number of jobs or nodes listed. The rest are shown as a count.
 const SHOWN: usize = 8;
 
 /// `job 1`, `jobs 1, 2 and 4 more`.

@@ -1,4 +1,4 @@
-//! The pictures of a replay.
+//! The charts of a replay.
 
 use switchyard_engine::fleet::described;
 use switchyard_engine::replay::Replayed;
@@ -14,7 +14,7 @@ use crate::picture;
 
 const WIDTH: u32 = 1200;
 
-/// Writes those that are asked for.
+/// Writes the charts that the arguments request.
 pub(crate) fn write(args: &ReplayArgs, single: &SingleRun, replayed: &Replayed) -> Result<(), Failure> {
     let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     if let Some(path) = &args.curves {

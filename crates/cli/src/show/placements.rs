@@ -1,7 +1,7 @@
 //! Where each pod went, as a table: `seq,pod,node,gpu_index,fragmented_gpu_milli,used_gpu_milli,reason`.
 //!
-//! Pods stand in the order in which they came; GPUs are numbered from 0 and joined by `-`. Fragmented and used GPU are of the whole
-//! cluster after the pod. A pod without a node has a reason.
+//! Pods are listed in arrival order. GPUs are numbered from 0 and joined by `-`. The fragmented and used
+//! amounts are cluster totals after the pod is placed. A pod with no node has a reason.
 
 use std::io;
 use std::path::Path;

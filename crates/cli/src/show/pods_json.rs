@@ -1,11 +1,11 @@
-//! The figures of pods on GPU nodes as one JSON object.
+//! The JSON output of `switchyard pods`.
 
 use serde::Serialize;
 use switchyard_scheduler::{PodPoint, PodReason, PodRun, PodStep};
 
 use crate::commands::pods::{OrderArg, PodsArgs, Setting};
 
-/// GPUs in thousandths, shares in per cent.
+/// GPU amounts are in thousandths, and shares are percentages.
 #[derive(Serialize)]
 struct PodsJson<'a> {
     workload: &'a str,
@@ -36,7 +36,7 @@ struct NotScheduled {
     fragmented_resources: usize,
 }
 
-/// What is free, by what typical pods lack there.
+/// Idle GPU capacity, broken down by why typical pods can't use it.
 #[derive(Serialize)]
 struct Idle {
     total: f64,

@@ -1,11 +1,11 @@
-//! The figures of pods on GPU nodes for people.
+//! The text output of `switchyard pods`.
 
 use switchyard_format::counted;
 use switchyard_scheduler::{PodEnd, PodReason, PodRun};
 
 use crate::commands::pods::{OrderArg, PodsArgs, Setting};
 
-/// Longer curves are shown at these demands only, in per cent of all GPUs.
+/// The demand levels at which long curves are shown, as percentages of all GPUs.
 const DEMANDS: [u64; 12] = [10, 20, 40, 60, 80, 90, 95, 100, 110, 120, 130, 150];
 
 pub(crate) fn page(args: &PodsArgs, setting: &Setting, run: &PodRun) -> String {
@@ -67,7 +67,7 @@ fn refused(run: &PodRun) -> String {
     format!("{} ({})", refused.len(), said.join(", "))
 }
 
-/// What is not in use, and what typical pods lack there.
+/// Rows for idle GPU capacity, broken down by why typical pods can't use it.
 fn idle(end: &PodEnd) -> Vec<(&'static str, String)> {
     let parts = end.fragments;
     let all = parts.idle().max(1) as f64;
@@ -115,7 +115,7 @@ fn gpus(milli: u64) -> String {
     (milli / 1000).to_string()
 }
 
-/// Thousandths of a core as cores, without needless digits.
+/// Formats millicores as cores, without trailing zeros.
 fn cores(milli: u64) -> String {
     format!("{}", milli as f64 / 1000.0)
 }

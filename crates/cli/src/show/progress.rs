@@ -1,4 +1,4 @@
-//! How far long work is: a bar on standard error, and only for a terminal.
+//! Progress bars, drawn on standard error if it is a terminal.
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +11,7 @@ pub(crate) struct Bar(ProgressBar);
 impl Bar {
     /// Counts `what` up to `total`.
     pub(crate) fn new(what: &str, total: u64) -> Bar {
-        // indicatif draws nothing where standard error is no terminal.
+        // indicatif draws nothing if standard error isn't a terminal.
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::stderr());
         let style = ProgressStyle::with_template("{bar:40} {human_pos} of {human_len} {msg}");
         Bar(bar
@@ -36,7 +36,7 @@ pub(crate) fn with_replay_bar<T>(jobs: usize, replay: impl FnOnce(&mut dyn FnMut
     result
 }
 
-/// How far many runs are, with the time that is left. Where standard error is no terminal, a line now and then.
+/// Progress and remaining time for a batch of runs. Prints occasional lines if standard error isn't a terminal.
 pub(crate) struct Runs {
     bar: ProgressBar,
     terminal: bool,
@@ -46,11 +46,11 @@ pub(crate) struct Runs {
     total: u64,
 }
 
-/// How long to be silent in a log.
+/// Minimum time between progress lines in a log.
 const SILENCE: Duration = Duration::from_secs(30);
 
 impl Runs {
-    /// `total` of them.
+    /// Starts tracking `total` runs.
     pub(crate) fn new(total: usize) -> Runs {
         let target = ProgressDrawTarget::stderr();
         let terminal = !target.is_hidden();
@@ -62,7 +62,7 @@ impl Runs {
         Runs { bar, terminal, began: now, spoke: now, done: 0, total }
     }
 
-    /// One more is done.
+    /// Records a completed run.
     pub(crate) fn tick(&mut self) {
         self.done += 1;
         self.bar.set_position(self.done);

@@ -87,7 +87,7 @@ fn metric_cell(metric: Metric, value: f64) -> String {
     }
 }
 
-/// How many, and which.
+/// The count and IDs of the jobs that never started.
 fn never_started(results: &ReplayResults) -> String {
     let jobs: Vec<JobId> = results.replayed.run.never_started.iter().map(|(job, _)| *job).collect();
     if jobs.is_empty() { "0".to_owned() } else { format!("{}: {}", jobs.len(), super::jobs(&jobs)) }
@@ -95,6 +95,6 @@ fn never_started(results: &ReplayResults) -> String {
 
 fn length(secs: f64) -> String {
     let said = SimDuration::from_secs_f64(secs).unwrap_or_default();
-    // Under a minute the words would say the same again.
+    // Under a minute, the formatted duration would only repeat the seconds.
     if secs < 60.0 { format!("{secs:.1} s") } else { format!("{secs:.1} s ({said})") }
 }

@@ -1,4 +1,4 @@
-//! The end of a run of the whole cluster: its figures and its digest.
+//! The final metrics and digest of `switchyard run`.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ struct RunResults<'a> {
     /// The policy at the end, after any `set_policy` or `set_backfill`.
     policy_in_force: String,
     replicas: u32,
-    /// Who leads in the end, and in which term.
+    /// The final leader and its term.
     leader: String,
     nodes: usize,
     cpus: u32,
@@ -37,7 +37,7 @@ struct RunResults<'a> {
     finished: u32,
     requeued: u32,
     backfilled: u32,
-    /// Over the starts so far.
+    /// The mean wait over all starts so far.
     mean_wait_s: Option<f64>,
     /// The same value, under the ID of its metric.
     mean_wait_per_start_s: Option<f64>,
@@ -53,10 +53,10 @@ struct RunResults<'a> {
     simulated_s: f64,
     events: u64,
     violations: usize,
-    /// `as expected`, or what was not.
+    /// `as expected`, or the unmet expectations.
     verdict: String,
     digest: String,
-    /// With the keys of the page's state, and so in microseconds.
+    /// The baseline comparison. It uses the same keys as the page's state, so times are in microseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     baseline: Option<Value>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -104,8 +104,8 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> RunResults<'a> {
     }
 }
 
-/// Whether nothing broke but what the scenario expects. Where rules are broken on purpose, more than one invariant may fall: it is
-/// enough to expect one.
+/// Whether all violations were expected. A deliberately broken rule may violate several invariants, so
+/// expecting one is enough.
 pub(crate) fn broke_as_expected(scenario: &Scenario, world: &World) -> bool {
     let expected = |broke: &Violation| {
         scenario.expect.iter().any(|one| match one.that {
@@ -146,7 +146,7 @@ pub(crate) fn json(
     })
 }
 
-/// What follows the table of the run.
+/// The baseline comparison, printed after the run's table.
 pub(crate) fn baseline_table(view: &BaselineView) -> String {
     let mut rows = vec![("baseline", format!("{}, since {}", view.label, view.since))];
     rows.extend(view.rows.iter().map(|row| (&*row.name, format!("{} (baseline: {})", row.shown, row.other))));

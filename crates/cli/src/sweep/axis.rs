@@ -1,4 +1,4 @@
-//! What is varied: a parameter or a part, and its values.
+//! A sweep's axes: the varied settings and their values.
 
 use switchyard_settings::values::split_items;
 use switchyard_settings::{FrontEnd, Setting, list, table};

@@ -1,4 +1,4 @@
-//! Why a table of a sweep can't be gone on with, or put together from its parts.
+//! Errors in resuming a sweep or merging its shards.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! A sweep: which runs there are, the table of their results, and its parts on several machines.
+//! Parameter sweeps: planning runs, storing results and sharding.
 
 pub(crate) mod axis;
 pub(crate) mod error;

@@ -20,7 +20,7 @@ use super::table;
 use crate::show::goodput;
 use crate::sweep::axis::Axis;
 
-/// Columns that identify a run, but for those of varied parameters.
+/// The columns that identify a run, apart from the varied parameters.
 const IDENTITY: [&str; 21] = [
     "version",
     "workload",
@@ -61,15 +61,15 @@ static IN_IDENTITY: [&Setting; 8] = [
 static ONLY_IN_DIGEST: &[&Setting] =
     &[&settings::PRICE, &settings::SPEEDUP, &settings::RUN_NODES, &settings::RUN_DAYS, &settings::SEED];
 
-/// All runs: each point on each of the workloads, which change fastest.
+/// All runs of a sweep: every parameter combination on every workload. The workload varies fastest.
 pub(crate) struct Plan<'a> {
-    /// One for each set of machines.
+    /// One per cluster configuration.
     experiments: &'a [Experiment],
     axes: &'a [Axis],
     points: &'a [Point],
-    /// The same in all rows.
+    /// The digest of the inputs, which is the same in all rows.
     input_digest: String,
-    /// Of the fleet and of the site, for each set of machines.
+    /// The cluster and site digests for each cluster configuration.
     machine_digests: Vec<[String; 2]>,
     metrics: Vec<String>,
     /// The teams that get columns, if any policy has queues.
@@ -152,7 +152,7 @@ impl<'a> Plan<'a> {
         self.experiments.first().map_or(&[], |first| &first.replicates)
     }
 
-    /// What is run, on which machines and which workload.
+    /// A run's parameters, cluster configuration and workload.
     pub(crate) fn run(&self, run: usize) -> Option<(&'a Point, &'a Experiment, &'a Replicate)> {
         let per_point = self.replicates().len().max(1);
         let point = self.points.get(run / per_point)?;
@@ -160,10 +160,10 @@ impl<'a> Plan<'a> {
         Some((point, experiment, experiment.replicates.get(run % per_point)?))
     }
 
-    /// The columns, in a line.
+    /// The CSV header line.
     pub(crate) fn header(&self) -> String {
         let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-        // What the machines come to is in the column fleet.
+        // The `fleet` column already holds the cluster's size.
         let column = |axis: &Axis| match axis.setting.key {
             "fleet" => "fleet_name".to_owned(),
             // Its alias, workload, is a column already.
@@ -230,12 +230,12 @@ impl<'a> Plan<'a> {
         cost::cells(trial).into_iter().chain(teams).collect()
     }
 
-    /// The axes that have a column of their own, with their places.
+    /// The axes that get their own column, with their indexes.
     fn parameters(&self) -> impl Iterator<Item = (usize, &'a Axis)> {
         self.axes.iter().enumerate().filter(|(_, axis)| !IN_IDENTITY.contains(&axis.setting))
     }
 
-    /// What distinguishes the run from all others that there are.
+    /// The column values that uniquely identify a run.
     fn identity(&self, run: usize) -> Vec<String> {
         let Some((point, experiment, replicate)) = self.run(run) else { return Vec::new() };
         let [fleet_digest, site_digest] =
@@ -316,7 +316,8 @@ fn workload_name(experiment: &Experiment, replicate: &Replicate) -> String {
     }
 }
 
-/// Always "CPUs" and "GPUs": this is part of the digest by which a stored table is continued.
+/// Describes a cluster's size. "CPUs" and "GPUs" must stay plural, because this text is part of the digest
+/// used to resume a sweep.
 fn machines(fleet: &switchyard_model::Fleet) -> String {
     let (nodes, all) = (switchyard_format::counted(fleet.nodes().len(), "node"), fleet.capacity());
     format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)

@@ -1,9 +1,9 @@
-//! A part of a sweep: every N-th run.
+//! A shard of a sweep: every Nth run.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The I-th of N parts, I from 1.
+/// Shard I of N, counting from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Shard {
     pub(crate) index: usize,
@@ -11,12 +11,12 @@ pub(crate) struct Shard {
 }
 
 impl Shard {
-    /// Whether the run with this number, from 0, is in it. Runs are dealt like cards, so that costly ones spread.
+    /// Whether this shard has the given zero-based run. Runs are assigned round-robin to spread out expensive ones.
     pub(crate) const fn holds(self, run: usize) -> bool {
         run % self.of == self.index - 1
     }
 
-    /// That of `of` parts which holds the run.
+    /// The shard that has `run`, out of `of` shards.
     pub(crate) const fn of_run(run: usize, of: usize) -> Shard {
         Shard { index: run % of + 1, of }
     }

@@ -1,4 +1,5 @@
-//! The file that a sweep writes its rows to: as they come, so that an interrupted sweep can go on, and in order at the end.
+//! A sweep's output file. Rows are appended as they finish, so that an interrupted sweep can resume, and
+//! sorted at the end.
 
 use std::collections::BTreeMap;
 use std::fs::{File, TryLockError};
@@ -11,7 +12,7 @@ use super::table::{self, Key};
 use crate::failure::Failure;
 use crate::{output, show};
 
-/// The file, and the rows that are known.
+/// The output file and its completed rows.
 pub(crate) struct Store {
     path: PathBuf,
     file: File,
@@ -20,8 +21,7 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    /// Opens the file, or makes it. Rows of this sweep that are there already are kept, and a last line that was torn is cut
-    /// off.
+    /// Opens or creates the file. Keeps this sweep's existing rows and truncates an incomplete last line.
     pub(crate) fn open(path: &Path, expected: &Table<'_>) -> Result<Store, Failure> {
         let failed = |source| Failure::Write { path: path.to_owned(), source };
         let options = File::options().read(true).write(true).create(true).truncate(false).open(path);
@@ -70,7 +70,7 @@ impl Store {
         self.rows.len()
     }
 
-    /// Adds a row, for good.
+    /// Appends a row to the file.
     pub(crate) fn add(&mut self, run: usize, row: String) -> Result<(), Failure> {
         let written = self.file.write_all(format!("{row}\n").as_bytes());
         written.map_err(|source| Failure::Write { path: self.path.clone(), source })?;
@@ -101,7 +101,7 @@ fn shortened(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// The rows of this sweep, by their runs.
+/// Parses and validates existing rows, keyed by run number.
 fn known(path: &Path, rows: &[&str], expected: &Table<'_>) -> Result<BTreeMap<usize, String>, TableError> {
     let width = table::fields(&expected.full_header()).map_or(0, |columns| columns.len());
     let mut known = BTreeMap::new();
@@ -162,7 +162,7 @@ mod tests {
         std::fs::read_to_string(path).unwrap()
     }
 
-    /// Interrupted twice: a row that follows a torn one must not be glued to it.
+    /// A new row must not be joined to an incomplete one, in case the sweep is interrupted again.
     #[test]
     fn a_torn_row_is_cut_off_before_anything_is_added() {
         let path = scratch("torn.csv");

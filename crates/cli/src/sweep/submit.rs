@@ -1,4 +1,4 @@
-//! What runs a sweep on a cluster: a job-array script for Slurm, or the manifest of an Indexed Job for Kubernetes.
+//! Generates a Slurm job array script or a Kubernetes Indexed Job manifest that runs a sweep.
 
 use std::path::{Path, PathBuf};
 
@@ -9,16 +9,16 @@ use crate::commands::sweep::{Submit, SweepArgs};
 use crate::failure::{Failure, refuse};
 use crate::paths;
 
-/// More parts than this are asked for by name only.
+/// Maximum number of shards unless `--shards` is given.
 const SHARDS_USUAL: usize = 16;
 /// The highest index of an array under Slurm's default `MaxArraySize`.
 const ARRAY_INDEX_MAX: usize = 1000;
-/// Options of `sweep` that each part has its own of, or none.
+/// Options of `sweep` that aren't passed through to the shards.
 const OWN: [&str; 7] = ["--submit", "--shards", "--image", "--claim", "--output", "--jobs", "--shard"];
-/// Their short forms.
+/// The short forms of the options in `OWN`.
 const OWN_SHORT: [&str; 2] = ["-o", "-j"];
 
-/// Refuses what can't work elsewhere.
+/// Rejects arguments that can't work on other nodes.
 pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
     if files(args).any(|file| file.as_os_str() == "-") {
         return refuse!("standard input is not available on other nodes; save the trace to a file first");
@@ -87,7 +87,7 @@ struct Parts {
     command: String,
     shards: usize,
     output: String,
-    /// The output without its ending.
+    /// The output path without its extension.
     stem: String,
 }
 
@@ -95,12 +95,12 @@ fn stem(output: &Path) -> String {
     output.with_extension("").display().to_string()
 }
 
-/// A file's name that nobody takes for an option.
+/// Prefixes a file name with `./` if it would look like an option.
 fn as_path(name: &str) -> String {
     if name.starts_with('-') { format!("./{name}") } else { name.to_owned() }
 }
 
-/// The arguments of this call, without those that each part has its own of, for a shell.
+/// The shell-quoted arguments to pass through to each shard.
 fn own_arguments(mut arguments: impl Iterator<Item = String>) -> String {
     let mut kept = Vec::new();
     let mut skip = false;
@@ -115,7 +115,7 @@ fn own_arguments(mut arguments: impl Iterator<Item = String>) -> String {
             kept.push(quoted(&argument));
         }
     }
-    // The options of each part follow, so the `--` can't stay.
+    // Drop the `--`, because per-shard options are appended.
     kept.extend(arguments.map(|file| quoted(&as_path(&file))));
     kept.join(" ")
 }
@@ -167,7 +167,8 @@ fn k8s(parts: &Parts, args: &SweepArgs, plan: &Plan<'_>) -> String {
     let name = format!("switchyard-sweep-{}", plan.digest.get(..8).unwrap_or("0"));
     let image =
         args.spread.image.clone().unwrap_or_else(|| format!("switchyard:{}", env!("CARGO_PKG_VERSION")));
-    // Kubernetes rewrites `$$` and `$(NAME)` in arguments. A `$` of the user stands within quotes, which are closed and opened after it.
+    // Kubernetes expands `$$` and `$(NAME)` in arguments. A user's `$` is always quoted, so close and reopen
+    // the quotes after it.
     let literal = |quoted: &str| quoted.replace('$', "$''");
     let command = literal(command);
     let shard = format!("--shard \"$((JOB_COMPLETION_INDEX + 1))/{shards}\" --jobs 1");
@@ -233,7 +234,7 @@ fn k8s(parts: &Parts, args: &SweepArgs, plan: &Plan<'_>) -> String {
     )
 }
 
-/// A string in YAML, of which JSON's strings are some.
+/// Quotes a string for YAML, which accepts JSON strings.
 fn yaml(text: &str) -> String {
     serde_json::to_string(text).unwrap_or_default()
 }

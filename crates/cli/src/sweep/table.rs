@@ -2,24 +2,24 @@
 
 use switchyard_workload::text_cell;
 
-/// How every header begins; the columns that identify the sweep and the run in it.
+/// The first columns of every table, which identify the sweep and the run.
 pub(crate) const KEY: [&str; 3] = ["experiment", "run", "runs"];
 /// The last column of a shard's table.
 pub(crate) const SHARD: &str = "shard";
 
-/// One line, without its end. Values hold no line breaks: a line of the file is a row, so that a torn one is recognised.
+/// Formats a CSV row without a newline. Line breaks in values become spaces, so that an incomplete row can be detected.
 pub(crate) fn line(fields: &[String]) -> String {
     switchyard_format::csv::line(fields.iter().map(|field| text_cell(field).replace(['\n', '\r'], " ")))
 }
 
-/// The fields of a line; none where it isn't one.
+/// Parses a CSV line, or returns `None` if it is invalid.
 pub(crate) fn fields(line: &str) -> Option<Vec<String>> {
     let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
     let record = reader.records().next()?.ok()?;
     Some(record.iter().map(str::to_owned).collect())
 }
 
-/// The lines that were written to their ends, and what follows them.
+/// Splits text into complete lines and an unterminated remainder.
 pub(crate) fn complete(text: &str) -> (Vec<&str>, &str) {
     let end = text.rfind('\n').map_or(0, |at| at + 1);
     let (whole, torn) = text.split_at(end);
@@ -35,7 +35,7 @@ pub(crate) struct Key {
 }
 
 impl Key {
-    /// Of a row with as many fields as the header.
+    /// Parses the key from a row's first three fields.
     pub(crate) fn of(fields: &[String]) -> Option<Key> {
         let [experiment, run, runs, ..] = fields else { return None };
         let (run, runs) = (run.parse().ok()?, runs.parse().ok()?);

@@ -22,7 +22,7 @@ fn a_broken_rule_becomes_a_scenario_that_run_repeats() {
     let run = switchyard(&["run", path.to_str().unwrap()]);
     assert_eq!(run.code, 0, "{}", run.err);
     assert!(run.err.contains("A job ran twice") && run.out.contains("as expected (1 of 1)"), "{}", run.out);
-    // The same without the broken rule: nothing breaks, and that was not expected.
+    // Without the broken rule, the expected violation doesn't occur.
     let text = std::fs::read_to_string(&path).unwrap().replace(&format!("[\"{rule}\"]"), "[]");
     let run = switchyard(&["run", &file("kept.json", &text)]);
     assert_eq!(run.code, 7, "{}", run.err);

@@ -1,4 +1,4 @@
-//! `switchyard compare`: published means, pairs, signs, what it says to anecdotes and mistakes.
+//! `switchyard compare`: published means, paired differences, small-sample warnings and errors.
 
 use crate::common::{figures, scratch, switchyard};
 use serde_json::Value;
@@ -17,8 +17,8 @@ fn of<'a>(page: &'a Value, figure: &str, policy: &str) -> &'a Value {
     named(&named(&page["figures"], "key", figure)["policies"], "policy", policy)
 }
 
-/// slurm-scheduler-lab, seeds 0 to 9: 84.8 % and 395.0 min with padded limits, EASY; and every seed of them is better off
-/// than without backfill.
+/// On seeds 0 to 9, slurm-scheduler-lab reports 84.8% and 395.0 min for EASY with padded limits. Backfill
+/// helps on every seed.
 #[test]
 fn the_published_means_of_ten_seeds() {
     let page =
@@ -37,7 +37,7 @@ fn the_published_means_of_ten_seeds() {
     assert_eq!((&page["caution"], page["runs"].as_array().unwrap().len()), (&Value::Null, 20));
 }
 
-/// Each run of a comparison has the figures that `replay` has for it, and the differences are those within pairs.
+/// Each run's metrics match those from `replay`, and differences are computed within pairs.
 #[test]
 fn pairs_are_runs_of_the_same_jobs() {
     let policies = "seed-lab-easy,seed-lab-easy+order=fifo";
@@ -104,7 +104,7 @@ fn a_trace_is_cut_into_parts_of_its_own_jobs() {
     insta::assert_snapshot!(many.err.lines().last().unwrap(), @"error: can't split 1000 jobs into 1001 slices; --slices must be at most 1000");
 }
 
-/// The metric `wait_mean` is the usual mean wait under another name; nobody can say whether more backfilled jobs are better.
+/// `wait_mean` equals the default mean wait metric. The number of backfilled jobs has no preferred direction.
 #[test]
 fn all_figures_are_compared_if_asked_for() {
     let args =

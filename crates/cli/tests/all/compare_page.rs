@@ -1,4 +1,4 @@
-//! The Compare tab gives what the command line that it shows gives, when a shell runs that.
+//! Running the command shown in the Compare tab reproduces the tab's results.
 #![cfg(unix)]
 
 mod sites;

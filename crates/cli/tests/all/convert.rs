@@ -106,7 +106,7 @@ fn workloads_can_be_cut_loaded_and_shaken() {
     let rows = |more: &[&str]| {
         let said = switchyard(&[&args[..], more].concat());
         assert_eq!(said.code, 0, "{}", said.err);
-        // Up to the limit: the numbers of users depend on which of them there are.
+        // Compare only the fields up to the time limit, since user IDs depend on which users are included.
         let row = |line: &str| line.split(' ').take(9).collect::<Vec<_>>().join(" ");
         said.out.lines().filter(|line| !line.starts_with(';')).map(row).collect::<Vec<_>>()
     };
@@ -131,7 +131,7 @@ fn workloads_can_be_cut_loaded_and_shaken() {
     assert!(said.err.contains("the load must be a factor"), "{}", said.err);
 }
 
-/// Own dump and slurm.conf in, as a cluster engineer has them: unknown limits become the partition's.
+/// Given an sacct dump and a slurm.conf, unknown time limits default to the partition's.
 #[test]
 fn a_dump_gets_the_limits_of_its_partitions() {
     let dump = file(

@@ -3,7 +3,8 @@
 use crate::common::{figures, file, switchyard};
 use serde_json::json;
 
-/// Four processors. At 130: job 1 runs on all until 160 at the latest, job 2 wants them all for 60, jobs 3 and 4 would fit behind.
+/// A trace for four CPUs. At 130, job 1 holds three until 160 at the latest, job 2 needs all four for 60 s,
+/// and jobs 3 and 4 need one each.
 const QUEUE: &str = "; MaxProcs: 4\n\
     1 100 -1 50 3 -1 -1 3 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
     2 110 -1 60 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
@@ -18,7 +19,7 @@ fn told(job: &str, at: &str) -> serde_json::Value {
 #[test]
 fn a_waiting_job_is_told_why_and_until_when() {
     let head = told("2", "130");
-    // As of the pass at 125, which let job 4 pass until 145.
+    // The reason is from the pass at 125, which backfilled job 4 until 145.
     assert_eq!(head["state"], "waiting");
     insta::assert_snapshot!(head["reason"].as_str().unwrap(), @"Needs 4 CPUs; none are free.");
     assert_eq!(head["slurm_code"], "Resources");
@@ -50,7 +51,7 @@ fn a_job_that_runs_has_ended_or_is_yet_to_come() {
         (&"ended".into(), &"completed".into(), &150.0.into())
     );
     assert_eq!(told("4", "124")["state"], "not submitted");
-    // By the clock of the run: 30 s after the first submission.
+    // A relative time: 30 s after the first submission.
     assert_eq!(told("4", "+30")["at_s"], 130.0);
 }
 
@@ -87,7 +88,7 @@ fn priorities_are_taken_apart() {
     assert!(of("fairshare") > 0.0 && of("job_size") > 0.0);
 }
 
-/// Whatever is told about a job that waits, it has started after that in the replay, and where it runs it runs there.
+/// A job explained as pending starts later in the replay, and one explained as running is also running in the replay.
 #[test]
 fn it_is_the_schedule_of_the_replay() {
     let lab = ["--generate", "seed-lab-v01:60:5", "--policy", "seed-lab-v01"];
@@ -106,7 +107,7 @@ fn it_is_the_schedule_of_the_replay() {
     }
 }
 
-/// Strictly in order: one CPU is free, which is enough for job 3 and not for job 4.
+/// Under FCFS, one CPU is free, which is enough for job 3 but not job 4.
 #[test]
 fn backfill_is_advised_only_where_it_would_help() {
     let trace = file("explain-order.swf", &QUEUE.replace("10 1 -1 -1 1 20", "10 2 -1 -1 2 20"));
@@ -131,7 +132,7 @@ fn tasks_of_arrays_are_named_as_squeue_shows_them() {
     assert!(unknown.code == 2 && unknown.err.contains("job 100_3 not found in explain-array.txt"));
 }
 
-/// A trace with dates is asked and answers in dates.
+/// For a trace with dates, both the arguments and the output use dates.
 #[test]
 fn moments_can_be_dates() {
     let jobs =

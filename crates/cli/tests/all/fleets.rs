@@ -1,8 +1,8 @@
-//! `switchyard sweep --vary` with machines and sites: how many nodes does it take?
+//! `switchyard sweep --vary` with cluster sizes and sites.
 
 use crate::common::{figures, file, switchyard};
 
-/// Columns by name, each as the values of all rows.
+/// Runs the command and returns a function that looks up a CSV column by name.
 fn table(args: &[&str]) -> impl Fn(&str) -> Vec<String> + use<> {
     let said = switchyard(args);
     assert_eq!(said.code, 0, "{}", said.err);
@@ -15,7 +15,7 @@ fn table(args: &[&str]) -> impl Fn(&str) -> Vec<String> + use<> {
     }
 }
 
-/// The JSON of the tests is read with an error in the last digit.
+/// Asserts approximate equality, since parsing JSON can change a float's last digit.
 fn near(cell: &str, alone: &serde_json::Value) {
     let (cell, alone) = (cell.parse::<f64>().unwrap(), alone.as_f64().unwrap());
     assert!((cell - alone).abs() <= 1e-9 * alone.abs(), "{cell} {alone}");
@@ -58,13 +58,13 @@ fn fleets_go_by_name_or_file_and_sites_by_file() {
     let of = table(&["sweep", &jobs, "--policy", "easy", "--vary", &fleets, "--vary", &sites]);
     assert_eq!(of("fleet_name"), [&*fleet, &*fleet, "yard", "yard"]);
     assert_eq!(of("site"), [&*wide, &*narrow, &*wide, &*narrow]);
-    // Two nodes for both jobs, or one after the other on a single one; a node of the yard has room for both.
+    // The jobs run together on two nodes and sequentially on one. A node of the default cluster fits both.
     assert_eq!(of("mean_wait_s"), ["0", "30", "0", "0"]);
     let digests = of("site_digest");
     assert!(digests[0] != digests[1], "{digests:?}");
 }
 
-/// poisson asks for a part of the machine, whatever that is.
+/// The poisson generator sizes its jobs relative to the cluster.
 #[test]
 fn jobs_that_follow_the_machine_are_told() {
     let said =

@@ -1,4 +1,4 @@
-//! `switchyard incident` and `switchyard mcp`, as their users meet them.
+//! End-to-end tests of `switchyard incident` and `switchyard mcp`.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};

@@ -111,7 +111,7 @@ fn pods_nodes_and_gpu_traces() {
     assert_eq!((&batsim["jobs"], &batsim["profile"]["processors"]), (&json!(801), &json!(32)));
 }
 
-/// Each file is described or refused with a sentence; nothing else.
+/// Each file is either described or rejected with an error message.
 #[test]
 #[ignore = "needs golden/*, sacct_small/*, workloads_batsim/*"]
 fn every_file_of_the_collection_gets_an_answer() {

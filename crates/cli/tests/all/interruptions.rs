@@ -1,4 +1,4 @@
-//! What goes wrong outside of the program: signals, full disks, folders that are not there, names that are no text.
+//! External failures: signals, full disks, missing folders and names that aren't valid UTF-8.
 #![cfg(unix)]
 
 use std::io::{BufRead, BufReader, Read};
@@ -9,7 +9,7 @@ use crate::common::{scratch, switchyard};
 const LONG: [&str; 9] =
     ["sweep", "--generate", "yard:400:0", "--seeds", "0..99999", "--policy", "easy", "--jobs", "1"];
 
-/// A row tells that it runs; then it is interrupted, and the same command finds the row again.
+/// Interrupts a sweep once it has written rows, and checks that it keeps them and explains how to resume.
 #[test]
 fn an_interrupted_sweep_says_how_to_go_on() {
     let path = scratch("interrupted.csv");
@@ -34,7 +34,7 @@ fn an_interrupted_sweep_says_how_to_go_on() {
     assert!(rows() >= 3);
 }
 
-/// It must not read a device as if it were a table, nor wait for its end.
+/// The command must not try to read a device as an existing table, which would never finish.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_told() {

@@ -9,7 +9,7 @@ fn node(name: &str) -> Value {
     json!({"kind": "Node", "metadata": {"name": name}, "status": {"allocatable": has}})
 }
 
-/// Created and started at this minute, and finished an hour later.
+/// A pod that is created and started at this minute, and finishes an hour later.
 fn pod(name: &str, minute: u32, gpus: u32) -> Value {
     let at = |hour: u32| format!("2026-01-05T{hour:02}:{minute:02}:00Z");
     let container =
@@ -36,7 +36,7 @@ fn mean_waits(args: &[&str]) -> Vec<f64> {
     all["configurations"].as_array().unwrap().iter().map(wait).collect()
 }
 
-/// The default spreads the small pods over both nodes, so the large one waits 50 minutes; a third of that is the mean.
+/// The default spreads the small pods over both nodes, so the large one waits 50 minutes. The mean is a third of that.
 #[test]
 fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
     let nodes = [node("x"), node("y")];

@@ -1,4 +1,4 @@
-//! The figures that the labs state are those that the command gives.
+//! Checks that the numbers quoted in the labs match the command's output.
 
 use switchyard_lessons::lab::{Lab, LabList};
 
@@ -6,7 +6,7 @@ use crate::common::{figures, switchyard, switchyard_with};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/labs/");
 
-/// What a command line prints, with single spaces. Words may stand in single quotes.
+/// A command line's output, with whitespace collapsed. Arguments may be single-quoted.
 fn output(line: &str) -> String {
     let parts = line.strip_prefix("switchyard ").unwrap().split('\'').enumerate();
     let words = parts.flat_map(
@@ -49,7 +49,7 @@ fn what_was_measured_is_measured_again() {
     }
 }
 
-/// Texts say these in words: "lost nothing", "a quarter of an hour", "halves", "90 minutes", "the mean of all stays".
+/// Checks results that the labs state in words instead of digits, such as "a quarter of an hour".
 #[test]
 fn the_small_cases_come_out_as_their_texts_say() {
     for (name, table) in [

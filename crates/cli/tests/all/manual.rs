@@ -65,7 +65,7 @@ fn long_help_groups_the_options_that_short_help_leaves_out() {
     }
 }
 
-/// The examples in the help run as they are, as far as they need no file of the reader's own.
+/// The help's examples run unchanged, except those that need the user's own files.
 #[test]
 fn examples_work_as_they_are() {
     let mut tried = 0;
@@ -77,7 +77,7 @@ fn examples_work_as_they_are() {
         };
         for example in examples.filter(alone) {
             let words: Vec<&str> = example.split_whitespace().skip(1).collect();
-            // Results go where a test may write.
+            // Drop `-o`, so that the test doesn't write to the working directory.
             let words: Vec<&str> = match words.iter().position(|word| *word == "-o") {
                 Some(at) => [&words[..at], &words[at + 2..]].concat(),
                 None => words,

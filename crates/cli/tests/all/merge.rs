@@ -1,4 +1,5 @@
-//! `switchyard merge`: shards give the table of a local run byte for byte, and nothing else does; what `--submit` prints.
+//! Tests that `switchyard merge` reproduces a local run byte for byte and rejects bad shards, and tests the
+//! output of `--submit`.
 
 use std::process::Command;
 
@@ -49,7 +50,7 @@ fn the_merged_table_is_that_of_one_machine() {
     assert_eq!(std::fs::read_to_string(whole).unwrap(), local());
 }
 
-/// More shards than runs: those without a run have a line of columns only.
+/// With more shards than runs, the empty shards have only a header.
 #[test]
 fn shards_without_runs_are_welcome() {
     let shards: Vec<String> =
@@ -101,7 +102,7 @@ fn damaged_shards_are_refused_with_their_line() {
     assert!(refused(&[&first, &wrong], 3).contains("merge_wrong.csv, line 2: run 1 is not in shard 1/2"));
 }
 
-/// The script runs as it is, given what Slurm gives to each task of an array.
+/// The script runs unchanged with the environment that Slurm gives each array task.
 #[test]
 fn the_script_for_slurm_does_what_a_local_run_does() {
     let folder = scratch("slurm array");
@@ -123,7 +124,8 @@ fn the_script_for_slurm_does_what_a_local_run_does() {
     assert_eq!(switchyard(&[&["merge"], &shards[..]].concat()).out, local());
 }
 
-/// Outside of Slurm it submits itself, and a job that merges when all have ended well; here with a stand-in for sbatch.
+/// Outside Slurm, the script submits itself and a merge job that runs once all tasks succeed. The test uses a
+/// fake sbatch.
 #[test]
 fn the_script_submits_itself_and_the_merge() {
     let folder = scratch("slurm submission");
@@ -155,7 +157,7 @@ fn the_script_submits_itself_and_the_merge() {
     assert!(merge.ends_with("merge results.shard-*-of-2.csv --output results.csv"), "{merge}");
 }
 
-/// What each pod of the Indexed Job does, given its index: its log is its shard.
+/// Runs the command of each pod in the Indexed Job. A pod's log is its shard.
 #[test]
 fn the_pods_of_the_job_do_what_a_local_run_does() {
     let said =

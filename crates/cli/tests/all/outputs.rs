@@ -1,4 +1,4 @@
-//! What is written leaves other files whole, and users' text stays text.
+//! Tests that outputs don't damage other files, and that user text is escaped.
 #![cfg(unix)]
 
 use std::path::Path;
@@ -7,7 +7,7 @@ use std::process::Command;
 const FILES: &str = r"printf 'submit,runtime,procs\n0,60,1\n' > jobs.csv; echo old > out.csv
 sweep='switchyard sweep --procs 1 --vary policy=easy'";
 
-/// What a script prints in a folder of its own.
+/// Runs a shell script in a fresh folder and returns its output.
 fn shell(name: &str, script: &str) -> String {
     let folder = crate::common::scratch(&format!("outputs-{name}"));
     let _ = std::fs::remove_dir_all(&folder);

@@ -1,16 +1,16 @@
-//! Policies with parts and parameters replaced, and what is said to those that don't go together.
+//! Tests overriding a policy's parts and parameters, and the errors for invalid combinations.
 
 use crate::common::{figures, file, switchyard};
 
-/// Three processors, and four jobs that tell orders and disciplines apart: job 1 holds two of three until 100. Job 2 wants all
-/// three, job 3 one for 150, job 4 one for 90.
+/// Four jobs on three CPUs that distinguish orders and disciplines. Job 1 holds two CPUs until 100. Job 2
+/// needs all three, job 3 needs one for 150 s, and job 4 needs one for 90 s.
 const QUEUE: &str = "; MaxProcs: 3\n\
     1 0 -1 100 2 -1 -1 2 100 -1 1 7 3 -1 -1 -1 -1 -1\n\
     2 1 -1 50 3 -1 -1 3 50 -1 1 7 3 -1 -1 -1 -1 -1\n\
     3 2 -1 150 1 -1 -1 1 150 -1 1 7 3 -1 -1 -1 -1 -1\n\
     4 3 -1 90 1 -1 -1 1 90 -1 1 7 3 -1 -1 -1 -1 -1\n";
 
-/// Starts by job number.
+/// Start times in job ID order.
 fn starts(name: &str, args: &[&str]) -> Vec<f64> {
     let (trace, out) = (file(&format!("{name}.swf"), QUEUE), crate::common::scratch(&format!("{name}.csv")));
     let to = out.to_str().unwrap().to_owned();
@@ -21,8 +21,8 @@ fn starts(name: &str, args: &[&str]) -> Vec<f64> {
     written.lines().skip(1).map(start).collect()
 }
 
-/// By hand. Job 4 ends at 93 when it passes job 2 at 3; job 3 would not be out of the way by 100. If the smallest go first, job 3
-/// takes the third processor at 2, job 4 the next that is free, and job 2 comes last.
+/// Job 4 is backfilled at 3 and ends at 93, while job 3 wouldn't finish by 100. With smallest first, job 3
+/// takes the third CPU at 2, job 4 takes the next free one, and job 2 runs last.
 #[test]
 fn each_part_changes_the_schedule_in_its_way() {
     for (name, args, expected) in [
@@ -53,7 +53,7 @@ fn a_changed_policy_says_so() {
     assert_eq!(with(&["easy", "--order", "fifo"])["policy"], "easy");
 }
 
-/// The lab's published row for padded limits without backfill and with EASY, and its exact ones.
+/// Reproduces the lab's published results for padded and exact limits, with and without EASY backfill.
 #[test]
 fn the_labs_limit_models() {
     let run = |policy: &str, limits: &str| {
@@ -65,7 +65,7 @@ fn the_labs_limit_models() {
     assert_eq!(run("seed-lab-easy", "padded:3"), "90.7 %, 343.8 min");
     assert_ne!(run("seed-lab-easy", "exact"), run("seed-lab-easy", "padded:3"));
     assert_ne!(run("seed-lab-easy", "f:3:1"), run("seed-lab-easy", "as-given"));
-    // Without backfill nobody looks at limits.
+    // Without backfill, the scheduler ignores time limits.
     assert_eq!(run("seed-lab-off", "exact"), run("seed-lab-off", "padded:3"));
 }
 
@@ -152,7 +152,7 @@ fn policies_are_listed_with_their_parts() {
     assert!(help.contains("easy-aggregate") && help.contains("Run `switchyard policies`"), "{help}");
 }
 
-/// What `--help` shows works as it is, but for the files that are not there.
+/// The examples in `--help` work unchanged, apart from missing files.
 #[test]
 fn the_examples_of_the_help_work() {
     for command in ["replay", "explain"] {
@@ -216,7 +216,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
     }
 }
 
-/// A trace whose machines nobody could build is a bad file.
+/// A trace that needs an impossibly large cluster is an input error.
 #[test]
 fn absurd_traces_are_bad_files() {
     for (processors, expected) in [

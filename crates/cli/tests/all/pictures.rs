@@ -83,7 +83,7 @@ fn a_report_stands_alone_and_says_what_it_shows() {
     ] {
         assert!(page.contains(text), "{text}");
     }
-    // One curve for each policy in each of three charts, in colours that follow the reader's mode.
+    // Each of the three charts has one curve per policy, colored by CSS class to follow the theme.
     for curve in 0..3 {
         assert_eq!(page.matches(&format!("class=\"stroke-c{curve}\"")).count(), 3, "{curve}");
     }

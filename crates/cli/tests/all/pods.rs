@@ -1,4 +1,4 @@
-//! `switchyard pods`: a small cluster by hand, the published figures, and what it says to mistakes.
+//! `switchyard pods`: a small worked example, the published results and errors.
 
 use crate::common::{figures, file, scratch, switchyard, switchyard_with};
 use switchyard_test_data::trace_path;
@@ -14,7 +14,8 @@ fn small(name: &str) -> (String, String) {
     (file(&format!("{name}-nodes.csv"), NODES), file(&format!("{name}-pods.csv"), PODS))
 }
 
-/// The pod of two fits exactly on node c, four on a; the half takes from b, so that no node has four for the last.
+/// The 2-GPU pod fills node c and the 4-GPU pod fills a. The half-GPU pod goes on b, which leaves no node
+/// with four GPUs for the last pod.
 #[test]
 fn each_pod_goes_where_the_policy_says() {
     let ((nodes, pods), placements) = (small("each"), scratch("each-placements.csv"));
@@ -57,11 +58,11 @@ fn json_has_the_same_figures() {
     assert_eq!((&figures["order"], &figures["ties"]), (&"file".into(), &"name".into()));
     assert_eq!(figures["gpu_allocated_percent"], 65.0);
     assert_eq!(figures["idle_gpu_milli"]["total"], 3500.0);
-    // Node b has 3500 free: five pods, of which one fits twice and one without GPUs can't use it.
+    // Node b has 3500 milli-GPUs free. Fragmentation is averaged over the five pods, including one that uses no GPUs.
     let parts = ["q1_lacks_gpu_and_cpu", "q2_lacks_gpu", "q4_lacks_cpu", "xl_pod_without_gpu"];
     let lost: f64 = parts.iter().map(|part| figures["idle_gpu_milli"][part].as_f64().unwrap()).sum();
     assert_eq!(figures["idle_gpu_milli"]["fragmented"], lost);
-    // The pod of two can't use the half GPU, and the half can use all.
+    // The 2-GPU pod can't use the leftover half GPU, while the half-GPU pod can use everything.
     assert_eq!(figures["idle_gpu_milli"]["fragmented"], (500.0 + 3.0 * 3500.0) / 5.0);
     let curve = figures["curves"].as_array().unwrap();
     let demands: Vec<u64> = curve.iter().map(|point| point["demand_percent"].as_u64().unwrap()).collect();
@@ -77,7 +78,7 @@ fn the_subset_of_the_golden_files() {
     let mut rows: Vec<&str> = rows.lines().collect();
     rows.sort_unstable(); // there the pods came in the order of their names
     let pods = file("sorted-pods.csv", &format!("{header}\n{}\n", rows.join("\n")));
-    // Another order among equals than the published one, so that single pods differ.
+    // Ties are broken differently than in the published runs, so individual placements differ.
     for (policy, published) in
         [("fgd", 93.4), ("bestfit", 93.8), ("dotprod", 90.4), ("packing", 92.6), ("clustering", 92.4)]
     {

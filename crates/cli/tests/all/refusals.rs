@@ -1,4 +1,4 @@
-//! What the command line refuses, and what it says rather than dropping it silently.
+//! Tests that the CLI rejects or reports unusable input instead of silently dropping it.
 
 use crate::common::{figures, file, switchyard};
 
@@ -115,7 +115,7 @@ fn who_never_started_is_listed() {
     assert_eq!(figures["never_started_jobs"][0]["slurm_code"], "BadConstraints");
 }
 
-/// A dump is older than the configuration: its partition has another name now.
+/// The dump predates the configuration, and its partition has since been renamed.
 #[test]
 fn jobs_of_a_lost_partition_are_told_and_can_be_moved() {
     let trace =
@@ -179,7 +179,7 @@ fn names_promise_only_what_is_written() {
     assert!(err.contains("--output would overwrite"), "{err}");
 }
 
-/// A device that never ends, and texts that describe something else.
+/// Tries an endless device and files that aren't configurations.
 #[cfg(target_os = "linux")]
 #[test]
 fn configurations_are_read_with_a_bound_and_have_to_be_some() {

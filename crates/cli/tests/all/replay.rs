@@ -1,4 +1,4 @@
-//! `switchyard replay`: published figures, golden starts, and what it says to mistakes.
+//! `switchyard replay`: published results, golden start times and errors.
 
 mod failures;
 mod queues;
@@ -22,7 +22,7 @@ fn fixed(figures: &serde_json::Value, name: &str, unit: f64) -> String {
     format!("{:.2}", figures[name].as_f64().unwrap() / unit)
 }
 
-/// The figures of slurm-scheduler-lab 0.1: utilisation in per cent, mean wait in minutes, bounded slowdown.
+/// The results of slurm-scheduler-lab 0.1: utilization in percent, mean wait in minutes and bounded slowdown.
 #[test]
 fn the_published_experiment() {
     for (policy, utilisation, wait, slowdown, backfilled) in [
@@ -51,7 +51,7 @@ fn the_fleet_of_a_generator_is_derived() {
     assert_eq!(derived, lab("seed-lab-v01"));
 }
 
-/// The pods' GPUs over 26 nodes, and a load that follows the machine.
+/// One generator supplies its own 26-node cluster, and another scales its load to the given cluster.
 #[test]
 fn generators_bring_their_machine_or_follow_the_one_that_is_given() {
     let k8s = ["replay", "--generate", "k8s-lab:50:0:60", "--policy", "easy-machine", "--json"];
@@ -79,7 +79,7 @@ fn kth_starts_when_the_golden_file_says() {
     assert!(said.err.starts_with("KTH-SP2-1996-head1000.swf: Read 1000 jobs from 1000 rows"), "{}", said.err);
     let written = std::fs::read_to_string(starts).unwrap();
     let golden = std::fs::read_to_string(golden).unwrap();
-    // The golden file has processors in its last column, ours has which.
+    // Skip the last column, which is a CPU count in the golden file and a placement in ours.
     let times = |row: &str| row.rsplit_once(',').unwrap().0.to_owned();
     let rows = |text: &str| text.lines().skip(1).map(times).collect::<Vec<_>>();
     assert_eq!(rows(&written), rows(&golden));

@@ -1,4 +1,4 @@
-//! `--site` and `terms`: the documentation says all of what there is, and what can't be meant is refused.
+//! Tests that `--site` and `terms` are fully documented, and that invalid values are rejected.
 
 use std::collections::BTreeSet;
 
@@ -61,8 +61,8 @@ fn the_examples_are_what_they_say_and_every_key_is_told() {
     }
 }
 
-/// The example keeps one of four nodes for a course from 1 h to 2 h, then two for maintenance until 3 h: a job for all of them that needs
-/// 90 min waits for the end of that.
+/// The example reserves one of four nodes for a course from 1 h to 2 h, then two for maintenance until 3 h. A
+/// 90-minute job that needs all four waits until then.
 #[test]
 fn the_example_can_be_replayed() {
     let site = file("sites-example.json", &examples()[0].to_string());

@@ -11,7 +11,7 @@ fn fixed(value: &serde_json::Value, unit: f64, digits: usize) -> String {
     format!("{:.digits$}", value.as_f64().unwrap() / unit)
 }
 
-/// Utilisation in per cent, mean and 95th percentile of waits in minutes, bounded slowdown.
+/// Utilization in percent, mean and 95th percentile wait in minutes, and bounded slowdown.
 fn row(figures: &serde_json::Value) -> String {
     let of = |key: &str, unit, digits| fixed(&figures[key], unit, digits);
     format!(
@@ -60,7 +60,7 @@ fn the_published_preemption() {
     );
 }
 
-/// The lab as a cluster would write it down.
+/// The settings of slurm-scheduler-lab as a `slurm.conf`.
 const LAB: &str = "\
 ClusterName=lab
 SlurmctldHost=head
@@ -86,11 +86,11 @@ fn a_clusters_own_configuration() {
     file("machines.conf", MACHINES);
     let conf = file("lab.conf", LAB);
     let args = ["replay", "--generate", "seed-lab:300:5", "--slurm-conf", &conf];
-    // The lab plans on the lowest nodes, where Slurm takes those that become free first.
+    // The lab plans on the lowest-numbered nodes, whereas Slurm picks those that become free first.
     let said = switchyard(&[&args[..], &["--param", "plan_on=lowest", "--json"]].concat());
     assert_eq!(said.code, 0, "{}", said.err);
     let figures: serde_json::Value = serde_json::from_str(&said.out).unwrap();
-    // The shares of the three accounts are equal, as for accounts that nobody lists.
+    // The three accounts have equal shares, which is the default for unlisted accounts.
     assert_eq!(row(&figures), row(&lab(&[])));
     assert_eq!(
         (&figures["policy"], &figures["discipline"]),
@@ -125,7 +125,7 @@ fn a_configuration_can_be_changed_or_left_to_its_machines() {
     assert_eq!(with(&["--nodes", "8", "--cpus", "16", "--gpus", "4"])["nodes"], 8);
 }
 
-/// Two partitions of one machine each; a job goes to the default one, though the other is free.
+/// With two single-node partitions, a job goes to the default one even if the other is free.
 #[test]
 fn partitions_hold_jobs_apart() {
     let conf = file(
@@ -196,7 +196,7 @@ fn mistakes_in_a_configuration_have_their_line() {
     assert_eq!(gone.code, 3);
 }
 
-/// Slurm finds the files beside its slurm.conf, and so it is here.
+/// Like Slurm, the command reads the other configuration files next to slurm.conf.
 #[test]
 fn the_files_beside_a_configuration_are_read() {
     let folder = scratch("beside");
@@ -222,7 +222,7 @@ fn the_files_beside_a_configuration_are_read() {
     let drained = "gres.conf, line 2: n4: 1 GPU here but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).\n";
     assert!(said.code == 0 && said.err.contains(drained), "{}", said.err);
 
-    // Others can be named; a mistake in them is told with its place.
+    // Other files can be named explicitly, and errors in them include the location.
     let other = write("other.conf", "SwitchName=a Nodes=n[1-6]\nSwitchName=top Switches=b\n");
     let said = switchyard(&[&replay[..], &["--topology-conf", &other]].concat());
     assert_eq!(
@@ -242,7 +242,7 @@ fn the_files_beside_a_configuration_are_read() {
     }
 }
 
-/// Accounting has the names of qualities of service, not how high they are.
+/// Accounting data has QOS names but not their priorities.
 #[test]
 fn unknown_priorities_of_qualities_of_service_are_said() {
     let conf = "PriorityType=priority/multifactor\nPriorityWeightQOS=1000\nNodeName=n1 CPUs=8\nPartitionName=p Nodes=ALL\n";
@@ -259,7 +259,7 @@ fn unknown_priorities_of_qualities_of_service_are_said() {
     assert!(known.code == 0 && !known.err.contains("unknown"), "{}", known.err);
 }
 
-/// GPU models, features and a `topology.yaml`: where the machines have them they count, elsewhere the jobs run without.
+/// GPU models, features and `topology.yaml` apply if the cluster defines them, and are ignored otherwise.
 #[test]
 fn jobs_of_a_dump_keep_what_they_asked_of_their_nodes() {
     std::fs::create_dir_all(scratch("asked")).unwrap();

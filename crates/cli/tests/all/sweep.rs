@@ -1,4 +1,4 @@
-//! `switchyard sweep`: the table, its order, going on after an interruption, and other people's files.
+//! `switchyard sweep`: the table, its order, resuming after an interruption, and protecting unrelated files.
 
 use std::path::PathBuf;
 
@@ -24,7 +24,7 @@ fn fresh(name: &str) -> PathBuf {
     path
 }
 
-/// Runs it into this file, and returns the file and what was said.
+/// Runs the sweep with `path` as its output, and returns the file's contents and standard error.
 fn into(path: &std::path::Path, more: &[&str]) -> (String, String) {
     let said = switchyard(&[&SWEEP[..], &["-o", path.to_str().unwrap()], more].concat());
     assert_eq!((said.code, &*said.out), (0, ""), "{}", said.err);
@@ -70,7 +70,7 @@ fn the_bytes_do_not_depend_on_threads_or_on_where_they_go() {
 fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
     let (whole, _) = into(&fresh("sweep_whole.csv"), &[]);
     let lines: Vec<&str> = whole.lines().collect();
-    // As they came, in no order, the last one torn in its middle.
+    // Unsorted rows, with the last one truncated.
     let torn = &lines[9][..lines[9].len() / 2];
     let left = format!("{}\n{}\n{}\n{}\n{torn}", lines[0], lines[5], lines[2], lines[12]);
     let path = scratch("sweep_torn.csv");
@@ -82,14 +82,14 @@ fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
         "{said}"
     );
     assert!(said.contains("sweep_torn.csv: 12 runs (3 already complete)."), "{said}");
-    // Torn within the line of columns, or not even begun.
+    // A truncated header, and an empty file.
     for left in [&lines[0][..20], ""] {
         std::fs::write(&path, left).unwrap();
         assert_eq!(into(&path, &[]).0, whole);
     }
 }
 
-/// A kept row is kept as it is: a figure that was changed by hand shows that it was not computed again.
+/// An edited value survives, which shows that its row wasn't recomputed.
 #[test]
 fn rows_that_are_there_are_not_run_again() {
     let (whole, _) = into(&fresh("sweep_kept.csv"), &[]);
@@ -115,7 +115,7 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
     assert!(said(&other, 4).contains(
         "does not belong to this sweep: its rows come from a sweep with different files, options, values or seeds"
     ));
-    // As many runs, but of other jobs, under another rule, with another parameter.
+    // The same number of runs, but with different jobs, rules or parameters.
     other[4] = "1..3";
     assert!(said(&other, 4).contains("its rows come from a sweep with different files"));
     for more in [
@@ -150,7 +150,7 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
     );
 }
 
-/// The same name, the same number of jobs, but not the same file.
+/// The trace keeps its name and job count, but its contents change.
 #[test]
 fn a_trace_that_has_changed_is_another_sweep() {
     let trace = |runtime: u32| {
@@ -189,7 +189,7 @@ fn load_and_policies_can_be_varied_too() {
     assert!(waits[0] < waits[2], "half the load, shorter waits: {waits:?}");
 }
 
-/// The same jobs at the same load, moved a little: does the result hold?
+/// Jittering submission times tests whether a result holds for the same jobs and load.
 #[test]
 fn submissions_can_be_shaken_and_selected() {
     let said = switchyard(&[

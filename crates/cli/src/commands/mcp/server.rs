@@ -91,7 +91,7 @@ pub(crate) fn run(args: &McpArgs) -> Result<Exit, Failure> {
         let service = server.serve(rmcp::transport::stdio()).await.map_err(|error| error.to_string())?;
         service.waiting().await.map_err(|error| error.to_string())
     });
-    // Its reader of standard input would wait for another line.
+    // A normal shutdown would block on the runtime's read from standard input.
     runtime.shutdown_background();
     served
         .map(|_| Exit::Ok)

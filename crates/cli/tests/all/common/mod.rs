@@ -1,11 +1,11 @@
-//! Runs the command and looks at what it says.
+//! Helpers that run the command and capture its output.
 #![allow(dead_code, clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// What the command left behind.
+/// The command's exit code and output.
 pub(crate) struct Said {
     pub(crate) out: String,
     pub(crate) err: String,
@@ -30,21 +30,21 @@ pub(crate) fn switchyard(args: &[&str]) -> Said {
     switchyard_with(args, "")
 }
 
-/// Runs it with `--json` and takes the object apart.
+/// Runs the command with `--json` and parses the output.
 pub(crate) fn figures(args: &[&str]) -> serde_json::Value {
     let said = switchyard(&[args, &["--json"]].concat());
     assert_eq!(said.code, 0, "{}", said.err);
     serde_json::from_str(&said.out).unwrap()
 }
 
-/// A file of this test's own.
+/// A path in the tests' temporary folder.
 pub(crate) fn scratch(name: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
     std::fs::create_dir_all(&folder).unwrap();
     folder.join(name)
 }
 
-/// A file of this test's own with this content.
+/// Writes a temporary file and returns its path.
 pub(crate) fn file(name: &str, content: &str) -> String {
     let path = scratch(name);
     std::fs::write(&path, content).unwrap();

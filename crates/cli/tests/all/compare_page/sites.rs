@@ -1,4 +1,5 @@
-//! Picked files run on the page as `replay` runs them: in the scene, after a late start, in the Compare tab, and exported.
+//! Tests that imported files run as they do in `replay`: in the scene, after a late start, in the Compare tab
+//! and when exported.
 
 use std::fs;
 

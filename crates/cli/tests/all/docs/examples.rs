@@ -40,7 +40,7 @@ fn blocks(page: &str) -> Vec<Block<'_>> {
     blocks
 }
 
-/// A shown line `...` stands for any number of lines.
+/// Whether the output matches the example, in which a `...` line matches any number of lines.
 fn matches(shown: &[&str], printed: &[&str]) -> bool {
     match shown {
         [] => printed.is_empty(),

@@ -1,4 +1,4 @@
-//! The manual against the program: chapters, examples and schemas.
+//! Checks the manual's chapters, examples and schemas against the program.
 
 mod examples;
 mod schemas;

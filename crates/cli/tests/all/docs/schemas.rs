@@ -1,8 +1,8 @@
-//! Compares the JSON schemas with the parsers: keys, words, types, and what is required.
+//! Compares the JSON schemas with the parsers: keys, enum values, types and required fields.
 //!
-//! A parser reads from left to right and stops at the first mistake. So it can be asked about any place in a file by
-//! a text that breaks off there: it either complains of that place, or of the missing end.
-//! `tests/browser/schemas.test.mjs` validates whole files.
+//! A parser stops at the first error, so any position can be probed with input that is truncated there. The
+//! parser either rejects that position or reports an unexpected end. `tests/browser/schemas.test.mjs`
+//! validates whole files.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +57,7 @@ fn sample(node: &Value) -> Value {
     })
 }
 
-/// The keys and words that the schema allows here.
+/// The keys and enum values that a schema node allows.
 fn words(node: &Value) -> BTreeSet<String> {
     let listed = items(&node["enum"]).filter_map(Value::as_str).map(str::to_owned);
     listed
@@ -66,7 +66,7 @@ fn words(node: &Value) -> BTreeSet<String> {
         .collect()
 }
 
-/// The words that a parser offers in place of `?`. Nothing where it ignores unknown keys.
+/// The alternatives that a parse error suggests for `?`, or `None` if the parser ignores unknown keys.
 fn offered(error: &str) -> Option<BTreeSet<String>> {
     let words: Vec<_> = match error.split_once("choose one of ") {
         // Metrics take arguments, so the schema can't list them.
@@ -77,7 +77,7 @@ fn offered(error: &str) -> Option<BTreeSet<String>> {
     Some(words.into_iter().filter(|word| *word != "$schema").map(str::to_owned).collect())
 }
 
-/// The parser knows all intents of the page; `is_allowed` then refuses most.
+/// Whether `is_allowed` lets a lab send this intent. The parser itself accepts all intents.
 fn lab_may_send(intent: &str) -> bool {
     let source = text_of("crates/lessons/src/lab/file.rs").to_lowercase();
     let (_, rest) = source.split_once("fn is_allowed(").unwrap();
@@ -85,11 +85,11 @@ fn lab_may_send(intent: &str) -> bool {
     body.split(|letter: char| !letter.is_alphanumeric()).any(|name| name == intent.replace('_', ""))
 }
 
-/// Gives the error for a text.
+/// A function that parses text and returns the error message.
 struct Parser(fn(&str) -> String);
 
 impl Parser {
-    /// Checks the place that follows the text `before`, and all below it.
+    /// Recursively checks a schema node at the position after the JSON prefix `before`.
     fn check(&self, node: &Value, before: &str) {
         let allowed = words(node);
         let known =
