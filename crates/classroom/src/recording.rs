@@ -66,7 +66,7 @@ pub struct Listed {
     /// `stop`, `watch` on the way to it, or `reply` to its question.
     pub kind: &'static str,
     pub text: String,
-    /// What happens in it.
+    /// A description of the recording.
     pub about: String,
 }
 
