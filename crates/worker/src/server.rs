@@ -16,7 +16,7 @@ type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;
 
 type Handler = dyn FnMut(&str, Files<'_>, Post<'_>) -> String;
 
-/// A running service, from JSON to JSON.
+/// A running service that takes JSON requests and returns JSON replies.
 pub struct Server(Box<Handler>);
 
 impl Server {
