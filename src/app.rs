@@ -7,24 +7,24 @@ use crate::{
     panels, redraw, render, replay_check, scene, theme, web,
 };
 
-/// The order of a frame.
+/// The system sets of a frame, in order.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum AppSystems {
-    /// Devices become intents.
+    /// Turns device input into intents.
     Input,
     /// Labs and slides send intents of their own.
     Direct,
-    /// Intents become actions.
+    /// Resolves intents into actions.
     Decide,
     /// Actions are applied, and the world advances within its budget.
     Simulate,
-    /// Views and the picture follow the world.
+    /// Updates the views and the scene from the world.
     Mirror,
     /// The caption is chosen.
     Narrate,
     /// Camera, labels, panels.
     Present,
-    /// Link, host page, live region.
+    /// Updates the link, the host page and the live region.
     Publish,
 }
 
@@ -51,7 +51,7 @@ pub(crate) enum BeforeSimulate {
     OpenLink,
 }
 
-/// Whether anybody could see the page since the last frame: not in a hidden tab, nor scrolled away.
+/// Whether the page has been visible since the last frame, meaning neither in a hidden tab nor scrolled out of view.
 #[derive(Resource, PartialEq)]
 pub(crate) struct InSight(pub(crate) bool);
 

@@ -1,4 +1,4 @@
-//! Keeps the baseline of the visitor's last act up with the scene, by asking a web worker.
+//! Uses a web worker to keep the baseline of the user's last action in sync with the scene.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::situation::{Observed, observe};
 use crate::web::StateExtras;
 use crate::worker::Worker;
 
-/// Seconds between two requests while time passes: nobody reads figures faster.
+/// Seconds between requests during playback. Faster updates would be unreadable.
 const EVERY: f64 = 0.25;
 
 #[derive(Message)]
@@ -30,13 +30,13 @@ pub(crate) enum BaselineMessage {
 pub(crate) struct Baseline {
     run: u64,
     worker: Option<Worker<Replayer>>,
-    /// The acts that `view` and `progress` are about.
+    /// The actions that `view` and `progress` refer to.
     acts: Vec<Intervention>,
-    /// The acts when the visitor stopped comparing: only a new one begins it again.
+    /// The actions at the time the user closed the comparison. Only a new action reopens it.
     closed: Vec<Intervention>,
     /// The request that the worker is busy with.
     asked: Option<Request>,
-    /// When it was made, in seconds since the start of the page.
+    /// When the request was sent, in seconds since page load.
     asked_at: f64,
     view: Option<BaselineView>,
     progress: Option<u8>,
@@ -49,7 +49,7 @@ impl Baseline {
         self.view.as_ref()
     }
 
-    /// Per cent that are done, while the worker is far behind the scene.
+    /// Percent complete, while the worker is far behind the scene.
     pub(crate) const fn progress(&self) -> Option<u8> {
         self.progress
     }
@@ -62,7 +62,7 @@ impl Baseline {
         *self = Baseline { run: self.run, closed: std::mem::take(&mut self.acts), ..default() };
     }
 
-    /// Takes the worker's reply and sends the next request. Tells whether there was a reply.
+    /// Handles the worker's reply and sends the next request. Returns whether there was a reply.
     fn follow(&mut self, browser: &Browser, simulation: &Simulation, now: f64) -> Result<bool, String> {
         if self.run != simulation.run {
             *self = Baseline { run: simulation.run, ..default() };
@@ -88,7 +88,7 @@ impl Baseline {
             .map(|view| Arc::clone(&view.difference));
         match reply.zip(answered) {
             Some((Reply::Done(done), _)) => (difference, self.progress) = (Some(done.into()), None),
-            // The same goal again: a worker that is slower than the scene would never reach a moving one.
+            // Keep the same target time, or a worker that is slower than the scene would never catch up.
             Some((Reply::Progress(percent), asked)) => {
                 (self.progress, wanted.at) = (Some(percent), wanted.at.min(asked.at));
             }

@@ -21,12 +21,12 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, fit_camera);
 }
 
-/// bevy_egui hangs its context on a camera. Nothing looks through this one.
+/// Spawns the camera that `bevy_egui` attaches its context to. It renders nothing.
 fn spawn_camera(mut commands: Commands) {
     commands.spawn(Camera::default());
 }
 
-/// The panels have the whole window.
+/// Sizes egui's camera to the whole window.
 fn fit_camera(window: Single<&Window>, mut camera: Single<&mut Camera>) {
     let info =
         RenderTargetInfo { physical_size: window.physical_size(), scale_factor: window.scale_factor() };

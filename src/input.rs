@@ -1,4 +1,4 @@
-//! Keys and clicks become intents; keys by the one table that the help page shows.
+//! Turns keys and clicks into intents, using the same keymap as the help page.
 
 use std::collections::VecDeque;
 
@@ -29,8 +29,8 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, (read_keys, release_keys_without_focus).chain().in_set(InputSource::Keys));
 }
 
-/// A key may move the focus, and where it went is known only when the frame is drawn. So the keys after it wait for the next
-/// frame: what is typed right after the terminal's key goes to the terminal, however slow the frames are.
+/// Defers keys to the next frame if they follow one that may move the focus, which is only known after
+/// drawing. Text typed right after the terminal's shortcut then reaches the terminal at any frame rate.
 fn queue_keys(
     mut keyboard: ResMut<Messages<KeyboardInput>>,
     mut unread: Local<MessageCursor<KeyboardInput>>,
@@ -62,7 +62,7 @@ fn queue_keys(
     unread.clear(&keyboard);
 }
 
-/// A key that is held while the page loses the focus never tells of its release.
+/// Releases all keys when the page loses focus, since their key-up events never arrive.
 fn release_keys_without_focus(
     mut focus: MessageReader<WindowFocused>,
     mut keys: ResMut<ButtonInput<KeyCode>>,
@@ -72,7 +72,7 @@ fn release_keys_without_focus(
     }
 }
 
-/// With these held a key belongs to the browser or the system. AltGr is not among them: it writes brackets on many keyboards.
+/// Modifiers reserved for browser and system shortcuts. `AltGr` is excluded because many layouts need it for brackets.
 const OTHERS: [KeyCode; 5] =
     [KeyCode::ControlLeft, KeyCode::ControlRight, KeyCode::SuperLeft, KeyCode::SuperRight, KeyCode::AltLeft];
 
@@ -113,7 +113,8 @@ fn read_keys(
         } else if is_driven || page.0.full_page.is_some() {
             continue;
         }
-        // A focused button has no use for letters, and a screen reader leaves the focus on whatever it has read.
+        // Letter shortcuts still work while a button is focused, since screen readers leave the focus on what
+        // they last read.
         let takes_letters = context.get_mut().text_edit_focused() || page.0.menu.is_some();
         if captured.keyboard && (takes_letters || !matches!(key, Some(Key::Char(_)))) {
             continue;
@@ -170,7 +171,7 @@ fn read_clicks(
                 Intent::OpenNode(thing.node())
             }
             (_, None) if opens && open.is_some() && selected.0.is_empty() => Intent::OpenNode(None),
-            // A miss must not lose what was collected.
+            // A Shift-click on nothing must not clear the selection.
             (_, None) if click.adds => continue,
             (_, thing) => Intent::Select(thing),
         }));

@@ -1,4 +1,4 @@
-//! Switchyard's page: the Bevy app that shows the simulation and hands it what the visitor does.
+//! Switchyard's page: the Bevy app that displays the simulation and handles user input.
 #![allow(
     clippy::needless_pass_by_value,
     clippy::too_many_arguments,
@@ -59,7 +59,7 @@ mod modules {
     pub(crate) mod web;
     pub(crate) mod worker;
 
-    /// The simulation allocates a lot, and the allocator that comes with Rust for browsers is a slow one.
+    /// Replaces Rust's default allocator for the browser, which is too slow for the simulation's many allocations.
     #[cfg(target_arch = "wasm32")]
     #[global_allocator]
     static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

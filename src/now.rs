@@ -27,7 +27,7 @@ pub(crate) struct Now {
     state: NowState,
     view: Arc<NowView>,
     worker: Option<Worker<Forecaster>>,
-    /// The scene's run, branch and number of acts, and whether its time has moved on.
+    /// The scene's run, branch and action count, and whether its time has advanced.
     followed: Option<(u64, usize, usize, bool)>,
     selected: Option<Thing>,
 }

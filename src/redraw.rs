@@ -29,7 +29,7 @@ const WOKEN_PANELS_EVERY: u32 = 3;
 /// What this frame draws.
 #[derive(Resource, Default)]
 pub(crate) struct RedrawState {
-    /// The whole picture, scene and panels.
+    /// Whether to redraw the scene and the panels.
     picture: bool,
     /// Whether the panels are laid out again.
     panels: bool,
@@ -96,7 +96,7 @@ fn decide_redraw(
 ) {
     let now = time.elapsed_secs_f64();
     let touched = window.read().count() + interactions.read().count() + notices.read().count();
-    // bevy_egui tells the keys that are held with every frame.
+    // bevy_egui reports the modifier keys every frame.
     let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
     if touched > 0 || around.is_changed() || input.iter().flat_map(|input| &input.events).any(is_new) {
         redraw.touched = now;
@@ -132,7 +132,7 @@ fn decide_redraw(
     if redraw.panels {
         (redraw.stale, redraw.laid_out) = (0, now);
     } else {
-        // Nobody takes them, and there is nothing new among them.
+        // Discard the events, since they have nothing new and egui won't consume them.
         input.iter_mut().for_each(|mut input| input.events.clear());
     }
 }

@@ -15,7 +15,7 @@ pub(crate) struct Worker<S> {
 }
 
 impl<S: Service> Worker<S> {
-    /// A failure to start comes as a reply.
+    /// Starts the worker. A startup failure is delivered as a reply.
     pub(crate) fn start(browser: &Browser, source: &RunSource) -> Self {
         Worker { port: browser.start_worker(S::module(source), S::NAME, source), service: PhantomData }
     }
@@ -32,12 +32,12 @@ impl<S: Service> Worker<S> {
         self.port.send(&json(&request), &files);
     }
 
-    /// The oldest piece of bytes that was sent ahead of a reply.
+    /// The next chunk of bytes streamed ahead of a reply.
     pub(crate) fn chunk(&self) -> Option<Vec<u8>> {
         self.port.chunk()
     }
 
-    /// How much of a request is done, if there is news of that.
+    /// The fraction of the request completed, if there is a new progress update.
     pub(crate) fn progress(&self) -> Option<f32> {
         self.port.progress()
     }

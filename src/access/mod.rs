@@ -19,9 +19,9 @@ use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
 use crate::intents::reactions::Interacted;
 use crate::situation::Observed;
 
-/// Without input the tree is built once in this many seconds.
+/// How often the tree is rebuilt when there is no input, in seconds.
 const EVERY_SECS: f64 = 1.0;
-/// After a key or a click it is built in this many passes: an intent, its view and a new area's size take one each.
+/// Number of passes that rebuild the tree after input. The intent, its view and sizing a new area each take one.
 const PASSES_AFTER_INPUT: u8 = 5;
 
 /// A sentence for the live region.
@@ -108,7 +108,7 @@ fn scene(simulation: &Simulation, observed: &Observed, free: Rect) -> Item {
     scene
 }
 
-/// The `Item`s of `web/shell/mirror.mjs`; `scale` is the CSS pixels of a logical one.
+/// Serializes items for `web/shell/mirror.mjs`. `scale` is CSS pixels per logical pixel.
 pub(crate) fn to_json(items: &[Item], scale: f32) -> Value {
     let item = |Item { id, role, name, rect, attributes, children }: &Item| {
         let edges = [rect.left(), rect.top(), rect.width(), rect.height()];

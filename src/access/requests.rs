@@ -11,7 +11,7 @@ thread_local! {
     static EVENTS: RefCell<Vec<Event>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Acts on the control with this id; for `web/shell/controls.mjs`. Any call has the controls updated with the next frame.
+/// Performs an action on a control, for `web/shell/controls.mjs`. Every call refreshes the controls on the next frame.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
 pub fn switchyard_control(action: &str, id: &str, value: &str) {
@@ -26,7 +26,7 @@ pub fn switchyard_control(action: &str, id: &str, value: &str) {
         "focus" => events.push(request(Action::Focus, None)),
         "blur" => events.push(request(Action::Blur, None)),
         "number" => events.push(request(Action::SetValue, number.map(ActionData::NumericValue))),
-        // egui's text fields take no value, so all is selected and typed anew.
+        // egui's text fields don't support setting a value, so select all and retype.
         "text" => {
             events.push(request(Action::Focus, None));
             events.extend(stroke(Key::A, Modifiers::COMMAND));
@@ -41,7 +41,7 @@ fn stroke(key: Key, modifiers: Modifiers) -> [Event; 2] {
     [true, false].map(|pressed| Event::Key { key, physical_key: None, pressed, repeat: false, modifiers })
 }
 
-/// Puts the requests since the last frame before this frame's input: a text must be there before its Enter.
+/// Inserts queued requests ahead of this frame's input, so that text arrives before the Enter that submits it.
 pub(super) fn deliver(ctx: &egui::Context, input: &mut Vec<Event>) {
     for (place, event) in EVENTS.take().into_iter().enumerate() {
         // egui does not know this action.

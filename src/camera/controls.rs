@@ -1,5 +1,5 @@
-//! Mouse, touch and keys that move the camera: drag turns, right or shift drag pans, the wheel and two fingers
-//! zoom, arrows turn, + and - zoom, Home shows everything, F frames the selection.
+//! Camera controls. Dragging and arrow keys rotate, and right-drag or Shift-drag pans. The wheel, pinching,
+//! `+` and `-` zoom. Home shows everything, and F frames the selection.
 
 use bevy::ecs::system::SystemParam;
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
@@ -23,10 +23,10 @@ use crate::scene::{CurrentScene, Selected};
 const TURN_PER_PX: f32 = 0.25;
 /// Degrees per second while an arrow is held.
 const TURN_PER_S: f32 = 50.0;
-/// Share of the distance per pixel of the wheel, and per second while a key is held.
+/// Zoom per pixel of wheel movement, as a fraction of the camera distance. `ZOOM_PER_S` applies while a key is held.
 const ZOOM_PER_PX: f32 = 0.0012;
 const ZOOM_PER_S: f32 = 1.4;
-/// Pixels that a wheel's line stands for.
+/// Pixels per line of wheel movement.
 const PX_PER_LINE: f32 = 100.0;
 
 pub(super) fn plugin(app: &mut App) {
@@ -44,7 +44,7 @@ struct Screen<'w> {
 }
 
 impl Screen<'_> {
-    /// Pixels on the screen as shares of the distance, y up.
+    /// Converts screen pixels to fractions of the camera distance, with y up.
     fn shares(&self, px: Vec2) -> Vec2 {
         Vec2::new(px.x, -px.y) * 2.0 * (FOV_DEG / 2.0).to_radians().tan() / self.sight.canvas.y
     }
@@ -111,7 +111,7 @@ fn mouse(
     }
 }
 
-/// One finger turns; two pan with their middle and zoom with their distance.
+/// One finger rotates. Two fingers pan and pinch to zoom.
 fn touch(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,

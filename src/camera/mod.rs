@@ -10,7 +10,7 @@ use switchyard_view::layout::sight;
 
 pub(crate) use orbit::Orbit;
 
-/// How the scene falls onto the canvas in this frame.
+/// The camera's projection for this frame.
 #[derive(Resource, Deref, Clone, Copy, PartialEq)]
 pub(crate) struct Sight(sight::Sight);
 
@@ -26,10 +26,10 @@ impl Sight {
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
 pub(crate) struct FreeRect(pub Option<Rect>);
 
-/// Whether a panel has the pointer, or a text field the keyboard; the panels set it.
+/// Whether the panels have captured the pointer or the keyboard.
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
 pub(crate) struct InputCapture {
-    /// The pointer is over a panel, or is dragging something of one.
+    /// The pointer is over a panel or dragging one of its widgets.
     pub pointer: bool,
     /// Keys go to a text field.
     pub keyboard: bool,
@@ -47,7 +47,7 @@ pub(crate) enum LookAt {
     Thing(switchyard_actions::thing::Thing),
     /// A pod of the data hall, counted from 0.
     Pod(u32),
-    /// Where a link has it, at once.
+    /// Jump to the camera position from a link.
     Linked(switchyard_link::Camera),
 }
 

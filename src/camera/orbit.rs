@@ -35,7 +35,7 @@ pub(crate) struct Orbit {
     pub(super) linked: Option<Camera>,
     /// The view of the whole cluster, which zooming out leads to.
     pub(super) whole: View,
-    /// How much farther than a link says the camera stands, so that a narrow canvas cuts nothing off.
+    /// A multiplier for a link's camera distance, so that a narrow canvas doesn't crop the scene.
     pub(super) link_scale: f32,
     /// How close the camera may come. The smaller a hall's racks are drawn, the closer that is.
     pub(super) nearest: f32,
@@ -66,7 +66,7 @@ impl Default for Orbit {
 }
 
 impl Orbit {
-    /// The camera for a link. One that keeps something in view fits the receiver's screen, too.
+    /// The camera setting for a link. Automatic framing is stored as such, so that it adapts to the recipient's screen.
     pub(crate) fn for_link(&self) -> Camera {
         match self.is_automatic {
             true => self.framed.map_or(Camera::Home, Camera::On),
@@ -92,7 +92,7 @@ impl Orbit {
             || self.fitted.is_some_and(|fitted| fitted.shot != Shot::Cluster)
     }
 
-    /// Turns by degrees.
+    /// Rotates the camera around its target.
     pub(super) fn turn(&mut self, yaw_deg: f32, pitch_deg: f32) {
         self.take();
         self.goal.yaw_deg += yaw_deg;
@@ -100,7 +100,7 @@ impl Orbit {
         self.keep_within();
     }
 
-    /// Moves the target across the picture, by shares of the distance to the right and up.
+    /// Pans the target right and up, by fractions of the camera distance.
     pub(super) fn pan(&mut self, by: Vec2) {
         self.take();
         self.goal.target += self.goal.rotation() * by.extend(0.0) * self.goal.distance;

@@ -1,4 +1,4 @@
-//! What the pointer points at, and clicks: a press and a release at one place.
+//! Hover and click detection in the scene.
 
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
@@ -16,10 +16,10 @@ use crate::scene::{CurrentScene, Hovered};
 const STILL: f32 = 5.0;
 /// The longest pause within a double click, in seconds.
 pub(crate) const DOUBLE: f32 = 0.4;
-/// A finger that rests this long, in seconds, asks what can be done: it stands in for the right button.
+/// The duration of a long press, in seconds. A long press acts as a right click.
 const LONG: f32 = 0.5;
 
-/// Somebody clicked the scene.
+/// A click in the scene.
 #[derive(Message, Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Clicked {
     /// What was hit; `None` for the empty floor.
@@ -28,7 +28,7 @@ pub(crate) struct Clicked {
     pub button: MouseButton,
     /// Where on the canvas, in logical pixels.
     pub at: Vec2,
-    /// Whether Shift was held: the thing is meant together with those before.
+    /// Whether Shift was held, which adds to the selection.
     pub adds: bool,
 }
 
@@ -93,7 +93,7 @@ fn touch(
 ) {
     let now = time.elapsed_secs();
     if let Some(touch) = touches.iter_just_pressed().last() {
-        // In a slow frame the finger may be up again already.
+        // In a slow frame, the touch may already have ended.
         let alone = touches.iter().chain(touches.iter_just_pressed()).all(|other| other.id() == touch.id());
         *began = (alone && !captured.pointer).then_some((touch.id(), now));
     }

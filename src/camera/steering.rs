@@ -23,7 +23,7 @@ use crate::intents::IntentMessage;
 use crate::render::Picture;
 use crate::scene::CurrentScene;
 
-/// A link's distance is for a canvas at least this wide for its height.
+/// A link's camera distance assumes at least this aspect ratio.
 const LINK_ASPECT: f32 = 4.0 / 3.0;
 /// The open node closes when the visitor zooms out to this many times the distance of its own view.
 const CLOSING_DISTANCE: f32 = 2.5;
@@ -71,10 +71,10 @@ impl Fitted {
     }
 }
 
-/// The free part of the canvas.
+/// The part of the canvas that no panel covers.
 pub(super) fn free_rect(free: &FreeRect, canvas: Vec2) -> Rect {
     let whole = Rect::from_corners(Vec2::ZERO, canvas);
-    // A rectangle that panels cover almost wholly is as good as none.
+    // Use the whole canvas if panels cover nearly all of it.
     free.0
         .map(|rect| rect.intersect(whole))
         .filter(|rect| rect.width() >= 40.0 && rect.height() >= 40.0)
@@ -91,7 +91,7 @@ fn steer(
     let (orbit, scene, canvas) = (orbit.into_inner(), &scene.0, window.size());
     let fitted = Fitted::new(scene, captions.shown().focus.shot, free_rect(&free, canvas).size(), canvas);
     orbit.nearest = DISTANCE.0 * rack_scale(scene.racks.len());
-    // A first link may be open before the canvas has its size.
+    // The initial link may open before the canvas is sized.
     let link_scale = (LINK_ASPECT * canvas.y / canvas.x.max(1.0)).clamp(1.0, 4.0);
     let change = link_scale / std::mem::replace(&mut orbit.link_scale, link_scale);
     if !orbit.is_automatic && (change - 1.0).abs() > f32::EPSILON {
@@ -126,7 +126,7 @@ fn steer(
         match old.filter(|old| old.canvas == canvas) {
             Some(old) if old.shot != fitted.shot => orbit.send(view),
             Some(_) => {}
-            // The first view is there at once, and so is one for a canvas of another size.
+            // Don't animate the first view or a canvas resize.
             None => (orbit.now, orbit.glide) = (view, None),
         }
         orbit.goal = view;

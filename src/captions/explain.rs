@@ -1,4 +1,4 @@
-//! "What is this?", asked by hovering, by a click or tap, or by key.
+//! Explains scene objects on hover, click, tap or key press.
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -29,7 +29,8 @@ pub(crate) enum TourMessage {
 #[derive(Resource, Default)]
 pub(super) struct Explanation {
     tour: Tour,
-    /// The detail that was clicked, and for how many more seconds of play it is explained. Things have the inspector.
+    /// The clicked detail's caption and its remaining seconds of playback. Selectable objects use the
+    /// inspector instead.
     clicked: Option<(Caption, f64)>,
     pub(super) hover: Option<HoverTag>,
 }
@@ -100,7 +101,7 @@ pub(super) fn hover(
     }
     *last = time.elapsed_secs_f64();
     let detail = pick_detail(&scene.0, &sight.ray(at)).map(|(detail, _)| about_detail(detail));
-    // A node keeps its name and state beside what it wears.
+    // Keep showing a node's name and state while its icon is hovered.
     let thing =
         hovered.0.filter(|thing| detail.is_none() || matches!(thing, Thing::Node(_) | Thing::Slot(..)));
     let of_thing = thing.and_then(|thing| {

@@ -36,7 +36,7 @@ use crate::scene::{CurrentScene, Ringed, Selected};
 use crate::script::Scripting;
 use crate::situation::{EVERY, Observed};
 
-/// A longer time between two frames was not spent reading: the tab was hidden.
+/// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
 
 #[derive(Resource, Default)]
@@ -70,11 +70,11 @@ impl Captions {
     }
 }
 
-/// Whether this frame is on its way to a moment that a link or a host has asked for. It may arrive within the frame.
+/// Whether this frame is seeking to a time requested by a link or the host page. The seek may finish within the frame.
 #[derive(Resource, Default)]
 pub(crate) struct Jumping(pub bool);
 
-/// Where the run stood in a frame.
+/// The run's position in a frame.
 #[derive(Clone, Copy, PartialEq)]
 struct Position {
     /// The run, and its branch.

@@ -26,11 +26,11 @@ pub(crate) struct Comparison {
     state: CompareState,
     view: Arc<CompareView>,
     worker: Option<Worker<Runner>>,
-    /// The run, and the revision of the dropped files, that the tab last heard of.
+    /// The run number and file revision that the tab was last synced with.
     followed: Option<(u64, u32)>,
-    /// To be selected once the run that was asked for has started.
+    /// The object to select once the requested run starts.
     to_select: Option<Thing>,
-    /// To be set up once the tab follows the link's run.
+    /// Settings from a link, applied once the tab is synced with the link's run.
     linked: Option<Compared>,
 }
 
@@ -84,7 +84,7 @@ impl Comparison {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Comparison>();
-    // After the driver has decided: "To the end" in the import report means the run that the same click starts.
+    // Update after the driver, because "To the end" in the import report refers to the run that the same click starts.
     app.add_systems(Update, (select_job.in_set(InputSource::Compare), update.in_set(AppSystems::Simulate)));
 }
 

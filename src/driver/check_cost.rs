@@ -1,19 +1,18 @@
-//! What watching the invariants costs on this machine: now and then a copy of the run goes on for a moment with the checks,
-//! and another one without them.
+//! Measures the cost of invariant checking by periodically running two copies of the world, with and without checks.
 
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
 
 use super::Simulation;
 
-/// How often it is measured.
+/// Seconds between measurements.
 const EVERY_SECS: f32 = 20.0;
-/// Events of each copy in one turn, and turns. They alternate, and the fastest counts: the others were disturbed, or the copy
-/// took leave of what it shares with the run.
+/// Events per copy in each round. The copies alternate and the fastest round counts, since the others include
+/// noise or copy-on-write costs.
 const EVENTS: u64 = 1_500;
 const TURNS: u32 = 2;
 
-/// The part of the simulation's time that the checks take, from 0 to 1; nothing until it was measured.
+/// The fraction of simulation CPU time spent on checks, or `None` until it is measured.
 #[derive(Resource, Default)]
 pub(crate) struct CheckCost(pub(crate) Option<f32>);
 
@@ -40,7 +39,7 @@ pub(super) fn measure(
             *took = took.min(began.elapsed().as_secs_f32());
         }
     }
-    // Browsers tell the time coarsely: a single measurement says little.
+    // Browser timers are coarse, so smooth over several measurements.
     total.iter_mut().zip(took).for_each(|(total, took)| *total = *total * 0.9 + took);
     if total[0] > 0.0 {
         cost.0 = Some((1.0 - total[1] / total[0]).clamp(0.0, 1.0));

@@ -114,7 +114,7 @@ fn carry_out(
         }
         return Ok(());
     }
-    // A visitor's seek or pause cancels the host's seek.
+    // A user's seek or pause cancels the host's seek.
     if matches!(intent, Intent::PlayPause | Intent::Seek { .. } | Intent::RunTo(_) | Intent::GoLive) {
         simulation.playback.goal = None;
     }
@@ -251,7 +251,7 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
     }
 }
 
-/// What a course of events is called that begins with this intervention.
+/// The name of a timeline branch that starts with this command.
 pub(super) fn branch_name(world: &SimWorld, command: &Command) -> String {
     let [name, _] = act_name(world.fleet(), &[Intervention { at: world.now(), command: command.clone() }]);
     name

@@ -1,4 +1,4 @@
-//! The visitor's files: they come in between two frames, and are read and made into runs without holding a frame up.
+//! Receives the user's files between frames, and turns them into runs without blocking rendering.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -29,13 +29,13 @@ use crate::labs::DroppedLab;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 
-/// The work of one frame, in seconds: half of what the last one took, within these bounds.
+/// Bounds on the work per frame, in seconds. The budget is half of the previous frame's duration.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
 
 thread_local! {
     static OFFERED: RefCell<Vec<InputFile>> = const { RefCell::new(Vec::new()) };
     static SNAPSHOT: RefCell<Option<InputFile>> = const { RefCell::new(None) };
-    /// The numbers of the files that the shell stores.
+    /// The IDs of the files that the JavaScript shell stores.
     static STORED: RefCell<Vec<Arc<u32>>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn offer_file(name: &str, bytes: Vec<u8>) {
     OFFERED.with_borrow_mut(|offered| offered.push(InputFile::unexamined(name, bytes.into())));
 }
 
-/// Takes a file that the shell stores under this number.
+/// Queues a file that the JavaScript shell stores under this ID.
 pub(crate) fn offer_stored(name: &str, size: u64, id: u32) {
     request_frames();
     let id = Arc::new(id);
@@ -53,7 +53,7 @@ pub(crate) fn offer_stored(name: &str, size: u64, id: u32) {
     OFFERED.with_borrow_mut(|offered| offered.push(InputFile::stored(name, size, id)));
 }
 
-/// Runs a snapshot by itself, whatever files the visitor has opened.
+/// Opens a snapshot on its own, ignoring the user's other files.
 pub(crate) fn open_snapshot(name: &str, bytes: &[u8]) {
     SNAPSHOT.set(Some(InputFile::new(name, bytes)));
 }
@@ -62,36 +62,36 @@ pub(crate) fn open_snapshot(name: &str, bytes: &[u8]) {
 pub(crate) enum Purpose {
     Run(Start),
     Link,
-    /// Its jobs are saved under this name.
+    /// Export the run's jobs under this file name.
     Export(String),
     /// It is saved as a scenario with its jobs.
     Save,
 }
 
-/// The files of this visit, and the work on them.
+/// The files opened in this session, and the state of reading them.
 #[derive(Default)]
 pub(crate) struct Intake {
     pub(crate) import: ImportDialog,
-    /// What came of [`Purpose::Link`].
+    /// The result of a [`Purpose::Link`] request.
     pub(crate) for_link: Option<Result<RunSource, String>>,
     reading: Reading,
-    /// It comes before what `import` asks for.
+    /// The pending request, which takes priority over those from `import`.
     wanted: Option<(RunSource, Purpose)>,
     was_interrupted: bool,
 }
 
 impl Intake {
-    /// Whether acts have to wait, since they may be meant for a run that is not there yet.
+    /// Whether files are loading. Actions must wait, since they may be meant for the new run.
     pub(crate) fn is_busy(&self) -> bool {
         self.wanted.is_some() || self.import.is_busy() || OFFERED.with_borrow(|files| !files.is_empty())
     }
 
-    /// Whether a link's files are being read, or wait to be taken.
+    /// Whether a link's files are being read, or their result hasn't been collected yet.
     pub(crate) const fn serves_link(&self) -> bool {
         self.for_link.is_some() || matches!(self.wanted, Some((_, Purpose::Link)))
     }
 
-    /// The share that is done of what is being read, and its words.
+    /// The fraction read so far, and a progress label.
     pub(crate) fn progress(&self) -> Option<(f32, &str)> {
         (self.is_busy() && !self.reading.words.is_empty())
             .then_some((self.reading.share, &self.reading.words))
@@ -103,13 +103,13 @@ impl Intake {
         (files.is_some() || progress.is_some()).then_some(Dialog { files, progress })
     }
 
-    /// Has a run's files read, in place of any that were asked for before.
+    /// Requests a run's files, replacing any earlier request.
     pub(crate) fn request(&mut self, source: RunSource, purpose: Purpose) {
         self.interrupt();
         (self.wanted, self.for_link) = (Some((source, purpose)), None);
     }
 
-    /// Forgets the request that is under way. `import` asks again for what it still lacks.
+    /// Cancels the current request. `import` will ask again for anything it still needs.
     pub(super) fn interrupt(&mut self) {
         if self.reading.is_under_way() {
             self.reading = Reading::default();
@@ -127,7 +127,7 @@ impl Intake {
         self.import.close();
     }
 
-    /// [`ImportIntent::Run`] is `new_run`'s.
+    /// Applies an import intent, except [`ImportIntent::Run`], which `new_run` handles.
     pub(super) fn apply(&mut self, browser: &Browser, intent: &ImportIntent) {
         match intent {
             ImportIntent::PickFolder => browser.run(Command::PickFolder),
@@ -167,7 +167,7 @@ impl Intake {
         None
     }
 
-    /// Works on the world of the run that is wanted, once its files are read.
+    /// Builds the requested run's world incrementally, once its files are read.
     fn build(&mut self, late: &mut Option<LateStart>, deadline: Instant) -> Result<Option<SimWorld>, String> {
         let Some((source, Purpose::Run(_))) = &self.wanted else { return Ok(None) };
         let Some(at) = source.from else {
@@ -202,7 +202,8 @@ impl Outputs<'_> {
     }
 }
 
-/// The late start that is being computed. It can't be sent between threads, so `Simulation` can't hold it.
+/// The in-progress replay for a run that starts partway through a trace. It isn't `Send`, so `Simulation`
+/// can't hold it.
 #[derive(Default)]
 pub(crate) struct Late(Option<LateStart>);
 

@@ -1,9 +1,9 @@
-//! Notices when a run that a stranger's link describes is about to fill the memory.
+//! Detects when a run from an untrusted link is about to exhaust memory.
 
 /// A gigabyte, in WebAssembly's pages.
 const MOST_PAGES: usize = 16_384;
 
-/// The module's memory never shrinks, so only growth beyond the limit counts: a large trace may have been here before.
+/// Detects memory growth beyond the limit. Size alone isn't enough, because memory never shrinks after a large trace.
 pub(crate) struct MemoryWatch(usize);
 
 impl MemoryWatch {

@@ -44,7 +44,7 @@ pub(crate) struct StartRun {
     pub(crate) source: RunSource,
     /// The world runs as fast as it can up to this moment.
     pub(crate) at: SimTime,
-    /// Whether time stops there.
+    /// Whether to pause on reaching `at`.
     pub(crate) paused: bool,
 }
 
@@ -52,44 +52,42 @@ pub(crate) struct StartRun {
 #[derive(Message)]
 pub(crate) struct DriverMessage(pub(crate) Intent);
 
-/// A sentence for the visitor: why an intent can't be, or what came about.
+/// A message for the user about a rejected intent or a result.
 #[derive(Message, Clone, Debug, PartialEq)]
 pub(crate) struct Notice(pub(crate) String);
 
-/// The run that is shown, and all that belongs to it.
+/// The displayed run and its associated state.
 #[derive(Resource)]
 pub(crate) struct Simulation {
     /// The world with its past, and which moment is shown. Only this module may change it.
     time: Timeline,
     /// The visitor's own run, while `time` shows a detour.
     parked: Option<(Timeline, Playback)>,
-    /// Counts the runs of this visit.
+    /// The run's sequence number in this session.
     pub(crate) run: u64,
     /// What the run was made from.
     pub(crate) source: RunSource,
-    /// Whether that is a scenario file that was dropped.
+    /// Whether the source is a dropped scenario file.
     pub(crate) is_scenario_file: bool,
     /// Whether a service's demand comes from a file that was dropped.
     pub(crate) has_dropped_demand: bool,
-    /// Whether it only stands in, unseen and unsimulated, while the page's first link opens.
+    /// Whether this is a hidden, paused placeholder while the initial link opens.
     pub(crate) is_placeholder: bool,
-    /// Whether a link described it.
+    /// Whether the run came from a link.
     is_linked: bool,
-    /// The moment at which it was first shown.
+    /// The simulated time at which the run was first shown.
     opened_at: SimTime,
     /// The run is about to be replaced by the same one, begun at this time.
     late_start: Option<SimTime>,
     /// Whether the visitor has just started a trace with recorded waits, so that the replay check should open.
     pub(crate) wants_check: bool,
-    /// The courses that changed places last.
+    /// The most recent swap between the run and its baseline.
     swap: Option<Swap>,
-    /// What came out of the run that this one repeats.
+    /// The summary of the run that this one repeats.
     pub(crate) previous: Option<RunSummary>,
-    /// How time passes.
     pub(crate) playback: Playback,
-    /// The visitor's files.
+    /// The user's files.
     pub(crate) intake: intake::Intake,
-    /// What the picture needs to remember.
     pub(crate) scene_builder: SceneBuilder,
 }
 
@@ -121,7 +119,7 @@ impl Simulation {
         }
     }
 
-    /// Goes to any moment, back or forward, over as many frames as that takes. Time then passes or stands as before.
+    /// Seeks backward or forward over as many frames as needed, and preserves the paused state.
     pub(crate) fn go_to(&mut self, at: SimTime) {
         self.playback.go_to(at.min(LAST_MOMENT));
     }
@@ -175,7 +173,7 @@ pub(crate) fn plugin(app: &mut App) {
     let opener = crate::link::Opener::at_start(&browser);
     let has_link = opener.is_opening();
     app.insert_non_send(opener);
-    // The first screen's scenario is the project's own, and a test runs it: if it can't be built there is no page.
+    // The default scenario is built in and tested. The page can't start without it.
     match new_run::first(has_link) {
         Ok(simulation) => app.insert_resource(simulation),
         Err(error) => {

@@ -1,4 +1,4 @@
-//! Starts a run: a yard, a kept run, an imported trace, or the current one again.
+//! Starts a run from the default cluster, a saved run or an imported trace, or restarts the current one.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ use crate::scene::Selected;
 /// The inference example opens shortly before its demand begins to rise.
 const DAWN: SimTime = SimTime::from_secs(5 * 3_600);
 
-/// The run that a visitor arrives at: its first picture already has a queue.
+/// The initial run, advanced so that the first frame already shows a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
     let mut first = Simulation::new(RunSource::first())?;
     if has_link {
@@ -38,17 +38,17 @@ pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
     Ok(first)
 }
 
-/// How a run comes to the screen.
+/// How a run is started.
 #[derive(Clone, Copy)]
 pub(crate) enum Start {
-    /// From the dialog of files; the Compare tab may be asked for its end at once.
+    /// From the import dialog, optionally running it to the end in the Compare tab.
     Files {
         to_end: bool,
         /// Whether it skips a quiet beginning. A script gets the run from its start.
         skips_ahead: bool,
     },
     Scenario,
-    /// As [`StartRun`] says.
+    /// From a [`StartRun`] message.
     At {
         at: SimTime,
         paused: bool,
@@ -102,7 +102,7 @@ impl Simulation {
         self
     }
 
-    /// Shows the run of a link, and hands its lab on.
+    /// Switches to a link's run, and returns its lab session, if any.
     pub(crate) fn take_link(&mut self, opening: Opening, selected: &mut Selected) -> Option<Session> {
         let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
         let mut next = Simulation::of(opening.source, opening.time);
@@ -182,7 +182,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
         Intent::SameStartAgain => {
             let paused = !current.playback.playing && !current.playback.ended;
             let source = source_again(current, current.source.scenario.seed);
-            // The replay before a late start may take long, and its result is at hand.
+            // Reuse the initial state, since replaying up to a late start can be slow.
             let next = if current.world().began() > SimTime::ZERO {
                 Simulation::of(source, Timeline::new(current.time.history().at(SimTime::ZERO)))
             } else {
@@ -194,7 +194,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
     }))
 }
 
-/// The visitor's settings and files outlast a run.
+/// Replaces the current run, keeping the user's settings and files.
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
     current.end_detour();
     next.run = current.run + 1;
@@ -248,7 +248,7 @@ fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
         None => RunSource::new(run.scenario().0, JobSource::Yard { nodes: run.nodes }),
     };
     let mut next = Simulation::new(source)?;
-    // The world has them in its plan; to all else they are the visitor's acts.
+    // The world has already scheduled these. Clear them here so that they count as the user's actions.
     next.source.scenario.interventions.clear();
     if run.plan.is_some() || (run.seed, run.nodes) == (FIRST_SEED, None) {
         next.opened_at = FIRST_MOMENT;
@@ -301,8 +301,8 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     let old = current.world();
     let start = if current.is_scenario_file { scenario_file } else { Simulation::new };
     let mut next = start(source_again(current, seed))?;
-    // Commands, not a changed scenario, so that a kept run has them. At the newest moment they begin no branch to name.
-    // Kubernetes has no backfill to switch; its counterpart is Slurm.
+    // Use commands instead of editing the scenario, so that a saved run includes them. They apply live and
+    // need no branch name. Kubernetes has no backfill setting, so toggling it switches to Slurm.
     let to_slurm = kubernetes::is_in_force(old) && backfill != old.setting().backfill;
     let policy =
         if to_slurm { kubernetes::last_policy(old, "Slurm") } else { Arc::clone(&old.setting().policy) };

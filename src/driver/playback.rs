@@ -1,4 +1,4 @@
-//! How time passes: the requested speed, the frame's budget, and the speed that is reached.
+//! Playback: the requested speed, the per-frame budget and the achieved speed.
 
 use std::ops::Range;
 
@@ -21,13 +21,13 @@ use crate::panels::Page;
 const SLICE: u64 = 16;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
-/// At this speed or slower, a message takes long enough to be seen on its way.
+/// Maximum speed at which individual messages are drawn.
 const MESSAGES_UP_TO: f64 = 0.35;
-/// The shown speed follows the last this many seconds.
+/// The smoothing window for the displayed speed, in seconds.
 const SMOOTHING_SECS: f64 = 0.5;
-/// The speed of the first screen: a minute per second.
+/// The initial speed: one minute per second.
 const FIRST_SPEED: f64 = 60.0;
-/// In a run from a link, all searches of one frame for a kind of moment take this long at most.
+/// The time limit per frame for stop condition searches, in a run from a link.
 const SEARCH_SECS: f64 = 1.0;
 const TOO_MUCH: &str =
     "This run was paused to avoid running out of memory. Heal the network, or start another run.";
@@ -36,28 +36,28 @@ const LEASE_SECS: f64 = 8.0;
 /// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
 const READING_SECS: f64 = LEAST_SECS + 1.0;
 
-/// How time passes.
+/// The playback state.
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
-    /// Whether it passes.
+    /// False while paused.
     pub(crate) playing: bool,
     /// The requested speed, in simulated seconds per second.
     pub(crate) speed: f64,
-    /// The speed of the last frames.
+    /// The speed achieved in recent frames.
     pub(crate) reached: f64,
-    /// The pace at which that was measured; it says nothing of a faster one.
+    /// The pace at which `reached` was measured. The measurement doesn't apply to a faster pace.
     measured_pace: f64,
-    /// Whether the last event of the run was told of.
+    /// Whether the end of the run has been announced.
     pub(crate) ended: bool,
-    /// Time stops here.
+    /// The time at which to pause.
     pub(crate) stop_at: Option<SimTime>,
-    /// The end of a scenario file: time stops whenever it gets there.
+    /// A scenario file's end time. Playback pauses whenever it gets there.
     pub(super) end: Option<SimTime>,
-    /// Until this moment, time passes as fast as the machine can, whatever the speed.
+    /// Run as fast as possible until this time, ignoring `speed`.
     pub(crate) seek: Option<SimTime>,
-    /// The run is on its way to this moment, back or forward, whether time passes or not.
+    /// The target of a backward or forward seek, which proceeds even while paused.
     pub(crate) goal: Option<SimTime>,
-    /// Time passes slowly for a while.
+    /// The active slow-motion sequence, if any.
     slow: Option<SlowMotion>,
     /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
     pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
@@ -67,7 +67,7 @@ pub(crate) struct Playback {
     pub(crate) is_held: bool,
     /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
-    /// What is left of a microsecond from the last frame.
+    /// The fraction of a microsecond carried over from the last frame.
     carry: f64,
     /// When this frame's first [`run_to`] began.
     pub(super) searching_since: Option<Instant>,
@@ -97,12 +97,12 @@ impl Default for Playback {
 }
 
 impl Playback {
-    /// Whether single messages can be followed with the eye.
+    /// Whether playback is slow enough to show individual messages.
     pub(crate) fn shows_messages(&self) -> bool {
         !self.playing || self.pace <= MESSAGES_UP_TO
     }
 
-    /// The requested speed, from now on.
+    /// Sets the requested speed and cancels slow motion.
     pub(crate) fn set_speed(&mut self, speed: f64) {
         (self.speed, self.pace, self.slow, self.lease_wait) = (speed, speed, None, None);
         self.reading = None;
@@ -114,7 +114,7 @@ impl Playback {
         self.reading = lifetime.map(|time| ((time.as_secs_f64() / READING_SECS).max(1.0), READING_SECS));
     }
 
-    /// Has time pass as fast as it can up to a moment, and stop there if `paused`.
+    /// Fast-forwards to `at`, and pauses there if `paused` is set.
     pub(crate) fn hurry_to(&mut self, at: SimTime, paused: bool) {
         (self.playing, self.ended, self.slow) = (true, false, None);
         self.seek = Some(at);
@@ -128,7 +128,7 @@ impl Playback {
         self.goal = Some(at);
     }
 
-    /// Has time pass slowly until somebody leads. Tells whether it does.
+    /// Starts slow motion until a leader is elected. Returns whether it started.
     pub(crate) fn slow_down(&mut self, world: &World) -> bool {
         self.slow = if self.speed > 1.0 { SlowMotion::begin(world) } else { None };
         self.slow.is_some()
@@ -157,14 +157,14 @@ impl Playback {
         self.set_speed(self.speed);
     }
 
-    /// Goes on with the slow motion of an election that an act has caused, as soon as time passes.
+    /// Resumes slow motion for an election that an action caused.
     pub(super) fn resume_slow_motion(&mut self, world: &World) {
         if self.speed > 1.0 && !world.interventions().is_empty() {
             self.slow = SlowMotion::begin(world);
         }
     }
 
-    /// Where the world is to stand after a frame of `wall_secs`. Sets the pace.
+    /// The simulated time to reach after a frame of `wall_secs`. Also updates the pace.
     fn target(&mut self, world: &World, wall_secs: f64) -> SimTime {
         let now = world.now();
         self.seek = self.seek.filter(|seek| *seek > now);
@@ -192,7 +192,7 @@ impl Playback {
     }
 }
 
-/// Lets the world go on for this frame.
+/// Advances the simulation for this frame.
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
@@ -216,7 +216,7 @@ pub(crate) fn advance(
         }
         return cost.simulated(began.elapsed().as_secs_f64());
     }
-    // Out of sight only a moment that somebody waits for is still reached.
+    // While the scene is hidden, advance only to finish a seek.
     if (!seen.0 || page.0.full_page.is_some() || page.0.is_blank)
         && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
     {
@@ -229,14 +229,14 @@ pub(crate) fn advance(
     let Simulation { time: line, playback, source, is_linked, .. } = &mut *simulation;
     let before = line.world().now();
     let until = playback.target(line.world(), real_secs);
-    // A link's acts get the slow motion that their sender saw. A lab asks for it by itself.
+    // Replay a link's actions with the slow motion that the sender saw. Labs request it explicitly.
     let fault = next_fault(line)
         .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !lesson.is_active());
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
     let budget = cost.budget(playback.seek.is_some());
     let began = Instant::now();
-    // Slow motion keeps to the wall clock: its few events need no budget.
+    // Slow motion follows the wall clock, and has too few events to need a budget.
     let slice = match playback.slow {
         Some(_) => u64::MAX,
         // A clip must be the same on a slow machine.
@@ -261,7 +261,7 @@ pub(crate) fn advance(
     } else if real_secs > 0.0 {
         let now = world.now().since(before).as_secs_f64() / real_secs;
         playback.reached += (now - playback.reached) * (real_secs / SMOOTHING_SECS).min(1.0);
-        // More than what is requested is left over from a jump, or from before time slowed down.
+        // A value above the requested speed is left over from a seek or an earlier, higher speed.
         playback.reached = playback.reached.min(speed);
     }
     if playback.stop_at.is_some_and(|stop| world.now() >= stop) {
@@ -269,7 +269,7 @@ pub(crate) fn advance(
         playback.playing = false;
     }
     playback.playing &= !(before < world.now() && playback.end == Some(world.now()));
-    // A lab stops time by itself, and a scenario may plan more after its last job.
+    // Labs pause on their own, and a scenario may schedule actions after its last job.
     let has_goal = lesson.is_active() || world.now() < source.scenario.last_moment();
     if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {
         playback.ended = true;
@@ -277,7 +277,7 @@ pub(crate) fn advance(
     }
 }
 
-/// Stops time at the next moment of a kind. Answers why nothing came of it, if so.
+/// Runs until a stop condition is met, then pauses. Returns a message if it wasn't met.
 pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Option<String> {
     simulation.playback.playing = false;
     let (began, mut gave_up) = (*simulation.playback.searching_since.get_or_insert_with(Instant::now), false);

@@ -9,13 +9,13 @@ use switchyard_view::import::progress_label;
 use crate::browser::Browser;
 use crate::worker::Worker;
 
-/// Dropping it cancels the request.
+/// A file read in a web worker. Dropping this cancels the request.
 #[derive(Default)]
 pub(super) struct Reading {
-    /// It outlasts a request, since it keeps the trace that it read last.
+    /// Kept between requests, because it caches the last trace.
     worker: Option<Worker<Reader>>,
     receiver: Option<Receiver>,
-    /// Of the request that is under way.
+    /// The progress label of the current request.
     pub(super) words: String,
     pub(super) share: f32,
 }
@@ -43,7 +43,7 @@ impl Reading {
             }
         }
         let (reply, receiver) = (worker.receive()?, self.receiver.take()?);
-        // It may have run out of memory.
+        // Discard a worker that failed, since it may have run out of memory.
         self.worker.take_if(|_| reply.is_err());
         Some(reply.map_err(Error::Worker).and_then(|reply| receiver.finish(reply)))
     }

@@ -21,7 +21,7 @@ use crate::scene::{CurrentScene, ReducedMotion, Selected};
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
 
-/// What a scene state was made of.
+/// The inputs of a scene state, used to detect changes.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Source {
     steps: u64,
@@ -120,7 +120,7 @@ pub(super) fn update_scene(
     let mut now = scene_builder.scene(world, messages);
     *is_gliding =
         !is_new && !reduced.0 && glide(&mut now, &scene.0, 1.0 - (-GLIDE_RATE * clock.delta_secs()).exp());
-    // What glows fades for some frames after the last message.
+    // Links keep fading for a few frames after the last message.
     *settled = (scene.0 == now && !*is_gliding).then_some(source);
     if scene.0 != now {
         scene.0 = now;

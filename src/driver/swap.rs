@@ -1,4 +1,4 @@
-//! Which two courses are compared, and which of them the scene shows.
+//! Tracks whether the scene shows the run or its baseline.
 
 use switchyard_actions::baseline::{Request, Swap, visitor_acts};
 use switchyard_actions::intent_error::IntentError;
@@ -12,7 +12,7 @@ impl Simulation {
         self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.time, &self.source.scenario))
     }
 
-    /// What to ask about the moment that is shown, and whether the scene shows the baseline.
+    /// The baseline request for the displayed time, and whether the scene shows the baseline.
     pub(crate) fn baseline_request(&self) -> (Request, bool) {
         if self.is_on_detour() {
             return (Request { acts: Vec::new(), at: self.world().now() }, false);
@@ -23,7 +23,7 @@ impl Simulation {
         (Request { acts, at: self.compared_at() }, swap.is_some())
     }
 
-    /// While the scene catches up after a swap, the figures stay at the moment of the swap.
+    /// The time of the comparison. It stays at the time of a swap until the scene catches up.
     fn compared_at(&self) -> SimTime {
         let catching_up = self
             .swap

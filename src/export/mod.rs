@@ -1,4 +1,4 @@
-//! The export dialog: stops time while it is open, and hands its files to the browser.
+//! The export dialog, which pauses playback while open and saves files through the browser.
 
 mod studio;
 
@@ -25,9 +25,9 @@ use crate::render::Painting;
 
 #[derive(Resource, Default)]
 struct Dialog {
-    /// While it is open.
+    /// `Some` while the dialog is open.
     export: Option<Export>,
-    /// The run, branch, moment and number of interventions that it was made of.
+    /// The run, branch, time and intervention count that `export` was built from.
     made_of: (u64, usize, SimTime, usize),
     was_playing: bool,
     /// The name under which this frame's scene is saved.

@@ -15,7 +15,7 @@ use crate::modes::LinkState;
 use crate::panels::Page;
 use crate::scene::Selected;
 
-/// When the open request has taken effect.
+/// When to reply to the pending request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Due {
     ThisFrame,
@@ -26,17 +26,17 @@ enum Due {
 struct Host {
     answer: Option<Due>,
     events: EventCursor,
-    /// The run of the last frame, unless that was on its way to another moment.
+    /// The run number in the previous frame, or `None` if it was seeking.
     steady_run: Option<u64>,
 }
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Host>();
-    // Before a dropped file can replace the run: `is_private` is as of the last frame.
+    // Take requests before a dropped file can replace the run, since `is_private` reflects the previous frame.
     app.add_systems(Update, (take.before(AppSystems::Input), tell.after(AppSystems::Publish)));
 }
 
-/// The world, unless it comes from a visitor's file.
+/// The world, unless it comes from a user's file.
 fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
     (!link::is_private()).then(|| simulation.world())
 }
@@ -93,7 +93,7 @@ fn tell(
     let is_under_way = *link_state == LinkState::Opening || playback.goal.is_some();
     let seeking = is_under_way || playback.playing && playback.seek.is_some();
     let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
-    // Unlike captions, a host follows `RunTo`: the event that it stops at is the point of it.
+    // Unlike captions, the host receives events during `RunTo`, since it needs the event that ends it.
     jumped |= jumps.read().filter(|jump| !matches!(jump, TimeJump::RunTo | TimeJump::Undo)).count() > 0;
     host.steady_run = (!seeking).then_some(simulation.run);
     if jumped || seeking {
@@ -101,7 +101,7 @@ fn tell(
     }
     if let Some(mut refusal) = opener.take_failure() {
         host.answer = None;
-        // A link can name a file that was dropped, and its failure may then quote that.
+        // Use a generic message, since the real error could quote a dropped file.
         if simulation.intake.import.revision() > 0 {
             refusal = Refusal::new("link", "The link can't be opened.");
         }

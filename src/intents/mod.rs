@@ -23,7 +23,7 @@ use crate::now::ForecastFile;
 use crate::panels::PageMessage;
 use crate::web::OpenDialog;
 
-/// A visitor's intent, from a key, a panel, the scene or the host page.
+/// A user's intent, from a key, a panel, the scene or the host page.
 #[derive(Message, Clone, Debug, PartialEq)]
 pub(crate) struct IntentMessage(pub(crate) Intent);
 

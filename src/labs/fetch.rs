@@ -1,4 +1,4 @@
-//! Fetches a file of the site without waiting for it.
+//! Fetches the website's files asynchronously.
 
 use std::cell::RefCell;
 
@@ -6,7 +6,7 @@ use switchyard_view::now::EXAMPLE;
 
 use crate::browser::{Browser, Download};
 
-/// A path, and its bytes or why there are none.
+/// A path and its download result.
 type Fetched = (String, Download);
 
 thread_local! {
@@ -19,12 +19,12 @@ pub(crate) fn request(browser: &Browser, path: &str) {
     browser.fetch(path, Box::new(|bytes| ARRIVED.with_borrow_mut(|arrived| arrived.push((key, bytes)))));
 }
 
-/// The labs that have come since the last call.
+/// The lab downloads that have finished since the last call.
 pub(super) fn arrived() -> Vec<Fetched> {
     ARRIVED.with_borrow_mut(|arrived| arrived.extract_if(.., |(path, _)| path != EXAMPLE).collect())
 }
 
-/// The file of this path, if it has come.
+/// Takes the download for this path, if it has finished.
 pub(crate) fn take(path: &str) -> Option<Download> {
     ARRIVED.with_borrow_mut(|arrived| Some(arrived.remove(arrived.iter().position(|one| one.0 == path)?).1))
 }

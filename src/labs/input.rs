@@ -18,12 +18,12 @@ use crate::driver::{Playback, Simulation, StartRun};
 use crate::link::Opener;
 use crate::redraw::RedrawState;
 
-/// Incidents begin as links do.
+/// Opens an incident through its link.
 fn open_incident(opener: &mut Opener, ticket: Ticket) {
     drop(opener.open(&format!("v=1&incident={ticket}&paused=1")));
 }
 
-/// Short enough to be read out to a class.
+/// A random four-digit number, short enough to read aloud to a class.
 fn fresh_number(browser: &Browser) -> u64 {
     browser.random() % 9_000 + 1_000
 }

@@ -1,4 +1,4 @@
-//! Plays labs and incidents: fetches their files, and has the driver do what their sessions ask for.
+//! Plays labs and incidents: fetches their files and forwards their sessions' requests to the driver.
 
 pub(crate) mod fetch;
 mod input;
@@ -48,12 +48,12 @@ pub(crate) enum LabMessage {
     LineEntered(Arc<str>),
 }
 
-/// The lab that is played, and the list of all.
+/// The active lab and the list of available labs.
 #[derive(Resource)]
 pub(crate) struct Labs {
     browser: Browser,
     current: Option<Current>,
-    /// In place of a lab, with the number of its run.
+    /// The incident that is active instead of a lab, with its run number.
     investigation: Option<(Investigation, u64)>,
     pub(crate) incidents: Library,
     view: Option<LabView>,
@@ -63,21 +63,21 @@ pub(crate) struct Labs {
     wants_list: Option<bool>,
     /// The name of the lab that is being fetched.
     wanted: Option<String>,
-    /// Why a lab or the list can't be had.
+    /// Why a lab or the lab list failed to load.
     problem: Option<String>,
     /// Whether screen readers have been told the problem.
     is_problem_told: bool,
     last: Option<(Base, Arc<Lab>)>,
-    /// The file that a link waits for, and what came of it.
+    /// The path of the lab file that a link is waiting for.
     link_path: Option<String>,
     for_link: Option<Result<Arc<Lab>, LoadError>>,
 }
 
 struct Current {
-    /// In the list, or of the dropped file.
+    /// The lab's name in the list, or the dropped file's name.
     name: String,
     session: Session,
-    /// The number of its run, once that is asked for.
+    /// The lab's run number, once the run has been requested.
     run: Option<u64>,
 }
 
@@ -107,7 +107,7 @@ impl Labs {
         paths.into_iter().for_each(|path| fetch::request(&self.browser, path.as_ref()));
     }
 
-    /// The card of the lab that is played.
+    /// The active lab's card.
     pub(crate) fn view(&self) -> Option<&LabView> {
         self.view.as_ref()
     }
@@ -125,7 +125,7 @@ impl Labs {
         }
     }
 
-    /// The last lab that was opened, and how a link names it. Runs made of it may outlast its card.
+    /// The most recently opened lab and its link base. Its runs may continue after its card is closed.
     pub(crate) const fn last(&self) -> Option<&(Base, Arc<Lab>)> {
         self.last.as_ref()
     }
@@ -140,7 +140,7 @@ impl Labs {
         self.current.is_none() || self.session(run).is_some_and(Session::is_ready)
     }
 
-    /// Fetches a lab without showing anything; it comes out of [`Labs::take_for_link`].
+    /// Fetches a lab in the background. Get the result from [`Labs::take_for_link`].
     pub(crate) fn fetch_for_link(&mut self, name: &str) {
         (self.link_path, self.for_link) = (LabList::path_of(name).ok(), None);
         self.fetch(&self.link_path);
@@ -150,7 +150,7 @@ impl Labs {
         self.for_link.take()
     }
 
-    /// A link has put its run on the page, perhaps that of a lab.
+    /// Adopts the lab and session, if any, of a link that has just opened.
     pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
         let name =
             if let Some((Base::Lab(name), _)) = &lab { base_name(name) } else { "from the link" }.to_owned();
@@ -162,7 +162,7 @@ impl Labs {
         }
     }
 
-    /// A link has put the run of this case on the page.
+    /// Starts investigating a case that a link has opened.
     pub(crate) fn investigate(&mut self, case: Arc<Case>, run: u64) {
         self.investigation = Some((Investigation::new(case), run));
     }
@@ -207,7 +207,7 @@ impl Labs {
         }
     }
 
-    /// In the list and not as a notice: an author needs time to find the place.
+    /// Shows an error in the lab list. A notice would disappear before the author could find the mistake.
     fn refuse(&mut self, name: &str, problem: &str) {
         self.show_list();
         self.problem = Some(format!("The lab {name} can't be opened: {}.", problem.trim_end_matches('.')));
@@ -266,7 +266,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
 }
 
-/// Before the driver's turn, so that all effects have come about by the next frame.
+/// Advances the lab. It runs before the driver, so that all effects are applied by the next frame.
 fn direct(
     mut labs: ResMut<Labs>,
     mut simulation: ResMut<Simulation>,

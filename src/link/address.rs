@@ -1,4 +1,4 @@
-//! When the address is rewritten: soon after a change has settled, and now and then while changes go on.
+//! Updates the address bar shortly after a change settles, and periodically during continuous changes.
 
 use std::cell::RefCell;
 
@@ -9,14 +9,14 @@ use super::history::Place;
 use crate::browser::{Browser, Command, Timeout};
 
 const SETTLED_MS: u32 = 400;
-/// Seldom, since browsers note even a replaced address among the pages that were visited.
+/// Maximum delay before updating the URL. It is long because browsers record even replaced URLs in their history.
 const LATEST_MS: u32 = 5_000;
 
 #[derive(Default)]
 struct Address {
-    /// The last frame's link, without the moment if time passed.
+    /// The previous frame's link, without the time if the run was playing.
     seen: Option<Link>,
-    /// The visitor has changed something. Until then the address stays as it was given.
+    /// Whether the user has changed anything. Until then, the original URL is kept.
     follows: bool,
     settled: Option<Timeout>,
     latest: Option<Timeout>,
@@ -27,17 +27,17 @@ thread_local! {
     static PLACE: RefCell<Place> = RefCell::default();
 }
 
-/// Another link is being opened: the address stays until the next change.
+/// Leaves the URL alone until the next change, because another link is opening.
 pub(super) fn leave() {
     ADDRESS.take();
 }
 
-/// What will be shown is not what the address says.
+/// Marks the URL as out of date.
 pub(super) fn mark_stale() {
     ADDRESS.set(Address { seen: Some(Link::default()), follows: true, ..Address::default() });
 }
 
-/// A link has not come to the screen: the address is again that of the run that stays.
+/// Restores the current run's URL after a link didn't open.
 pub(super) fn restore(browser: &Browser) {
     mark_stale();
     write(browser);
@@ -74,7 +74,7 @@ fn fragment() -> String {
     PLACE.with_borrow(|place| place.address(current::for_address()))
 }
 
-/// Takes this frame's link. `touched` tells a change by the visitor from one that the page made by itself.
+/// Tracks this frame's link. `touched` is whether the user caused the change.
 pub(super) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
     if !PLACE.with_borrow(Place::follows_run) {
         return;

@@ -1,4 +1,4 @@
-//! The link of what is shown. It follows every frame as data, and becomes text only when somebody asks.
+//! The link to the current view. It is updated every frame but serialized only on demand.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -29,7 +29,7 @@ const FILES_GONE: &str =
 thread_local! {
     static SHOWN: RefCell<Option<Link>> = const { RefCell::new(None) };
     static WRITER: RefCell<Writer> = RefCell::default();
-    /// Of `SHOWN`, once somebody has asked.
+    /// The cached serialization of `SHOWN`.
     static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
     static PRIVATE: Cell<bool> = const { Cell::new(false) };
     static HAS_DROPPED_DEMAND: Cell<bool> = const { Cell::new(false) };
@@ -44,17 +44,17 @@ fn write() -> Result<String, String> {
     WRITER.with_borrow_mut(|writer| writer.write(&link)).map_err(|error| error.to_string())
 }
 
-/// Empty if the run fits into no link.
+/// The current link's fragment, or an empty string if the run can't be encoded in a link.
 pub(crate) fn fragment() -> String {
     written().unwrap_or_default()
 }
 
-/// Whether the run comes from a file that the visitor dropped, and that no link has brought.
+/// Whether the run comes from a file that the user dropped, as opposed to one in a link.
 pub(crate) fn is_private() -> bool {
     PRIVATE.get()
 }
 
-/// Browsers store and sync addresses, so a visitor's file gets into a link by Share alone.
+/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
 pub(super) fn for_address() -> String {
     let has_file = SHOWN.with_borrow(|link| link.as_ref().is_some_and(|link| link.origin.base.is_file()));
     if (has_file || HAS_DROPPED_DEMAND.get()) && is_private() { String::new() } else { fragment() }
@@ -100,7 +100,7 @@ pub(super) fn set(link: Option<Link>) {
     SHOWN.set(link);
 }
 
-/// The parts of the link that cost, with what they were made of.
+/// The expensive parts of the link, with their cache keys.
 #[derive(Default)]
 pub(super) struct Cache {
     run: Option<(u64, Option<Price>)>,
@@ -119,7 +119,7 @@ pub(super) fn follow(
 ) {
     let is_opening = *link_state == LinkState::Opening;
     extras.set("opening", || is_opening.into());
-    // Only now, since a new selection has just opened its own tab on a phone.
+    // Set the tab last, since a new selection opens its own tab on a phone.
     if let Some(tab) = opener.tab.take() {
         page.0.set_dock(Some(tab));
     }

@@ -1,4 +1,4 @@
-//! Links in the page: opens them, keeps the link of what is shown, and has the address follow it.
+//! Opens links, tracks the link to the current view and keeps the address bar in sync.
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
 mod address;
@@ -41,13 +41,13 @@ fn receive(mut opener: NonSendMut<Opener>) {
     }
 }
 
-/// The fragment that restores what is shown, without `#`; empty if the run fits into no link.
+/// The fragment that restores the current view, without `#`. Empty if the run can't be encoded in a link.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_link() -> String {
     fragment()
 }
 
-/// Begins to open a link. Returns what is wrong with it, or nothing.
+/// Starts opening a link. Returns an error message if it is invalid.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
     request_frames();

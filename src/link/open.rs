@@ -189,7 +189,7 @@ impl Opener {
     }
 }
 
-/// All that a link sets.
+/// The resources that opening a link changes.
 #[derive(SystemParam)]
 pub(super) struct Shown<'w> {
     simulation: ResMut<'w, Simulation>,

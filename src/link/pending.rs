@@ -20,10 +20,10 @@ use crate::browser::{Browser, LoadError};
 use crate::driver::{MemoryWatch, Purpose, Simulation};
 use crate::labs::Labs;
 
-/// The work of one frame, in seconds: as long as the last frame took for all else, within these bounds.
+/// Bounds on the work per frame, in seconds. The budget equals the time that the previous frame spent on other work.
 const BUDGET_SECS: (f64, f64) = (0.05, 0.25);
 
-/// A link that takes longer shows its progress; at the start the loading card covers the page for longer.
+/// Delay before showing a link's progress. At startup, the loading card covers the page for longer.
 const QUIET_SECS: f64 = 0.4;
 
 const QUIET_AT_START_SECS: f64 = 1.5;
@@ -39,12 +39,12 @@ pub(super) struct PendingLink {
     pub(super) case: Option<Arc<Case>>,
     /// The forecast's example, if the link needs it and it has arrived.
     example: Rc<OnceCell<Result<RunSource, LoadError>>>,
-    /// Which file is missing, and the revision of the dropped ones when that was found out.
+    /// The missing file, and the revision of the dropped files when it was found to be missing.
     missing: Option<(&'static str, u32)>,
-    /// Whether a worker was asked for its jobs.
+    /// Whether the link's jobs have been requested from a worker.
     has_asked: bool,
     pub(super) opening: Option<Opening>,
-    /// The page's run. If the visitor starts another, the link gives way.
+    /// The current run number. Starting another run cancels the link.
     run: u64,
     began: Instant,
     worked: Instant,
@@ -142,7 +142,7 @@ impl PendingLink {
                 intake.request(source, Purpose::Link);
             }
             Err(words) => {
-                // The card covers the report that would say so.
+                // The link's card hides the import report, so it has to show read failures itself.
                 let is_unread = self.missing.is_some()
                     && matches!(intake.import.report(), Some(ImportView::Failed { .. }));
                 self.missing = Some((if is_unread { NO_TRACE } else { words }, revision));
@@ -159,7 +159,7 @@ impl PendingLink {
         holds_picture: &mut bool,
     ) -> Result<Outcome, LinkError> {
         if self.opening.is_none() {
-            // Something else that the visitor did has ended the reading of its jobs.
+            // Another user action canceled the reading of the link's jobs.
             if self.has_asked && !simulation.intake.serves_link() {
                 return Ok(Outcome::Cancelled);
             }

@@ -1,4 +1,4 @@
-//! Works out the starts of a long queue over several frames.
+//! Forecasts the start times of a long queue over several frames.
 
 use std::time::Duration;
 
@@ -8,11 +8,11 @@ use bevy::prelude::*;
 use crate::driver::Simulation;
 use crate::redraw::RedrawState;
 
-/// What it may take of a frame; in a pause the simulation needs none of it.
+/// The time budget per frame during playback, when the simulation also needs time.
 const WHILE_PLAYING: Duration = Duration::from_millis(1);
 const WHILE_PAUSED: Duration = Duration::from_millis(12);
 
-/// Counts the instants that were played, so that views know when more starts may be known.
+/// Counts forecast steps, so that views can tell when more start times may be available.
 #[derive(Resource, Default)]
 pub(super) struct ForecastSteps(pub u64);
 

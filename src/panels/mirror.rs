@@ -1,4 +1,4 @@
-//! Makes the page's views of the world, each as often as it is worth.
+//! Rebuilds the page's views from the world, each at its own refresh rate.
 
 use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
@@ -47,7 +47,7 @@ struct Made {
     page: PageState,
     selected: Vec<Thing>,
     colours: Colouring,
-    /// Changes in the terminal.
+    /// The terminal's change counter.
     typed: u32,
     at: f64,
 }
@@ -87,7 +87,7 @@ pub(super) fn refresh(
     let import = simulation.intake.dialog();
     let Shown { page: view, made } = &mut *shown;
     match view {
-        // Time runs with every frame; that costs next to nothing.
+        // Update the clock every frame, which is cheap.
         Some(view) if !due => {
             view.bar.follow(world, pace);
             view.tape.follow(simulation.time());

@@ -1,8 +1,8 @@
 //! Bevy systems that draw the egui panels and forward intents.
 //!
-//! A frame passes through here three times. *Input*: the intents of the last drawing are sent. *Mirror*: views are made
-//! of the world, the costly ones only for the open tab and not more often than anybody can read. Then egui draws them,
-//! perhaps twice, and what is left to the scene is told to the camera.
+//! Each frame has three phases. *Input* sends the intents from the previous draw. *Mirror* rebuilds the
+//! views, with expensive ones throttled and limited to the open tab. Then egui draws them, possibly twice,
+//! and the camera gets the area left for the scene.
 
 mod forecast;
 mod full_page;
@@ -79,11 +79,11 @@ pub(crate) enum PageMessage {
     NodeOpened(Option<NodeId>),
 }
 
-/// The system that draws the page; what lies over it is drawn after.
+/// The system set that draws the page. Overlays are drawn after it.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Drawing;
 
-/// Intents of the last drawing.
+/// The intents from the most recent draw.
 #[derive(Resource, Default)]
 pub(crate) struct PanelIntents(pub(crate) Outbox);
 
@@ -211,8 +211,8 @@ fn has_cards(world: &switchyard_sim::World) -> bool {
     world.fabric().is_some() || world.reliability().is_some()
 }
 
-/// Tells the camera and the keyboard which part of this frame's input is not theirs. It asks for the places of pointer and
-/// fingers as they are now: a finger gives no notice before it touches a panel.
+/// Determines which of this frame's input the panels capture. It uses current pointer and touch positions,
+/// because a touch isn't preceded by a hover.
 fn capture_input(
     mut contexts: EguiContexts,
     window: Single<&Window>,

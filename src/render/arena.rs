@@ -1,23 +1,23 @@
-//! One long list in which each part of the picture has a stretch of its own: so all of a kind is one draw call, and a
-//! change writes only its stretch.
+//! A shared buffer in which each part of the scene owns a span. All records of one kind take one draw call,
+//! and a change uploads only its span.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bytemuck::Zeroable;
 
-/// Changes that are this close together travel as one.
+/// Changes within this many records of each other are merged into one upload.
 const NEAR: usize = 128;
 
-/// A list of stretches. What no stretch uses is zero, and records are made so that a zero draws nothing.
+/// A buffer divided into spans. Unused records are zeroed, and a zeroed record draws nothing.
 pub(crate) struct Arena<T> {
     items: Vec<T>,
-    /// Stretches that nobody uses: where they begin, and their room.
+    /// The start and capacity of each free span.
     free: BTreeMap<usize, usize>,
     changed: Vec<Range<usize>>,
 }
 
-/// A stretch of an arena. It belongs to the arena that filled it.
+/// A range in an arena. It is valid only for the arena that allocated it.
 #[derive(Debug, Default)]
 pub(crate) struct Span {
     start: usize,
@@ -32,7 +32,7 @@ impl<T> Default for Arena<T> {
 }
 
 impl<T: Copy + Zeroable> Arena<T> {
-    /// Replaces what a stretch holds; it moves if it has become too small.
+    /// Replaces a span's contents, reallocating it if it is too small.
     pub(crate) fn write(&mut self, span: &mut Span, items: &[T]) {
         if items.len() > span.room {
             self.clear(span);
@@ -41,7 +41,7 @@ impl<T: Copy + Zeroable> Arena<T> {
             let start = start.unwrap_or(self.items.len());
             if self.free.remove(&start).is_none() {
                 self.items.resize(start + room, T::zeroed());
-                // The GPU's copy may still hold the end of a longer list there.
+                // The GPU buffer may still have stale records in this range.
                 self.changed.push(start..start + room);
             }
             *span = Span { start, room, used: 0 };
@@ -57,7 +57,7 @@ impl<T: Copy + Zeroable> Arena<T> {
         self.changed.push(span.start..span.start + touched);
     }
 
-    /// Empties a stretch and gives its room back.
+    /// Clears and frees a span.
     pub(crate) fn clear(&mut self, span: &mut Span) {
         if span.room == 0 {
             return;
@@ -65,7 +65,7 @@ impl<T: Copy + Zeroable> Arena<T> {
         self.write(span, &[]);
         self.free.insert(span.start, span.room);
         *span = Span::default();
-        // What nobody uses at the end need not be drawn.
+        // Trim free spans from the end, so that they aren't drawn.
         while let Some((&start, &room)) = self.free.last_key_value()
             && start + room == self.items.len()
         {
@@ -79,7 +79,7 @@ impl<T: Copy + Zeroable> Arena<T> {
         &self.items
     }
 
-    /// What changed since this was asked last, in order and without overlaps.
+    /// The ranges changed since the last call, sorted and without overlaps.
     pub(crate) fn take_changes(&mut self) -> Vec<Range<usize>> {
         let mut changes = std::mem::take(&mut self.changed);
         changes.sort_unstable_by_key(|range| range.start);

@@ -18,7 +18,7 @@ pub(crate) use self::quality::SLOW_FRAME_SECS;
 pub(crate) use self::record::{Block, Curtain, Glow, Opacity, Pen, Segment, Triangle};
 pub(crate) use self::uniforms::Materials;
 
-/// The end of a frame: the picture and the panels are drawn.
+/// The system set that renders the scene and panels at the end of a frame.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Painting;
 

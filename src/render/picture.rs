@@ -6,7 +6,7 @@ use super::arena::{Arena, Span};
 use super::record::{Block, Curtain, Glow, Segment, Triangle};
 use super::uniforms::Materials;
 
-/// What is drawn. Whoever draws a part of the scene keeps a [`Zone`] of it.
+/// All geometry to render. Each system that draws part of the scene owns a [`Zone`] in it.
 #[derive(Resource, Default)]
 pub(crate) struct Picture {
     pub(super) blocks: Arena<Block>,
@@ -16,13 +16,13 @@ pub(crate) struct Picture {
     pub(super) curtains: Arena<Curtain>,
     pub(super) segments: Arena<Segment>,
     pub(super) halos: Arena<Glow>,
-    /// What colours there are, and how they take light.
+    /// The colors and lighting properties.
     pub(crate) materials: Materials,
     /// The scale of the racks. Shading and reflections near the floor shrink with them.
     pub(crate) rack_scale: f32,
 }
 
-/// What a part of the scene consists of.
+/// The geometry of one part of the scene.
 #[derive(Default)]
 pub(crate) struct DrawList {
     /// Opaque boxes.
@@ -32,14 +32,14 @@ pub(crate) struct DrawList {
     pub(crate) shadows: Vec<Glow>,
     /// Light on the floor.
     pub(crate) reflections: Vec<Glow>,
-    /// The curtain along a cut.
+    /// The curtains that show a network partition.
     pub(crate) curtains: Vec<Curtain>,
     /// Lines.
     pub(crate) segments: Vec<Segment>,
     pub(crate) halos: Vec<Glow>,
 }
 
-/// Where a part of the scene lies that changes as a whole.
+/// The buffer spans of a part of the scene that is updated as a unit.
 #[derive(Debug, Default)]
 pub(crate) struct Zone {
     blocks: Span,
@@ -69,7 +69,7 @@ impl Picture {
         self.blocks.items().iter().filter(|block| block.is_lit_tile()).count()
     }
 
-    /// Takes a zone off the picture.
+    /// Removes a zone's geometry.
     pub(crate) fn remove(&mut self, mut zone: Zone) {
         self.blocks.clear(&mut zone.blocks);
         self.triangles.clear(&mut zone.triangles);

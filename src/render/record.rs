@@ -1,29 +1,29 @@
-//! What the scene is made of on the graphics card: one small record for a box, a corner, a line, a halo.
+//! The scene's GPU data: one small record per box, vertex, line or halo.
 //!
-//! Boxes are most of the picture. Each is a single record, and the card makes its 18 faces; so a rack whose GPUs rise
-//! costs a few kilobytes, not a mesh.
+//! Most of the scene is boxes. Each is one instance record that the GPU expands into 18 faces, so animating a
+//! rack uploads only a few kilobytes.
 
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
 use crate::theme::palette::MaterialId;
 
-/// A field of a record in a buffer.
+/// The format of a vertex attribute.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Field {
-    /// So many numbers.
+    /// This many 32-bit floats.
     Floats(i32),
-    /// Four shares from 0 to 1, a byte each.
+    /// Four 8-bit values, normalized to the range 0 to 1.
     Unorm8x4,
-    /// Four shares from -1 to 1, a byte each.
+    /// Four 8-bit values, normalized to the range -1 to 1.
     Snorm8x4,
-    /// Four shares from -1 to 1, two bytes each.
+    /// Four 16-bit values, normalized to the range -1 to 1.
     Snorm16x4,
 }
 
-/// Something that can lie in a buffer.
+/// A type that can be stored in a GPU buffer.
 pub(crate) trait Record: Pod {
-    /// Its fields, in their order.
+    /// The vertex attributes, in memory order.
     const FIELDS: &'static [Field];
 }
 
@@ -39,7 +39,7 @@ fn byte(share: f32) -> u8 {
     (share.clamp(0.0, 1.0) * 255.0).round() as u8
 }
 
-/// A box that stands on the middle of its underside, with a chamfer about its top and its upright edges.
+/// A box anchored at its bottom center, with chamfered top and vertical edges.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, Pod, Zeroable)]
 pub(crate) struct Block {
@@ -56,7 +56,7 @@ impl Record for Block {
 }
 
 impl Block {
-    /// Sizes in metres.
+    /// Sizes are in meters.
     pub(crate) fn new(at: Vec3, turn: Quat, size: Vec3, chamfer: f32, material: MaterialId) -> Self {
         Self {
             at: at.to_array(),
@@ -81,7 +81,7 @@ impl Block {
     }
 }
 
-/// A triangle. Its corners lie one after the other, each with a place, the face's normal and a look.
+/// Three vertices, each with a position, the face normal and a material.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, Pod, Zeroable)]
 pub(crate) struct Triangle([Corner; 3]);
@@ -100,7 +100,7 @@ impl Record for Triangle {
 }
 
 impl Triangle {
-    /// Its corners go counter-clockwise as seen from outside.
+    /// The vertices must be counterclockwise when seen from outside.
     pub(crate) fn new(corners: [Vec3; 3], normal: Vec3, material: MaterialId) -> Self {
         let [x, y, z] = normal.to_array().map(|part| (part * 127.0).round() as i8);
         Self(corners.map(|at| Corner { at: at.to_array(), normal: [x, y, z, 0], look: look(material) }))
@@ -113,9 +113,9 @@ impl Triangle {
 pub(crate) struct Segment {
     a: [f32; 3],
     b: [f32; 3],
-    /// Half its width in logical pixels, metres from the begin of the line to `a` and to `b`, period of the dashes.
+    /// Half width in logical pixels, distances in meters along the line to `a` and `b`, and dash period.
     measures: [f32; 4],
-    /// Material, opacity at `a` and at `b`, share of a cap.
+    /// Material, opacity at `a` and `b`, and end cap fraction.
     look: [u8; 4],
 }
 
@@ -123,11 +123,11 @@ impl Record for Segment {
     const FIELDS: &'static [Field] = &[Field::Floats(3), Field::Floats(3), Field::Floats(4), Field::Unorm8x4];
 }
 
-/// The art's widths were drawn at twice the size and scaled down; on the screen they are a little narrower than
-/// written, but never thinner than a pixel.
+/// Scale factor for line widths, to match artwork that was drawn at 2× and scaled down. Lines are at least
+/// one pixel wide.
 const SLIM: f32 = 0.72;
 
-/// How a line looks.
+/// A line style.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pen {
     /// Its color.
@@ -136,7 +136,7 @@ pub(crate) struct Pen {
     pub px: f32,
     /// Its opacity.
     pub alpha: f32,
-    /// Period of its dashes in metres; 0 for none.
+    /// Dash period in meters, or 0 for a solid line.
     pub dash: f32,
 }
 
@@ -146,12 +146,12 @@ impl Pen {
         Self { material, px, alpha: 1.0, dash: 0.0 }
     }
 
-    /// The same with another opacity.
+    /// Sets the opacity.
     pub(crate) fn alpha(self, alpha: f32) -> Self {
         Self { alpha, ..self }
     }
 
-    /// The same with dashes.
+    /// Sets the dash period.
     pub(crate) fn dashed(self, dash: f32) -> Self {
         Self { dash, ..self }
     }
@@ -209,13 +209,13 @@ impl Glow {
     }
 }
 
-/// A piece of the curtain along a cut: it rises from the floor between two points.
+/// A vertical segment of the curtain that shows a network partition.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, Pod, Zeroable)]
 pub(crate) struct Curtain {
     a: [f32; 3],
     b: [f32; 3],
-    /// Metres from the begin of the cut to `a` and to `b`, height.
+    /// Distances in meters along the curtain to `a` and `b`, and the height.
     measures: [f32; 3],
     look: [u8; 4],
 }
@@ -225,7 +225,7 @@ impl Record for Curtain {
 }
 
 impl Curtain {
-    /// A piece from `a` to `b` that begins so many metres after the begin of the cut.
+    /// A segment from `a` to `b` that starts `along` meters into the curtain.
     pub(crate) fn new(a: Vec3, b: Vec3, along: f32, height: f32) -> Self {
         Self {
             a: a.to_array(),

@@ -1,4 +1,4 @@
-//! With less motion nothing flies, turns or blinks: what changed wears a frame for a moment instead.
+//! With reduced motion, briefly outlines changed objects instead of animating them.
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
@@ -10,9 +10,9 @@ use super::selection::{Outline, outlines, show_outlines};
 use super::{Animating, CurrentScene, ReducedMotion};
 use crate::theme::palette::MaterialId;
 
-/// Seconds for which the frame is worn.
+/// How long an outline is shown, in seconds.
 const WORN: f32 = 1.2;
-/// Things that wear one at most: more would flicker.
+/// Maximum number of outlines, to avoid flicker.
 const MOST: usize = 24;
 
 pub(super) fn plugin(app: &mut App) {
@@ -22,7 +22,7 @@ pub(super) fn plugin(app: &mut App) {
 #[derive(Default)]
 struct View {
     before: Option<States>,
-    /// What changed, and when that is old.
+    /// Recently changed objects, and when each outline expires.
     fresh: Vec<(Thing, f32)>,
 }
 
@@ -50,7 +50,7 @@ fn draw(
     show_outlines(&mut zone, worn, MaterialId::Traffic);
 }
 
-/// How replicas and nodes stand.
+/// Each replica's role and each node's health.
 type States = (Vec<(ReplicaId, Role)>, Vec<(NodeId, Health)>);
 
 fn states(scene: &SceneState) -> States {
@@ -61,7 +61,7 @@ fn states(scene: &SceneState) -> States {
     )
 }
 
-/// Those that stand otherwise than before.
+/// The replicas and nodes whose state changed.
 fn changed<'a>(before: &'a States, now: &'a States) -> impl Iterator<Item = Thing> + 'a {
     let replicas = before.0.iter().zip(&now.0).filter(|(old, new)| old != new);
     let nodes = before.1.iter().zip(&now.1).filter(|(old, new)| old != new);

@@ -1,4 +1,4 @@
-//! Jobs that start fly from the lane to their GPUs; above a rate that the eye can follow, nothing flies.
+//! Animates starting jobs from the queue to their GPUs, unless they start too often to follow.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -23,11 +23,11 @@ const APART: f32 = 0.045;
 const ALL_LEAVE: f32 = 0.28;
 /// The job in the spotlight takes this many times as long.
 const SLOWER: f32 = 3.5;
-/// Seconds for which it is told who flies where.
+/// How long the label of a starting job is shown, in seconds.
 const TOLD: f32 = 1.8;
-/// Starts per second above which nothing flies.
+/// Above this many starts per second, the animation is skipped.
 const MOST_PER_SECOND: usize = 40;
-/// Blocks that fly at once at most.
+/// Maximum number of blocks in flight.
 const MOST_BLOCKS: usize = 160;
 
 pub(super) fn plugin(app: &mut App) {
@@ -35,23 +35,23 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, (take_off, fly).chain().in_set(Animating));
 }
 
-/// Blocks in the air, and the slots that wait for them.
+/// The job blocks in flight, and their destination slots.
 #[derive(Resource, Default)]
 pub(crate) struct Flights {
     blocks: Vec<Block>,
     awaited: BTreeMap<(NodeId, u8), u8>,
     recent: VecDeque<f32>,
-    /// Who flies where, and until when that is told.
+    /// The label of a starting job, and when it expires.
     tag: Option<(Label, f32)>,
 }
 
 impl Flights {
-    /// The colour of the job that is on its way to a slot.
+    /// The color of the job that is flying to a slot.
     pub(super) fn awaited(&self, node: NodeId, slot: u8) -> Option<u8> {
         self.awaited.get(&(node, slot)).copied()
     }
 
-    /// Who flies where, in words.
+    /// The label that says which job is starting where.
     pub(crate) fn tag(&self) -> Option<&Label> {
         self.tag.as_ref().map(|tag| &tag.0)
     }
@@ -118,7 +118,7 @@ fn take_off(
     }
 }
 
-/// `Job 11 starts on n17`, or how many more nodes it goes to.
+/// Text such as `Job 11 starts on n17`, with a count of any further nodes.
 fn words(scene: &SceneState, job: JobId, slots: &[(NodeId, u8)]) -> String {
     let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect();
     let first = nodes.first().map_or_else(String::new, |node| scene.node_name(*node));

@@ -1,4 +1,4 @@
-//! Messages on their way, each kind in its own shape, and bursts where one was lost.
+//! Draws in-flight messages, with one shape per kind, and bursts where messages are lost.
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
@@ -15,14 +15,14 @@ use super::{Animating, CurrentScene, ReducedMotion, ease_out};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
-/// Seconds of a burst.
+/// The duration of a burst, in seconds.
 const BURST: f32 = 0.38;
 /// The reach of a burst's rays.
 const BURST_RADIUS: f32 = 0.17;
-/// Bursts that are closer than this, or more than these, would merge into a blob.
+/// Minimum distance between bursts, so that they don't merge.
 const BURSTS_APART: f32 = 0.8;
 const MOST_BURSTS: usize = 4;
-/// So many messages have their shapes and ways; the rest would only be a cloud, and is drawn as specks.
+/// Maximum number of messages drawn with shapes and paths. The rest are drawn as dots.
 const SHAPED: usize = 240;
 /// Beside racks at a smaller scale than this, a message's shape would hide a whole node, so it is a speck.
 const SMALLEST_SHAPED: f32 = 0.5;
@@ -31,7 +31,7 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(Animating));
 }
 
-/// A message that was lost at a point of its way.
+/// The animation of a message lost in transit.
 struct Burst {
     way: Way,
     progress: f32,
@@ -79,14 +79,14 @@ fn draw(
         }
     }
     for burst in &view.bursts {
-        // With less motion it stands still while it lasts.
+        // With reduced motion, the burst is static.
         burst.draw(&mut draw_list, if reduced.0 { 0.4 } else { (now - burst.begin) / BURST });
     }
     picture.print(&mut view.zone, &draw_list);
     view.empty = scene.0.messages.is_empty() && !bursting;
 }
 
-/// What was lost since the last scene state: on the curtain, if there is one in its way.
+/// Bursts for newly lost messages, placed on the partition's curtain if it crosses their path.
 fn lost(scene: &SceneState, begin: f32) -> Vec<Burst> {
     let is_lost = |animation: &Animation| matches!(animation, Animation::Lost(_));
     if !scene.animations.iter().any(is_lost) {
@@ -122,7 +122,7 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
     draw_list.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
 
     let ahead = Frame::towards(at, heading).scaled(0.7);
-    // The frame's y points forward: prisms and rings stand across the way.
+    // Point the frame's y axis forward, so that prisms and rings face the direction of travel.
     let forward = ahead.turned(Quat::from_rotation_x(-FRAC_PI_2));
     match message.kind {
         Kind::Append(entries) => {
@@ -153,7 +153,7 @@ impl Burst {
         self.way.at(self.progress)
     }
 
-    /// Short rays that fly apart and fade; the way that was not made is dashed.
+    /// Draws short rays that spread and fade, and a dashed line for the rest of the message's path.
     fn draw(&self, draw_list: &mut DrawList, t: f32) {
         let (at, out) = (self.at(), ease_out(t));
         let pen = Pen::new(MaterialId::CutWall, 2.2).alpha(1.0 - t * t);

@@ -1,7 +1,7 @@
-//! The 3D picture: draws the [`SceneState`] and nothing else.
+//! The 3D scene, drawn entirely from the [`SceneState`].
 //!
-//! Each file draws one kind of thing. Nothing here changes the world; what is pointed at is found by the camera's
-//! room, with the same layout that is drawn.
+//! Each file draws one kind of object, and none changes the world. The `camera` module handles picking, using
+//! the same layout.
 
 mod changes;
 mod control;
@@ -44,7 +44,7 @@ use crate::redraw::RedrawState;
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Animating;
 
-/// What the picture shows now; whoever drives the simulation replaces it.
+/// The scene state to draw, which the driver updates.
 #[derive(Resource, Default)]
 pub(crate) struct CurrentScene(pub SceneState);
 
@@ -52,22 +52,22 @@ pub(crate) struct CurrentScene(pub SceneState);
 #[derive(Resource, Default, PartialEq)]
 pub(crate) struct Hovered(pub Option<Thing>);
 
-/// What is selected; the last is the one that is explained.
+/// The selected objects. The inspector shows the last one.
 #[derive(Resource, Default, PartialEq)]
 pub(crate) struct Selected(pub Vec<Thing>);
 
 impl Selected {
-    /// The thing that is explained.
+    /// The object shown in the inspector.
     pub(crate) fn thing(&self) -> Option<Thing> {
         self.0.last().copied()
     }
 }
 
-/// Waiting jobs that wear a dashed ring: in the baseline they have started.
+/// Pending jobs that have already started in the baseline. They are drawn with a dashed ring.
 #[derive(Resource, Default, PartialEq)]
 pub(crate) struct Ringed(pub Vec<JobId>);
 
-/// Whether the visitor asked for less motion: then everything changes at once.
+/// Whether the user prefers reduced motion, which makes all transitions instant.
 #[derive(Resource, Default)]
 pub(crate) struct ReducedMotion(pub bool);
 
@@ -98,14 +98,14 @@ fn may_move(scene: Res<CurrentScene>, redraw: Res<RedrawState>, studio: Option<R
     scene.is_changed() || !redraw.is_settled() || studio.is_some()
 }
 
-/// Moves a value towards a target by a step; says whether it moved.
+/// Moves a value toward a target by at most `step`, and returns whether it moved.
 fn approach(value: &mut f32, target: f32, step: f32) -> bool {
     let before = *value;
     *value = if target > before { (before + step).min(target) } else { (before - step).max(target) };
     (*value - before).abs() > 0.0
 }
 
-/// Eases a share from 0 to 1: fast first, then slow, without overshoot.
+/// Cubic ease-out for `t` from 0 to 1.
 fn ease_out(t: f32) -> f32 {
     1.0 - (1.0 - t.clamp(0.0, 1.0)).powi(3)
 }

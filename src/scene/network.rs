@@ -1,4 +1,4 @@
-//! Ports of the switches and the cables from spine to leaf: the brighter, the more traffic; cut ones hang loose.
+//! Draws switch ports and spine-to-leaf cables. Brightness shows traffic, and disconnected cables hang loose.
 
 use bevy::prelude::*;
 use switchyard_view::layout::face::RackShape;
@@ -18,7 +18,7 @@ const SPINE_PORTS: usize = 16;
 
 pub(super) type Cache = ZoneCache<Shown>;
 
-/// What the picture depends on: traffic in sixteenths of each switch, and whose cables are loose.
+/// The state that the drawing depends on: each switch's traffic in sixteenths, and which cables are disconnected.
 #[derive(PartialEq, Default)]
 pub(super) struct Shown {
     leaves: Vec<Leaf>,
@@ -31,9 +31,9 @@ struct Leaf {
     place: RackPlace,
     shape: RackShape,
     traffic: u8,
-    /// Its rack is cut off.
+    /// Whether the rack is isolated by a partition.
     cut: bool,
-    /// It doesn't work.
+    /// Whether the switch has failed.
     dead: bool,
 }
 

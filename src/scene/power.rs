@@ -1,4 +1,4 @@
-//! Power feeds: a rail along the foot of the racks that hang on one, with a lamp; dark and crossed out when it fails.
+//! Draws each power feed as a rail with a lamp along the base of its racks. A failed feed is dark and crossed out.
 
 use bevy::prelude::*;
 use switchyard_view::layout::measures::{RACK, RACK_SPACING};
@@ -10,7 +10,7 @@ use super::draw_list::{DrawList, Frame, ZoneCache};
 use crate::render::Picture;
 use crate::theme::palette::MaterialId;
 
-/// Height of the rail over the floor, and how thick it is.
+/// The rail's height above the floor.
 const HEIGHT: f32 = 0.05;
 const THICK: f32 = 0.035;
 
@@ -24,7 +24,7 @@ pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) 
     });
 }
 
-/// The rail of a feed; one for each row, where its racks stand in two.
+/// Draws a feed's rails, one per row of racks.
 fn rails(draw_list: &mut DrawList, scene: &SceneState, feed: &Feed) {
     let places = rack_places(scene.racks.len());
 

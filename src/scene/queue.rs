@@ -13,18 +13,18 @@ use super::{Animating, CurrentScene, Hovered, ReducedMotion, Ringed};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
-/// Seconds in which the lane closes up.
+/// How long the queue takes to close a gap, in seconds.
 const CLOSE_UP: f32 = 0.42;
 /// How far the block under the pointer is lifted.
 const LIFT: f32 = 0.05;
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<LanePlaces>();
-    // A job that starts leaves from where it stood, so flights read the places before they are renewed.
+    // Run after `fly`, which needs each starting job's previous position in the queue.
     app.add_systems(Update, draw.in_set(Animating).after(fly));
 }
 
-/// Where each job stood on the lane when it was drawn last, as metres before the gate.
+/// Each job's last drawn position in the queue lane, in meters from the gate.
 #[derive(Resource, Default)]
 pub(super) struct LanePlaces {
     now: BTreeMap<JobId, f32>,
@@ -33,7 +33,7 @@ pub(super) struct LanePlaces {
 }
 
 impl LanePlaces {
-    /// Where a job stood, if it was drawn.
+    /// A job's last drawn position, if any.
     fn of(&self, job: JobId) -> Option<f32> {
         self.now.get(&job).copied()
     }
@@ -108,7 +108,7 @@ fn draw(
     view.drawn = Some((blocks, lifted));
 }
 
-/// A dashed ring about the foot of a block: rounder than its corners, squarer than an ellipse, which those would pierce.
+/// Draws a dashed superellipse around a block's base. An ellipse would intersect the block's corners.
 fn draw_ring(draw_list: &mut DrawList, foot: &Frame, block: &Block) {
     let point = |step: u8| {
         let round = Vec2::from_angle(f32::from(step) / 32.0 * std::f32::consts::TAU);

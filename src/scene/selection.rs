@@ -63,7 +63,7 @@ fn outline_subjects(
     show_outlines(&mut zone, faces.map(|bounds| (bounds.pose, bounds.size)).collect(), MaterialId::Lamp);
 }
 
-/// A box about something: its underside, and its size.
+/// A bounding box, as the pose of its base and its size.
 pub(super) type Outline = (Pose, Vec3);
 
 pub(super) fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outline>, material: MaterialId) {
@@ -74,7 +74,7 @@ pub(super) fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outlin
     });
 }
 
-/// The boxes about a thing: a job has one on each of its GPUs.
+/// The outline boxes of an object. A running job has one per GPU.
 pub(super) fn outlines(scene: &SceneState, thing: Thing) -> Vec<Outline> {
     let margin = Vec3::splat(0.02);
     let boxes = match (bounds_of(scene, thing), thing) {

@@ -1,4 +1,4 @@
-//! Storage and accounting beside the control plane: barrels and a box, with the pipes that lead there and what waits in them.
+//! Draws the storage and accounting services as barrels and a box, with pipes that show their backlogs.
 
 use bevy::prelude::*;
 
@@ -12,7 +12,7 @@ use crate::theme::palette::MaterialId;
 
 /// Sides of a barrel.
 const SIDES: u32 = 20;
-/// Thickness of a pipe in metres.
+/// Pipe thickness in meters.
 const PIPE: f32 = 0.025;
 
 pub(super) type Cache = ZoneCache<(Vec<Service>, Bounds)>;
@@ -32,7 +32,7 @@ fn draw_service(draw_list: &mut DrawList, scene: &SceneState, service: &Service)
     for (i, solid) in solids.iter().enumerate() {
         let frame = Frame::from(solid.pose);
         draw_list.shadow(&frame, 0.8 * solid.size);
-        // The first of the accounting's two is its daemon.
+        // The accounting service's first solid is its daemon.
         if service.kind == ServiceKind::Accounting && i == 0 {
             draw_list.block(&frame, solid.size, 0.02, MaterialId::SwitchBox);
         } else {
@@ -40,7 +40,7 @@ fn draw_service(draw_list: &mut DrawList, scene: &SceneState, service: &Service)
         }
     }
     pipe(draw_list, &service_pipe(scene, service.kind), service.queue);
-    // A dead daemon is the first of the accounting's two, a frozen database the other.
+    // Mark the first solid if the daemon is down, and the last if the database is frozen.
     let ill = if service.state == ServiceState::Down { solids.first() } else { solids.last() };
     ill.into_iter().for_each(|solid| trouble(draw_list, solid, service.state));
 }
@@ -57,12 +57,12 @@ fn barrel(draw_list: &mut DrawList, frame: &Frame, size: Vec3) {
     }
 }
 
-/// A pipe; what waits in it glows from the far end.
+/// Draws a pipe that glows from the far end in proportion to its backlog.
 fn pipe(draw_list: &mut DrawList, line: &[Vec3], queue: f32) {
     let length: f32 = line.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
     let mut left = length;
     for pair in line.windows(2) {
-        // Neighbours overlap a little, so that a bend has no gap.
+        // Segments overlap slightly, so that bends have no gaps.
         let along = (pair[1] - pair[0]).normalize_or_zero() * PIPE * 0.3;
         left -= pair[0].distance(pair[1]);
         let waits = queue > 0.0 && left < length * queue.clamp(0.05, 1.0);
@@ -75,7 +75,7 @@ fn pipe(draw_list: &mut DrawList, line: &[Vec3], queue: f32) {
     }
 }
 
-/// The mark above a service that doesn't do what it is for: two bars, a closed lid, a cross.
+/// Draws the icon of a faulty service: two bars if frozen, a lid if read-only, or a cross if down.
 fn trouble(draw_list: &mut DrawList, solid: &Bounds, state: ServiceState) {
     let above = Frame::at(solid.pose.at + Vec3::Y * (solid.size.y / 2.0) + Vec3::Z * 0.2).scaled(0.8);
     match state {

@@ -1,11 +1,11 @@
-//! Which of the two looks the page wears, and the scene's colours in each.
+//! The light and dark themes, and the scene's colors in each.
 
 pub(crate) mod palette;
 
 use bevy::prelude::*;
 use switchyard_panels::Theme;
 
-/// The look of the page now.
+/// The current theme.
 #[derive(Resource, Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Look(pub(crate) Theme);
 

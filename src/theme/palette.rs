@@ -39,7 +39,7 @@ macro_rules! materials {
         const PLAIN: &[(Finish, u32, u32)] = &[$((Finish::$finish, $dark, $light)),*];
 
         impl MaterialId {
-            /// Its place in the table.
+            /// The index in the material table.
             pub(crate) fn index(self) -> usize {
                 enum Place { $($name),* }
                 let of_job = |group: usize, color: u8| PLAIN.len() + group * ACCOUNTS + usize::from(color) % ACCOUNTS;

@@ -37,7 +37,7 @@ const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
 pub(crate) struct StateExtras(serde_json::Map<String, serde_json::Value>);
 
 impl StateExtras {
-    /// To be called with every frame; `value` is made only while somebody asks for the state.
+    /// Sets a key. Call this every frame. `value` is evaluated only while a script is polling the state.
     pub(crate) fn set(&mut self, key: &str, value: impl FnOnce() -> serde_json::Value) {
         if WATCHED.get() > 0 {
             self.0.insert(key.to_owned(), value());
@@ -45,8 +45,7 @@ impl StateExtras {
     }
 }
 
-/// Acts as a visitor would: an intent as JSON, `"kill_leader"` or `{"set_speed":60}`. Returns what is wrong with it, or
-/// nothing.
+/// Sends an intent as JSON, such as `"kill_leader"` or `{"set_speed":60}`. Returns an error message if it is invalid.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_act(intent: &str) -> Option<String> {
     request_frames();
@@ -59,21 +58,21 @@ pub fn switchyard_act(intent: &str) -> Option<String> {
     }
 }
 
-/// Lets time stop at this moment, in microseconds since the start.
+/// Pauses at this time, in microseconds since the start.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_stop_at(micros: f64) {
     request_frames();
     STOP_AT.set(Some(micros));
 }
 
-/// Lets time pass as fast as the machine can until this moment, in microseconds since the start.
+/// Fast-forwards to this time, in microseconds since the start.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_seek(micros: f64) {
     request_frames();
     SEEK.set(Some(micros));
 }
 
-/// The state as JSON, as of the last frame; empty if nobody has asked for it lately: then it is there with the next frame.
+/// The previous frame's state as JSON. If it hasn't been requested recently, it is empty until the next frame.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_state() -> String {
     request_frames();
@@ -99,7 +98,7 @@ fn take_intents(
     mut intents: MessageWriter<IntentMessage>,
     mut scripted: Local<bool>,
 ) {
-    // They are meant for the run of the first link.
+    // Hold requests until the initial link's run is ready.
     if simulation.is_placeholder {
         return;
     }
@@ -124,7 +123,7 @@ fn take_intents(
     }
     let moment = |micros: f64| (micros >= 0.0).then(|| SimTime::from_micros(micros as u64));
     let [stop_at, seek] = [STOP_AT.take(), SEEK.take()].map(|asked| asked.map(moment));
-    // The first screen opens later than at zero. A script whose first moment lies before that gets the run from its start.
+    // The initial run opens after time zero. Restart it if a script's first target time is earlier.
     if let Some(first) = [stop_at, seek].into_iter().flatten().flatten().min()
         && !std::mem::replace(&mut *scripted, true)
         && first < FIRST_MOMENT
@@ -145,7 +144,7 @@ struct State<'a> {
     playing: bool,
     speed: f64,
     reached: f64,
-    /// Only while time stands still: it is of no use otherwise, and costs.
+    /// Computed only while paused, since it is expensive and otherwise immediately stale.
     digest: Option<String>,
     leader: Option<char>,
     term: Option<u64>,
@@ -171,7 +170,7 @@ struct State<'a> {
     waiting: Vec<(u64, String)>,
     import: Option<&'a ImportView>,
     files: &'a [FileRow],
-    /// The share that is done, while files are read.
+    /// The fraction read so far, while files are loading.
     reading: Option<f32>,
     selected: Option<Thing>,
     notice: &'a str,
@@ -200,7 +199,7 @@ struct NodeState<'a> {
     running: usize,
 }
 
-/// Reasons told of the first jobs in the queue.
+/// Number of pending jobs whose reasons are reported.
 const WAITING_TOLD: usize = 5;
 
 fn publish(

@@ -1,4 +1,4 @@
-//! The page in its surroundings (`web/shell/guest.mjs`): follows options and preferences, and leaves a host what is the host's.
+//! Applies embedding options and user preferences from `web/shell/guest.mjs`, without interfering with the host page.
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -15,7 +15,7 @@ use crate::panels::Page;
 use crate::scene::ReducedMotion;
 use crate::theme::Look;
 
-/// The surroundings in this frame.
+/// The host page and browser settings for this frame.
 #[derive(Resource, Default, PartialEq)]
 pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
@@ -45,7 +45,7 @@ fn follow(
 ) {
     let now = browser.surroundings();
     let Some(CurrentSurroundings(before)) = around.replace_if_neq(CurrentSurroundings(now)) else { return };
-    // The visitor's own choice of a theme stands until the surroundings change theirs.
+    // Keep the user's chosen theme until the host or system theme changes.
     if now.light != before.light {
         look.0 = if now.light { Theme::Light } else { Theme::Dark };
     }
@@ -53,7 +53,7 @@ fn follow(
     page.0.controls = now.controls;
 }
 
-/// Under reduced motion a framed page plays only once somebody asks for it.
+/// With reduced motion, keeps an embedded page paused until playback is requested.
 fn hold_autoplay(
     around: Res<CurrentSurroundings>,
     mut requests: MessageReader<PlayRequested>,

@@ -1,4 +1,4 @@
-//! Tells in words, outside the canvas, what changes: for those who listen instead of looking.
+//! Announces changes to screen readers through an ARIA live region.
 
 use bevy::prelude::*;
 use switchyard_actions::pace;
@@ -23,9 +23,9 @@ struct Told {
     announcer: Announcer,
     run: Option<u64>,
     seen: Seen,
-    /// Whether the world is on its way to another moment; what it passes is no news.
+    /// Whether a seek is in progress. Events passed during a seek aren't announced.
     jumping: bool,
-    /// The moment of the act whose baseline has been told.
+    /// The time of the action whose baseline comparison was announced.
     compared: Option<SimTime>,
 }
 
@@ -56,7 +56,7 @@ fn tell(
     }
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
-        // A lab's step says what its button has done.
+        // Skip captions during a lab, whose steps already describe each action.
         let planned = &simulation.source.scenario.interventions;
         let news = before.news(world, planned, page.0.captions() && !lesson.is_active()).into_iter();
         for (topic, text) in news.filter(|(topic, _)| *topic != Topic::Act || !lesson.is_active()) {

@@ -1,4 +1,4 @@
-//! The page around the canvas: what it may ask and hand over, and what it is told.
+//! The interface between the app and the HTML page around the canvas.
 
 pub(crate) mod exports;
 pub(crate) mod guest;

@@ -1,4 +1,4 @@
-//! The size of the visitor's text, which projector mode and a figure in full screen raise too.
+//! Scales the page for the user's text size, projector mode and full-screen figures.
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -10,9 +10,9 @@ use crate::browser::Browser;
 use crate::export::Studio;
 use crate::panels::Page;
 
-/// The text size that browsers begin with, in pixels.
+/// The default browser font size, in pixels.
 const USUAL_PX: f32 = 16.0;
-/// The smallest and the largest share of it that the page follows.
+/// Minimum and maximum text scale, relative to the default size.
 const SIZES: (f32, f32) = (0.75, 2.0);
 
 pub(super) fn plugin(app: &mut App) {
@@ -35,7 +35,7 @@ pub(super) fn plugin(app: &mut App) {
     );
 }
 
-/// Has all that is measured in logical pixels grow, as the browser's zoom does.
+/// Scales everything measured in logical pixels, like browser zoom.
 fn grow(mut window: Mut<Window>, scale: f32) {
     let wished = window.resolution.base_scale_factor() * scale;
     if (window.scale_factor() - wished).abs() > 0.001 {

@@ -11,9 +11,9 @@ use switchyard_engine::run_source::JobSource;
 use crate::app::AppSystems;
 use crate::driver::Simulation;
 
-/// How often the report is renewed.
+/// Seconds between report updates.
 const EVERY_SECS: f32 = 2.0;
-/// How many of the last events it tells.
+/// Number of recent events in the report.
 const EVENTS: usize = 20;
 
 thread_local! {
@@ -21,13 +21,13 @@ thread_local! {
     static RUN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// The run as it last was: scenario, seed, interventions, the last events.
+/// The latest report on the run: scenario, seed, interventions and recent events.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_report() -> String {
     REPORT.with_borrow(String::clone)
 }
 
-/// What it takes to take the run up again, as JSON; empty if it is of somebody's trace.
+/// The JSON needed to restore the run. Empty for a run of an imported trace.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_run() -> String {
     RUN.with_borrow(String::clone)

@@ -16,7 +16,7 @@ pub fn switchyard_open_file(name: &str, bytes: &js_sys::Uint8Array) {
     }
 }
 
-/// Hands over a file that the shell stores under this number.
+/// Opens a file that the JavaScript shell stores under this ID.
 #[wasm_bindgen]
 pub fn switchyard_open_stored(name: &str, size: f64, id: u32) {
     offer_stored(name, size as u64, id);

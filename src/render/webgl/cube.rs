@@ -1,27 +1,27 @@
-//! The one mesh that all boxes share: a box with chamfers, whose corners say how they follow a box's size.
+//! The chamfered mesh that all boxes share. Each vertex encodes how it moves with a box's size.
 
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
 use crate::render::record::Field;
 
-/// A corner of the shared box.
+/// A vertex of the shared box mesh.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, PartialEq, Pod, Zeroable)]
 pub(super) struct CubeCorner {
-    /// -1 or 1 to the sides, 0 or 1 for the height.
+    /// The corner of the box: -1 or 1 for x and z, and 0 or 1 for y.
     side: [i8; 4],
-    /// Along which axes it is drawn in by the chamfer.
+    /// The axes along which the chamfer insets this vertex.
     inset: [i8; 4],
     normal: [i8; 4],
 }
 
 impl CubeCorner {
-    /// Its fields, in their order.
+    /// The vertex attributes, in memory order.
     pub(super) const FIELDS: &'static [Field] = &[Field::Snorm8x4; 3];
 }
 
-/// A corner by its side and its inset.
+/// A vertex as its `side` and `inset`.
 type Point = ([i8; 3], [i8; 3]);
 
 /// All triangles of the box, three corners each.
@@ -39,7 +39,7 @@ pub(super) fn cube() -> Vec<CubeCorner> {
         face(&mut out, &[side(-1, 0), side(1, 0), side(1, 1), side(-1, 1)]);
         face(&mut out, &[side(-1, 1), side(1, 1), ([s, 1, 1], [1, 0, 1]), ([s, 1, -1], [1, 0, 1])]);
         for t in [-1, 1] {
-            // Upright edges, and the corners above them.
+            // The vertical edges and their top corners.
             let (a, b) = (|y: i8| ([s, y, t], [0, y, 1]), |y: i8| ([s, y, t], [1, y, 0]));
             face(&mut out, &[a(0), b(0), b(1), a(1)]);
             face(&mut out, &[a(1), b(1), ([s, 1, t], [1, 0, 1])]);
@@ -50,7 +50,7 @@ pub(super) fn cube() -> Vec<CubeCorner> {
 
 /// Adds a flat face, its corners counter-clockwise as seen from outside.
 fn face(out: &mut Vec<CubeCorner>, points: &[Point]) {
-    // On a box of 2 x 2 x 2 metres with a chamfer of half a metre.
+    // Compute positions on a 2 × 2 × 2 m box with a 0.5 m chamfer.
     let place = |&(side, inset): &Point| {
         let part = |i: usize| f32::from(side[i]) * (1.0 - 0.5 * f32::from(inset[i]));
         let high = f32::from(side[1]) * (2.0 - 0.5 * f32::from(inset[1]));

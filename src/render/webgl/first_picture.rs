@@ -1,4 +1,4 @@
-//! The first frames find the canvas's size and lay the panels out behind the loading card; then the page is ready.
+//! Startup frames, which size the canvas and lay out the panels behind the loading card.
 
 use bevy::prelude::*;
 
@@ -12,18 +12,18 @@ const FIRST_SHOWN: u32 = 2;
 pub(super) struct Painted(u32);
 
 impl Painted {
-    /// Nobody sees the frames before, and without a graphics card their scene would take a second.
+    /// Whether frames are visible yet. Earlier ones skip the scene, which can take a second to render without a GPU.
     pub(super) const fn is_shown(&self) -> bool {
         self.0 >= FIRST_SHOWN
     }
 }
 
-/// Whether the first picture is still to come.
+/// Whether the first visible frame is still to be painted.
 pub(super) fn is_due(painted: Res<Painted>) -> bool {
     painted.0 <= FIRST_SHOWN
 }
 
-/// Counts a frame, and tells the page when it was the first picture.
+/// Counts a frame, and notifies the page after the first visible one.
 pub(super) fn count(mut painted: ResMut<Painted>, opener: NonSend<Opener>) {
     if !painted.is_shown() && opener.holds_first_picture() {
         return;

@@ -1,4 +1,4 @@
-//! The browser's WebGL, with as much of it as the painters need.
+//! A minimal wrapper around the browser's graphics context.
 
 use bevy::prelude::UVec2;
 use wasm_bindgen::JsCast as _;
@@ -6,17 +6,17 @@ use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Context, WebGlBuffer,
 
 use crate::render::record::Field;
 
-/// The largest screens have more pixels than a notebook's graphics can fill: along an edge no more than this are drawn.
+/// Maximum render width or height in pixels, since a laptop GPU can't fill the largest screens.
 const MOST_PIXELS: u32 = 3_840;
 
-/// The canvas and what draws on it.
+/// The canvas and its rendering context.
 pub(super) struct Gl {
     pub(super) context: Context,
     canvas: HtmlCanvasElement,
 }
 
 impl Field {
-    /// Numbers, their type, whether they are shares, and bytes in all.
+    /// The component count, component type, normalized flag and size in bytes.
     const fn shape(self) -> (i32, u32, bool, i32) {
         match self {
             Self::Floats(count) => (count, Context::FLOAT, false, 4 * count),
@@ -55,8 +55,7 @@ impl Gl {
         size
     }
 
-    /// Compiles a program from the texts of its two shaders. They are compiled while others are handed over; what is wrong is
-    /// told by [`Gl::check`].
+    /// Starts compiling a shader program without waiting for it. [`Gl::check`] reports any errors.
     pub(super) fn program(&self, vertex: &str, fragment: &str) -> Result<WebGlProgram, String> {
         let gl = &self.context;
         let program = gl.create_program().ok_or("the WebGL context was lost")?;
@@ -70,7 +69,7 @@ impl Gl {
         Ok(program)
     }
 
-    /// Waits for a program, and says why there is none.
+    /// Waits for a program to link, and returns the error if it fails.
     pub(super) fn check(&self, program: &WebGlProgram) -> Result<(), String> {
         let gl = &self.context;
         if gl.get_program_parameter(program, Context::LINK_STATUS).is_truthy() {
@@ -86,8 +85,8 @@ impl Gl {
         self.context.create_buffer().ok_or_else(|| "the WebGL context was lost".to_owned())
     }
 
-    /// Describes the records of the bound buffer to the bound vertex array, from a location on. A record belongs to a corner,
-    /// or to a whole thing.
+    /// Sets up vertex attributes for the bound buffer, starting at location `first`. They are per instance if
+    /// `each_thing` is set, and per vertex otherwise.
     pub(super) fn describe(&self, first: u32, fields: &[Field], each_thing: bool) {
         let gl = &self.context;
         let stride = fields.iter().map(|field| field.shape().3).sum();

@@ -1,4 +1,4 @@
-//! A list of the canvas on the graphics card: a buffer that is written where the list changed.
+//! A GPU buffer that mirrors an arena by uploading only the changed ranges.
 
 use bytemuck::Zeroable;
 use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlVertexArrayObject};
@@ -8,7 +8,7 @@ use super::gl::Gl;
 use crate::render::arena::Arena;
 use crate::render::record::Record;
 
-/// Corners of a strip that makes a rectangle.
+/// Number of vertices in a triangle strip that forms a quad.
 const STRIP: i32 = 4;
 
 /// What a record is drawn as.
@@ -17,11 +17,11 @@ pub(super) enum Shape {
     Triangle,
     /// The shared box.
     Cube,
-    /// A rectangle, whose corners the shader finds.
+    /// A quad whose vertices the shader computes.
     Strip,
 }
 
-/// A list on the card.
+/// A GPU buffer of records.
 pub(super) struct List {
     buffer: WebGlBuffer,
     array: WebGlVertexArrayObject,

@@ -22,7 +22,7 @@ use crate::driver::FrameCost;
 use crate::export::Studio;
 use crate::redraw::{RedrawState, is_awake};
 
-/// Everything that draws.
+/// The rendering context and the scene and panel renderers.
 struct Painters {
     gl: Gl,
     scene: ScenePainter,
@@ -44,7 +44,7 @@ pub(super) fn plugin(app: &mut App) {
     }
 }
 
-/// If that can't be, which failure page fits, and why.
+/// Creates the renderers. An error holds the name of the failure page and the reason.
 fn open() -> Result<Painters, (&'static str, String)> {
     let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
     let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));

@@ -1,4 +1,4 @@
-//! Paints the panels: triangles and textures as egui hands them over.
+//! Renders the panels from egui's meshes and textures.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ pub(super) struct PanelPainter {
     vertices: WebGlBuffer,
     indices: WebGlBuffer,
     textures: BTreeMap<TextureId, WebGlTexture>,
-    /// What was painted last, and is painted again until egui has drawn anew.
+    /// The latest batches, reused until egui produces new output.
     pieces: Vec<Piece>,
 }
 
@@ -54,7 +54,8 @@ impl PanelPainter {
         Ok(Self { program, size, array, vertices, indices, textures: BTreeMap::new(), pieces: Vec::new() })
     }
 
-    /// Paints over what is there. `window` has the pixels that egui knows of, `size` those that are drawn.
+    /// Paints the panels over the scene. `window` is the size in pixels that egui assumes, and `size` is the
+    /// render size.
     pub(super) fn paint(
         &mut self,
         gl: &Gl,
@@ -74,7 +75,7 @@ impl PanelPainter {
         context.enable(Context::BLEND);
         context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_ALPHA);
         context.use_program(Some(&self.program));
-        // A folded page has no height.
+        // A collapsed page has zero height.
         let points = window.max(UVec2::ONE).as_vec2() / pixels_per_point;
         context.uniform2f(self.size.as_ref(), points.x, points.y);
         context.bind_vertex_array(Some(&self.array));
@@ -91,7 +92,7 @@ impl PanelPainter {
         }
         let scale = size.as_vec2() / points;
         for piece in &self.pieces {
-            // Whole pixels, counted from below.
+            // The scissor rectangle is in whole pixels, measured from the bottom.
             let left = (piece.clip.min.x * scale.x).round().clamp(0.0, size.x as f32);
             let right = (piece.clip.max.x * scale.x).round().clamp(left, size.x as f32);
             let top = (piece.clip.min.y * scale.y).round().clamp(0.0, size.y as f32);
@@ -112,14 +113,14 @@ impl PanelPainter {
         textures_delta.clear();
     }
 
-    /// Follows a change of a texture, or of a part of it.
+    /// Applies a full or partial texture update.
     fn change(&mut self, gl: &Gl, id: TextureId, change: &ImageDelta) {
         let (gl, kind) = (&gl.context, Context::TEXTURE_2D);
         let ImageData::Color(image) = &change.image;
         let [width, height] = image.size.map(|edge| edge as i32);
         let bytes = Some(bytemuck::cast_slice(image.pixels.as_slice()));
         let (format, part) = (Context::RGBA, Context::UNSIGNED_BYTE);
-        // What can go wrong here are wrong sizes, and then egui would be at fault.
+        // These calls fail only if egui supplies wrong sizes.
         if let Some([x, y]) = change.pos {
             gl.bind_texture(kind, self.textures.get(&id));
             let _ = gl.tex_sub_image_2d_with_i32_and_i32_and_u32_and_type_and_opt_u8_array(
@@ -154,7 +155,7 @@ impl PanelPainter {
     }
 }
 
-/// All meshes in one list of vertices and one of indices; neighbours that look alike are one piece.
+/// Merges all meshes into one vertex list and one index list, batching adjacent meshes with the same render state.
 fn joined(jobs: Vec<ClippedPrimitive>) -> (Vec<Vertex>, Vec<u32>, Vec<Piece>) {
     let (mut vertices, mut indices, mut pieces) = (Vec::new(), Vec::new(), Vec::<Piece>::new());
     for ClippedPrimitive { clip_rect, primitive } in jobs {

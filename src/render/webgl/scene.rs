@@ -39,7 +39,7 @@ struct Programs {
     glow: WebGlProgram,
 }
 
-/// The text of a shader: what all share, and its own parts.
+/// Concatenates the shared shader source with a shader's own parts.
 macro_rules! shader {
     ($($part:literal),*) => {
         &[include_str!("../../../assets/shaders/common.glsl") $(, include_str!(concat!("../../../assets/shaders/", $part)))*]
@@ -108,7 +108,7 @@ impl ScenePainter {
         gl.context.flush();
     }
 
-    /// Paints all of it onto an empty canvas of this size.
+    /// Renders the scene onto an empty canvas of this size.
     pub(super) fn paint(
         &mut self,
         gl: &Gl,

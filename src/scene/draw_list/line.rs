@@ -18,7 +18,7 @@ impl DrawList {
         self.fading(points, pen, (1.0, 1.0));
     }
 
-    /// A line through points that fades from `alphas.0` at its begin to `alphas.1` at its end.
+    /// A polyline that fades from `alphas.0` at its start to `alphas.1` at its end.
     pub(crate) fn fading(&mut self, points: &[Vec3], pen: Pen, alphas: (f32, f32)) {
         let last = points.len().saturating_sub(1).max(1) as f32;
         let alpha = |i: usize| alphas.0 + (alphas.1 - alphas.0) * i as f32 / last;
@@ -29,7 +29,7 @@ impl DrawList {
         }
     }
 
-    /// A part of a flat circle, as shares of the full turn from the front.
+    /// A horizontal arc. `from` and `to` are fractions of a full turn, starting at the front.
     pub(crate) fn circle(&mut self, middle: Vec3, radius: f32, from: f32, to: f32, pen: Pen) {
         let steps = ((to - from).abs() * 56.0).ceil().max(1.0) as usize;
         let points: Vec<Vec3> = (0..=steps)
@@ -41,7 +41,7 @@ impl DrawList {
         self.path(&points, pen);
     }
 
-    /// The edges of a box that stands on the middle of its underside.
+    /// The edges of a box anchored at its bottom center.
     pub(crate) fn outline(&mut self, frame: &Frame, size: Vec3, pen: Pen) {
         let (x, z) = (size.x / 2.0, size.z / 2.0);
         let corners = [(-x, -z), (x, -z), (x, z), (-x, z)];

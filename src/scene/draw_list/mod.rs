@@ -1,7 +1,7 @@
 //! What a part of the picture is drawn with: volumes, lines and halos.
 //!
-//! The scene is drawn in zones (a rack, the control plane, the lane ...). A zone that changed is drawn anew as plain
-//! lists; one that did not is not touched.
+//! The scene is drawn in zones, such as a rack, the control plane or the queue. Only zones that changed
+//! rebuild their draw lists.
 
 mod front;
 mod light;

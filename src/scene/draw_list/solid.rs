@@ -1,4 +1,4 @@
-//! Volumes with flat faces: chamfered boxes, prisms, rings, and what is made of them.
+//! Flat-shaded solids: chamfered boxes, prisms, rings and shapes built from them.
 
 use std::f32::consts::TAU;
 
@@ -8,7 +8,7 @@ use switchyard_view::layout::pose::Pose;
 use crate::render::{Block, DrawList, Glow, Opacity, Triangle};
 use crate::theme::palette::MaterialId;
 
-/// A frame to build in: y is up, the origin is the middle of the underside.
+/// A local coordinate frame, with y up and the origin at the shape's bottom center.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Frame {
     at: Vec3,
@@ -23,28 +23,28 @@ impl From<Pose> for Frame {
 }
 
 impl Frame {
-    /// A frame at a point, without turn.
+    /// An unrotated frame at a point.
     pub(crate) fn at(at: Vec3) -> Self {
         Self { at, turn: Quat::IDENTITY, scale: 1.0 }
     }
 
-    /// A frame at a point that looks along a direction with its -z.
+    /// A frame at a point, with -z pointing along `direction`.
     pub(crate) fn towards(at: Vec3, direction: Vec3) -> Self {
         let up = if direction.y.abs() > 0.99 { Vec3::X } else { Vec3::Y };
         Self { at, turn: Transform::default().looking_to(direction, up).rotation, scale: 1.0 }
     }
 
-    /// The frame moved within itself.
+    /// Translates the frame in local space.
     pub(crate) fn moved(&self, by: Vec3) -> Self {
         Self { at: self.point(by), ..*self }
     }
 
-    /// The frame turned within itself.
+    /// Rotates the frame in local space.
     pub(crate) fn turned(&self, by: Quat) -> Self {
         Self { turn: self.turn * by, ..*self }
     }
 
-    /// A point of the frame in the world.
+    /// Transforms a point from local to world space.
     pub(crate) fn point(&self, local: Vec3) -> Vec3 {
         self.at + self.turn * local * self.scale
     }
@@ -75,7 +75,7 @@ impl Frame {
 }
 
 impl DrawList {
-    /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
+    /// A box anchored at its bottom center, with chamfered top and vertical edges.
     pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
         self.blocks.push(frame.block(size, chamfer, material));
     }
@@ -85,7 +85,7 @@ impl DrawList {
         self.blocks.push(frame.block(size, chamfer, material).with_dark_foot(0.6));
     }
 
-    /// A flat convex face; its winding is turned so that it looks away from `inside`.
+    /// A flat convex polygon, wound to face away from `inside`.
     pub(crate) fn face(&mut self, points: &[Vec3], inside: Vec3, material: MaterialId) {
         let normal = (points[1] - points[0]).cross(points[2] - points[0]).normalize_or(Vec3::Y);
         let outward = normal.dot(points[0] - inside) >= 0.0;
@@ -141,8 +141,7 @@ impl DrawList {
         }
     }
 
-    /// A prism or a stump of a pyramid with `sides` sides, standing on its underside; a radius of 0 on top makes
-    /// a pyramid.
+    /// An upright prism or frustum with `sides` sides. A top radius of 0 makes a pyramid.
     pub(crate) fn prism(
         &mut self,
         frame: &Frame,
@@ -173,7 +172,7 @@ impl DrawList {
         }
     }
 
-    /// A ball of a few flat faces.
+    /// A low-poly sphere.
     pub(crate) fn ball(&mut self, at: Vec3, radius: f32, material: MaterialId) {
         let (rings, sides) = (5, 10);
         let point = |i: u32, j: u32| {
@@ -192,7 +191,7 @@ impl DrawList {
         }
     }
 
-    /// A ring of `sides` pieces with a square section; it lies flat about the frame's y axis.
+    /// A ring around the frame's y axis, with `sides` segments and a square cross section.
     pub(crate) fn ring(&mut self, frame: &Frame, sides: u32, radius: f32, tube: f32, material: MaterialId) {
         for i in 0..sides {
             let section = |k: u32| {

@@ -31,7 +31,7 @@ use crate::theme::palette::MaterialId;
 const RISE: f32 = 0.26;
 const SINK: f32 = 0.32;
 const FALL: f32 = 0.5;
-/// Part of each second for which the mark of a suspect is bright.
+/// The fraction of each second for which a suspect node's icon is lit.
 const BRIGHT: f32 = 0.6;
 /// A rack gets its fine details at the first of these widths, in pixels, and loses them at the second. The gap prevents flicker.
 const CLOSE: (f32, f32) = (260.0, 230.0);
@@ -70,7 +70,7 @@ struct Drawn {
     open: Option<NodeId>,
     /// The job under the pointer.
     lifted: Option<JobId>,
-    /// Whether the marks of suspects are bright.
+    /// Whether the blinking icons of suspect nodes are lit.
     bright: bool,
     is_close: bool,
 }
@@ -128,7 +128,7 @@ const fn chip_material(has_traffic: bool) -> MaterialId {
     if has_traffic { MaterialId::Lamp } else { MaterialId::IdleOutline }
 }
 
-/// A node between two states.
+/// A node's animation state.
 #[derive(Clone, Default)]
 struct NodeView {
     slots: Vec<SlotView>,
@@ -136,14 +136,14 @@ struct NodeView {
     fall: f32,
 }
 
-/// A slot between two states.
+/// A slot's animation state.
 #[derive(Clone, Copy, Default)]
 struct SlotView {
     /// The job on it, also while it drains.
     run: Option<Run>,
     /// How far it has filled, 0 to 1.
     level: f32,
-    /// Whether a job is on its way to it.
+    /// The color of the job flying to this slot, if any.
     awaits: Option<u8>,
 }
 
@@ -206,7 +206,7 @@ fn runs_here(rack: &Rack, job: JobId) -> bool {
 }
 
 impl RackView {
-    /// Moves everything towards what the rack is now; says whether anything moved.
+    /// Advances animations toward the rack's current state, and returns whether anything moved.
     fn step(&mut self, rack: &Rack, flights: &Flights, seconds: f32) -> bool {
         let mut moved = false;
         self.nodes.resize_with(rack.nodes.len(), NodeView::default);
@@ -242,7 +242,7 @@ impl SlotView {
         let target = if awaits.is_some() { None } else { slot.run.filter(Run::is_lit) };
         match target {
             Some(run) if self.run.is_none_or(|shown| shown.job != run.job) => {
-                // Another job at once: it rises from low, so that the change is seen.
+                // A different job took the slot, so restart from a low level to make the change visible.
                 self.level = self.level.min(0.3);
                 self.run = Some(run);
                 moved = true;
@@ -250,7 +250,7 @@ impl SlotView {
             }
             Some(run) => {
                 moved |= approach(&mut self.level, 1.0, seconds / RISE);
-                // The same job, perhaps in another colour.
+                // The same job, possibly in a different color.
                 self.run = Some(run);
             }
             None => {
