@@ -1,9 +1,9 @@
-//! Debian's package manager, used where nobody need be asked.
+//! Installs Debian packages when that is possible without prompting.
 
 use crate::problem::Outcome;
 use crate::run::{answer, command, run};
 
-/// Whether packages may be installed without asking: there is apt, and we are root.
+/// Whether apt is available and we are root, so that installing needs no prompt.
 pub(crate) fn may_be_used() -> bool {
     answer("apt-get", &["--version"]).is_some() && answer("id", &["-u"]).as_deref() == Some("0")
 }
@@ -14,7 +14,7 @@ pub(crate) fn is_ubuntu() -> bool {
     release.lines().any(|line| line.starts_with("ID") && line.contains("ubuntu"))
 }
 
-/// Installs packages of the system.
+/// Installs system packages.
 pub(crate) fn install(packages: &[&str]) -> Outcome {
     run(command("apt-get").args(["-qq", "update"]))?;
     run(command("apt-get")

@@ -1,9 +1,9 @@
-//! What the command line of `cargo xtask` means.
+//! Parses the arguments of `cargo xtask`.
 
 use crate::problem::{Outcome, Problem};
 use crate::test::Plan;
 
-/// The answer to `cargo xtask help`.
+/// The output of `cargo xtask help`.
 pub(crate) const HELP: &str = "\
 Build, serve, and test Switchyard
 
@@ -37,7 +37,7 @@ Options:
 
 The first build takes several minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 
-/// The port on which the site is served unless the visitor says otherwise.
+/// The default port for serving the site.
 const PORT: u16 = 8080;
 
 /// One thing that `cargo xtask` can do.
@@ -47,24 +47,24 @@ pub(crate) enum Task {
     Help,
     /// Build the site.
     Build {
-        /// As it is published.
+        /// Use the release build.
         release: bool,
     },
     /// Build the site and serve it.
     Serve {
         /// The port on 127.0.0.1.
         port: u16,
-        /// As it is published.
+        /// Use the release build.
         release: bool,
     },
     /// Make the folder that is published.
     Dist {
-        /// Where it will lie.
+        /// The URL where the site will be hosted.
         url: Option<String>,
     },
     /// Build the JavaScript library.
     Engine {
-        /// As it is published.
+        /// Use the release build.
         release: bool,
     },
     /// Add the engine module to the site that Trunk is building.
@@ -76,11 +76,11 @@ pub(crate) enum Task {
         /// The sections and options, which the suite checks.
         arguments: Vec<String>,
     },
-    /// Time scheduler and world in WebAssembly beside native.
+    /// Benchmark the scheduler and the simulation in wasm and natively.
     Measure,
-    /// Weigh the built site.
+    /// Measure the built site's size.
     Size {
-        /// Tell whose the bytes are.
+        /// Break the size down by crate.
         crates: bool,
     },
     /// Package the crates and install the command.
@@ -89,10 +89,10 @@ pub(crate) enum Task {
     CheckPython,
     /// Compare the site with what Trunk builds.
     CheckTrunk {
-        /// As it is published.
+        /// Use the release build.
         release: bool,
     },
-    /// Check the house rules.
+    /// Check the repository's conventions.
     Tidy,
     /// Run the tests and other checks.
     Test(Plan),

@@ -1,4 +1,4 @@
-//! `cargo xtask build`: the site, by cargo and wasm-bindgen.
+//! `cargo xtask build`: builds the site with cargo and wasm-bindgen.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

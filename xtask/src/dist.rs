@@ -6,9 +6,9 @@ use crate::problem::Outcome;
 use crate::run::{command, run, step};
 use crate::{build, docs, engine, node, page, paths, size};
 
-/// Builds, packages and weighs. `url` is where the folder will lie.
+/// Builds and packages the site, then checks its size. `url` is where it will be hosted.
 pub(crate) fn dist(url: Option<&str>) -> Outcome {
-    // Before the long build, not after it.
+    // Do this first, so that a failure doesn't waste a long build.
     node::ensure_packages()?;
     build::build(true)?;
     engine::build(true)?;

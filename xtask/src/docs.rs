@@ -21,7 +21,7 @@ pub(crate) fn docs() -> Outcome {
     Ok(())
 }
 
-/// Replaces `folder` by the manual. If the page lies in the folder above, the manual links to it.
+/// Builds the manual into `folder`, replacing it. The manual links to the app if that is in the parent folder.
 pub(crate) fn build(folder: &Path) -> Outcome {
     let mdbook = mdbook::ensure()?;
     let failed =
@@ -41,7 +41,7 @@ pub(crate) fn build(folder: &Path) -> Outcome {
     })
 }
 
-/// mdBook wants one folder, and the fonts and the icon belong to the page.
+/// Copies the docs and the page's fonts and icon into the single source folder that `mdbook` needs.
 fn gather(root: &Path, source: &Path) -> io::Result<()> {
     if source.exists() {
         fs::remove_dir_all(source)?;
@@ -64,7 +64,7 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     })
 }
 
-/// Adapts mdBook's pages, and answers them by name.
+/// Postprocesses the generated pages and returns them by name.
 fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     let in_site = |path: &str| folder.join("..").join(path).is_file();
     let in_repository = |path: &str| paths::root().join(path).exists();

@@ -33,7 +33,7 @@ fn stamp() -> PathBuf {
     paths::root().join("node_modules/.installed-lock")
 }
 
-/// Node.js, where it can be installed.
+/// Checks for Node.js, and installs it if needed and possible.
 pub(crate) fn ensure_node() -> Outcome {
     let is_ready =
         || node_major().is_some_and(|major| major >= OLDEST) && answer(NPM, &["--version"]).is_some();
@@ -49,7 +49,7 @@ pub(crate) fn ensure_node() -> Outcome {
     )))
 }
 
-/// `v20.20.2` is 20.
+/// The major version of Node.js, such as 20 for `v20.20.2`.
 fn node_major() -> Option<u32> {
     let version = answer("node", &["--version"])?;
     version.trim_start_matches('v').split('.').next()?.parse().ok()

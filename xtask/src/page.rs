@@ -1,11 +1,11 @@
-//! Puts the site together: `index.html` with what its `<link data-trunk>` elements name. Trunk reads the same elements.
+//! Assembles the site from `index.html` and the assets in its `<link data-trunk>` elements, which Trunk also reads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::problem::{Outcome, Problem};
 
-/// What cargo and wasm-bindgen made of the app.
+/// The app's build output from cargo and wasm-bindgen.
 pub(crate) struct App {
     /// The folder with `switchyard-app.js` and `switchyard-app_bg.wasm`.
     pub(crate) folder: PathBuf,
@@ -26,7 +26,7 @@ pub(crate) fn assemble(root: &Path, app: &App, site: &Path) -> Outcome {
     })
 }
 
-/// Replaces `site` as a whole by the folder that `make` creates, so that a server beside never sees half of it.
+/// Replaces `site` with the folder that `make` creates, so that a running server never sees a partial build.
 pub(crate) fn replace_folder(site: &Path, make: impl FnOnce(&Path) -> Outcome) -> Outcome {
     let next = site.with_extension("next");
     remove(&next)?;
@@ -35,7 +35,7 @@ pub(crate) fn replace_folder(site: &Path, make: impl FnOnce(&Path) -> Outcome) -
     fs::rename(&next, site).map_err(|error| problem(site, &error))
 }
 
-/// What stands in the built page instead of a link; the files that it names are copied.
+/// Copies a link's assets and returns the HTML that replaces it in the built page.
 fn element(root: &Path, app: &App, site: &Path, link: &Link<'_>) -> Outcome<String> {
     let source = |name| Ok::<_, Problem>(root.join(link.attribute(name)?));
     match link.attribute("rel")? {
@@ -113,7 +113,7 @@ fn copy_hashed(from: &Path, site: &Path) -> Outcome<String> {
     Ok(name)
 }
 
-/// FNV-1a: the same name on every machine and with every compiler.
+/// An FNV-1a hash, which is stable across machines and compilers.
 fn fingerprint(bytes: &[u8]) -> u64 {
     bytes
         .iter()

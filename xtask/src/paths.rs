@@ -1,10 +1,10 @@
-//! Where things lie: the workspace and what is built.
+//! Paths of the workspace and build outputs.
 
 use std::path::{Path, PathBuf};
 
 /// The folder of the workspace.
 pub(crate) fn root() -> PathBuf {
-    // Asked at run time: a target directory that two checkouts share may hold a binary that the other one built.
+    // Prefer the runtime value, since a shared target directory may hold a binary built from another checkout.
     let here = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
     let here = Path::new(&here);
     here.parent().unwrap_or(here).to_path_buf()

@@ -1,12 +1,12 @@
-//! Why a task stopped, as a sentence that ends with what to do.
+//! Task errors, with messages that end by saying what to do.
 
 use std::fmt;
 
-/// A sentence for the person at the keyboard.
+/// An error message for the user.
 #[derive(Debug)]
 pub(crate) struct Problem(String);
 
-/// What a task comes to.
+/// The result of a task.
 pub(crate) type Outcome<T = ()> = Result<T, Problem>;
 
 impl Problem {

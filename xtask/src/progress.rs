@@ -1,4 +1,4 @@
-//! Runs a cargo build and prints how far it is every few seconds, on a terminal or not.
+//! Runs a cargo build and prints its progress every few seconds, with or without a terminal.
 
 use std::fmt;
 use std::io::{BufReader, Read};
@@ -44,14 +44,14 @@ pub(crate) enum Event {
     Message(String),
 }
 
-/// Cargo's progress bar becomes lines; its warnings and errors pass through.
+/// Runs cargo, printing its progress bar as lines and passing warnings and errors through.
 pub(crate) fn compile(cargo: &mut Command) -> Outcome {
     compile_reporting(cargo, &|_| {})
 }
 
 /// Like [`compile`], but also passes each line to `report`.
 pub(crate) fn compile_reporting(cargo: &mut Command, report: &dyn Fn(Event)) -> Outcome {
-    // Only the bar tells how many compilations there are.
+    // Force the progress bar, which is the only source of the total unit count.
     cargo.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "140");
     let mut child = spawn(cargo.env("CARGO_TERM_COLOR", "never").stderr(Stdio::piped()))?;
     let (sender, lines) = mpsc::channel();
@@ -82,7 +82,8 @@ pub(crate) fn compile_reporting(cargo: &mut Command, report: &dyn Fn(Event)) -> 
     }
 }
 
-/// The bar ends with a carriage return, and is erased with an escape sequence.
+/// Sends cargo's output line by line, also splitting at the progress bar's carriage returns and removing its
+/// erase sequence.
 fn send_lines(output: impl Read, lines: &Sender<String>) {
     let mut line = Vec::new();
     for byte in BufReader::new(output).bytes().map_while(Result::ok).chain([b'\n']) {

@@ -1,4 +1,4 @@
-//! Running other programs, and saying beforehand what is run and how long it may take.
+//! Runs external programs, first printing the command and its expected duration.
 
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, ErrorKind};
@@ -10,7 +10,7 @@ use std::time::Instant;
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 
-/// The steps so far, with their seconds.
+/// The completed steps and their durations in seconds.
 static STEPS: Mutex<Vec<(String, u64)>> = Mutex::new(Vec::new());
 
 /// Announces a piece of work, does it, and says how long it took.
@@ -75,13 +75,13 @@ pub(crate) fn output_to<'a>(command: &'a mut Command, folder: &Path) -> &'a mut 
     command.env("CARGO_TARGET_DIR", folder)
 }
 
-/// Runs to the end, its output for all to see.
+/// Runs a command to completion with inherited output.
 pub(crate) fn run(command: &mut Command) -> Outcome {
     let child = spawn(command)?;
     wait(command, child)
 }
 
-/// Runs to the end, shows each line of standard output and hands it to `read` as well.
+/// Runs a command to completion, printing each line of standard output and passing it to `read`.
 pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
     let mut child = spawn(command.stdout(Stdio::piped()))?;
     if let Some(output) = child.stdout.take() {
@@ -134,7 +134,7 @@ pub(crate) fn wait(command: &Command, mut child: Child) -> Outcome {
     Err(failed(command, status))
 }
 
-/// What the program printed, or nothing if it isn't there or fails.
+/// A program's trimmed output, or `None` if it is missing or fails.
 pub(crate) fn answer(program: &str, arguments: &[&str]) -> Option<String> {
     let output = command(program).args(arguments).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())

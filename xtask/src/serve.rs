@@ -14,7 +14,7 @@ use crate::run::{command, run, step};
 use crate::{build, engine, node, page, paths};
 use status::{Stage, Status};
 
-/// What the page is made from.
+/// The page's source files and folders.
 const SOURCES: [&str; 8] =
     ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web", "assets", "traces"];
 /// How often the sources are checked for changes.
@@ -95,7 +95,7 @@ fn warn(outcome: Outcome, consequence: &str) {
     }
 }
 
-/// When a source was last written.
+/// The latest modification time of any source.
 fn newest(root: &Path) -> Option<SystemTime> {
     fn walk(path: &Path) -> Option<SystemTime> {
         let written = path.metadata().and_then(|metadata| metadata.modified()).ok();

@@ -1,10 +1,10 @@
-//! `cargo xtask size`: how many bytes a visitor loads, whose they are, and whether that is still little enough.
+//! `cargo xtask size`: measures the download size, breaks it down and checks it against the budget.
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run};
 use crate::{build, dist, node, paths};
 
-/// Weighs the site in its published form, and fails if a first visit has become too heavy.
+/// Measures the published site, and fails if a first visit exceeds the size budget.
 pub(crate) fn size() -> Outcome {
     let mut folder = paths::site();
     if !folder.join("index.html").exists() {
@@ -18,7 +18,7 @@ pub(crate) fn size() -> Outcome {
     run(command("node").arg("xtask/publish/size.mjs").arg(folder.join("manifest.json")))
 }
 
-/// Tells whose the bytes are.
+/// Prints the module's size by crate.
 pub(crate) fn crates() -> Outcome {
     let module = paths::target().join("wasm32-unknown-unknown/wasm-published/switchyard-app.wasm");
     build::compile_bindgen()?;

@@ -1,4 +1,4 @@
-//! `cargo xtask tidy`: the house rules that a machine can watch.
+//! `cargo xtask tidy`: automated checks of the repository's conventions.
 
 mod encodings;
 mod files;
@@ -11,11 +11,11 @@ mod version;
 use crate::problem::{Outcome, Problem};
 use files::File;
 
-/// One breach of a rule: where, and what to do.
+/// A rule violation, with its location and how to fix it.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Finding {
     path: String,
-    /// Counted from one; zero when it is about the whole file.
+    /// The line number starting at 1, or 0 for the whole file.
     line: usize,
     says: String,
 }

@@ -1,14 +1,14 @@
-//! The platform of the page: what rustup adds to the compiler.
+//! Installs the page's compilation target with rustup.
 
 use std::path::Path;
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
 
-/// The platform of the page.
+/// The page's target triple.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// The platform of the page, if it is missing.
+/// Installs the wasm target if it is missing.
 pub(crate) fn ensure_wasm_target() -> Outcome {
     let sysroot = answer("rustc", &["--print", "sysroot"]).unwrap_or_default();
     if Path::new(&sysroot).join("lib/rustlib").join(WASM).is_dir() {

@@ -25,7 +25,7 @@ pub(crate) fn is_installed() -> bool {
     answer("trunk", &["--version"]).is_some()
 }
 
-/// Compares with the site that was just built in the same profile, so that cargo has nothing to compile for Trunk.
+/// Compares Trunk's output with the site just built. It uses the same profile, so nothing is recompiled.
 pub(crate) fn check(release: bool) -> Outcome {
     if !is_installed() {
         println!("\n== Skipping the comparison with Trunk, because Trunk isn't installed.");
@@ -73,7 +73,7 @@ fn difference<'a>(ours: &'a Site, trunks: &'a Site) -> Option<&'a PathBuf> {
     let has = |site: &Site, path: &Path, bytes: &Vec<u8>| match site.get(path) {
         Some(other) if path == "index.html" => markup(other) == markup(bytes),
         Some(other) => other == bytes,
-        // Names at the top contain a hash, and each tool has its own.
+        // Top-level names contain a hash that differs between the tools, so match by content.
         None => path.components().count() == 1 && site.values().any(|other| other == bytes),
     };
     let mut both_need = trunks.iter().filter(|(path, _)| !path.to_string_lossy().contains("loader"));

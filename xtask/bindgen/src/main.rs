@@ -1,7 +1,7 @@
 //! What xtask does with a WebAssembly module: runs wasm-bindgen on it, or lists its bytes by crate.
 //!
-//! A program of its own, so that only who builds the page compiles wasm-bindgen and wasmparser. It takes the arguments
-//! that Trunk gives to the `wasm-bindgen` program, so that the comparison with Trunk downloads nothing.
+//! This is a separate program, so that only page builds compile wasm-bindgen and wasmparser. It accepts the
+//! arguments that Trunk passes to `wasm-bindgen`, so the comparison with Trunk needs no download.
 #![allow(
     clippy::print_stdout,
     clippy::print_stderr,

@@ -8,7 +8,7 @@ use crate::functions::Functions;
 /// Crates below this share of the code are listed together.
 const SMALL: f64 = 0.01;
 
-/// Displayed as a Markdown table.
+/// A module's size breakdown, displayed as a Markdown table.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Sizes {
     data: usize,
@@ -41,7 +41,7 @@ impl fmt::Display for Sizes {
     }
 }
 
-/// The crate of a mangled name. Generic code of the standard library counts for the first other crate that it names.
+/// The crate of a mangled symbol. Standard library generics are attributed to the first other crate in the name.
 fn crate_of(symbol: &str) -> String {
     let name = format!("{:#}", rustc_demangle::demangle(symbol));
     let paths = name.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');

@@ -5,7 +5,8 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// Replaces each stretch from `open` to `close`, both included, by what `change` makes of its inside, if anything.
+/// Replaces each span from `open` through `close` with the result of calling `change` on its contents. `None`
+/// leaves the span unchanged.
 fn replace(page: &str, open: &str, close: &str, mut change: impl FnMut(&str) -> Option<String>) -> String {
     let mut parts = page.split(open);
     let mut result = parts.next().unwrap_or_default().to_owned();
@@ -18,7 +19,7 @@ fn replace(page: &str, open: &str, close: &str, mut change: impl FnMut(&str) -> 
     result
 }
 
-/// Shows the comments that name an example's file, or say why no test runs it.
+/// Turns HTML comments into captions if they name an example's file or say why it isn't tested.
 pub(super) fn with_captions(page: &str) -> String {
     replace(page, "<!-- ", " -->", |comment| {
         let caption = match comment.split_once(": ")? {
@@ -63,15 +64,15 @@ fn add_file(text: &str, extension: &str, site: &str, files: &mut BTreeMap<String
     Some(format!("{}{name}", site.strip_prefix("../")?))
 }
 
-/// The same policy forbids `style` attributes, of which mdBook writes two kinds.
+/// Replaces the two kinds of generated `style` attributes, which the content security policy forbids.
 pub(super) fn without_inline_styles(page: &str) -> String {
     page.replace("<div style=\"clear: both\">", "<div class=\"clear\">")
         .replace("<th style=\"text-align: ", "<th align=\"")
         .replace("<td style=\"text-align: ", "<td align=\"")
 }
 
-/// A link out of `docs/` leads to the site's copy of a file of `web/`, or becomes text that names the file.
-/// One whose file does not exist stays, for the link check to report.
+/// Rewrites links that leave `docs/`. Links into `web/` point to the site's copy, and others become plain
+/// text. Broken links are left for the link check to report.
 pub(super) fn without_repository_links(
     page: &str,
     site: &str,

@@ -1,8 +1,8 @@
-//! Checks the addresses in the built manual. Links to other sites are not followed.
+//! Checks the links in the built manual. External links are not followed.
 
 use std::collections::BTreeMap;
 
-/// A line for each address that leads nowhere, is absolute, or loads something from another site.
+/// One message for each URL that is broken, is absolute or loads a resource from another site.
 pub(super) fn dead(pages: &BTreeMap<String, String>, exists: impl Fn(&str) -> bool) -> Vec<String> {
     let mut lines = Vec::new();
     for (name, page) in pages {

@@ -40,7 +40,7 @@ fn download(prefix: &Path) -> Outcome {
     run(command("micromamba").args(create).arg(prefix).arg(format!("mdbook={VERSION}")))
 }
 
-/// Unoptimised and without its server: compiling takes far longer than any use.
+/// Installs `mdbook` without optimizations or its server, since compiling takes far longer than running it.
 fn compile(prefix: &Path) -> Outcome {
     run(cargo(&["install", "mdbook", "--locked", "--force", "--debug", "--version", VERSION])
         .args(["--no-default-features", "--features", "search", "--root"])

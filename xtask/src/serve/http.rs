@@ -185,7 +185,7 @@ mod tests {
     fn a_client_that_stops_reading_blocks_nobody() {
         let site = std::env::temp_dir().join(format!("switchyard-serve-{}", std::process::id()));
         std::fs::create_dir_all(&site).unwrap();
-        // More than the buffers of a socket hold.
+        // Make the file larger than the socket buffers.
         std::fs::File::create(site.join("index.html")).unwrap().set_len(1 << 27).unwrap();
         let address = start(site.clone(), Stage::Worker);
         let first_byte = || {

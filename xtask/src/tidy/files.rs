@@ -7,7 +7,7 @@ use crate::run::answer;
 /// A text file.
 #[derive(Debug)]
 pub(super) struct File {
-    /// From the root of the workspace, with slashes.
+    /// The path relative to the workspace root, with forward slashes.
     pub(super) path: String,
     pub(super) text: String,
 }
@@ -24,7 +24,7 @@ impl File {
     }
 }
 
-/// Reads them all; what isn't text is left out.
+/// Reads all of the repository's text files.
 pub(super) fn all() -> Outcome<Vec<File>> {
     let arguments = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
     let names = answer("git", &arguments).ok_or_else(|| {

@@ -55,7 +55,7 @@ const ONLY: [(&str, &[&str]); 5] = [
 /// No crate depends on the command.
 const NEVER: &str = "cli";
 
-/// Foreign crates that only the app may use.
+/// Third-party crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
 
 /// The crates that may use one of those anyway.
@@ -103,7 +103,7 @@ fn check_diagram(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-/// The names under `[dependencies]` and its like, but not under `[dev-dependencies]`, with their lines.
+/// The line number and name of each dependency, excluding `[dev-dependencies]`.
 fn dependencies(manifest: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut counts = false;
     manifest.lines().enumerate().filter_map(move |(index, line)| {

@@ -1,9 +1,9 @@
-//! Rules about Rust sources: how a file opens, how long it is, what the crates below the app may not name.
+//! Rules for Rust sources: file headers, file length and names that library crates may not use.
 
 use super::Finding;
 use super::files::File;
 
-/// A longer file is about two things.
+/// Maximum file length. A longer file should be split.
 const MOST_LINES: usize = 500;
 
 /// The crates whose results may differ between machines. All others must give the same bits everywhere.
@@ -63,7 +63,7 @@ fn check_names(file: &File, library: &str, deterministic: bool, findings: &mut V
     }
 }
 
-/// A package holds only what is in the crate's folder.
+/// Reports includes from outside the crate's folder, which would be missing from its package.
 fn check_includes(file: &File, findings: &mut Vec<Finding>) {
     let outside = format!("!(\"{}", "../".repeat(file.path.split('/').skip(2).count()));
     for (number, line) in code_lines(&file.text) {
@@ -77,7 +77,7 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Tests may read files and build sets as they like.
+/// Whether a file is test or build code, which is exempt from the rules on I/O and collections.
 pub(super) fn is_test_file(path: &str) -> bool {
     let is_test =
         |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");
@@ -100,7 +100,7 @@ pub(super) fn code_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// Whether `name` stands in the line as a whole word.
+/// Whether `name` appears in the line as a whole word.
 fn names(line: &str, name: &str) -> bool {
     let is_word = |character: char| character.is_alphanumeric() || character == '_';
     line.match_indices(name).any(|(start, _)| {

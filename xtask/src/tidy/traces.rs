@@ -1,9 +1,9 @@
-//! Traces of one machine in the repository's files: absolute paths, addresses of package registries.
+//! Finds machine-specific details in the repository: absolute paths and package registry URLs.
 
 use super::Finding;
 use super::files::File;
 
-/// Folders of somebody's machine. Spelled in pieces, or this file would be a breach itself.
+/// Machine-specific path prefixes. They are written in pieces so that this file passes the check.
 const MACHINE_PATHS: [&str; 5] = [
     concat!("/ro", "ot/"),
     concat!("/ho", "me/"),
@@ -12,7 +12,7 @@ const MACHINE_PATHS: [&str; 5] = [
     concat!("/tm", "p/"),
 ];
 
-/// Hosts that a clone elsewhere may not reach: each machine says itself where it fetches packages.
+/// Registry hosts that may be unreachable elsewhere. Each machine configures its own registries.
 const REGISTRIES: [&str; 5] = [
     concat!("registry.", "npmjs.org"),
     concat!("registry.", "yarnpkg.com"),
@@ -34,7 +34,7 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Whether an absolute path begins so: `/a/` in `cd /a/b`, but not in `../a/b` or `x.org/a/b`.
+/// Whether the line has an absolute path with this prefix. `/a/` matches `cd /a/b`, but not `../a/b` or `x.org/a/b`.
 fn starts_path(line: &str, path: &str) -> bool {
     line.match_indices(path).any(|(start, _)| {
         let before = line[..start].chars().next_back();

@@ -1,4 +1,4 @@
-//! The page names the version of the workspace, because its failure report must work when the app doesn't.
+//! Checks the version written in the page, which the failure report needs even when the app can't load.
 
 use super::Finding;
 use super::files::File;
