@@ -26,6 +26,7 @@
 //! - **Partition:** nftables drops all packets between the two sides.
 //! - **One-way partition, in either direction:** nftables drops the connections on which one side sends.
 //! - **Full disk:** A file takes all free space. A replica whose write fails stops, and is restarted afterward.
+//!
 //! These runs use ticks of 50 ms and a snapshot every 500 entries, so that they have many elections and snapshot
 //! transfers. Afterward, the harness checks that:
 //!

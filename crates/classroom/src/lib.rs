@@ -17,6 +17,7 @@
 //! - **`times`:** Version 2: when each attempt was last played, in milliseconds since 1970.
 //! - **`scripts`:** Version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
 //!   the goal. A script that missed isn't run again.
+//!
 //! The last line is a checksum of everything before `</script>`. A change of line endings or encoding doesn't affect
 //! it. Attempts that differ only in predictions are the same run, which is replayed once.
 //!

@@ -26,6 +26,7 @@
 //!   unused one. Pods that need whole GPUs can't use a shared one.
 //! - **DRA:** GPUs in ResourceSlices count toward the same quotas and scores, but only pods with claims can use them.
 //! - **Stale gangs:** A gang that has some pods, but fewer than its minimum, is evicted after 60 seconds.
+//!
 //! Three actions evict preemptible jobs for a pending one:
 //!
 //! | Action | Which jobs may ask | Victims | Condition |

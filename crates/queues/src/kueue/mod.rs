@@ -64,6 +64,7 @@
 //! - **An admission check that isn't `Ready`:** The job keeps its quota, and has no start time. For a job that doesn't
 //!   have quota yet, the time is when it gets quota.
 //! - **A `FailedCreate` event:** The admitted job keeps its quota, and has no start time.
+//!
 //! A Workload's requests come from `status.resourceRequests` or its admission where those are present, since they
 //! include defaults that the files may lack. Without a `Configuration`, a resource that Kueue has admitted without a
 //! flavor is assumed to be excluded from quota.

@@ -18,6 +18,7 @@
 //! - **Preempt:** Evicts pods in the same queue until a job reaches `minMember`, on the best-scoring node where that
 //!   works.
 //! - **Reclaim:** Does the same with pods in other queues, on any node where that works.
+//!
 //! | Plugin | A queue deserves | It may use |
 //! |---|---|---|
 //! | proportion | Its part of the cluster by weight, up to what it requests. What one queue doesn't need goes to the others. | What it deserves |

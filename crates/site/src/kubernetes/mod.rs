@@ -34,6 +34,7 @@
 //!   admitted Job that is still suspended, a resource that the queue doesn't cover, and a flavor that matches no node.
 //! - **Volcano:** A closed queue, a new Volcano Job in a parent queue, and a PodGroup without pods.
 //! - **KAI:** A queue whose parent is missing, a queue that has children, and a PodGroup without pods.
+//!
 //! Under Volcano and KAI, the headline names a job's required `podAffinity` or `podAntiAffinity`, its
 //! `topologySpreadConstraints` with `DoNotSchedule`, and another pod's required anti-affinity against it. If the
 //! scheduler reports a problem with a volume, the answer quotes it and asks for `kubectl get pvc,pv`.

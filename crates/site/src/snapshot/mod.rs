@@ -28,6 +28,7 @@
 //! - **The partition's total nodes and CPUs, `MaxCPUsPerNode`, `MaxMemPerNode`, `MaxMemPerCPU`, `ReqResv`, a node range
 //!   that ends above `MaxNodes`:** If Slurm reports a partition's limit as the reason, such as `PartitionConfig` or
 //!   `MaxMemPerLimit`.
+//!
 //! The QOS flag `PartitionMinNodes` lifts `MinNodes`. With `PartitionTimeLimit`, or if Slurm reports `Priority` or
 //! `Resources`, a longer time limit is capped at `MaxTime`. `AllowGroups` and `RootOnly` only affect which partitions a
 //! remedy may suggest.

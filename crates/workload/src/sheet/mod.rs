@@ -20,6 +20,7 @@
 //!   files. `1:30` is minutes and seconds unless the header ends in `(hh:mm)`. Submit, start and end dates determine
 //!   the unit of runtimes, waits and a table's limits.
 //! - **Step IDs:** a step `123.0` saved as `123`, and the reverse.
+//!
 //! The file's other values resolve ambiguities: `3.600` next to `60` (or in SWF) is 3600 if nothing has decimals and
 //! the separator is a tab or semicolon.
 
