@@ -11,7 +11,7 @@ import { misplacedCode } from './on-demand.mjs';
 /** @import { Files } from './files.mjs' */
 
 /** The fonts of the poster and the caption. The others are fetched when a link, a dialog or the terminal needs them. */
-const FIRST_FONTS = /sans-condensed-[46]00/;
+const FIRST_FONTS = /sans-condensed-[456]00/;
 
 /**
  * Answers the files, and the names of those that a first visit fetches.
