@@ -10,7 +10,7 @@ import { misplacedCode } from './on-demand.mjs';
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
 
-/** The fonts of the poster and the caption. The others are fetched when a link, a dialog or the terminal needs them. */
+/** The fonts of the poster, the header and the caption. The others are fetched when they are needed. */
 const FIRST_FONTS = /sans-condensed-[456]00/;
 
 /**
