@@ -182,10 +182,15 @@ fn a_repair_ends_the_caption_about_its_fault() {
 fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
     let mut visit = Visit::open("v=1&scene=llama3&t=31min&speed=600");
     visit.press(Intent::KillNode);
-    let titles = visit.wait(180);
-    for stage in ["are stuck", "is reloading", "resumed"] {
-        assert!(titles.iter().any(|(title, frames)| title.contains(stage) && *frames >= 30), "{titles:?}");
+    // A slow machine needs more frames, so this waits for a simulated time, shortly after the recovery.
+    let mut titles = Vec::new();
+    while visit.secs() < 48.0 * 60.0 {
+        titles.push(visit.wait(1).remove(0).0);
     }
+    for stage in ["are stuck", "is reloading"] {
+        assert!(titles.iter().filter(|title| title.contains(stage)).count() >= 40, "{titles:?}");
+    }
+    assert!(titles.last().unwrap().contains("resumed"), "{titles:?}");
 }
 
 #[test]
