@@ -5,14 +5,14 @@ use super::files::File;
 
 /// The most handwritten words that the Markdown files under each path may have together.
 const BUDGETS: [(&str, usize); 8] = [
-    ("ARCHITECTURE.md", 2_600),
-    ("docs/open/", 4_900),
-    ("docs/teach/", 9_500),
-    ("docs/embed/", 9_400),
-    ("docs/cluster/", 11_700),
-    ("docs/models/", 9_300),
-    ("docs/reference/", 12_500),
-    ("docs/evidence/", 8_100),
+    ("ARCHITECTURE.md", 2_550),
+    ("docs/open/", 4_650),
+    ("docs/teach/", 9_150),
+    ("docs/embed/", 9_050),
+    ("docs/cluster/", 11_350),
+    ("docs/models/", 9_050),
+    ("docs/reference/", 12_100),
+    ("docs/evidence/", 7_900),
 ];
 
 /// How the first and last lines of examples and generated tables begin.
