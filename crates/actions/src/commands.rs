@@ -5,8 +5,8 @@
 use switchyard_model::{Fleet, Names};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
-    Command, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass, MessageFilter, Order,
-    Topology, World,
+    Command, DetailedJob, DiskFault, End, Endpoint, ExtendedCommand, Intervention, Link, MessageClass,
+    MessageFilter, Order, Topology, World,
 };
 
 use crate::daemons::daemon_name;
@@ -43,6 +43,11 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
 
     let row = |mark, target, label: &str, predicate| CommandRow { mark, target, label: label.to_owned(), predicate };
     match command {
+        _ if let Some(ExtendedCommand::SetArrivalRate(percent)) = command.extended() => row(Switch, None, "Change the load", match percent {
+            100 => "restored the original load.".to_owned(),
+            ..100 => format!("made jobs arrive {}% less often than usual.", 100 - percent),
+            _ => format!("made jobs arrive {}% more often than usual.", percent - 100),
+        }),
         Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
             format!("injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
         Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",

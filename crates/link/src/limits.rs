@@ -51,7 +51,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
 
 fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
     require(commands.len() <= 2_000, "more than 2,000 interventions")?;
-    let (mut cuts, mut models) = (0, 0);
+    let (mut cuts, mut models, mut rates) = (0, 0, 0);
     for command in commands {
         match command {
             Command::CutLink(on) => {
@@ -63,6 +63,9 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
                 cuts += 1;
             }
             Command::Partition(_) | Command::Mute(_) => cuts += 1,
+            _ if matches!(command.extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
+                rates += 1;
+            }
             Command::SetLimits(_) => models += 1,
             // With zero latency, an endless chain of replies would stop the clock.
             Command::Weather { set, .. } => {
@@ -72,6 +75,7 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
         }
     }
     require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "this many network partitions")?;
+    require(rates <= 300, "more than 300 changes to the load")?;
     require(models <= 100, "more than 100 changes to the time limit model")
 }
 

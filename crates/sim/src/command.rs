@@ -1,12 +1,4 @@
 //! External inputs: fault injection and operator requests. They are part of a run's identity.
-//!
-//! # Adding a command to the world
-//!
-//! Add the variant to this file, check it in `crates/sim/src/world/requests.rs`, and apply it in
-//! `crates/sim/src/world/mod.rs` or `crates/sim/src/world/commands.rs`. If it goes through the log, it also needs an
-//! `Op` in `crates/sim/src/cluster_state/entry.rs`, which is applied in that folder and worded in
-//! `crates/actions/src/entry.rs`. Word the command in `crates/actions/src/commands.rs` and
-//! `crates/actions/src/events.rs`, and list it in `docs/scenario.schema.json` and `docs/reference/scenario.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -30,7 +22,7 @@ use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[serde(remote = "Self", rename_all = "snake_case", deny_unknown_fields)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Command {
     /// Kills a replica's process. Writes that its disk hasn't synced are lost.
@@ -161,7 +153,9 @@ pub enum Command {
     /// The operator asks the control plane to do something about one job or node.
     Order(Order),
     /// Sets the time limits of pending and future jobs with this [`LimitModel`](switchyard_workload::LimitModel):
-    /// `exact`, `padded:3`.
+    /// `exact`, `padded:3`. This variant also carries every [extended](Self::extended) command.
+    // Their names are aliases only so that the error for an unknown command lists them.
+    #[serde(alias = "set_arrival_rate")]
     SetLimits(Arc<str>),
     /// Submits a whole-node job. Its ID is one more than the highest in the workload.
     Submit {

@@ -201,6 +201,9 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
     };
     match commands[..] {
+        [only] if matches!(only.extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
+            ["with the new load", "with the old load"].map(str::to_owned)
+        }
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
         [Command::SetReclaim(true)] => with("reclaim"),

@@ -87,7 +87,7 @@ pub struct DetailedJob {
     /// Its own checkpoint interval, in place of the scenario's. Zero means that it writes none.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
     pub checkpoint: Option<SimDuration>,
-    /// What sentences call it instead of "job 3". Like `yours`, it is only for a workload's jobs, and doesn't affect the run.
+    /// What sentences call it instead of "job 3". It is only for a workload's jobs, and doesn't affect the run.
     #[serde(default, skip_serializing_if = "is_default")]
     pub label: Option<Arc<str>>,
     /// Marks the reader's job, which has its own name and color.

@@ -4,6 +4,7 @@
 //! command takes effect after all other events at its time, whether it comes from a user or a file.
 
 mod commands;
+mod extended;
 mod failures;
 mod fingerprint;
 mod forecast;
@@ -73,6 +74,8 @@ pub struct World {
     /// The same jobs with their original time limits.
     given: Arc<Vec<Job>>,
     limits: LimitModel,
+    arrival_rate: u32,
+    your_job: Option<switchyard_model::JobId>,
     price: Option<Price>,
     /// The labels of the scenario's listed jobs.
     labels: Names,
@@ -208,6 +211,7 @@ impl World {
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
+            _ if let Some(command) = command.extended() => extended::check(&command)?,
             Command::FailLeaf(rack) | Command::RestoreLeaf(rack) if rack.0 >= racks => {
                 return Err(CommandError::NoSuchRack { rack: *rack, racks });
             }
@@ -284,6 +288,7 @@ impl World {
         self.check_request(command)?;
         let context = &mut self.context;
         match command {
+            _ if let Some(command) = command.extended() => self.execute_extended(&command),
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
             Command::SetScript(text) => self.set_script(text)?,
@@ -313,6 +318,9 @@ impl World {
                 let job = self.queued_job_for(request)?;
                 if let Some(interval) = request.checkpoint {
                     self.context.progress.set_interval(job.spec.id, interval);
+                }
+                if request.yours {
+                    self.set_your_job(job.spec.id);
                 }
                 self.add_job(job);
             }

@@ -161,6 +161,8 @@ impl World {
             given: Arc::clone(&jobs),
             jobs,
             limits: LimitModel::AsGiven,
+            arrival_rate: 100,
+            your_job: None,
             price: scenario.price(),
             labels,
             submitted: 0,

@@ -46,7 +46,12 @@ impl World {
     }
 
     pub(super) fn submit_next(&mut self) {
-        let Some(job) = self.jobs.get(self.submitted as usize) else { return };
+        // A change of the arrival rate leaves the event for the old time in the queue.
+        let Some(job) =
+            self.jobs.get(self.submitted as usize).filter(|job| job.spec.submit <= self.context.now)
+        else {
+            return;
+        };
         self.submitted += 1;
         self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.context);
         self.schedule_submission();
@@ -89,6 +94,17 @@ impl World {
         let mut request = request.clone();
         self.assign_queue(&mut request)?;
         self.job_for(&request)
+    }
+
+    /// The latest job that a command has submitted as [`yours`](DetailedJob::yours).
+    pub const fn your_job(&self) -> Option<JobId> {
+        self.your_job
+    }
+
+    pub(super) fn set_your_job(&mut self, job: JobId) {
+        self.your_job = Some(job);
+        self.context.services.as_mut().map_or(&mut self.labels, |services| &mut services.names).yours =
+            Some(job);
     }
 
     pub(super) fn add_job(&mut self, job: Job) {

@@ -1,0 +1,48 @@
+//! Checks and applies the [`ExtendedCommand`]s.
+
+use std::sync::Arc;
+
+use switchyard_model::SimDuration;
+
+use super::World;
+use crate::{CommandError, ExtendedCommand};
+
+pub(super) fn check(command: &ExtendedCommand) -> Result<(), CommandError> {
+    match command {
+        ExtendedCommand::SetArrivalRate(10..=1_000) => Ok(()),
+        ExtendedCommand::SetArrivalRate(percent) => Err(CommandError::Workload(format!(
+            "the arrival rate must be from 10 to 1,000 percent, not {percent}"
+        ))),
+    }
+}
+
+impl World {
+    /// How fast the remaining jobs arrive, as a percentage of the workload's own rate.
+    pub const fn arrival_rate(&self) -> u32 {
+        self.arrival_rate
+    }
+
+    pub(super) fn execute_extended(&mut self, command: &ExtendedCommand) {
+        match *command {
+            ExtendedCommand::SetArrivalRate(percent) => self.set_arrival_rate(percent),
+        }
+    }
+
+    /// Stretches or compresses the time until each arrival. The jobs stay the same, so a baseline can still be compared.
+    fn set_arrival_rate(&mut self, percent: u32) {
+        let (now, before) = (self.now(), std::mem::replace(&mut self.arrival_rate, percent));
+        for jobs in [&mut self.jobs, &mut self.given] {
+            for job in Arc::make_mut(jobs).iter_mut().skip(self.submitted as usize) {
+                let micros = job
+                    .spec
+                    .submit
+                    .since(now)
+                    .as_micros()
+                    .saturating_mul(before.into())
+                    .div_ceil(percent.into());
+                Arc::make_mut(&mut job.spec).submit = now + SimDuration::from_micros(micros);
+            }
+        }
+        self.schedule_submission();
+    }
+}
