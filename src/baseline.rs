@@ -11,6 +11,7 @@ use crate::app::AppSystems;
 use crate::browser::Browser;
 use crate::driver::{Notice, Simulation};
 use crate::hero::Hero;
+use crate::open_scene::{self, SceneSlot};
 use crate::redraw::RedrawState;
 use crate::situation::{Observed, observe};
 use crate::web::StateExtras;
@@ -120,10 +121,13 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Baseline>().init_resource::<Observed>().add_message::<BaselineMessage>();
+    app.init_resource::<Baseline>()
+        .init_resource::<Observed>()
+        .init_non_send::<SceneSlot>()
+        .add_message::<BaselineMessage>();
     app.add_systems(
         Update,
-        (follow, observe)
+        (follow, open_scene::advance, observe)
             .chain()
             .after(AppSystems::Simulate)
             .before(AppSystems::Mirror)

@@ -42,6 +42,7 @@ mod modules {
     pub(crate) mod link;
     pub(crate) mod modes;
     pub(crate) mod now;
+    pub(crate) mod open_scene;
     pub(crate) mod panels;
     pub(crate) mod planner;
     pub(crate) mod present;

@@ -11,11 +11,14 @@
 use bevy::prelude::*;
 use switchyard_model::{Price, SimTime};
 use switchyard_view::captions::{Caption, describe, scenario_caption};
+use switchyard_view::scenes::SceneView;
 use switchyard_view::situation::{Context, Situation};
 
 use crate::baseline::Baseline;
+use crate::captions::Captions;
 use crate::driver::Simulation;
 use crate::modes::Lesson;
+use crate::open_scene::SceneSlot;
 
 /// While the run plays, the situation is derived this often, in seconds.
 pub(crate) const EVERY: f64 = 0.1;
@@ -25,37 +28,45 @@ pub(crate) const EVERY: f64 = 0.1;
 pub(crate) struct Observed {
     pub(crate) situation: Option<Situation>,
     pub(crate) story: Option<Caption>,
+    pub(crate) scene: SceneView,
 }
 
 /// What a situation was derived from.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Inputs {
-    /// The time and position of the run, and the time of its baseline. Only a change in these can wait for the next update.
-    progress: (SimTime, u64, Option<SimTime>),
+    /// The time and position of the run, the time of its baseline, and the work on its predictions. Only a change in these can wait for the next update.
+    progress: (SimTime, u64, Option<SimTime>, u64),
     run: u64,
     branch: usize,
     interventions: usize,
     leaders_term: Option<u64>,
     is_swapped: Option<bool>,
     is_lab: bool,
+    may_follow: bool,
     price: Option<Price>,
 }
 
 pub(crate) fn observe(
     (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
-    time: Res<Time<Real>>,
+    (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
 ) {
     let (world, playback, baseline) = (simulation.world(), &simulation.playback, baseline.view());
     let inputs = Inputs {
-        progress: (world.now(), simulation.time().position(), baseline.map(|view| view.difference.at)),
+        progress: (
+            world.now(),
+            simulation.time().position(),
+            baseline.map(|view| view.difference.at),
+            slot.slices,
+        ),
         run: simulation.run,
         branch: simulation.time().history().current(),
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
         is_swapped: baseline.map(|view| view.swapped),
         is_lab: lesson.is_active(),
+        may_follow: !lesson.is_active() && !captions.has_looked_away,
         price: world.price(),
     };
     if let Some((before, at)) = *last {
@@ -70,6 +81,8 @@ pub(crate) fn observe(
     let situation = Situation::of(world, context);
     // A dropped scenario speaks for itself until something happens in it, and again at its end.
     let of_the_file = simulation.is_scenario_file.then(|| scenario_caption(scenario, world)).flatten();
-    observed.story = of_the_file.or_else(|| describe(world, &situation, context));
+    let story = of_the_file.or_else(|| describe(world, &situation, context));
+    observed.scene = slot.open.view(simulation.as_run(), &situation, story.as_ref(), inputs.may_follow);
+    observed.story = observed.scene.caption.clone().or(story);
     observed.situation = Some(situation);
 }

@@ -51,7 +51,7 @@ pub(crate) struct Captions {
     /// Whether the visitor has done something that calls for a new caption at once.
     is_interrupted: bool,
     /// Whether the visitor has left the view that the last action brought up.
-    has_looked_away: bool,
+    pub(crate) has_looked_away: bool,
 }
 
 impl Captions {
@@ -66,7 +66,8 @@ impl Captions {
     /// Whether an action has brought up a view that stays until the visitor leaves it.
     pub(crate) fn holds_view(&self) -> bool {
         let Caption { topic, focus, .. } = self.shown();
-        topic.follows_run() && (focus.shows_gap || focus.shot != Shot::Cluster)
+        topic.follows_run()
+            && (focus.shows_gap || matches!(topic, Topic::YourJob(_)) || focus.shot != Shot::Cluster)
     }
 }
 
@@ -179,7 +180,8 @@ fn narrate(
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
     // A notice keeps repairs and Undo, so that several actions can be undone in a row.
     let undo = captions.story.offers.iter().filter(|offer| {
-        matches!(offer.intent, Intent::Undo | Intent::Heal | Intent::Restart(_)) && labs.view().is_none()
+        matches!(offer.intent, Intent::Undo | Intent::Heal | Intent::RepairAll | Intent::Restart(_))
+            && labs.view().is_none()
     });
     let mut wanted = (captions.notice.as_ref())
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
@@ -240,13 +242,13 @@ fn narrate(
 
 /// With captions turned off, the scene still turns to the subject of the story.
 fn without_words(story: &Caption, headline: Caption) -> Caption {
-    let Focus { shot, shows_gap, spotlight, secs, .. } = story.focus;
+    let Focus { shot, shows_gap, pinned_job, spotlight, secs, .. } = story.focus;
     Caption {
         topic: story.topic,
         offers: story.offers.clone(),
         lab: story.lab,
         lifetime: story.lifetime,
-        focus: Focus { shot, shows_gap, spotlight, secs, ..Focus::default() },
+        focus: Focus { shot, shows_gap, pinned_job, spotlight, secs, ..Focus::default() },
         ..headline
     }
 }

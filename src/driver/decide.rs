@@ -8,6 +8,7 @@ use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
+use switchyard_actions::your_job::REACTION;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
@@ -91,6 +92,8 @@ const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
         | Intent::PartitionNetwork
         | Intent::PartitionDuringWrite
         | Intent::Heal
+        | Intent::RepairAll
+        | Intent::YourJob(_)
         | Intent::ToggleBackfill => true,
         Intent::Kill(Thing::Node(_)) | Intent::KillOrRestartSelected => is_in_node,
         _ => false,
@@ -196,6 +199,11 @@ fn carry_out(
             if let Some(action) = action {
                 act(simulation, action, notices);
             }
+            if let Intent::YourJob(_) = intent {
+                // The scheduler's answer shows at once, even while the run is paused.
+                simulation.time.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
+                simulation.playback.leave_time_to_decide(simulation.time.world());
+            }
             let may_elect = matches!(
                 intent,
                 Intent::KillLeader
@@ -206,6 +214,7 @@ fn carry_out(
                     | Intent::PartitionNetwork
                     | Intent::PartitionDuringWrite
                     | Intent::Heal
+                    | Intent::RepairAll
                     | Intent::Restart(Thing::Replica(_))
             );
             let is_slowed = may_elect && simulation.slow_down();
@@ -222,7 +231,7 @@ fn carry_out(
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
     match action {
         Action::Apply(commands) => {
-            simulation.playback.lease_wait = None;
+            simulation.playback.paced = None;
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
                 if let Err(refusal) = simulation.time.apply(command, &name) {

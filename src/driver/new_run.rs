@@ -16,6 +16,7 @@ use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_lessons::lab::Session;
 use switchyard_link::Opening;
 use switchyard_model::{Service, SimTime};
+use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
@@ -171,6 +172,9 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
         Intent::EditService(edit) => {
             rerun(current, current.source.with_service_edit(edit).map_err(IntentError::CannotRun)?)?
         }
+        Intent::EditSetting { key, value } => {
+            rerun(current, edited(&current.source, key, value).map_err(IntentError::CannotRun)?)?
+        }
         Intent::TakeUp(run) => kept(run)?,
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
         Intent::SameStartAgain if current.is_scenario_file => {
@@ -228,6 +232,18 @@ pub(super) fn rerun(current: &Simulation, mut source: RunSource) -> Result<Simul
     next.playback.playing = playback.playing && playback.stop_at.is_none();
     next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
     Ok(next)
+}
+
+fn edited(source: &RunSource, key: &str, value: &str) -> Result<RunSource, String> {
+    let mut plan = source
+        .plan()
+        .filter(|planned| planned.files.is_empty())
+        .ok_or("only a generated cluster's settings can be changed")?
+        .plan;
+    plan.set(Setting::named(key).ok_or_else(|| format!("there is no setting named {key}"))?, value)?;
+    let mut edited = RunSource::planned(&plan, &default()).map_err(|(_, why)| why)?;
+    edited.scenario.timing = source.scenario.timing.clone();
+    Ok(edited)
 }
 
 fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {

@@ -17,6 +17,7 @@ use crate::labs::Labs;
 use crate::panels::Page;
 use crate::render::SLOW_FRAME_SECS;
 use crate::scene::{CurrentScene, ReducedMotion, Selected};
+use crate::situation::Observed;
 
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
@@ -60,7 +61,7 @@ pub(super) fn update_scene(
     mut simulation: ResMut<Simulation>,
     mut scene: ResMut<CurrentScene>,
     (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
-    (orbit, free, labs): (Res<Orbit>, Res<FreeRect>, Res<Labs>),
+    (orbit, free, labs, observed): (Res<Orbit>, Res<FreeRect>, Res<Labs>, Res<Observed>),
     (clock, reduced): (Res<Time<Real>>, Res<ReducedMotion>),
     (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
     mut is_gliding: Local<bool>,
@@ -80,6 +81,7 @@ pub(super) fn update_scene(
         focus,
         things: &things,
         lab: labs.view(),
+        hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.0.open_tab().is_some(),
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),

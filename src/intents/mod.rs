@@ -169,6 +169,8 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Partition(_)
         | Intent::CutSelected
         | Intent::Heal
+        | Intent::RepairAll
+        | Intent::YourJob(_)
         | Intent::ToggleBackfill
         | Intent::SetPolicy(_)
         | Intent::Order(_)
@@ -184,6 +186,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::ShowNextDown
         | Intent::Llama3Cluster
         | Intent::EditService(_)
+        | Intent::EditSetting { .. }
         | Intent::Show(_)
         | Intent::ColourBy(_)
         | Intent::SetPrice(_)

@@ -63,7 +63,7 @@ pub(super) fn refresh(
     (now_tab, observed, outlook): (Res<crate::now::Now>, Res<Observed>, NonSend<DayOutlook>),
     mut shown: ResMut<Shown>,
 ) {
-    let Observed { situation: Some(situation), story } = &*observed else { return };
+    let Observed { situation: Some(situation), story, scene: scene_view } = &*observed else { return };
     let world = simulation.world();
     let open = page.0.open_tab();
     let now = Made {
@@ -104,6 +104,7 @@ pub(super) fn refresh(
             let before = view.take().and_then(|view| view.tab);
             *view = Some(PageView {
                 state: page.0,
+                scene: scene_view.clone(),
                 bar: ActionBarView::of(world, pace),
                 metrics: MetricsView {
                     cost: story.as_ref().and_then(|story| story.cost.clone()),
@@ -116,7 +117,10 @@ pub(super) fn refresh(
                 hidden_tabs: switchyard_panels::hidden_tabs(world),
                 has_manual: browser.has_manual(),
                 has_essay: browser.has_essay(),
-                tape: TapeView::of(simulation.time()),
+                tape: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
+                    Some(period) => TapeView::over(simulation.time(), period.from, period.to),
+                    None => TapeView::of(simulation.time()),
+                },
                 lab: None,
                 diagram: None,
                 form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use serde::Deserialize;
-use switchyard_actions::accounts::INFERENCE;
+use switchyard_actions::accounts::{ADDED, INFERENCE};
 use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::palette::{ACCENT, INK, WARNING};
@@ -45,8 +45,8 @@ macro_rules! materials {
                 let of_job = |group: usize, color: u8| PLAIN.len() + group * ACCOUNTS + usize::from(color) % ACCOUNTS;
                 match self {
                     $(Self::$name => Place::$name as usize,)*
-                    Self::Run(INFERENCE) | Self::Mark(INFERENCE) => Place::Serving as usize,
-                    Self::Block(INFERENCE) => Place::NvSwitch as usize,
+                    Self::Run(INFERENCE | ADDED) | Self::Mark(INFERENCE | ADDED) => Place::Serving as usize,
+                    Self::Block(INFERENCE | ADDED) => Place::NvSwitch as usize,
                     Self::Run(color) => of_job(0, color),
                     Self::Block(color) => of_job(1, color),
                     Self::Mark(color) => of_job(2, color),

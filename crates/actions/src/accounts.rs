@@ -12,6 +12,8 @@ pub const COLOURS: usize = 8;
 const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
 /// The color number of model replicas, which are white (or ink on paper) in every palette.
 pub const INFERENCE: u8 = u8::MAX;
+/// The color number of the job that the visitor added. It is white too, but its GPUs stay square.
+pub const ADDED: u8 = u8::MAX - 1;
 /// The color of the first team that shares a cluster with a service, and of training as a whole.
 pub const TRAINING: u8 = 3;
 /// The color of the reader's job, which is pink as in a figure.

@@ -17,6 +17,10 @@ pub enum IntentError {
     NoNodeIsUp,
     #[error("There is nothing to undo.")]
     NothingToUndo,
+    #[error("There is nothing to repair.")]
+    NothingToRepair,
+    #[error("You have no job to change. Add one first.")]
+    NoJobOfYours,
     /// The intent requires a selection.
     #[error("Nothing is selected. Click a node, a rack or a replica first.")]
     NothingSelected,

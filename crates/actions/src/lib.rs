@@ -38,3 +38,4 @@ pub mod testing;
 pub mod thing;
 pub mod timeline;
 pub mod words;
+pub mod your_job;

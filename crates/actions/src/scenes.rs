@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_engine::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;
+use switchyard_settings::{Setting, table};
 
 use crate::intent::Tab;
 
@@ -22,8 +23,30 @@ impl Scene {
     /// The scene that this run belongs to, if there is one.
     pub fn of(source: &RunSource, tab: Option<Tab>) -> Option<Scene> {
         let planned = source.plan().filter(|planned| planned.files.is_empty())?;
-        let scene = Self::ALL.into_iter().find(|scene| scene.plan().entries().eq(planned.plan.entries()))?;
+        let is_variant = |scene: &Scene| {
+            let mut plan = scene.plan();
+            for setting in scene
+                .adjustable()
+                .iter()
+                .chain(&[&table::SEED, &table::PRICE])
+                .filter(|setting| planned.plan.spec.has(setting))
+            {
+                let result = plan.set(setting, &planned.plan.get(setting));
+                debug_assert!(result.is_ok(), "{result:?}");
+            }
+            plan.entries().eq(planned.plan.entries())
+        };
+        let scene = Self::ALL.into_iter().find(is_variant)?;
         Some(if scene == Scene::Cluster && tab == Some(Tab::Script) { Scene::Scheduler } else { scene })
+    }
+
+    /// The settings that its controls change. A run with other values for these, its seed or its price is still this scene.
+    fn adjustable(self) -> Vec<&'static Setting> {
+        match self {
+            Scene::Llama3 => vec![&table::CHECKPOINT, &table::SPARES],
+            Scene::Inference => vec![&table::SERVICE],
+            _ => Vec::new(),
+        }
     }
 
     /// Its name in links.

@@ -1,31 +1,26 @@
-//! The bar along the bottom: playback on the left, the four actions in the middle, and the cluster on the right.
+//! The bar along the bottom: playback on the left, the scene's controls in the middle, and the cluster on the right.
 
-use egui::{Align, Align2, FontId, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use egui::{Align, Align2, FontId, Rect, Sense, Ui, vec2};
 use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::keymap::key_for;
 use switchyard_actions::pace;
-use switchyard_actions::switch::SwitchView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::embed::{Controls, Surroundings};
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};
+use crate::control::{Control, Look, menu, take_left, take_right, wrapped};
 use crate::html::{self, text};
 use crate::lab::{exit_ui, steps_ui, tools_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
+use crate::scene_layout::controls_ui;
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, tooltip};
 
 const GAP: f32 = 8.0;
-/// The widths of the four actions with their icons. They shrink together where there is less room.
-const ACTIONS: [f32; 4] = [132.0, 146.0, 182.0, 124.0];
-/// With less room than this the actions lose their icons, and with less than the next they get short labels.
-const WITH_ICONS: f32 = 600.0;
-const WITH_FULL_LABELS: f32 = 470.0;
+/// In less room than this, the cells of a row are closer together.
+const CRAMPED: f32 = 470.0;
 
 /// How an embed is enlarged. Only the browser can do either.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +65,9 @@ pub(crate) fn action_bar_ui(
     let end = take_right(
         &mut row,
         match (is_desktop, is_embed) {
-            (true, _) => playback.width(),
+            (true, _) if view.lab.is_some() => playback.width(),
+            // The controls are centered only if that leaves them enough room.
+            (true, _) => (inner.width() - playback.width() - 830.0).clamp(140.0, playback.width()),
             (false, true) => 36.0 * if around.full_screen.is_some() { 2.0 } else { 1.0 },
             (false, false) if view.lab.is_some() => 72.0,
             (false, false) => 0.0,
@@ -83,7 +80,7 @@ pub(crate) fn action_bar_ui(
     match &view.lab {
         _ if view.state.is_following => crate::script::way_back_ui(ui, center),
         Some(lab) => steps_ui(ui, lab, center),
-        None => actions_ui(ui, &view.bar, center, out),
+        None => controls_ui(ui, &view.scene.controls, center, out),
     }
     match &view.lab {
         Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback),
@@ -168,114 +165,16 @@ fn playback_ui(
         .explained("Simulated time since the start of the run, in hours, minutes and seconds");
 }
 
-/// In one row, or in two if `room` is high enough.
-fn actions_ui(ui: &Ui, view: &ActionBarView, room: Rect, out: &mut Outbox) {
-    let is_grid = room.height() >= 80.0;
-    let has_full_labels = is_grid || room.width() >= WITH_FULL_LABELS;
-    let cells: Vec<Rect> = if has_full_labels && !is_grid {
-        let natural: f32 = ACTIONS.iter().sum();
-        let scale = ((room.width() - 3.0 * GAP) / natural).min(1.0);
-        let mut row = Rect::from_center_size(room.center(), vec2(natural * scale + 3.0 * GAP, room.height()));
-        let cell = |width: f32| {
-            let cell = take_left(&mut row, (width * scale).round());
-            take_left(&mut row, GAP);
-            cell
-        };
-        ACTIONS.map(cell).into()
-    } else {
-        grid(room, 4, if is_grid { 2 } else { 4 })
-    };
-    let actions = [
-        (
-            "Kill a node",
-            "Kill node",
-            Icon::Close,
-            Intent::KillNode,
-            "Crash a node that is running a large job",
-        ),
-        (
-            "Kill the leader",
-            "Kill leader",
-            Icon::Crown,
-            Intent::KillLeader,
-            "Crash the Raft leader and watch the others elect a new one",
-        ),
-        (
-            "Partition the network",
-            "Partition",
-            Icon::Partition,
-            Intent::PartitionDuringWrite,
-            "Split the network in two. Press again to cut off a rack, and then every node",
-        ),
-    ];
-    let size = if has_full_labels { 15.0 } else { 14.0 };
-    for ((name, short, icon, intent, about), cell) in actions.into_iter().zip(&cells) {
-        let look = if view.is_untouched && intent == Intent::KillNode { Look::Gold } else { Look::Raised };
-        let control = Control::new(name, look).label(if has_full_labels { name } else { short }).size(size);
-        control
-            .icon((!is_grid && room.width() >= WITH_ICONS).then_some(icon))
-            .sends(ui, *cell, intent, about, out);
-    }
-    if let Some(cell) = cells.last() {
-        switch_ui(ui, &view.switch, *cell, out);
-    }
-}
-
 /// `count` cells of equal size, with this many in each row.
 pub(crate) fn grid(room: Rect, count: usize, columns: usize) -> Vec<Rect> {
     let rows = count.div_ceil(columns);
-    let gap = if room.width() < WITH_FULL_LABELS && columns > 2 { 5.0 } else { GAP };
+    let gap = if room.width() < CRAMPED && columns > 2 { 5.0 } else { GAP };
     let step = (room.size() + vec2(gap, gap)) / vec2(columns as f32, rows as f32);
     let cell = |place: usize| {
         let corner = room.min + step * vec2((place % columns) as f32, (place / columns) as f32);
         Rect::from_min_size(corner.round(), (step - vec2(gap, gap)).floor())
     };
     (0..count).map(cell).collect()
-}
-
-/// The knob shows what was asked for at once, although it only takes effect when it is committed.
-fn switch_ui(ui: &Ui, view: &SwitchView, rect: Rect, out: &mut Outbox) {
-    let (colors, on) = (UiColours::of(ui), view.asked.unwrap_or(view.on));
-    let response = ui.interact(rect, ui.id().with("switch"), Sense::click());
-    response.widget_info(|| WidgetInfo::selected(WidgetType::Checkbox, true, on, view.name));
-    paint_frame(ui, &response, Look::Raised);
-    let is_small = rect.width() < 112.0;
-    let (track, gap) = if is_small { (vec2(22.0, 14.0), 3.0) } else { (vec2(34.0, 20.0), 8.0) };
-    let room = vec2(rect.width() - track.x - gap - 4.0, rect.height());
-    let size = if is_small {
-        12.0
-    } else if view.name.len() > 8 {
-        13.0
-    } else {
-        15.0
-    };
-    let label = wrapped(ui, view.name, medium_font(size), colors.text, room, Align::Min);
-    let left = rect.center().x - (label.size().x + gap + track.x) / 2.0;
-    let track =
-        Rect::from_min_size(pos2(left + label.size().x + gap, rect.center().y - track.y / 2.0), track);
-    ui.painter().galley(pos2(left, rect.center().y - label.size().y / 2.0).round(), label, colors.text);
-    let fill = if on {
-        colors.info.gamma_multiply(if view.asked.is_some() { 0.5 } else { 1.0 })
-    } else {
-        colors.panel
-    };
-    let edge = Stroke::new(1.0, if on { fill } else { colors.faint });
-    ui.painter().rect(track, track.height() / 2.0, fill, edge, StrokeKind::Inside);
-    let radius = track.height() / 2.0;
-    let x =
-        egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(response.id, on));
-    ui.painter().circle_filled(
-        pos2(x, track.center().y),
-        radius - 3.0,
-        if on { colors.panel } else { colors.muted },
-    );
-    if response
-        .shortcut(key_for(&view.intent).as_deref())
-        .explained(&tooltip(&view.words, &view.intent))
-        .clicked()
-    {
-        out.push(view.intent.clone());
-    }
 }
 
 /// `full_screen` is nothing if the host doesn't allow it.

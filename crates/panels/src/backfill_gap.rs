@@ -4,21 +4,17 @@
 //! the other jobs dim. Nodes that become free at similar times share a row, so there are at most four rows. With
 //! backfill off, there is no strip for a job that can only use certain nodes.
 
-use egui::{Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{Align2, Color32, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_actions::intent::Palette;
 use switchyard_model::NodeId;
 use switchyard_view::backfill_gap::{BackfillGap, BarKind, GapRow};
 
 use crate::access::Accessible;
-use crate::control::{take_bottom, take_left, take_right, take_top};
-use crate::page::{PageView, area};
+use crate::control::{take_left, take_right, take_top};
+use crate::page::PageView;
 use crate::ui_colours::{UiColours, ink_on};
 use crate::widgets::{medium_font, paint_dashed_rect, strong_font};
 
-const HEIGHT: f32 = 137.0;
-const SMALL_HEIGHT: f32 = 100.0;
-/// A lower scene has no room for the strip.
-const LOWEST_SCENE: f32 = 200.0;
 const CHIP_HEIGHT: f32 = 16.0;
 const NO_GAP: &str = "The scheduler isn't holding nodes for any job, so there is no gap to fill.";
 
@@ -33,38 +29,25 @@ pub struct GapPlace {
     row: Pos2,
 }
 
-/// Draws the strip at the bottom of `free`, and takes that room from the scene.
-pub(crate) fn gap_area(ctx: &Context, view: &PageView, free: &mut Rect) -> Vec<GapPlace> {
-    let mut places = Vec::new();
-    if free.height() < LOWEST_SCENE {
-        return places;
-    }
-    let (height, margin) = (
-        if free.height() < 420.0 { SMALL_HEIGHT } else { HEIGHT },
-        if free.width() < 700.0 { 8.0 } else { 40.0 },
-    );
-    let room = take_bottom(free, height + 10.0);
-    let card = Rect::from_center_size(
-        room.center() - vec2(0.0, 5.0),
-        vec2((room.width() - 2.0 * margin).min(1_300.0), height),
-    );
-    area(ctx, "backfill gap", card, Frame::NONE, |ui| {
-        let colors = UiColours::of(ui);
-        ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
-        ui.interact(card, ui.id().with("strip"), Sense::hover())
-            .picture(|| view.gap.as_ref().map_or(NO_GAP.to_owned(), BackfillGap::description));
-        match &view.gap {
-            Some(gap) => places = strip_ui(ui, card.shrink2(vec2(10.0, 5.0)), gap, view.legend.by.palette()),
-            None => first_fitting(
-                ui.painter(),
-                card,
-                Align2::CENTER_CENTER,
-                &[NO_GAP, "There is no gap to fill."],
-                colors.muted,
-            ),
-        }
-    });
-    places
+/// The height of the strip below a scene of this height.
+pub(crate) fn height(scene: f32) -> f32 {
+    if scene < 420.0 { 100.0 } else { 137.0 }
+}
+
+pub(crate) fn gap_ui(ui: &Ui, view: &PageView, card: Rect) -> Vec<GapPlace> {
+    ui.interact(card, ui.id().with("strip"), Sense::hover())
+        .picture(|| view.gap.as_ref().map_or(NO_GAP.to_owned(), BackfillGap::description));
+    let Some(gap) = &view.gap else {
+        first_fitting(
+            ui.painter(),
+            card,
+            Align2::CENTER_CENTER,
+            &[NO_GAP, "There is no gap to fill."],
+            UiColours::of(ui).muted,
+        );
+        return Vec::new();
+    };
+    strip_ui(ui, card.shrink2(vec2(10.0, 5.0)), gap, view.legend.by.palette())
 }
 
 fn strip_ui(ui: &Ui, mut rect: Rect, gap: &BackfillGap, palette: Palette) -> Vec<GapPlace> {

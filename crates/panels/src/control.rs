@@ -36,6 +36,8 @@ pub(crate) enum Look {
     Quiet,
     /// The same, in the color of links.
     Link,
+    /// It has no effect right now, but keeps its place and the focus.
+    Disabled,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -93,12 +95,14 @@ impl<'a> Control<'a> {
     /// A label that is too long for `rect` gets smaller, and then wraps.
     pub(crate) fn show(self, ui: &Ui, id: Id, rect: Rect) -> Response {
         let response = ui.interact(rect, id, Sense::click());
-        response.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, self.name));
+        response
+            .widget_info(|| WidgetInfo::labeled(WidgetType::Button, self.look != Look::Disabled, self.name));
         let colors = UiColours::of(ui);
         let ink = match self.look {
             Look::Gold => colors.on_accent,
             Look::Quiet if !response.hovered() => colors.muted,
             Look::Link => colors.info,
+            Look::Disabled => colors.line_strong,
             _ => colors.text,
         };
         paint_frame(ui, &response, self.look);
@@ -163,6 +167,7 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         Look::Raised => {
             (colors.panel_alt.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line_strong))
         }
+        Look::Disabled => return,
         Look::Plain | Look::Quiet | Look::Link => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
     ui.painter().rect(response.rect, RADIUS, fill, edge, StrokeKind::Inside);

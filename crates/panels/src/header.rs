@@ -1,4 +1,4 @@
-//! The logo and the navigation: Learn, Details and the menu.
+//! The logo and the navigation: Scenes, Learn, Details and the menu.
 
 use egui::{Align2, Context, Rect, Ui, vec2};
 use switchyard_actions::intent::{
@@ -8,6 +8,7 @@ use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::scenes::Choice;
 
 use crate::control::paint_text;
 use crate::html::{self, Element, group, icon, path, text};
@@ -15,10 +16,12 @@ use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, MIDDLE};
+use crate::scene_layout::menu_sliders;
 use crate::scene_tools::{baseline_items, jump_items};
 use crate::ui_colours::UiColours;
 use crate::widgets::{strong_font, tooltip};
 
+const SCENES: f32 = 64.0;
 const LEARN: f32 = 58.0;
 const MENU: f32 = 44.0;
 /// The width of `.popup` in `web/dialogs.css`.
@@ -36,6 +39,17 @@ fn details_width(kind: LayoutKind, page_width: f32) -> Option<f32> {
 
 pub(crate) fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
     details_width(kind, page_width).map_or(MENU, |details| LEARN + details + MENU)
+        + if has_scenes(kind, page_width) { SCENES } else { 0.0 }
+}
+
+/// Whether Scenes has a button of its own. On a low page, the title needs that room.
+fn has_scenes(kind: LayoutKind, page_width: f32) -> bool {
+    page_width >= if kind == LayoutKind::Compact { 800.0 } else { 370.0 }
+}
+
+/// The name of the scene, if there is room for it beside the logo.
+pub(crate) fn scene_name(view: &PageView, page_width: f32) -> Option<&'static str> {
+    view.scene.name.filter(|_| page_width >= 1_240.0)
 }
 
 /// Paints the logo and `name` into `rect`, for the pages that egui draws whole.
@@ -60,10 +74,18 @@ pub(crate) fn header_ui(ui: &Ui, view: &PageView, kind: LayoutKind, out: &mut Ou
         Some(lab) => text("b", &lab.title),
         None => text("b", "Switchyard").set("translate", "no"),
     };
-    let mut parts = vec![group("div", [logo(), name].into_iter().filter(|_| kind != LayoutKind::Compact))];
+    let scene = scene_name(view, ctx.content_rect().width()).map(|name| text("span.scene.muted", name));
+    let mut parts =
+        vec![group("div", [logo(), name].into_iter().chain(scene).filter(|_| kind != LayoutKind::Compact))];
     let button = |label, width: f32| text("button", label).set("--width", format!("{width}px"));
     let details_width = details_width(kind, ctx.content_rect().width());
     let learn = Intent::Lab(LabIntent::ShowList);
+    let (scenes, about_scenes) =
+        (Intent::ShowPage(Some(FullPage::Scenes)), "Choose another cluster or scheduler");
+    // On a phone, a lab's title needs the room.
+    let has_scenes =
+        has_scenes(kind, ctx.content_rect().width()) && (kind != LayoutKind::Phone || view.lab.is_none());
+    parts.extend(has_scenes.then(|| button("Scenes", SCENES).sends(&scenes).set("title", about_scenes)));
     if let Some(width) = details_width {
         let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
         parts.push(button("Learn", LEARN).sends(&learn).set("title", about));
@@ -86,6 +108,7 @@ pub(crate) fn header_ui(ui: &Ui, view: &PageView, kind: LayoutKind, out: &mut Ou
     html::show(ui, "header", row, group("div.masthead", parts));
     if is_open {
         let mut items = Vec::new();
+        items.extend((!has_scenes).then(|| item("Scenes", &scenes, about_scenes)));
         if details_width.is_none() {
             items.extend([item("Learn", &learn, ""), item("Details", &Intent::ToggleDock, "")]);
         }
@@ -114,7 +137,6 @@ fn main_items(view: &PageView) -> Vec<Element> {
     let node = Intent::OpenNode(Some(view.selected.and_then(Thing::node).unwrap_or(NodeId(0))));
     let plan = Intent::ShowNewCluster(true);
     let mut items = vec![
-        item("Scenes", &Intent::ShowPage(Some(FullPage::Scenes)), "Choose another cluster or scheduler"),
         item("Look inside a node", &node, "Pull the selected node, or the first one, out of its rack"),
         item("New cluster", &plan, "Describe your own cluster, and see what a change would do"),
         item("Share", &Intent::Share, "Get a link to this run, or HTML to embed it"),
@@ -150,6 +172,7 @@ fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
         speed_slider(ctx, &view.bar, out),
         item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""),
     ];
+    items.extend(menu_sliders(&view.scene.controls).filter(|_| view.lab.is_none()).map(choice_buttons));
     items.extend(baseline_items(view).iter().map(|(label, intent, about)| item(label, intent, about)));
     items.extend((!view.tape.live).then(|| item("Return to the present", &Intent::GoLive, "")));
     for (branch, name) in view.tape.branches.iter().enumerate() {
@@ -161,6 +184,26 @@ fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
     items.extend(jump_items().map(|(label, intent)| item(&label, &intent, "")));
     items.extend([text("hr", ""), crate::legend::color_choice(&view.legend, UiColours::of_context(ctx))]);
     items
+}
+
+/// A slider of the action bar as two buttons, so that each step is one action.
+fn choice_buttons(choice: &Choice) -> Element {
+    let step = |sign, verb, index| {
+        let button = text("button", sign).set("aria-label", format!("{verb} {}", choice.name.to_lowercase()));
+        match choice.pick(index) {
+            Some(intent) => button.sends(&intent).repeats(),
+            None => button.set("aria-disabled", true),
+        }
+    };
+    let value = text("span", format!("{}: {}", choice.name, choice.value()));
+    group(
+        "div.stepper",
+        [
+            value,
+            step("−", "Decrease", choice.current.wrapping_sub(1)),
+            step("+", "Increase", choice.current + 1),
+        ],
+    )
 }
 
 fn speed_slider(ctx: &Context, view: &ActionBarView, out: &mut Outbox) -> Element {

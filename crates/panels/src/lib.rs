@@ -63,6 +63,7 @@ mod raft;
 mod real_size;
 mod replay_check;
 mod rows;
+mod scene_layout;
 mod scene_tools;
 mod script;
 mod setup;

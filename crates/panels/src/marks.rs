@@ -29,6 +29,8 @@ pub(crate) enum Icon {
     NewTab,
     Copy,
     Check,
+    Plus,
+    Minus,
 }
 
 /// Draws a 14 px icon inline with text.
@@ -203,6 +205,11 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
         Icon::Close => {
             pen.line(&[(0.15, 0.15), (0.85, 0.85)]);
             pen.line(&[(0.85, 0.15), (0.15, 0.85)]);
+        }
+        Icon::Minus => pen.line(&[(0.1, 0.5), (0.9, 0.5)]),
+        Icon::Plus => {
+            pen.line(&[(0.1, 0.5), (0.9, 0.5)]);
+            pen.line(&[(0.5, 0.1), (0.5, 0.9)]);
         }
         Icon::Down => pen.line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)]),
         Icon::Crown => {

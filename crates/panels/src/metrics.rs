@@ -115,7 +115,7 @@ fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize) -> (Vec<Rect>, 
     (cells, size)
 }
 
-fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect) {
+pub(crate) fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect) {
     let link = text("a", format!("Lab: {}", lab.title)).lab_link(lab.name);
     html::show(ui, "lab link", rect, group("div.lab-link", [text("p.muted", lab.question), link]));
 }
@@ -144,7 +144,7 @@ fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color:
     )
 }
 
-fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
+pub(crate) fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     let (colors, painter) = (UiColours::of(ui), ui.painter());
     // On the narrowest phones, the number makes room for the baseline.
     let room = rect.width()
@@ -200,7 +200,7 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     ui.interact(rect, ui.id().with(&metric.label), Sense::hover()).reads(spoken).explained(&metric.about);
 }
 
-fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
+pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     let colors = UiColours::of(ui);
     let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);

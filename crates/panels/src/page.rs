@@ -12,7 +12,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
-use switchyard_view::captions::Caption;
+use switchyard_view::captions::{Caption, Shot};
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::{Controls, Surroundings};
@@ -24,16 +24,17 @@ use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
+use switchyard_view::scenes::SceneView;
 use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
-use crate::backfill_gap::{GapPlace, gap_area};
+use crate::backfill_gap::GapPlace;
 use crate::caption::{CaptionRoom, caption_ui};
 use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
-use crate::header::{header_ui, navigation_width};
+use crate::header::{header_ui, navigation_width, scene_name};
 use crate::help::help_ui;
 use crate::html::measured_height;
 use crate::import::import_ui;
@@ -43,6 +44,7 @@ use crate::menu::menu_ui;
 use crate::metrics::{is_large_column, metrics_ui};
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, DETAILS_WIDTH, LayoutKind, PanelLayout, places};
+use crate::scene_layout::{DrawnStrip, StripRoom, add_job_area, column_ui, strip_area};
 use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
 use crate::tape::timeline_ui;
@@ -56,6 +58,7 @@ const BELOW_SLIDER: f32 = 110.0;
 #[derive(Debug)]
 pub struct PageView {
     pub state: PageState,
+    pub scene: SceneView,
     pub bar: ActionBarView,
     pub metrics: MetricsView,
     pub tape: TapeView,
@@ -103,6 +106,7 @@ pub struct Drawn {
     /// The area left for the scene.
     pub free: Rect,
     pub caption: Option<Rect>,
+    /// The control that is on top of the scene, which labels keep clear of.
     pub breadcrumb: Option<Rect>,
     /// The nodes in the time strip of backfill.
     pub gap: Vec<GapPlace>,
@@ -147,6 +151,9 @@ impl PageUi {
         let worksheet = lab.filter(|lab| investigation.is_none() && has_worksheet(lab, has_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let board = lab.and_then(|lab| lab.board.as_ref());
+        // A close-up needs the room, and has its own cards.
+        let is_overview = view.state.open_node.is_none() && !view.shows_attempts();
+        let lead = view.scene.lead.as_ref().filter(|_| is_overview);
         let contents = Contents {
             controls,
             caption: controls != Controls::None || view.state.captions(),
@@ -179,6 +186,8 @@ impl PageUi {
             details: view.tab.is_some(),
             details_width: self.details_width,
             attempts: view.shows_attempts(),
+            lead: lead.is_some(),
+            wide_control: view.scene.name.is_some(),
         };
         let layout = places(ctx.content_rect(), contents);
         let (mut free, band) = (layout.free, layout.caption);
@@ -191,7 +200,12 @@ impl PageUi {
                 paint_fade(ctx, free, colors.backdrop);
             }
             area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
-                caption_ui(ui, caption, lab_link, caption_room(band, &layout));
+                caption_ui(
+                    ui,
+                    caption,
+                    lab_link,
+                    caption_room(band, &layout, scene_name(view, band.width()).is_some()),
+                );
             });
         }
         let mut is_animated = false;
@@ -218,10 +232,10 @@ impl PageUi {
         if let Some((lab, investigation)) = lab.zip(investigation) {
             free = self.incident.ui(ctx, lab, investigation, free, out);
         }
-        let bar = layout
-            .bar
-            .map(|place| bar_area(ctx, view, place, (&layout, stage.around), out))
-            .unwrap_or_default();
+        let mut bar = BarOutput::default();
+        if let Some(place) = layout.bar {
+            panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, &layout, stage.around, out));
+        }
         if let Some(header) = layout.header {
             let place = navigation_rect(header, layout.kind);
             area(ctx, "navigation", place, Frame::NONE, |ui| header_ui(ui, view, layout.kind, out));
@@ -231,15 +245,24 @@ impl PageUi {
         let has_tools = view.tab.is_some() && layout.kind == LayoutKind::Desktop && view.lab.is_none();
         // The cards explain the scene, so they go when it does.
         let no_cards = Cards::default();
-        let shown_cards =
-            if contents.diagram || contents.quiz || contents.investigation { &no_cards } else { &view.cards };
+        let shown_cards = if contents.diagram
+            || contents.quiz
+            || contents.investigation
+            || contents.lead && view.selected.is_none()
+        {
+            &no_cards
+        } else {
+            &view.cards
+        };
         let cards = CardPlaces::of(shown_cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
             let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
             let fill =
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
             area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
-                if !contents.focused {
+                if let Some(lead) = lead.filter(|_| metrics == layout.metrics) {
+                    column_ui(ui, view, lead, out);
+                } else if !contents.focused {
                     metrics_ui(ui, &view.metrics, out);
                 }
             });
@@ -259,7 +282,31 @@ impl PageUi {
         if has_tools {
             free = scene_tools_ui(ctx, view, free, out);
         }
-        let gap = if caption.focus.shows_gap { gap_area(ctx, view, &mut free) } else { Vec::new() };
+        let room = StripRoom {
+            shows_gap: caption.focus.shows_gap,
+            has_lead: layout.metrics.is_none(),
+            is_interactive: controls != Controls::None,
+        };
+        let strip = if is_overview && metrics == layout.metrics || room.shows_gap {
+            strip_area(ctx, view, room, &mut free, out)
+        } else {
+            DrawnStrip::default()
+        };
+        if let Some(place) = layout.bar {
+            timeline_area(ctx, view, (place, layout.kind), bar.timeline, strip.time_axis, out);
+        }
+        let has_queue = is_overview
+            && view.scene.name.is_none()
+            && caption.focus.shot == Shot::Cluster
+            && free.height() >= 150.0;
+        let add_job = (has_queue
+            && room.is_interactive
+            && lab.is_none()
+            && view.tab.is_none()
+            && view.selected.is_none()
+            && view.state.pen.is_none()
+            && !view.state.is_following)
+            .then(|| add_job_area(ctx, free, layout.kind == LayoutKind::Phone, out));
         let breadcrumb = cards_ui(
             ctx,
             (shown_cards, view.legend.by.palette()),
@@ -270,7 +317,15 @@ impl PageUi {
 
         dialogs_ui(ctx, view, out);
 
-        Drawn { free, caption: band, breadcrumb, gap, editor, is_animated, enlarge: bar.enlarge }
+        Drawn {
+            free,
+            caption: band,
+            breadcrumb: breadcrumb.or(add_job),
+            gap: strip.gap,
+            editor,
+            is_animated,
+            enlarge: bar.enlarge,
+        }
     }
 
     fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, has_strip: bool) {
@@ -313,16 +368,19 @@ pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
     paint_focus_ring(ctx);
 }
 
-fn bar_area(
+/// The timeline is on the bar's upper edge, below the strip's `time_axis`, unless it has a place `inside` the bar.
+fn timeline_area(
     ctx: &Context,
     view: &PageView,
-    place: Rect,
-    (layout, around): (&PanelLayout, Surroundings),
+    (bar, kind): (Rect, LayoutKind),
+    inside: Option<Rect>,
+    time_axis: Option<Rangef>,
     out: &mut Outbox,
-) -> BarOutput {
-    let mut bar = BarOutput::default();
-    panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, layout, around, out));
-    let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
+) {
+    let edge = Rect::from_x_y_ranges(
+        time_axis.map_or(bar.x_range(), |axis| axis.expand(7.0)),
+        bar.top() - 8.0..=bar.top() + 8.0,
+    );
     if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::hides_playback) {
         // Over HTML, the canvas wouldn't notice the pointer leaving the expanded timeline.
         let is_below_html =
@@ -330,12 +388,11 @@ fn bar_area(
         timeline_ui(
             ctx,
             &view.tape,
-            bar.timeline.unwrap_or(edge),
-            !is_below_html && layout.kind == LayoutKind::Desktop,
+            inside.unwrap_or(edge),
+            !is_below_html && kind == LayoutKind::Desktop,
             out,
         );
     }
-    bar
 }
 
 fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
@@ -351,7 +408,7 @@ fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
     )
 }
 
-fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
+fn caption_room(band: Rect, layout: &PanelLayout, has_scene_name: bool) -> CaptionRoom {
     let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
     let (top, largest_title, button_height) = match layout.kind {
         LayoutKind::Desktop => (13.0, 26.0, 30.0),
@@ -362,7 +419,11 @@ fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
     let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
     let shared = layout.header.filter(|header| header.bottom() > band.top());
     let navigation = shared.map(|header| navigation_rect(header, layout.kind));
-    let left = if layout.kind == LayoutKind::Desktop { 150.0 } else { rect.left() };
+    let left = match layout.kind {
+        LayoutKind::Desktop if has_scene_name => 280.0,
+        LayoutKind::Desktop => 150.0,
+        _ => rect.left(),
+    };
     CaptionRoom {
         rect,
         title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 4.0)),

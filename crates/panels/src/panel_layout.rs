@@ -82,6 +82,10 @@ pub(crate) struct Contents {
     pub details_width: f32,
     /// Whether a scheduler challenge covers the scene.
     pub attempts: bool,
+    /// Whether the scene has a leading number. That moves into the strip unless the metrics are in a column.
+    pub lead: bool,
+    /// Whether the scene's main control needs a row to itself on a narrow page.
+    pub wide_control: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -129,10 +133,11 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     });
     let stacked_actions = match kind {
         LayoutKind::Phone if is_crowded && !contents.many_buttons => Some(44.0),
-        LayoutKind::Phone if is_tall || contents.lab => Some(96.0),
+        LayoutKind::Phone if is_tall || contents.lab || contents.wide_control => Some(96.0),
         LayoutKind::Compact if is_narrow && contents.investigation => Some(40.0),
         LayoutKind::Compact
-            if is_narrow && contents.lab || contents.many_buttons && page.width() < MIDDLE =>
+            if is_narrow && (contents.lab || contents.wide_control)
+                || contents.many_buttons && page.width() < MIDDLE =>
         {
             Some(84.0)
         }
@@ -171,7 +176,11 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     } else if contents.diagram && !contents.wide_diagram && kind == LayoutKind::Desktop {
         // As wide as a worksheet, so that the diagram doesn't move from step to step.
         layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
-    } else if contents.controls != Controls::None && !contents.diagram && !contents.focused {
+    } else if contents.controls != Controls::None
+        && !contents.diagram
+        && !contents.focused
+        && (is_beside || !contents.lead)
+    {
         let free = &mut layout.free;
         layout.metrics = Some(match kind {
             LayoutKind::Desktop => take_right(free, METRICS_WIDTH),
@@ -267,6 +276,8 @@ mod tests {
                 details: false,
                 details_width: DETAILS_WIDTH,
                 attempts: false,
+                lead: false,
+                wide_control: false,
             }
         }
     }
@@ -303,7 +314,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, focused, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, wide_control: wide_diagram, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

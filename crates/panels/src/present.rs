@@ -10,13 +10,13 @@ use switchyard_view::scene_state::Role;
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::backfill_gap::gap_area;
 use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
 use crate::header::logo;
 use crate::html::{self, group, text};
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
 use crate::panel_layout::MIDDLE;
+use crate::scene_layout::{StripRoom, controls_ui, strip_area};
 use crate::slide_figure::figure_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
@@ -48,6 +48,9 @@ impl PageUi {
             let room = bottom
                 .shrink2(vec2(if is_narrow { 12.0 } else { 32.0 }, if is_narrow { 12.0 } else { 20.0 }));
             match bar {
+                PresentView::Choice { .. } if view.scene.name.is_some() => {
+                    controls_ui(ui, &view.scene.controls, room, out);
+                }
                 PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow, out),
                 PresentView::Slides { phases, current, is_last, .. } => {
                     let (mut steps, mut buttons) = (room, room);
@@ -77,7 +80,9 @@ impl PageUi {
                 }
             }
         });
-        let gap = if caption.focus.shows_gap { gap_area(ctx, view, &mut free) } else { Vec::new() };
+        let room = StripRoom { shows_gap: caption.focus.shows_gap, has_lead: true, is_interactive: true };
+        let has_strip = room.shows_gap || matches!(bar, PresentView::Choice { .. });
+        let gap = if has_strip { strip_area(ctx, view, room, &mut free, out).gap } else { Vec::new() };
         crate::page::dialogs_ui(ctx, view, out);
         Drawn {
             free,

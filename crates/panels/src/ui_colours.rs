@@ -1,7 +1,7 @@
 //! Colors for panels, text and icons. Job and term colors are in `colours.rs`.
 
 use egui::{Color32, Theme};
-use switchyard_actions::accounts::INFERENCE;
+use switchyard_actions::accounts::{ADDED, INFERENCE};
 use switchyard_actions::intent::Palette;
 use switchyard_view::captions::Tone;
 
@@ -131,7 +131,7 @@ impl UiColours {
 
     /// The job color at this palette index.
     pub fn job(&self, palette: Palette, number: u8) -> Color32 {
-        if number == INFERENCE {
+        if number == INFERENCE || number == ADDED {
             return self.text;
         }
         rgb(colours::jobs(palette)[usize::from(number) % colours::ACCOUNTS])

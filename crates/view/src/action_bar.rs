@@ -1,8 +1,7 @@
-//! The bar along the bottom: playback, the four actions, and which cluster is running.
+//! The bar along the bottom: playback, and which cluster is running.
 
 use switchyard_actions::pace::{self, Pace};
 use switchyard_actions::policy::PolicyView;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
 
@@ -18,9 +17,6 @@ pub struct ActionBarView {
     pub day: Option<String>,
     /// The actual speed, if this computer can't keep up with the requested one.
     pub actual_speed: Option<String>,
-    /// Whether nothing has been done yet, so that "Kill a node" is the suggested next step.
-    pub is_untouched: bool,
-    pub switch: SwitchView,
     pub policy: PolicyView,
     /// `32 nodes, Slurm`.
     pub cluster: String,
@@ -38,9 +34,6 @@ impl ActionBarView {
             clock: String::new(),
             day: None,
             actual_speed: None,
-            // With a service, the caption suggests the next step.
-            is_untouched: world.interventions().is_empty() && world.services().is_none(),
-            switch: SwitchView::of(world),
             policy: PolicyView::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),
         };

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::{Accounts, COLOURS, INFERENCE};
+use switchyard_actions::accounts::{ADDED, Accounts, COLOURS, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_model::{Job, JobId, SharedSort, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record, World};
@@ -117,7 +117,12 @@ impl JobColours {
 
     /// The same by a job's ID, if the cluster has accepted it.
     pub(crate) fn of_job(&self, world: &World, job: JobId) -> Option<u8> {
-        Some(self.of(world.cluster_state().job(job)?, world.now()))
+        Some(self.in_world(world, world.cluster_state().job(job)?))
+    }
+
+    /// Like [`of`](Self::of), but the job that the visitor added has its own color.
+    pub(crate) fn in_world(&self, world: &World, record: &JobRecord) -> u8 {
+        if world.your_job() == Some(record.spec.id) { ADDED } else { self.of(record, world.now()) }
     }
 
     /// The legend for the current coloring.

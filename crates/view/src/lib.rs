@@ -48,6 +48,7 @@ pub mod replay_check;
 pub mod scene_builder;
 pub mod scene_hardware;
 pub mod scene_state;
+pub mod scenes;
 pub mod script;
 mod services;
 pub mod situation;

@@ -48,13 +48,15 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
+    /// Whether the queue and the replicas appear only when they are the subject.
+    pub hides_scheduler: bool,
     /// The size of the scene, in logical pixels.
     pub room: Vec2,
 }
 
 impl Staging {
     pub fn of(attention: &Attention<'_>) -> Self {
-        let &Attention { focus, things, lab, has_details, room } = attention;
+        let &Attention { focus, things, lab, has_details, hides_scheduler, room } = attention;
         let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
             things.iter().chain(&focus.subjects).any(matches)
@@ -64,7 +66,11 @@ impl Staging {
                     .any(|note| matches!(&note.anchor, Anchor::Thing(thing) if matches(thing)))
         };
         // Next to a diagram, the scene has room only for the racks.
-        let hides = |part| lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part));
+        let is_about_racks =
+            hides_scheduler && !has_details && !matches!(focus.shot, Shot::ControlPlane | Shot::Logs);
+        let hides = |part| {
+            is_about_racks || lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part))
+        };
         let has_columns = focus.shot == Shot::Logs || focus.shot == Shot::ControlPlane && is_narrow;
         let shows_all = has_details
             && !has_columns
@@ -87,7 +93,7 @@ impl Staging {
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
             pinned_job: focus.pinned_job,
-            spotlight: focus.spotlight.filter(|_| focus.shows_gap),
+            spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
         }
     }

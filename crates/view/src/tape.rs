@@ -68,9 +68,14 @@ pub struct TapeView {
 impl TapeView {
     pub fn of(time: &Timeline) -> Self {
         let newest = time.history().world();
-        let begin = axis_begin(newest.environment());
-        let length = end_of(SimTime::ZERO + newest.now().since(begin)).since(SimTime::ZERO);
-        let end = begin + length;
+        let from = axis_begin(newest.environment());
+        Self::over(time, from, from + end_of(SimTime::ZERO + newest.now().since(from)).since(SimTime::ZERO))
+    }
+
+    /// The part of the timeline that a strip spans.
+    pub fn over(time: &Timeline, begin: SimTime, end: SimTime) -> Self {
+        let newest = time.history().world();
+        let length = end.since(begin);
         let share =
             |at: SimTime| (at.max(begin).since(begin).as_micros() as f64 / length.as_micros() as f64) as f32;
         let (branches, branch) = time.branches();
@@ -79,7 +84,7 @@ impl TapeView {
             end_secs: end.as_micros() as f64 / 1e6,
             bands: bands(newest, share),
             starts: starts(newest, begin, end),
-            marks: marks(newest, share),
+            marks: marks(newest, share).into_iter().filter(|mark| mark.at <= 1.0).collect(),
             left: time.history().branches()[branch].left().map(|left| share(left.at)),
             branches: branches.iter().map(ToString::to_string).collect(),
             branch,

@@ -4,7 +4,7 @@
 //!
 //! Add the intent to this file, turn it into commands in `crates/actions/src/resolve/`, and route it in
 //! `src/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
-//! `src/intents/reactions.rs`. Its button goes in `crates/panels/src/action_bar.rs`, its key in
+//! `src/intents/reactions.rs`. Its button goes in `crates/view/src/scenes/controls.rs`, its key in
 //! `crates/actions/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
 //! `crates/view/src/captions/story.rs`. To allow it in labs, edit `crates/lessons/src/lab/file.rs` and
 //! `docs/lab.schema.json`. Then regenerate the manual's tables.
@@ -14,6 +14,7 @@ mod parts;
 
 use std::sync::Arc;
 
+pub use crate::your_job::JobIntent;
 pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     BoardIntent, CheckIntent, CompareIntent, Download, ExportIntent, File, InvestigateIntent, LabIntent,
@@ -101,6 +102,11 @@ pub enum Intent {
     InferenceExample,
     /// The same run with a changed service, as in `chat:early=45min`, at the same moment.
     EditService(Arc<str>),
+    /// The same run with another value for one of its settings, at the same moment.
+    EditSetting {
+        key: Arc<str>,
+        value: Arc<str>,
+    },
     /// The camera zooms in on this pod of a data hall, counted from 0.
     ShowPod(u32),
     /// Selects the next node that is down, and zooms in on it.
@@ -119,6 +125,10 @@ pub enum Intent {
     CutSelected,
     /// Heal all network partitions.
     Heal,
+    /// Repair every fault that can be repaired, as one action.
+    RepairAll,
+    /// Add the job that the page follows, or change it.
+    YourJob(JobIntent),
     /// Turn backfill on or off.
     ToggleBackfill,
     /// Switch to the named scheduling policy.

@@ -5,6 +5,7 @@
 mod cut;
 mod lesson;
 mod power;
+mod repairs;
 mod victim;
 
 use std::collections::BTreeSet;
@@ -15,6 +16,7 @@ pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;
 pub use power::{has_power, is_busy};
 use power::{kill_leader, power, power_of_all};
+pub use repairs::repairs;
 use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
@@ -133,6 +135,8 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
             let side = if side.is_empty() { usual_side(now.world) } else { side };
             Action::Apply(vec![partition(now.world, side)?])
         }
+        Intent::RepairAll => Action::Apply(repairs::repair_all(now.world)?),
+        Intent::YourJob(intent) => Action::Apply(intent.commands(now.world)?),
         Intent::Heal => Action::Apply(vec![Command::Heal]),
         Intent::ToggleBackfill if crate::kubernetes::is_wanted(now.world) => {
             return Err(IntentError::NoBackfill);

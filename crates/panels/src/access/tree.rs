@@ -8,7 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 15] = [
+const REGIONS: [(&str, &str); 17] = [
     ("caption", "What is happening"),
     ("diagram", "Diagram"),
     ("verdict", "Your answer"),
@@ -17,6 +17,8 @@ const REGIONS: [(&str, &str); 15] = [
     ("clues", "Your clues"),
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),
+    ("add job", "Queue"),
+    ("strip", "Strip"),
     ("metrics", "Metrics"),
     (OTHERS, "Note"),
     ("timeline", "Timeline"),

@@ -42,6 +42,7 @@ pub enum Topic {
     Reloading,
     Restarted,
     Backfilled(JobId),
+    YourJob(switchyard_sim::JobState),
     Setting,
     Compared,
     Change,

@@ -3,7 +3,7 @@
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::quorum::Quorum;
-use switchyard_actions::resolve::{has_power, is_partitioned};
+use switchyard_actions::resolve::{has_power, is_partitioned, nodes_of, repairs};
 use switchyard_actions::selection::nodes_down;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
@@ -30,6 +30,15 @@ pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
         let (label, intent) = repair_of(world, &one.command, is_last_action)?;
         Some(Offer { label, intent, is_main: is_last_action })
     })
+}
+
+/// Whether something would still be broken after the last of these buttons, which is a repair.
+pub(super) fn is_more_broken(world: &World, offers: &[Offer]) -> bool {
+    let repaired = match offers.last().map(|offer| &offer.intent) {
+        Some(Intent::Restart(Thing::Rack(rack))) => nodes_of(world, *rack).len(),
+        _ => 1,
+    };
+    repairs(world).len() > repaired
 }
 
 /// Without a quorum, no other repair lets a job start.

@@ -2,7 +2,6 @@
 
 use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
-use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::words::{capitalised, counted};
 use switchyard_sim::{Cause, Command, Endpoint, Event, World};
 
@@ -51,9 +50,11 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
 
     let has_main = caption.offers.iter().any(|offer| offer.is_main);
     let repair = offers::repair(world, &now.action);
+    let has_repair = repair.is_some();
     caption.offers.extend(repair.map(|offer| Offer { is_main: offer.is_main && !has_main, ..offer }));
-    if is_partitioned(world) && matches!(&caption.offers[..], [only] if only.intent != Intent::Heal) {
-        caption.offers.push(Offer::new("Heal", Intent::Heal));
+    if has_repair && offers::is_more_broken(world, &caption.offers) {
+        caption.offers.truncate(1);
+        caption.offers.push(Offer::new("Repair all", Intent::RepairAll));
     }
     if matches!(now.action.last().map(|last| &last.command), Some(Command::Partition(_)))
         && caption.offers.len() < 2

@@ -261,7 +261,7 @@ impl SceneBuilder {
             .job_colours
             .of_fill(wants(), if node == 0 { SLOTS_PER_NODE } else { node.min(SLOTS_PER_NODE) });
         fill.filter(|_| !world.is_model_replica(record.spec.id))
-            .unwrap_or_else(|| self.job_colours.of(record, world.now()))
+            .unwrap_or_else(|| self.job_colours.in_world(world, record))
     }
 
     fn queue(&self, world: &World) -> Vec<Waiting> {
@@ -344,8 +344,11 @@ impl SceneBuilder {
             Event::JobPlaced { job, .. } => world.cluster_state().job(job),
             _ => None,
         });
-        let is_new =
-            std::mem::replace(&mut self.spotlight_seen, self.staging.spotlight) != self.staging.spotlight;
+        let running = self
+            .staging
+            .spotlight
+            .filter(|job| world.cluster_state().job(*job).is_some_and(|job| job.state == JobState::Running));
+        let is_new = std::mem::replace(&mut self.spotlight_seen, running) != running && running.is_some();
         let placed: Vec<_> = match self.staging.spotlight {
             // The caption names a job just after it has started, so that start is shown again, and no other.
             Some(job) => world.cluster_state().job(job).filter(|_| is_new).into_iter().collect(),

@@ -9,6 +9,7 @@ use switchyard_actions::pace::Pace;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimDuration;
 use switchyard_panels::html::{Block, Element, take_blocks};
 use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
@@ -21,10 +22,12 @@ use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::inspector::InspectorView;
+use switchyard_view::job_colors::JobColours;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::scenes::{OpenScene, Run};
 use switchyard_view::situation::{Context, Situation};
 use switchyard_view::tape::TapeView;
 
@@ -152,8 +155,13 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let story = story(world, Context::of(&Scenario::yard(5), baseline));
     let now = Situation::of(world, Context::of(&Scenario::yard(5), baseline));
     let cost = story.as_ref().and_then(|story| story.cost.clone());
+    let source = RunSource::yard(None, 5);
+    let run = Run { number: 0, source: &source, time, goal: None, colors: &JobColours::for_world(world) };
+    let scene = OpenScene::new(None).view(run, &now, story.as_ref(), true);
+    let story = scene.caption.clone().or(story);
     let caption = inspector.as_ref().map(|view| Caption::of_selection(view, None)).or(story);
     let view = PageView {
+        scene,
         gap: now
             .gap
             .as_ref()

@@ -1,0 +1,38 @@
+//! Finds everything that is broken, for Repair all.
+
+use switchyard_model::NodeId;
+use switchyard_sim::faults::Phase;
+use switchyard_sim::{Command, World};
+
+use super::is_partitioned;
+use crate::intent_error::IntentError;
+
+/// One command for each thing that is broken. Power comes first, because nothing boots without it.
+pub fn repairs(world: &World) -> Vec<Command> {
+    let mut all: Vec<Command> = world.dark_feeds().iter().copied().map(Command::RestoreFeed).collect();
+    let down = (0..).map(NodeId).zip(world.agents()).filter(|(_, agent)| !agent.is_up());
+    all.extend(down.map(|(node, _)| Command::RestartNode(node)));
+    for replica in world.voters() {
+        all.extend((!replica.disk().faults().is_empty()).then_some(Command::MendDisk(replica.id())));
+        all.extend((!replica.is_up()).then_some(Command::RestartReplica(replica.id())));
+    }
+    let faults = world.interventions().iter().filter_map(|one| one.command.fault());
+    for repair in
+        faults.filter(|(fault, _)| fault.is_active(world)).filter_map(|(fault, _)| fault.command(Phase::End))
+    {
+        if !all.contains(&repair) {
+            all.push(repair);
+        }
+    }
+    all.extend(is_partitioned(world).then_some(Command::Heal));
+    all
+}
+
+/// The repairs without those that an earlier one makes unnecessary.
+pub(super) fn repair_all(world: &World) -> Result<Vec<Command>, IntentError> {
+    let (mut needed, mut trial) = (repairs(world), world.clone());
+    // This also clears slow links and held messages.
+    needed.push(Command::Heal);
+    needed.retain(|repair| trial.apply(repair.clone()).is_ok());
+    if needed.is_empty() { Err(IntentError::NothingToRepair) } else { Ok(needed) }
+}

@@ -1,0 +1,200 @@
+//! A scene's leading number and its prediction, in the column beside the scene or in the strip.
+
+use egui::{
+    Align, Align2, Color32, CursorIcon, FontId, Rect, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo,
+    WidgetType, vec2,
+};
+use switchyard_view::legend::LegendView;
+use switchyard_view::metrics::Metric;
+use switchyard_view::scenes::{Lead, Prediction};
+
+use crate::access::Accessible;
+use crate::control::{paint_note, paint_text, take_bottom, take_left, take_top, wrapped};
+use crate::drawing::paint_legend;
+use crate::metrics::{cost_ui, is_large_column, lab_ui, metric_ui};
+use crate::outbox::Outbox;
+use crate::page::PageView;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, strong_font};
+
+pub(super) const ROW_HEIGHT: f32 = 58.0;
+const KEY_HEIGHT: f32 = 76.0;
+/// The leading number and a prediction need this much of a large column, and the live charts get the rest.
+const LEAD_HEIGHT: f32 = 176.0;
+
+/// The number on the left, and the prediction on the right.
+pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
+    let width = (0.46 * row.width()).min(260.0);
+    cost_ui(ui, &lead.number, take_left(&mut row, width), 28.0);
+    if let Some(prediction) = &lead.prediction {
+        let size = if row.width() < 300.0 { 13.0 } else { 16.0 };
+        prediction_ui(ui, prediction, &mut row, size, is_interactive, out);
+    }
+}
+
+/// The lead at the top, and the usual metrics at the bottom.
+pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox) {
+    let (room, colors) = (ui.max_rect(), UiColours::of(ui));
+    let is_large = is_large_column(room);
+    let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
+    if let Some(lab) = lead.lab.filter(|_| is_large) {
+        lab_ui(ui, lab, take_bottom(&mut rest, 52.0));
+    }
+    let metrics = [&view.metrics.pending, &view.metrics.utilization];
+    if view.scene.name.is_none() && is_large {
+        key_ui(ui, &view.legend, take_bottom(&mut rest, KEY_HEIGHT));
+        let height = ((rest.height() - LEAD_HEIGHT) / 2.0).min(170.0);
+        let mut charts = take_bottom(&mut rest, 2.0 * height);
+        for metric in metrics {
+            metric_ui(
+                ui,
+                metric,
+                view.metrics.other,
+                take_top(&mut charts, height).shrink2(vec2(0.0, 4.0)),
+                26.0,
+            );
+        }
+    } else {
+        let height = if is_large { 32.0 } else { 22.0 };
+        let mut rows = take_bottom(&mut rest, 2.0 * height + 8.0);
+        ui.painter().hline(rows.x_range(), take_top(&mut rows, 4.0).top(), Stroke::new(1.0, colors.line));
+        for metric in metrics {
+            metric_row_ui(ui, metric, take_top(&mut rows, height));
+        }
+    }
+    let (size, height, gap) = if is_large { (46.0, 96.0, 12.0) } else { (26.0, 68.0, 4.0) };
+    cost_ui(ui, &lead.number, take_top(&mut rest, height), size);
+    if let Some(dots) = lead.dots {
+        paint_dots(ui, dots, take_top(&mut rest, 18.0));
+    }
+    take_top(&mut rest, gap);
+    if !lead.parts.is_empty() && rest.height() >= lead.parts.len() as f32 * (18.0 + gap) + 60.0 {
+        for (swatch, name, value) in &lead.parts {
+            let row = take_top(&mut rest, 16.0 + gap);
+            paint_legend(ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, name)]);
+            paint_text(
+                ui,
+                row,
+                Align2::RIGHT_CENTER,
+                value,
+                strong_font(if is_large { 14.0 } else { 12.0 }),
+                colors.text,
+            );
+            ui.interact(row, ui.id().with(name), Sense::hover()).reads(|| format!("{name}: {value}"));
+        }
+        take_top(&mut rest, gap);
+    }
+    if let Some(prediction) = &lead.prediction {
+        prediction_ui(ui, prediction, &mut rest, if is_large { 15.0 } else { 13.0 }, true, out);
+    }
+    if is_large && rest.height() >= 60.0 {
+        paragraph_ui(
+            ui,
+            lead.footnote,
+            &mut take_bottom(&mut rest, 56.0),
+            FontId::proportional(13.0),
+            colors.muted,
+        );
+    }
+}
+
+/// Writes text at the top of `rest` if all of it fits, and takes that room.
+fn paint_paragraph(ui: &Ui, text: &str, rest: &mut Rect, font: FontId, color: Color32) -> Option<Rect> {
+    let galley = wrapped(ui, text, font, color, vec2(rest.width(), f32::MAX), Align::Min);
+    (!text.is_empty() && galley.size().y <= rest.height()).then(|| {
+        let place = take_top(rest, galley.size().y + 4.0);
+        ui.painter().galley(place.min.round(), galley, color);
+        place
+    })
+}
+
+fn paragraph_ui(ui: &Ui, text: &str, rest: &mut Rect, font: FontId, color: Color32) {
+    if let Some(place) = paint_paragraph(ui, text, rest, font, color) {
+        ui.interact(place, ui.id().with(text), Sense::hover()).reads(|| text.to_owned());
+    }
+}
+
+/// Clicking a prediction takes its advice.
+fn prediction_ui(
+    ui: &Ui,
+    prediction: &Prediction,
+    rest: &mut Rect,
+    size: f32,
+    is_interactive: bool,
+    out: &mut Outbox,
+) {
+    let colors = UiColours::of(ui);
+    let Some(place) = paint_paragraph(ui, &prediction.text, rest, medium_font(size), colors.info) else {
+        return;
+    };
+    if is_interactive {
+        let response = ui.interact(place, ui.id().with("prediction"), Sense::click());
+        response.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, &prediction.text));
+        let response = response.on_hover_cursor(CursorIcon::PointingHand).explained("Make this change");
+        // By the second click of a double-click, it may already predict something else.
+        if response.clicked() && !response.double_clicked() {
+            out.push(prediction.intent.clone());
+        }
+    } else {
+        ui.interact(place, ui.id().with("prediction"), Sense::hover()).reads(|| prediction.text.clone());
+    }
+    paragraph_ui(ui, &prediction.drawback, rest, FontId::proportional(size - 1.0), colors.muted);
+}
+
+fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
+    let (colors, pitch) = (UiColours::of(ui), (row.width() / all as f32).min(15.0));
+    for index in (0..all).take_while(|_| pitch >= 6.0) {
+        let (fill, edge) =
+            if index < filled { (colors.text, colors.text) } else { (Color32::TRANSPARENT, colors.bad) };
+        ui.painter().circle(
+            row.left_center() + vec2((index as f32 + 0.5) * pitch, 0.0),
+            pitch / 2.0 - 2.5,
+            fill,
+            Stroke::new(1.5, edge),
+        );
+    }
+}
+
+fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
+    let colors = UiColours::of(ui);
+    paint_text(ui, row, Align2::LEFT_CENTER, &metric.label, medium_font(14.0), colors.muted);
+    paint_text(
+        ui,
+        row,
+        Align2::RIGHT_CENTER,
+        &metric.value,
+        strong_font((0.64 * row.height()).round()),
+        colors.text,
+    );
+    ui.interact(row, ui.id().with(&metric.label), Sense::hover())
+        .reads(|| format!("{}: {}", metric.label, metric.value))
+        .explained(&metric.about);
+}
+
+/// Explains the colors, the outline and the heights in the scene. Pointing at a color names it.
+fn key_ui(ui: &Ui, legend: &LegendView, mut rest: Rect) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let square = |row: &mut Rect| {
+        Rect::from_center_size(take_left(row, 14.0).left_center() + vec2(5.0, 0.0), Vec2::splat(10.0))
+    };
+    let mut row = take_top(&mut rest, 22.0);
+    for (color, name) in &legend.colours {
+        let swatch = square(&mut row);
+        painter.rect_filled(swatch, 2.0, colors.job(legend.by.palette(), *color));
+        ui.interact(swatch.expand(2.0), ui.id().with(("key", name)), Sense::hover()).on_hover_text(&**name);
+    }
+    paint_note(
+        ui,
+        row.translate(vec2(4.0, 0.0)),
+        Align2::LEFT_CENTER,
+        &format!("One per {}", legend.by.name()),
+    );
+    let mut row = take_top(&mut rest, 22.0);
+    for (name, fill, edge) in
+        [("Your job", colors.text, colors.text), ("Reserved", Color32::TRANSPARENT, colors.info)]
+    {
+        painter.rect(square(&mut row), 2.0, fill, Stroke::new(1.5, edge), StrokeKind::Inside);
+        paint_note(ui, take_left(&mut row, 76.0).translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, name);
+    }
+    paint_note(ui, take_top(&mut rest, 22.0), Align2::LEFT_CENTER, "Taller jobs have longer limits.");
+}

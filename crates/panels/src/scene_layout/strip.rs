@@ -1,0 +1,194 @@
+//! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
+
+use egui::{Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::minute;
+use switchyard_model::SimTime;
+use switchyard_view::scenes::{Choice, Strip};
+
+use super::inputs::{stepped_to, stepper_ui};
+use super::lead::{ROW_HEIGHT, row_ui};
+use crate::access::Accessible;
+use crate::action_bar::grid;
+use crate::backfill_gap::{self, GapPlace};
+use crate::control::{paint_text, take_bottom, take_left, take_top};
+use crate::drawing;
+use crate::outbox::Outbox;
+use crate::page::{PageView, area};
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, strong_font};
+
+/// A lower scene has no room for a strip.
+const LOWEST_SCENE: f32 = 200.0;
+/// In a narrower strip, the steppers go below the chart.
+const NARROW: f32 = 480.0;
+const STEPPER_ROW: f32 = 48.0;
+/// An arrow key moves the time by one of this many steps, which is ten minutes of a day.
+const TIME_STEPS: usize = 144;
+
+/// What the page asks of the strip.
+#[derive(Clone, Copy)]
+pub(crate) struct StripRoom {
+    /// Whether backfill's gap takes the place of the scene's own chart.
+    pub shows_gap: bool,
+    pub has_lead: bool,
+    pub is_interactive: bool,
+}
+
+#[derive(Default)]
+pub(crate) struct DrawnStrip {
+    pub gap: Vec<GapPlace>,
+    /// Where the timeline has to be to line up with the chart.
+    pub time_axis: Option<Rangef>,
+}
+
+/// Draws the strip at the bottom of `free`, and takes that room from the scene.
+pub(crate) fn strip_area(
+    ctx: &Context,
+    view: &PageView,
+    room: StripRoom,
+    free: &mut Rect,
+    out: &mut Outbox,
+) -> DrawnStrip {
+    let mut drawn = DrawnStrip::default();
+    let strip = view.scene.strip.as_ref().filter(|_| !room.shows_gap);
+    if free.height() < LOWEST_SCENE || strip.is_none() && !room.shows_gap {
+        return drawn;
+    }
+    let (is_narrow, margin) = (free.width() < NARROW, if free.width() < 700.0 { 8.0 } else { 24.0 });
+    let steppers = strip.filter(|_| room.is_interactive).map_or(&[][..], |strip| &strip.steppers);
+    let mut extra = if is_narrow && !steppers.is_empty() { STEPPER_ROW } else { 0.0 };
+    let lead =
+        view.scene.lead.as_ref().filter(|_| {
+            room.has_lead && strip.is_some() && free.height() - extra >= LOWEST_SCENE + ROW_HEIGHT
+        });
+    extra += if lead.is_some() { ROW_HEIGHT } else { 0.0 };
+    let share = if extra > ROW_HEIGHT { 0.25 } else { 0.36 };
+    let chart = strip.map_or(backfill_gap::height(free.height()), |strip| {
+        strip.height.min(share * (free.height() - extra)).max(92.0).round()
+    });
+    let mut card = take_bottom(free, chart + extra + 12.0).shrink2(vec2(margin, 0.0));
+    card.max.y -= 12.0;
+    area(ctx, "strip", card, Frame::NONE, |ui| {
+        let colors = UiColours::of(ui);
+        ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+        let Some(strip) = strip else {
+            drawn.gap = backfill_gap::gap_ui(ui, view, card);
+            return;
+        };
+        let mut rest =
+            card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
+        if let Some(lead) = lead {
+            row_ui(ui, lead, take_top(&mut rest, ROW_HEIGHT), room.is_interactive, out);
+        }
+        if !steppers.is_empty() {
+            steppers_ui(ui, steppers, &mut rest, is_narrow, out);
+        }
+        let mut canvas = drawing::canvas(ui, rest);
+        let places = strip.chart.draw(&mut canvas);
+        drawing::paint(ui, canvas);
+        ui.interact(rest, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
+        if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
+            handle_ui(ui, choice, row.into(), &stops, out);
+        }
+        if room.is_interactive {
+            drawn.time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
+        }
+    });
+    drawn
+}
+
+/// Takes their room from `rest`.
+fn steppers_ui(ui: &Ui, steppers: &[Choice], rest: &mut Rect, is_narrow: bool, out: &mut Outbox) {
+    let (colors, count, has_names) = (UiColours::of(ui), steppers.len(), rest.width() >= 720.0);
+    let cells = if is_narrow {
+        let row = take_bottom(rest, STEPPER_ROW);
+        grid(row.with_min_y(row.top() + 4.0), count, count)
+    } else {
+        let mut column = take_left(rest, if has_names { 236.0 } else { 136.0 });
+        let divider = take_left(rest, if has_names { 40.0 } else { 16.0 });
+        ui.painter().vline(divider.center().x, divider.y_range(), Stroke::new(1.0, colors.line));
+        if column.height() >= 116.0 {
+            paint_text(
+                ui,
+                take_top(&mut column, 32.0),
+                Align2::LEFT_TOP,
+                "Your job",
+                strong_font(16.0),
+                colors.text,
+            );
+        }
+        grid(column, count, 1)
+    };
+    for (choice, mut cell) in steppers.iter().zip(cells) {
+        if has_names {
+            paint_text(
+                ui,
+                take_left(&mut cell, 88.0),
+                Align2::LEFT_CENTER,
+                choice.name,
+                medium_font(14.0),
+                colors.muted,
+            );
+        }
+        stepper_ui(ui, choice, cell, !has_names, out);
+    }
+}
+
+/// The handle snaps to `stops`. It takes no focus, because its stepper does the same.
+fn handle_ui(ui: &Ui, choice: &Choice, row: Rect, stops: &[f64], out: &mut Outbox) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let place = |index: usize| {
+        Rect::from_center_size(
+            pos2((stops[index] as f32).min(row.right() - 6.0), row.center().y),
+            vec2(14.0, row.height() + 4.0),
+        )
+    };
+    let response =
+        ui.interact(place(choice.current).expand2(vec2(15.0, 4.0)), ui.id().with("handle"), Sense::DRAG);
+    let response = response.on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
+    let pointed = response
+        .interact_pointer_pos()
+        .map(|at| stops.array_windows().filter(|[left, right]| left.midpoint(*right) < at.x.into()).count());
+    out.extend(pointed.filter(|_| response.drag_stopped()).and_then(|index| choice.pick(index)));
+    let handle = place(pointed.unwrap_or(choice.current));
+    painter.rect(handle, 5.0, colors.text, Stroke::new(1.5, colors.panel), StrokeKind::Outside);
+    for offset in [-2.0, 2.0] {
+        painter.vline(
+            handle.center().x + offset,
+            Rangef::point(handle.center().y).expand(6.0),
+            Stroke::new(1.5, colors.panel),
+        );
+    }
+    if let Some(index) = pointed {
+        let tag = Rect::from_center_size(handle.center_top() - vec2(0.0, 13.0), vec2(60.0, 20.0));
+        painter.rect_filled(tag, 4.0, colors.text);
+        paint_text(ui, tag, Align2::CENTER_CENTER, &choice.options[index].0, strong_font(13.0), colors.panel);
+    }
+}
+
+/// Makes a plot over time a slider, which can also go into the future. `shown` is the present as a fraction of the plot.
+fn seek_ui(ui: &Ui, strip: &Strip, plot: Rect, shown: f32, out: &mut Outbox) -> Option<Rangef> {
+    const NAME: &str = "Time of day";
+    let period = strip.period?;
+    let secs =
+        |share: f32| (period.from.as_secs_f64() + f64::from(share) * period.length().as_secs_f64()).round();
+    let response = ui
+        .interact(plot, ui.id().with(NAME), Sense::click_and_drag())
+        .on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
+    let now = minute(SimTime::from_secs(secs(shown) as u64), period.from);
+    let step =
+        stepped_to(ui, &response, NAME, ((shown * TIME_STEPS as f32).round() as usize, TIME_STEPS - 1), &now);
+    let has_moved = response.clicked() || response.drag_stopped() || response.drag_delta().x != 0.0;
+    // The very end would belong to the next period.
+    let pointed = response
+        .interact_pointer_pos()
+        .filter(|_| has_moved)
+        .map(|at| ((at.x - plot.left()) / plot.width()).clamp(0.0, 0.999));
+    out.extend(
+        step.map(|step| step as f32 / TIME_STEPS as f32)
+            .or(pointed)
+            .map(|share| Intent::GoTo { secs: secs(share) }),
+    );
+    Some(plot.x_range())
+}

@@ -1,0 +1,45 @@
+//! The ordinary cluster: the four actions, and the load.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::switch::SwitchView;
+use switchyard_sim::ExtendedCommand;
+
+use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};
+use crate::captions::Caption;
+use crate::situation::Situation;
+
+#[derive(Debug)]
+pub(super) struct Cluster;
+
+impl SceneModel for Cluster {
+    fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
+        let world = run.world();
+        // With a service, the caption suggests the next step.
+        let is_main = world.interventions().is_empty() && world.services().is_none();
+        let buttons = [Button { is_main, ..Button::KILL_NODE }, Button::KILL_LEADER, Button::PARTITION];
+        let mut controls = Vec::from(buttons.map(SceneControl::Button));
+        controls.push(SceneControl::Switch { switch: SwitchView::of(world), is_main: false });
+        if (world.submitted() as usize) < world.jobs().len() {
+            controls.push(SceneControl::Slider(load(run)));
+        }
+        SceneView { controls, ..SceneView::default() }
+    }
+}
+
+fn load(run: Run<'_>) -> Choice {
+    let generated = run.source.planned.as_ref().filter(|planned| planned.files.trace.is_none());
+    let (own, about) = match generated {
+        Some(planned) => (
+            planned.plan.mix().load.max(1),
+            "The GPU time that new jobs need, compared with what the cluster has. Above 100%, the queue keeps growing.",
+        ),
+        None => (100, "How often new jobs arrive, compared with this workload's own rate."),
+    };
+    // The workload's own load takes the place of the nearest step.
+    let loads =
+        (1..=8).map(|step| 25 * step).map(|load: u32| if load.abs_diff(own) <= 12 { own } else { load });
+    let rates = loads.map(|load| (100 * load + own / 2) / own).filter(|rate| *rate <= 1_000).collect();
+    Choice::new("Load", about, rates, run.world().arrival_rate(), &|rate| {
+        (format!("{}%", (own * rate + 50) / 100), Intent::Do(ExtendedCommand::SetArrivalRate(rate).into()))
+    })
+}

@@ -1,0 +1,119 @@
+//! The kinds of controls that a scene can have, and the buttons that scenes share.
+
+use switchyard_actions::intent::{Intent, JobIntent};
+use switchyard_actions::switch::SwitchView;
+
+/// One control in the action bar. A scene's main control is gold.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SceneControl {
+    Button(Button),
+    Switch {
+        switch: SwitchView,
+        is_main: bool,
+    },
+    /// Unless it is the main control, a small page moves it to the menu.
+    Slider(Choice),
+    Stepper(Choice),
+    /// Shows all options side by side.
+    Segments(Choice),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Button {
+    pub name: &'static str,
+    /// Its label where there is little room.
+    pub short: &'static str,
+    pub icon: ButtonIcon,
+    pub about: &'static str,
+    pub intent: Intent,
+    pub is_main: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ButtonIcon {
+    Cross,
+    Crown,
+    Partition,
+    Plus,
+}
+
+impl Button {
+    pub(super) const KILL_NODE: Button = Button {
+        name: "Kill a node",
+        short: "Kill node",
+        icon: ButtonIcon::Cross,
+        about: "Crash a node that is running a large job",
+        intent: Intent::KillNode,
+        is_main: false,
+    };
+    pub(super) const KILL_LEADER: Button = Button {
+        name: "Kill the leader",
+        short: "Kill leader",
+        icon: ButtonIcon::Crown,
+        about: "Crash the Raft leader and watch the others elect a new one",
+        intent: Intent::KillLeader,
+        is_main: false,
+    };
+    pub(super) const PARTITION: Button = Button {
+        name: "Partition the network",
+        short: "Partition",
+        icon: ButtonIcon::Partition,
+        about: "Split the network in two. Press again to heal it and cut off a rack instead, and then every node",
+        intent: Intent::PartitionDuringWrite,
+        is_main: false,
+    };
+    pub const ADD_JOB: Button = Button {
+        name: "Add a job",
+        short: "Add a job",
+        icon: ButtonIcon::Plus,
+        about: "Submit a job of your own, and follow it through the queue",
+        intent: Intent::YourJob(JobIntent::Add),
+        is_main: false,
+    };
+}
+
+/// A setting with a few values in order.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub name: &'static str,
+    pub about: &'static str,
+    /// Each value's label, and the intent that sets it.
+    pub options: Vec<(String, Intent)>,
+    pub current: usize,
+    /// The option that the prediction is about.
+    pub predicted: Option<usize>,
+    pub is_main: bool,
+}
+
+impl Choice {
+    /// `values` are in ascending order. The current one is added if it is missing, as it may be after opening a link.
+    pub(super) fn new<T: Ord + Copy>(
+        name: &'static str,
+        about: &'static str,
+        mut values: Vec<T>,
+        current: T,
+        option: &dyn Fn(T) -> (String, Intent),
+    ) -> Self {
+        let current = values.binary_search(&current).unwrap_or_else(|index| {
+            values.insert(index, current);
+            index
+        });
+        Choice {
+            name,
+            about,
+            options: values.into_iter().map(option).collect(),
+            current,
+            predicted: None,
+            is_main: false,
+        }
+    }
+
+    pub fn value(&self) -> &str {
+        &self.options[self.current].0
+    }
+
+    /// The intent that picks this option, unless it is the current one.
+    pub fn pick(&self, index: usize) -> Option<Intent> {
+        self.options.get(index).filter(|_| index != self.current).map(|(_, intent)| intent.clone())
+    }
+}

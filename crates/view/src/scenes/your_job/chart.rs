@@ -1,0 +1,255 @@
+//! The strip of the visitor's job: its time limit as a bar, next to the reservation that it has to fit in front of.
+
+use std::ops::Range;
+
+use switchyard_actions::words::{counted, deadline, minute};
+use switchyard_actions::your_job::{LIMITS, minutes};
+use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Label, Rect, point};
+use switchyard_model::{Outcome, SimDuration, SimTime};
+
+use super::words::gap_minutes;
+use super::{GapEnd, Stage, Status};
+use crate::job_colors::JobColours;
+use crate::scenes::{StripChart, StripPlaces};
+
+/// The height of the row of times.
+const AXIS: f64 = 22.0;
+
+#[derive(Debug)]
+pub(super) struct JobChart {
+    now: SimTime,
+    period: Range<SimTime>,
+    /// From back to front.
+    blocks: Vec<Block>,
+    /// The times that get a label, the most important first.
+    ticks: Vec<SimTime>,
+    /// Where the bar of the time limit starts, and that limit in minutes, while it can be changed.
+    limit: Option<(SimTime, u32)>,
+    has_gap: bool,
+}
+
+#[derive(Debug)]
+struct Block {
+    row: Row,
+    during: Range<SimTime>,
+    color: Color,
+    style: BarStyle,
+    /// The first one that fits is shown.
+    labels: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Row {
+    Others,
+    Yours,
+    Both,
+}
+
+impl JobChart {
+    pub(super) fn of(status: &Status<'_>, colors: &JobColours) -> Self {
+        let (now, job) = (status.world.now(), status.job);
+        let start = match status.stage {
+            Stage::Pending { expected_start, .. } => {
+                expected_start.filter(|_| status.gap.is_none()).map_or(now, |at| at.max(now))
+            }
+            _ => job.started_at,
+        };
+        let (begin, end) = (start.min(now), start + job.spec.limit);
+        let last = end.max(start + status.runtime).max(status.gap.map_or(end, |gap| gap.at));
+        let mut chart = JobChart {
+            now,
+            period: begin..last + SimDuration::from_micros(last.since(begin).as_micros() / 5 * 2),
+            blocks: Vec::new(),
+            ticks: status.gap.map(|gap| gap.at).into_iter().chain([start, end]).collect(),
+            limit: (!matches!(status.stage, Stage::Ended(_))).then(|| (start, status.limit_minutes())),
+            has_gap: status.gap.is_some(),
+        };
+        if let Some(gap) = status.gap {
+            chart.add_reservation(status, gap, colors);
+        }
+        chart.add_job(status, start..end);
+        chart
+    }
+
+    fn add(&mut self, row: Row, during: Range<SimTime>, color: Color, style: BarStyle, labels: &[&str]) {
+        if !during.is_empty() {
+            self.blocks.push(Block {
+                row,
+                during,
+                color,
+                style,
+                labels: labels.iter().map(|text| (*text).to_owned()).collect(),
+            });
+        }
+    }
+
+    fn add_reservation(&mut self, status: &Status<'_>, gap: GapEnd, colors: &JobColours) {
+        let (world, names) = (status.world, status.world.names());
+        let limit =
+            world.cluster_state().job(gap.reserved_for).map_or(SimDuration::ZERO, |job| job.spec.limit);
+        let title = format!("Reserved for {}", names.job_phrase(gap.reserved_for));
+        self.add(Row::Both, gap.at..gap.at + limit, Color::Baseline, BarStyle::Pale, &[&title, "Reserved"]);
+        let reservation = world
+            .plan()
+            .and_then(|plan| plan.head_reservation())
+            .filter(|first| first.job == gap.reserved_for);
+        let others: Vec<_> = reservation
+            .iter()
+            .flat_map(|first| &first.waits_for)
+            .filter(|job| **job != status.job.spec.id)
+            .collect();
+        let (name, color) = match others[..] {
+            [] => ("Other jobs".to_owned(), Color::Muted),
+            [only] => (
+                names.job_title(*only),
+                world
+                    .job(*only)
+                    .map_or(Color::Muted, |job| Color::Account(colors.accounts().color_of(&job.spec))),
+            ),
+            _ => (counted(others.len() as u64, "other job"), Color::Muted),
+        };
+        let long = format!("{name} may run until {}", deadline(gap.at, self.now));
+        self.add(Row::Others, self.period.start..gap.at, color, BarStyle::Solid, &[&long, &name]);
+    }
+
+    fn add_job(&mut self, status: &Status<'_>, Range { start, end }: Range<SimTime>) {
+        let now = self.now;
+        let mut add =
+            |during, color, style, labels: &[&str]| self.add(Row::Yours, during, color, style, labels);
+        match (&status.stage, status.gap) {
+            (Stage::Pending { expected_start, .. }, Some(gap)) => {
+                if let Some(at) = expected_start.filter(|at| *at > end) {
+                    add(
+                        at..at + status.job.spec.limit,
+                        Color::Muted,
+                        BarStyle::Planned,
+                        &["Your expected start", "Expected"],
+                    );
+                }
+                add(now..gap.at, Color::Ink, BarStyle::Pale, &["Your job, if it started now", "Your job"]);
+                let excess = u64::from(status.limit_minutes()).saturating_sub(gap_minutes(gap.at.since(now)));
+                add(
+                    gap.at..end,
+                    Color::Failed,
+                    BarStyle::Hatched,
+                    &[&format!("{excess} min too long"), "Too long"],
+                );
+            }
+            (Stage::Pending { expected_start: None, .. }, None) => {
+                add(start..end, Color::Ink, BarStyle::Pale, &["Your job, if it started now", "Your job"]);
+            }
+            (Stage::Pending { .. }, None) => {
+                add(
+                    now..start,
+                    Color::Muted,
+                    BarStyle::Planned,
+                    &["Waiting, if every job uses its full limit", "Waiting"],
+                );
+                add(start..end, Color::Ink, BarStyle::Pale, &["Your job, up to its time limit", "Your job"]);
+            }
+            (Stage::Running, _) => {
+                add(now..end, Color::Ink, BarStyle::Pale, &["The rest of your time limit", "Time left"]);
+                add(start..now, Color::Ink, BarStyle::Solid, &["Your job"]);
+                add(
+                    end..start + status.runtime,
+                    Color::Failed,
+                    BarStyle::Hatched,
+                    &["Work that won't fit", "Cut off"],
+                );
+            }
+            (Stage::Ended(outcome), _) => {
+                let ended = status.job.ended_at;
+                add(start..ended, Color::Ink, BarStyle::Solid, &["Your job"]);
+                match outcome {
+                    Outcome::TimeLimit => {
+                        add(ended..start + status.runtime, Color::Failed, BarStyle::Hatched, &["Unfinished"]);
+                    }
+                    _ => add(ended..end, Color::Muted, BarStyle::Planned, &["Unused time limit", "Unused"]),
+                }
+            }
+        }
+    }
+}
+
+impl StripChart for JobChart {
+    fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
+        let bounds = canvas.bounds;
+        let plot =
+            Rect::between(bounds.left + 2.0, bounds.top + AXIS, bounds.right() - 2.0, bounds.bottom() - 2.0);
+        let length = self.period.end.since(self.period.start).as_secs_f64();
+        let x = |at: SimTime| plot.left + plot.width * at.since(self.period.start).as_secs_f64() / length;
+        let place = |row: Row, during: &Range<SimTime>| {
+            let (top, bottom) = match row {
+                Row::Others => (0.0, 0.42),
+                Row::Yours if self.has_gap => (0.5, 0.94),
+                Row::Yours => (0.2, 0.8),
+                Row::Both => (0.0, 1.0),
+            };
+            Rect::between(
+                x(during.start),
+                plot.top + top * plot.height,
+                x(during.end).min(plot.right()),
+                plot.top + bottom * plot.height,
+            )
+        };
+        let size = canvas.font + 1.0;
+        for block in &self.blocks {
+            let rect = place(block.row, &block.during);
+            Bar::new(rect, block.color, block.style).draw(canvas, "block");
+            if matches!(block.style, BarStyle::Pale | BarStyle::Hatched) {
+                canvas.rect("edge", rect, 3.0).stroke(block.color, 1.75, 1.0);
+            }
+            let room = if block.row == Row::Both { place(Row::Others, &block.during) } else { rect };
+            let label = |text: &String| {
+                let label = Label::middle(room.center().x, room.center().y)
+                    .size(size)
+                    .shrinking()
+                    .within(room.inset(6.0, -2.0));
+                match block.style {
+                    BarStyle::Solid => label.bold(text, block.color.contrasting()),
+                    BarStyle::Hatched => label.bold(text, block.color).halo(),
+                    BarStyle::Planned => label.plain(text, block.color),
+                    _ => label.bold(text, block.color),
+                }
+            };
+            canvas.first_label("block", block.labels.iter().map(label).collect());
+        }
+        let tick = |at| Label::middle(x(at), bounds.top + 9.0).size(size - 1.0).nudged();
+        if self.period.contains(&self.now) {
+            canvas.label(
+                "now",
+                tick(self.now).bold(&format!("Now, {}", minute(self.now, self.now)), Color::Leader),
+            );
+            canvas
+                .line("now", &[point(x(self.now), plot.top - 4.0), point(x(self.now), bounds.bottom())])
+                .stroke(Color::Now, 2.0, 1.0);
+        }
+        for &at in &self.ticks {
+            let time = if at > self.now { deadline(at, self.now) } else { minute(at, self.now) };
+            canvas.label("tick", tick(at).plain(&time, Color::Muted));
+        }
+        let handle = self.limit.map(|(start, limit)| {
+            let mut limits = LIMITS.to_vec();
+            if let Err(index) = limits.binary_search(&limit) {
+                limits.insert(index, limit);
+            }
+            (
+                place(Row::Yours, &self.period),
+                limits.into_iter().map(|limit| x(start + minutes(limit))).collect(),
+            )
+        });
+        StripPlaces { plot, handle }
+    }
+
+    fn description(&self) -> String {
+        let sentence = |block: &Block| {
+            format!(
+                "{}: {} to {}.",
+                block.labels[0],
+                minute(block.during.start, self.now),
+                deadline(block.during.end, self.now)
+            )
+        };
+        self.blocks.iter().map(sentence).collect::<Vec<_>>().join(" ")
+    }
+}

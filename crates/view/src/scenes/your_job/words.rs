@@ -1,0 +1,188 @@
+//! The caption and the leading number of the visitor's job.
+
+use switchyard_actions::intent::{Intent, JobIntent};
+use switchyard_actions::queue::{Cause, Why};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{deadline, node_names, unit};
+use switchyard_actions::your_job::{self, minutes};
+use switchyard_model::{Outcome, SimDuration};
+use switchyard_scheduler::Wording;
+use switchyard_sim::World;
+
+use super::advice::{Advice, Change};
+use super::{EPILOGUE, Stage, Status};
+use crate::captions::{Caption, Focus, LabLink, Note, Offer, Tone, Topic, whole_minutes};
+use crate::cost::Cost;
+use crate::scenes::{Lead, Prediction};
+
+const LAB: LabLink =
+    LabLink { name: "time-limits", title: "Time limits", question: "Why ask for less time?" };
+
+/// A gap is rounded down, so that a limit of its stated length fits.
+pub(super) fn gap_minutes(gap: SimDuration) -> u64 {
+    gap.as_micros() / 60_000_000
+}
+
+pub(super) fn without_leader(world: &World, story: &Caption) -> Caption {
+    let mut caption = story.clone();
+    if your_job::record(world).is_none() {
+        "Your job can't be accepted until a leader is elected.".clone_into(&mut caption.body);
+    }
+    caption
+}
+
+pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
+    let cancel = Offer::new("Cancel job", Intent::YourJob(JobIntent::Cancel));
+    let ((title, body), mut offers, lifetime) = match &status.stage {
+        Stage::Pending { why, .. } => {
+            (pending(status, why), advice.map(offer).into_iter().chain([cancel]).collect(), None)
+        }
+        Stage::Running => (running(status), vec![cancel], Some(status.runtime.min(status.job.spec.limit))),
+        Stage::Ended(outcome) => {
+            (ended(status, *outcome), vec![Offer::new("Done", Intent::Home)], Some(EPILOGUE))
+        }
+    };
+    offers.push(Offer::new("Undo", Intent::Undo));
+    Caption {
+        offers,
+        lifetime,
+        focus: focus(status, advice),
+        ..Caption::new(Topic::YourJob(status.job.state), title, body)
+    }
+}
+
+fn offer(advice: &Advice) -> Offer {
+    let label = match advice.change {
+        Change::Shorten(limit) => format!("Shorten to {limit} min"),
+        Change::Shrink(size) => format!("Shrink to {}", size.words()),
+    };
+    Offer::main(label, Intent::YourJob(advice.change.intent()))
+}
+
+fn pending(status: &Status<'_>, why: &Why) -> (String, String) {
+    let (names, now, unit) = (status.world.names(), status.world.now(), unit(status.world.fleet()));
+    if let Some(gap) = status.gap {
+        let title = match gap_minutes(gap.at.since(now)) {
+            0 => "Your job is waiting because the gap is about to close.".to_owned(),
+            length => format!("Your job is waiting because it doesn't fit in the {length}-minute gap."),
+        };
+        let (first, limit) = (names.job_phrase(gap.reserved_for), status.limit_minutes());
+        return (title, format!("{unit}s are idle until {first} needs them, but your limit is {limit} min."));
+    }
+    let state = match Cause::of(why) {
+        Cause::Busy => "waiting for room in the cluster".to_owned(),
+        Cause::Scattered => format!("waiting because the idle {unit}s are scattered"),
+        Cause::Priority => "waiting for its turn".to_owned(),
+        Cause::Limit => "waiting because it would exceed a quota".to_owned(),
+        Cause::NodesAway => "waiting for nodes that are unavailable".to_owned(),
+        Cause::HalfStarted => "only partly scheduled".to_owned(),
+        Cause::Never => "unable to run on this cluster".to_owned(),
+        Cause::Dependency | Cause::Held => "not eligible to start yet".to_owned(),
+        Cause::Undecided => "waiting for the scheduler".to_owned(),
+    };
+    let reason = match why {
+        Why::Reason(reason) => Wording::new(names, now).sentence_with_subject(reason),
+        _ => String::new(),
+    };
+    (format!("Your job is {state}."), reason)
+}
+
+fn running(status: &Status<'_>) -> (String, String) {
+    let Status { world, job, runtime, .. } = *status;
+    let title = match (status.gap, world.passed(job.spec.id, job.attempt)) {
+        (Some(gap), _) => {
+            format!("Your job jumped into the gap before {}.", world.names().job_phrase(gap.reserved_for))
+        }
+        (None, Some(passed)) => {
+            format!("Your job started ahead of {}.", world.names().job_phrase(passed.job))
+        }
+        (None, None) => "Your job is running.".to_owned(),
+    };
+    let (needs, end) = (whole_minutes(runtime), deadline(job.started_at + job.spec.limit, world.now()));
+    let body = match job.spec.limit < runtime {
+        true => format!("It has {needs} of work, so it will time out at {end}."),
+        false => format!("It has {needs} of work, but the scheduler only knows its time limit."),
+    };
+    (title, body)
+}
+
+fn ended(status: &Status<'_>, outcome: Outcome) -> (String, String) {
+    let (ran, limit) =
+        (whole_minutes(status.job.ended_at.since(status.job.started_at)), status.limit_minutes());
+    let (title, body) = match outcome {
+        Outcome::Completed => ("Your job completed.", format!("It used {ran} of its {limit} min limit.")),
+        Outcome::TimeLimit => (
+            "Your job timed out before it could finish.",
+            format!("It had {} of work, but your limit was {limit} min.", whole_minutes(status.runtime)),
+        ),
+        Outcome::Preempted => ("Your job was preempted.", String::new()),
+        Outcome::Cancelled => ("Your job was canceled.", String::new()),
+        Outcome::Failed | Outcome::NodeFail => ("Your job failed.", String::new()),
+    };
+    (title.to_owned(), body)
+}
+
+fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
+    let (world, job) = (status.world, status.job.spec.id);
+    if matches!(status.stage, Stage::Ended(_)) {
+        return Focus::default();
+    }
+    let mut notes = vec![Note::at(Thing::Job(job), Tone::Plain, "Your job")];
+    let room = advice.map_or(&[][..], |advice| &advice.nodes);
+    notes.extend(room.last().map(|node| {
+        Note::at(Thing::Node(*node), Tone::Plain, format!("Room on {}", node_names(world.fleet(), room)))
+    }));
+    notes.extend(status.gap.map(|gap| {
+        Note::at(
+            Thing::Job(gap.reserved_for),
+            Tone::Plain,
+            format!("{} has a reservation", world.names().job_title(gap.reserved_for)),
+        )
+    }));
+    let subjects = room.iter().copied().map(Thing::Node).chain([Thing::Job(job)]).collect();
+    Focus { subjects, notes, pinned_job: Some(job), spotlight: Some(job), ..Focus::default() }
+}
+
+pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
+    let (job, now) = (status.job, status.world.now());
+    let (label, wait, detail) = match status.stage {
+        Stage::Pending { expected_start: Some(start), .. } => {
+            ("Your expected wait", start.since(now), "If every job uses its full limit")
+        }
+        Stage::Pending { .. } => {
+            ("Your wait so far", now.since(job.spec.submit), "There is no estimate of its start")
+        }
+        _ => ("Your job waited", job.started_at.since(job.spec.submit), ""),
+    };
+    let (value, unit) = match wait.as_secs_f64() {
+        secs @ ..59.5 => (secs, "s"),
+        secs @ ..36_000.0 => (secs / 60.0, "min"),
+        secs => (secs / 3_600.0, "h"),
+    };
+    let about = "The time in the queue. Most jobs end before their limit, so the real wait is often shorter than expected.";
+    let number = Cost {
+        label,
+        value: format!("{value:.0}"),
+        unit: unit.to_owned(),
+        detail: detail.to_owned(),
+        about,
+        tone: Tone::Plain,
+        chart: None,
+    };
+    Lead { prediction: advice.map(|advice| prediction(status, advice)), ..Lead::new(number, LAB) }
+}
+
+fn prediction(status: &Status<'_>, advice: &Advice) -> Prediction {
+    let (change, limit) = match advice.change {
+        Change::Shorten(limit) => (format!("a limit of {limit} min"), minutes(limit)),
+        Change::Shrink(size) => (size.words(), status.job.spec.limit),
+    };
+    Prediction {
+        text: format!(
+            "With {change}, your job would start {}.",
+            if advice.is_delayed { "within a minute" } else { "now" }
+        ),
+        drawback: if limit < status.runtime { "But it would time out.".to_owned() } else { String::new() },
+        intent: Intent::YourJob(advice.change.intent()),
+    }
+}
