@@ -91,7 +91,7 @@ fn draw(
     });
     pins.extend(paint_node_ties(&painter, &ties.collect::<Vec<_>>()));
     let annotations = Annotations {
-        labels: role_labels.iter().chain(&pins).map(|(_, rect)| *rect).collect(),
+        labels: role_labels.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect(),
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: subjects.0.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),

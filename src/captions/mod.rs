@@ -67,7 +67,9 @@ impl Captions {
     pub(crate) fn holds_view(&self) -> bool {
         let Caption { topic, focus, .. } = self.shown();
         topic.follows_run()
-            && (focus.shows_gap || matches!(topic, Topic::YourJob(_)) || focus.shot != Shot::Cluster)
+            && (focus.shows_gap
+                || matches!(topic, Topic::YourJob(_) | Topic::YourChoice)
+                || focus.shot != Shot::Cluster)
     }
 }
 
@@ -228,7 +230,9 @@ fn narrate(
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
     let caption = captions.shown();
     simulation.playback.is_held = is_selected && caption.topic.follows_run();
-    if is_new {
+    if is_new && caption.topic == Topic::YourChoice {
+        simulation.playback.make_time_to_decide();
+    } else if is_new {
         simulation.playback.make_time_to_read(caption.lifetime);
     }
     let is_story = page.0.captions() && caption.topic.is_announced();

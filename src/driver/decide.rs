@@ -202,7 +202,6 @@ fn carry_out(
             if let Intent::YourJob(_) = intent {
                 // The scheduler's answer shows at once, even while the run is paused.
                 simulation.time.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
-                simulation.playback.leave_time_to_decide(simulation.time.world());
             }
             let may_elect = matches!(
                 intent,
@@ -231,7 +230,7 @@ fn carry_out(
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
     match action {
         Action::Apply(commands) => {
-            simulation.playback.paced = None;
+            simulation.playback.lease_wait = None;
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
                 if let Err(refusal) = simulation.time.apply(command, &name) {

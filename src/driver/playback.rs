@@ -5,9 +5,8 @@ use std::ops::Range;
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
-use switchyard_actions::your_job;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Command, Endpoint, JobState, Progress, World};
+use switchyard_sim::{Command, Endpoint, Progress, World};
 use switchyard_view::captions::{FASTEST_NARRATED, LEAST_SECS};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
@@ -36,9 +35,7 @@ const TOO_MUCH: &str =
 const LEASE_SECS: f64 = 8.0;
 /// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
 const READING_SECS: f64 = LEAST_SECS + 1.0;
-
-/// After a change to the visitor's job, this much time passes at this speed.
-const DECIDING: (SimDuration, f64) = (SimDuration::from_secs(20), 1.0);
+const DECIDING_SECS: f64 = 20.0;
 
 /// The playback state.
 #[derive(Clone, Debug)]
@@ -63,8 +60,8 @@ pub(crate) struct Playback {
     pub(crate) goal: Option<SimTime>,
     /// The active slow-motion sequence, if any.
     slow: Option<SlowMotion>,
-    /// A period that plays at its own speed, such as the wait for a lease to expire.
-    pub(super) paced: Option<(Range<SimTime>, f64)>,
+    /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
+    pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
     /// The highest speed while a new caption is being read, and the seconds that are left for that.
     reading: Option<(f64, f64)>,
     /// While text in the caption is selected, the run plays in real time, so that the text stays true and in place.
@@ -90,7 +87,7 @@ impl Default for Playback {
             seek: None,
             goal: None,
             slow: None,
-            paced: None,
+            lease_wait: None,
             reading: None,
             is_held: false,
             pace: FIRST_SPEED,
@@ -108,7 +105,7 @@ impl Playback {
 
     /// Sets the requested speed and cancels slow motion.
     pub(crate) fn set_speed(&mut self, speed: f64) {
-        (self.speed, self.pace, self.slow, self.paced) = (speed, speed, None, None);
+        (self.speed, self.pace, self.slow, self.lease_wait) = (speed, speed, None, None);
         self.reading = None;
     }
 
@@ -116,6 +113,11 @@ impl Playback {
     pub(crate) fn make_time_to_read(&mut self, lifetime: Option<SimDuration>) {
         let lifetime = lifetime.filter(|_| self.speed <= FASTEST_NARRATED);
         self.reading = lifetime.map(|time| ((time.as_secs_f64() / READING_SECS).max(1.0), READING_SECS));
+    }
+
+    /// Plays in real time for a while, so that a gap doesn't close while the visitor thinks about it.
+    pub(crate) fn make_time_to_decide(&mut self) {
+        self.reading = (self.speed <= FASTEST_NARRATED).then_some((1.0, DECIDING_SECS));
     }
 
     /// Fast-forwards to `at`, and pauses there if `paused` is set.
@@ -152,13 +154,7 @@ impl Playback {
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
         let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
-        self.paced = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
-    }
-
-    /// Slows down for a while if the visitor's job is pending, so that its gap doesn't close while they think.
-    pub(super) fn leave_time_to_decide(&mut self, world: &World) {
-        let is_pending = your_job::record(world).is_some_and(|job| job.state == JobState::Pending);
-        self.paced = is_pending.then(|| (world.now()..world.now() + DECIDING.0, self.speed.min(DECIDING.1)));
+        self.lease_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
     }
 
     /// After an undo, nothing is left to wait for or to slow down.
@@ -183,8 +179,8 @@ impl Playback {
             self.pace = pace;
             until
         } else {
-            self.paced.take_if(|(wait, _)| !wait.contains(&now));
-            (self.slow, self.pace) = (None, self.paced.as_ref().map_or(self.speed, |(_, speed)| *speed));
+            self.lease_wait.take_if(|(wait, _)| !wait.contains(&now));
+            (self.slow, self.pace) = (None, self.lease_wait.as_ref().map_or(self.speed, |(_, speed)| *speed));
             if let Some((highest, secs)) = self.reading {
                 self.pace = self.pace.min(highest);
                 self.reading = (secs > wall_secs).then_some((highest, secs - wall_secs));

@@ -127,7 +127,11 @@ fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
             &frame.moved(block.column(gpu)),
             Vec3::new(GPU, block.size.y - PALLET, GPU),
             0.009,
-            MaterialId::Block(block.colour),
+            if block.is_dimmed {
+                MaterialId::DimmedBlock(block.colour)
+            } else {
+                MaterialId::Block(block.colour)
+            },
         );
     }
     draw_list.reflections.push(frame.moved(Vec3::Z * 0.3).glow(

@@ -33,6 +33,8 @@ macro_rules! materials {
             Mark(u8),
             /// A working GPU, while another job has the spotlight.
             Dimmed(u8),
+            /// The same for a pending job.
+            DimmedBlock(u8),
             Term(u8),
         }
 
@@ -46,12 +48,14 @@ macro_rules! materials {
                 match self {
                     $(Self::$name => Place::$name as usize,)*
                     Self::Run(INFERENCE | ADDED) | Self::Mark(INFERENCE | ADDED) => Place::Serving as usize,
-                    Self::Block(INFERENCE | ADDED) => Place::NvSwitch as usize,
+                    Self::Block(INFERENCE) => Place::NvSwitch as usize,
+                    Self::Block(ADDED) => Place::YourJob as usize,
                     Self::Run(color) => of_job(0, color),
                     Self::Block(color) => of_job(1, color),
                     Self::Mark(color) => of_job(2, color),
                     Self::Dimmed(color) => of_job(3, color),
-                    Self::Term(term) => of_job(4, term),
+                    Self::DimmedBlock(color) => of_job(4, color),
+                    Self::Term(term) => of_job(5, term),
                 }
             }
         }
@@ -86,6 +90,8 @@ materials! {
     Copper: Metal, 0xC9_8554, 0xC9_8554;
     /// A model replica.
     Serving: Flat, INK.dark, INK.dark;
+    /// The job that the visitor added, while it is pending.
+    YourJob: Job, 0xFF_FFFF, 0xFF_FFFF;
     /// Lamps and timer rings, which are always on a dark surface.
     Lamp: Flat, 0xEE_F2F8, 0xEE_F2F8;
     StatusLight: Flat, 0xAE_BBD0, 0xAE_BBD0;
@@ -113,7 +119,7 @@ materials! {
     Pool: Flat, 0x2F_4678, 0xFF_FFFF;
 }
 
-pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 4 * ACCOUNTS + TERMS;
+pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 5 * ACCOUNTS + TERMS;
 
 impl MaterialId {
     pub(crate) fn of_term(term: u64) -> Self {
@@ -163,7 +169,13 @@ pub(crate) fn table(
         .into_iter()
         .flat_map(move |finish| job_colors.map(|color| (finish, color)));
     let dimmed = job_colors.map(|color| (Finish::Flat, 0.3 * color));
-    plain.chain(jobs).chain(dimmed).chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
+    let backdrop = if theme == Theme::Dark { 0.12 } else { 0.6 };
+    let dimmed_blocks = job_colors.map(|color| (Finish::Job, color.lerp(Vec3::splat(backdrop), 0.6)));
+    plain
+        .chain(jobs)
+        .chain(dimmed)
+        .chain(dimmed_blocks)
+        .chain(TERM_COLORS.map(|color| (Finish::Flat, rgb(color))))
 }
 
 fn rgb(hex: u32) -> Vec3 {

@@ -10,7 +10,7 @@ const CARDS = {
   fetch: { title: 'Opening link', buttons: { cancel: 'Cancel' } },
   reading: { title: 'Opening link', about: 'Your files stay in this browser.', buttons: { cancel: 'Cancel' } },
   replay: { title: 'Opening link', about: 'This simulation starts partway through a workload.', buttons: { cancel: 'Cancel' } },
-  progress: { title: 'Opening link', about: 'Replaying the simulation up to the time in the link.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
+  progress: { title: 'Starting the simulation', about: 'Fast-forwarding to the moment at which it opens.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
     title: 'This link needs a trace file',
     about: 'The link contains the sender’s actions, but not their trace. Open your own copy of the trace to continue. It stays in this browser.',

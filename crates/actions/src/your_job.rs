@@ -132,7 +132,13 @@ fn first_job(world: &World, team: &str) -> Command {
         ..=MOST_NODES_TRIED => sizes.partition_point(|size| starts(*size, 10)),
         _ => 0,
     };
-    let Some(&largest) = sizes[..fitting].last() else { return submit(JobSize::Nodes(1), 60) };
+    let Some(&largest) = sizes[..fitting].last() else {
+        // Nothing fits now. Gaps for half a node open often, and few of them last two hours.
+        return submit(
+            sizes.into_iter().rfind(|size| matches!(size, JobSize::Gpus(_))).unwrap_or(JobSize::Nodes(1)),
+            120,
+        );
+    };
     match [60, 120, 240].into_iter().find(|limit| !starts(largest, *limit)) {
         Some(limit) => submit(largest, limit),
         None => submit(sizes.get(fitting).copied().unwrap_or(largest), 60),

@@ -297,6 +297,8 @@ impl PageUi {
         }
         let has_queue = is_overview
             && view.scene.name.is_none()
+            && !contents.lead
+            && !room.shows_gap
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
         let add_job = (has_queue

@@ -10,9 +10,10 @@ use switchyard_view::backfill_gap::BarKind;
 use switchyard_view::captions::{Anchor, Topic};
 
 use super::oracle::Oracle;
+use super::your_job;
 
 /// A clause in lowercase, and whether it is true, given the words in place of each `*`. Both "is" and "are" are written "be".
-type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
+pub(super) type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
 
 const CONTROL_PLANE: &[Claim] = &[
     ("there be no leader", |o, _| o.world.leader().is_none()),
@@ -220,11 +221,27 @@ const SETTLED: &[&str] = &[
 ];
 
 pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
-    let caption = oracle.caption;
+    let (caption, is_followed) = (oracle.caption, your_job::is_followed(oracle));
+    let is_about_faults = !is_followed
+        && oracle.world.your_job().is_some_and(|job| oracle.world.cluster_state().job(job).is_some());
+    if is_followed {
+        your_job::check_wait(oracle)?;
+    }
     if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
         let notes = caption.focus.notes.iter().map(|note| (&note.text, false));
         for (text, may_explain) in [(&caption.title, false), (&caption.body, true)].into_iter().chain(notes) {
-            clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
+            if is_followed && your_job::quotes_scheduler(oracle, text) {
+                continue;
+            }
+            // In a story about a fault, the visitor's job is a job like any other.
+            let name = oracle
+                .world
+                .your_job()
+                .filter(|_| is_about_faults)
+                .map_or("your job".to_owned(), |job| format!("job {job}"));
+            clauses(&text.to_lowercase().replace("your job", &name))
+                .iter()
+                .try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
     numbers(oracle)
@@ -235,7 +252,8 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
     if SETTLED.iter().any(|pattern| captures(pattern, clause).is_some()) {
         return Ok(());
     }
-    let mut claims = [CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
+    let own = if your_job::is_followed(oracle) { your_job::CLAIMS } else { &[] };
+    let mut claims = [own, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
         Some(true) => Ok(()),
         Some(false) => Err(format!("false: {clause:?}")),
@@ -302,19 +320,19 @@ fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
 }
 
 /// The first number in `text`, or zero.
-fn number(text: &str) -> f64 {
+pub(super) fn number(text: &str) -> f64 {
     let text = text.replace(',', "").replace("both", "2");
     text.split(|letter: char| !letter.is_numeric() && letter != '.')
         .find_map(|word| word.parse().ok())
         .unwrap_or(0.0)
 }
 
-fn count(text: &str) -> usize {
+pub(super) fn count(text: &str) -> usize {
     number(text) as usize
 }
 
 /// Reads a duration such as `1 h 30 min`.
-fn secs(text: &str) -> f64 {
+pub(super) fn secs(text: &str) -> f64 {
     let words: Vec<_> = text.split(' ').collect();
     let units = [("s", 1.0), ("min", 60.0), ("h", 3_600.0), ("d", 86_400.0)];
     words
@@ -381,7 +399,7 @@ fn has_fault(oracle: &Oracle<'_>, words: &[&str]) -> bool {
     oracle.world.operations().active().iter().any(|outage| outage.fault.node == Some(node(oracle, words[1])))
 }
 
-fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
+pub(super) fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
     oracle.world.cluster_state().job(JobId(count(name) as u64)).unwrap()
 }
 

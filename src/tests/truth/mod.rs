@@ -4,19 +4,21 @@
 
 mod claims;
 mod oracle;
+mod your_job;
 
 use std::time::Duration;
 
 use bevy::time::TimeUpdateStrategy;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_fabric::Part;
 use switchyard_model::{NodeId, RackId, ReplicaId, stream};
 use switchyard_sim::Command;
 use switchyard_sim::faults::{Fault, FaultKind};
+use switchyard_view::scenes::{SceneControl, SceneView};
 
 use self::oracle::{Oracle, Replay};
 use super::TestApp;
@@ -32,6 +34,8 @@ struct Visit {
     app: TestApp,
     /// The run without any action, and without the last one.
     replays: [Replay; 2],
+    /// The number of the run that those replay.
+    run: u64,
     /// What was done, for the message of a failure.
     log: Vec<String>,
 }
@@ -47,7 +51,7 @@ impl Visit {
             app.frame();
         }
         let replays = [(); 2].map(|()| Replay::new(app.simulation().time()));
-        let mut visit = Visit { app, replays, log: vec![link.to_owned()] };
+        let mut visit = Visit { run: app.simulation().run, app, replays, log: vec![link.to_owned()] };
         visit.press(Intent::CloseDetails);
         visit.press(Intent::Play);
         visit
@@ -55,6 +59,30 @@ impl Visit {
 
     fn captions(&self) -> &Captions {
         self.app.app.world().resource()
+    }
+
+    fn scene(&self) -> &SceneView {
+        &self.app.app.world().resource::<Shown>().page.as_ref().unwrap().scene
+    }
+
+    /// For each control of the scene, the intents that it can send.
+    fn controls(&self) -> Vec<Vec<Intent>> {
+        let scene = self.scene();
+        let steppers = scene.strip.iter().flat_map(|strip| strip.steppers.clone()).map(SceneControl::Stepper);
+        let controls = scene.controls.iter().cloned().chain(steppers).filter_map(|control| match control {
+            // The sequences press these anyway.
+            SceneControl::Button(_) | SceneControl::Switch { .. } if scene.name.is_none() => None,
+            SceneControl::Button(button) => Some(vec![button.intent]),
+            SceneControl::Switch { switch, .. } => Some(vec![switch.intent]),
+            SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
+                Some((0..choice.options.len()).filter_map(|index| choice.pick(index)).collect())
+            }
+        });
+        controls
+            .chain(
+                scene.lead.iter().flat_map(|lead| &lead.prediction).map(|advice| vec![advice.intent.clone()]),
+            )
+            .collect()
     }
 
     fn secs(&self) -> f64 {
@@ -87,6 +115,9 @@ impl Visit {
 
     fn check(&mut self) {
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
+        if std::mem::replace(&mut self.run, simulation.run) != simulation.run {
+            self.replays = [(); 2].map(|()| Replay::new(simulation.time()));
+        }
         let actions = simulation.world().interventions();
         let earlier = actions.iter().take_while(|action| action.at < actions.last().unwrap().at).count();
         // Comparisons come from a worker, so they are as of its last reply.
@@ -120,7 +151,7 @@ fn play(seed: u64) {
             [(FaultKind::NvSwitchFailed, Part::NvSwitch(node, 1)), (FaultKind::NicSlow, Part::Nic(node, 1))];
         let (kind, part) = *parts.choose(&mut random).unwrap();
         let offered = visit.captions().shown().offers.first().map(|offer| offer.intent.clone());
-        match random.random_range(0..20) {
+        match random.random_range(0..28) {
             0..=2 => visit.press(Intent::KillNode),
             3 | 4 => visit.press(Intent::KillLeader),
             5 | 6 => visit.press(Intent::PartitionDuringWrite),
@@ -139,6 +170,11 @@ fn play(seed: u64) {
             15 => visit.go_to((visit.secs() - random.random_range(0.0..400.0)).max(0.0)),
             16 | 17 => visit.go_to(visit.secs() + random.random_range(0.0..400.0)),
             18 => visit.go_to(visit.secs() + random.random_range(0.0..2_400.0)),
+            19 => visit.press(Intent::RepairAll),
+            20 | 21 if visit.scene().name.is_none() => visit.press(Intent::YourJob(JobIntent::Add)),
+            20..=26 if let Some(intents) = visit.controls().choose(&mut random) => {
+                visit.press(intents.choose(&mut random).unwrap().clone())
+            }
             _ => drop(visit.wait(random.random_range(0..100))),
         }
         visit.wait(random.random_range(0..5));

@@ -36,3 +36,33 @@ pub(super) fn repair_all(world: &World) -> Result<Vec<Command>, IntentError> {
     needed.retain(|repair| trial.apply(repair.clone()).is_ok());
     if needed.is_empty() { Err(IntentError::NothingToRepair) } else { Ok(needed) }
 }
+
+#[cfg(test)]
+mod tests {
+    use switchyard_model::{RackId, ReplicaId};
+    use switchyard_sim::{DiskFault, Endpoint};
+
+    use super::*;
+    use crate::testing::{job, pass, world};
+
+    #[test]
+    fn one_action_repairs_every_kind_of_fault() {
+        let mut world = world(4, vec![job(1, "a", 100, 600, 4)], 10);
+        for fault in [
+            Command::CrashNode(NodeId(3)),
+            Command::CrashReplica(ReplicaId(1)),
+            Command::BreakDisk { replica: ReplicaId(2), fault: DiskFault::Full },
+            Command::Pause(Endpoint::Node(NodeId(2))),
+            Command::Partition([Endpoint::Node(NodeId(1))].into()),
+            Command::FailLeaf(RackId(1)),
+            Command::FailFeed(0),
+            Command::MakeStorageReadOnly,
+        ] {
+            world.apply(fault).unwrap();
+        }
+        repair_all(&world).unwrap().into_iter().for_each(|repair| world.apply(repair).unwrap());
+        assert_eq!(repair_all(&world), Err(IntentError::NothingToRepair));
+        pass(&mut world, 200);
+        assert_eq!(world.busy_units(), 32);
+    }
+}

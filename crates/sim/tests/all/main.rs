@@ -1,6 +1,7 @@
 //! Tests of the simulated world. They share one executable, because compiling and linking one for each file takes minutes.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod arrival_rate;
 mod break_rules;
 mod control_plane;
 mod crash_points;

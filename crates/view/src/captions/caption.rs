@@ -5,6 +5,7 @@ use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{JobId, NodeId, RackId, ReplicaId, SimDuration};
+use switchyard_sim::JobState;
 
 use crate::cost::Cost;
 use crate::inspector::InspectorView;
@@ -42,7 +43,9 @@ pub enum Topic {
     Reloading,
     Restarted,
     Backfilled(JobId),
-    YourJob(switchyard_sim::JobState),
+    YourJob(JobState),
+    /// The visitor's job is pending, but a change would start it.
+    YourChoice,
     Setting,
     Compared,
     Change,
@@ -140,6 +143,8 @@ pub enum Shot {
     Logs,
     /// The racks from the first to the last of these, and nothing else.
     Racks(RackId, RackId),
+    /// The whole cluster. A phone shows only this job, and the racks around this node.
+    Job(JobId, NodeId),
     /// One thing, from the front.
     Close(Thing),
     /// The inside of the open node.

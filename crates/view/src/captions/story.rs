@@ -143,6 +143,12 @@ fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: 
         Command::CrashNode(_) | Command::Partition(_) => caption.focus.shot = Shot::Cluster,
         _ => {}
     }
+    if matches!(&now.action[..], [.., heal, _] if heal.command == Command::Heal)
+        && matches!(action, Command::Partition(_))
+        && caption.topic == Topic::Waiting
+    {
+        caption.body.insert_str(0, "This replaced the last partition. ");
+    }
     caption.reversal = comparison.filter(|_| now.has_leader()).and_then(|one| reversal::explain(action, one));
     caption.lab = lab_for(action);
 }

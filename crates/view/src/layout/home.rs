@@ -67,6 +67,12 @@ pub fn of_shot(scene: &SceneState, shot: Shot, free: Vec2, canvas_height: f32) -
         }
         Shot::Racks(first, last) => racks(scene, first, last, free, canvas_height),
         Shot::Node(_) if let Some(drawer) = Drawer::open(scene) => open_node(&drawer, free, canvas_height),
+        Shot::Job(job, node)
+            if free.x < 480.0
+                && let Some(view) = near_job(scene, Thing::Job(job), node, free, canvas_height) =>
+        {
+            view
+        }
         Shot::Close(thing) => close_up(scene, thing, free, canvas_height),
         Shot::Network(_) => network(scene, free, canvas_height),
         _ => home(scene, free, canvas_height),
@@ -124,6 +130,21 @@ pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas
     }
     let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32;
     fit(&points, rack_scale(scene.racks.len()), (yaw, HOME_PITCH_DEG), free * 0.96, canvas_height)
+}
+
+/// The view of a job, and of the racks on either side of a node.
+fn near_job(
+    scene: &SceneState,
+    job: Thing,
+    node: switchyard_model::NodeId,
+    free: Vec2,
+    canvas_height: f32,
+) -> Option<View> {
+    let first = scene.find_node(node).filter(|_| Hall::of(scene.racks.len()).is_none())?.0.saturating_sub(1);
+    let mut boxes = boxes_of(scene, job);
+    boxes.extend(placed_racks(scene).iter().skip(first).take(3).map(rack_bounds));
+    let points: Vec<Vec3> = boxes.iter().flat_map(Bounds::corners).collect();
+    Some(fit(&points, 1.0, (0.0, HOME_PITCH_DEG), free * 0.8, canvas_height))
 }
 
 /// The view of one thing from the front, with room for a label above it.

@@ -166,7 +166,9 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
             String::new()
         };
         out.push(Label::new(
-            lane.pose(lane::LENGTH).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene))),
+            // Add a job is at the very end of the lane.
+            lane.pose(lane::LENGTH - if scene.staging.is_narrow { 2.0 } else { 0.9 })
+                .world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene))),
             format!("Job queue{count}"),
             LabelKind::Aside,
         ));

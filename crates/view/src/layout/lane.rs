@@ -58,6 +58,8 @@ impl Lane {
 pub struct Block {
     pub job: JobId,
     pub colour: u8,
+    /// Whether another job has the spotlight.
+    pub is_dimmed: bool,
     /// The distance from the front of the queue to its middle.
     pub along: f32,
     pub pose: Pose,
@@ -116,6 +118,8 @@ fn blocks(scene: &SceneState, jobs: &[Waiting], mut from: f32) -> Vec<Block> {
         (from - GAP <= LENGTH).then(|| Block {
             job: job.job,
             colour: job.colour,
+            is_dimmed: scene.staging.spotlight.is_some_and(|lit| lit != job.job)
+                && scene.kept.as_ref().is_none_or(|kept| kept.job != job.job),
             along,
             pose: lane.pose(along),
             size,

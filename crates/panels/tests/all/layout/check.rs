@@ -167,9 +167,11 @@ fn pointer_defects(page: &Page) -> Vec<String> {
             screen.view.tab.is_none()
                 && area("worksheet").is_none()
                 && screen.view.diagram.is_none()
+                && screen.view.scene.lead.is_none()
                 && !screen.view.lab.as_ref().is_some_and(|lab| lab.is_focused),
         ),
         ("worksheet", false),
+        ("strip", screen.view.scene.strip.is_some()),
         ("diagram", screen.view.diagram.is_some()),
     ];
     for (name, is_required) in required {
@@ -183,11 +185,12 @@ fn pointer_defects(page: &Page) -> Vec<String> {
     }
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
     let scene = drawn.as_ref().unwrap().free.shrink2(vec2(3.0, 16.0));
+    let is_on_add_job = |at| area("add job").is_some_and(|button| button.contains(at));
     let is_replaced = ["diagram", "worksheet", "details"]
         .into_iter()
         .filter_map(area)
         .any(|panel| panel.contains_rect(scene));
-    if !is_replaced && (!scene.is_positive() || points(scene).any(is_owned)) {
+    if !is_replaced && (!scene.is_positive() || points(scene).any(|at| is_owned(at) && !is_on_add_job(at))) {
         defects.push("the scene doesn't get the pointer".to_owned());
     }
     defects

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use crate::harness::{Open, finished, pass, screen, until_entries};
 use check::assert_laid_out;
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_actions::intent::{Intent, LaneOf, Tab};
+use switchyard_actions::intent::{Intent, JobIntent, LaneOf, Tab};
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_actions::thing::Thing;
@@ -80,6 +80,24 @@ fn the_four_actions_beside_their_baselines() {
             screens.push((name, screen(&Timeline::new(with.clone()), Some(&baseline), Open::default())));
         }
     }
+    assert_laid_out(screens);
+}
+
+#[test]
+fn your_job_from_the_queue_to_its_end() {
+    let (mut world, mut screens) = (first_screen(), Vec::new());
+    pass(&mut world, 600);
+    for (intent, waits) in [(JobIntent::Add, &[2][..]), (JobIntent::SetLimit(5), &[60, 300])] {
+        press(&mut world, &Intent::YourJob(intent.clone()));
+        for secs in waits {
+            pass(&mut world, *secs);
+            screens.push((
+                format!("{secs} s after {intent:?}"),
+                screen(&Timeline::new(world.clone()), None, Open::default()),
+            ));
+        }
+    }
+    assert!(screens.iter().all(|(_, screen)| screen.view.scene.strip.is_some()));
     assert_laid_out(screens);
 }
 

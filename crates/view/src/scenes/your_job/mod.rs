@@ -2,6 +2,8 @@
 
 mod advice;
 mod chart;
+#[cfg(test)]
+mod tests;
 mod words;
 
 use std::sync::Arc;

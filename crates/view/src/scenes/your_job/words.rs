@@ -11,12 +11,15 @@ use switchyard_sim::World;
 
 use super::advice::{Advice, Change};
 use super::{EPILOGUE, Stage, Status};
-use crate::captions::{Caption, Focus, LabLink, Note, Offer, Tone, Topic, whole_minutes};
+use crate::captions::{Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic, whole_minutes};
 use crate::cost::Cost;
 use crate::scenes::{Lead, Prediction};
 
 const LAB: LabLink =
     LabLink { name: "time-limits", title: "Time limits", question: "Why ask for less time?" };
+
+/// Any job that ends can change the reason.
+const PENDING_LASTS: SimDuration = SimDuration::from_secs(25);
 
 /// A gap is rounded down, so that a limit of its stated length fits.
 pub(super) fn gap_minutes(gap: SimDuration) -> u64 {
@@ -34,20 +37,37 @@ pub(super) fn without_leader(world: &World, story: &Caption) -> Caption {
 pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
     let cancel = Offer::new("Cancel job", Intent::YourJob(JobIntent::Cancel));
     let ((title, body), mut offers, lifetime) = match &status.stage {
-        Stage::Pending { why, .. } => {
-            (pending(status, why), advice.map(offer).into_iter().chain([cancel]).collect(), None)
-        }
+        Stage::Pending { why, .. } => (
+            pending(status, why),
+            advice.map(offer).into_iter().chain([cancel]).collect(),
+            Some(PENDING_LASTS),
+        ),
         Stage::Running => (running(status), vec![cancel], Some(status.runtime.min(status.job.spec.limit))),
-        Stage::Ended(outcome) => {
-            (ended(status, *outcome), vec![Offer::new("Done", Intent::Home)], Some(EPILOGUE))
-        }
+        Stage::Ended(outcome) => (
+            ended(status, *outcome),
+            vec![
+                Offer::new(
+                    "Add another",
+                    Intent::YourJob(JobIntent::AddFor(status.job.spec.account.clone())),
+                ),
+                Offer::new("Done", Intent::Home),
+            ],
+            Some(EPILOGUE),
+        ),
     };
+    // A smaller job fits most of the time, so that is only worth slowing down for at first.
+    let is_new = status.world.now().since(status.job.spec.submit) < PENDING_LASTS;
+    let is_choice = advice.is_some_and(|advice| is_new || matches!(advice.change, Change::Shorten(_)));
     offers.push(Offer::new("Undo", Intent::Undo));
     Caption {
         offers,
         lifetime,
         focus: focus(status, advice),
-        ..Caption::new(Topic::YourJob(status.job.state), title, body)
+        ..Caption::new(
+            if is_choice { Topic::YourChoice } else { Topic::YourJob(status.job.state) },
+            title,
+            body,
+        )
     }
 }
 
@@ -140,7 +160,13 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
         )
     }));
     let subjects = room.iter().copied().map(Thing::Node).chain([Thing::Job(job)]).collect();
-    Focus { subjects, notes, pinned_job: Some(job), spotlight: Some(job), ..Focus::default() }
+    let node = if matches!(status.stage, Stage::Running) {
+        status.job.placement.nodes().next()
+    } else {
+        room.last().copied()
+    };
+    let shot = node.map_or(Shot::Cluster, |node| Shot::Job(job, node));
+    Focus { shot, subjects, notes, pinned_job: Some(job), spotlight: Some(job), ..Focus::default() }
 }
 
 pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {

@@ -1,0 +1,49 @@
+//! Changing the arrival rate, which is also the first extended command.
+
+use switchyard_model::SimTime;
+use switchyard_sim::{Command, ExtendedCommand, Scenario, World};
+
+/// Jobs arrive at 100, 300, 500 and 700 seconds.
+fn world(interventions: &str) -> World {
+    let jobs = [100, 300, 500, 700]
+        .map(|at| format!(r#"{{"at": "{at} s", "nodes": 1, "runs": "10 s", "limit": "1 min"}}"#))
+        .join(",");
+    let text = format!(
+        r#"{{"version": 1, "name": "rate", "seed": 1, "policy": "fcfs", "workload": {{"jobs": [{jobs}]}}, "interventions": [{interventions}]}}"#
+    );
+    World::from_scenario(&Scenario::from_json(&text).unwrap(), None).unwrap().0
+}
+
+#[test]
+fn only_future_arrivals_move() {
+    // At twice the rate, they are due at 250, 350 and 450. A quarter of that rate stretches the remaining 50 and 150 seconds.
+    let mut world = world(
+        r#"{"at": "200 s", "do": {"set_arrival_rate": 200}}, {"at": "300 s", "do": {"set_arrival_rate": 50}}, {"at": "301 s", "do": {"set_limits": "exact"}}"#,
+    );
+    world.run_until(SimTime::from_secs(1_000), u64::MAX);
+    let starts: Vec<_> =
+        world.cluster_state().jobs().values().map(|job| job.started_at.as_micros() / 1_000_000).collect();
+    assert_eq!(starts, [100, 250, 500, 900]);
+    assert!(world.violations().is_empty() && world.is_done());
+}
+
+#[test]
+fn it_is_stored_under_its_own_name() {
+    let (command, json) =
+        (Command::from(ExtendedCommand::SetArrivalRate(120)), r#"{"set_arrival_rate":120}"#);
+    assert_eq!(serde_json::to_string(&command).unwrap(), json);
+    assert_eq!(
+        serde_json::from_str::<Command>(json).unwrap().extended(),
+        Some(ExtendedCommand::SetArrivalRate(120))
+    );
+    assert_eq!(Command::SetLimits("exact".into()).extended(), None);
+}
+
+#[test]
+fn a_rate_out_of_range_is_refused() {
+    let mut world = world("");
+    for percent in [0, 9, 1_001] {
+        assert!(world.apply(ExtendedCommand::SetArrivalRate(percent).into()).is_err());
+    }
+    assert_eq!(world.arrival_rate(), 100);
+}
