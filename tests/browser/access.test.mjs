@@ -53,7 +53,7 @@ test('regions come in reading order, and every control of every tab has a name',
   await visited.act('pause');
   const first = await tree(visited);
   const regions = first.filter((node) => node.role === 'region').map((node) => node.name);
-  assert.deepEqual(regions, ['What is happening', 'Actions', 'Metrics', 'Timeline', 'Navigation', 'Scene']);
+  assert.deepEqual(regions, ['What is happening', 'Actions', 'Queue', 'Metrics', 'Timeline', 'Navigation', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
   await activate(visited, 'button', 'Details');
   assert.ok((await tree(visited)).some((node) => /^Invariants: (\d+)\/\1$/.test(node.name)));
@@ -83,7 +83,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Restart');
   await activate(visited, 'button', 'Menu');
-  assert.equal(await focused(visited), 'button Scenes');
+  assert.equal(await focused(visited), 'button Look inside a node');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));

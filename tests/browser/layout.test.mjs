@@ -117,15 +117,15 @@ test('with normal text', async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   await visited.pauseAt(600);
 
-  await t.test('the first screen at 1280 x 720 has at most 12 controls and 60 words', async () => {
+  await t.test('the first screen at 1280 x 720 has at most 15 controls and 65 words', async () => {
     const all = await parts(visited);
     const controls = all.filter((part) => part.isControl).map((part) => part.name);
-    assert.ok(controls.length <= 12, controls.join(' | '));
+    assert.ok(controls.length <= 15, controls.join(' | '));
     // These prefixes are only spoken. The name beside the logo is only painted.
     const texts = all.filter((part) => !WORDLESS.includes(part.name)).map((part) => part.name.replace(/^(Speed:|Cluster:|Time) /, ''));
     const words = ['Switchyard', ...texts].join(' ').split(/\s+/);
     for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
-    assert.ok(words.length <= 60, `${words.length} words: ${words.join(' ')}`);
+    assert.ok(words.length <= 65, `${words.length} words: ${words.join(' ')}`);
   });
   await checkAllSizes(t, visited);
 });

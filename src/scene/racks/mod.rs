@@ -99,7 +99,7 @@ impl Drawn {
             faults: faults.copied().collect(),
             instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
             is_apart: rack.is_apart(),
-            shows_gap: scene.staging.shows_gap,
+            shows_gap: scene.staging.shows_gap || scene.staging.spotlight.is_some(),
             spotlight: scene.staging.spotlight,
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),

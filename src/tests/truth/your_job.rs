@@ -25,9 +25,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         "gpus be idle until * needs them",
         |o, w| matches!(reason(o), Some(Reason::WouldDelayReservation { head, .. }) if *head == job(o, w[0]).spec.id),
     ),
-    ("job * has a reservation", |o, w| {
-        o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
-    }),
+    ("job *", |o, w| o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id),
     ("room on *", |o, _| {
         o.world.busy_units() < o.world.units() || o.world.policy().discipline.queue_kind().is_some()
     }),

@@ -191,7 +191,7 @@ fn key_ui(ui: &Ui, legend: &LegendView, mut rest: Rect) {
     );
     let mut row = take_top(&mut rest, 22.0);
     for (name, fill, edge) in
-        [("Your job", colors.text, colors.text), ("Reserved", Color32::TRANSPARENT, colors.info)]
+        [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)]
     {
         painter.rect(square(&mut row), 2.0, fill, Stroke::new(1.5, edge), StrokeKind::Inside);
         paint_note(ui, take_left(&mut row, 76.0).translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, name);

@@ -25,7 +25,7 @@ pub(super) struct JobChart {
     ticks: Vec<SimTime>,
     /// Where the bar of the time limit starts, and that limit in minutes, while it can be changed.
     limit: Option<(SimTime, u32)>,
-    has_gap: bool,
+    gap_end: Option<SimTime>,
 }
 
 #[derive(Debug)]
@@ -62,7 +62,7 @@ impl JobChart {
             blocks: Vec::new(),
             ticks: status.gap.map(|gap| gap.at).into_iter().chain([start, end]).collect(),
             limit: (!matches!(status.stage, Stage::Ended(_))).then(|| (start, status.limit_minutes())),
-            has_gap: status.gap.is_some(),
+            gap_end: status.gap.map(|gap| gap.at),
         };
         if let Some(gap) = status.gap {
             chart.add_reservation(status, gap, colors);
@@ -87,8 +87,17 @@ impl JobChart {
         let (world, names) = (status.world, status.world.names());
         let limit =
             world.cluster_state().job(gap.reserved_for).map_or(SimDuration::ZERO, |job| job.spec.limit);
+        let color_of = |job| {
+            world.job(job).map_or(Color::Muted, |job| Color::Account(colors.accounts().color_of(&job.spec)))
+        };
         let title = format!("Reserved for {}", names.job_phrase(gap.reserved_for));
-        self.add(Row::Both, gap.at..gap.at + limit, Color::Baseline, BarStyle::Pale, &[&title, "Reserved"]);
+        self.add(
+            Row::Both,
+            gap.at..gap.at + limit,
+            color_of(gap.reserved_for),
+            BarStyle::Pale,
+            &[&title, "Reserved"],
+        );
         let reservation = world
             .plan()
             .and_then(|plan| plan.head_reservation())
@@ -100,12 +109,7 @@ impl JobChart {
             .collect();
         let (name, color) = match others[..] {
             [] => ("Other jobs".to_owned(), Color::Muted),
-            [only] => (
-                names.job_title(*only),
-                world
-                    .job(*only)
-                    .map_or(Color::Muted, |job| Color::Account(colors.accounts().color_of(&job.spec))),
-            ),
+            [only] => (names.job_title(*only), color_of(*only)),
             _ => (counted(others.len() as u64, "other job"), Color::Muted),
         };
         let long = format!("{name} may run until {}", deadline(gap.at, self.now));
@@ -181,7 +185,7 @@ impl StripChart for JobChart {
         let place = |row: Row, during: &Range<SimTime>| {
             let (top, bottom) = match row {
                 Row::Others => (0.0, 0.42),
-                Row::Yours if self.has_gap => (0.5, 0.94),
+                Row::Yours if self.gap_end.is_some() => (0.5, 0.94),
                 Row::Yours => (0.2, 0.8),
                 Row::Both => (0.0, 1.0),
             };
@@ -204,12 +208,12 @@ impl StripChart for JobChart {
                 let label = Label::middle(room.center().x, room.center().y)
                     .size(size)
                     .shrinking()
-                    .within(room.inset(6.0, -2.0));
+                    .within(room.inset(9.0, -2.0));
                 match block.style {
                     BarStyle::Solid => label.bold(text, block.color.contrasting()),
                     BarStyle::Hatched => label.bold(text, block.color).halo(),
                     BarStyle::Planned => label.plain(text, block.color),
-                    _ => label.bold(text, block.color),
+                    _ => label.bold(text, block.color.readable()),
                 }
             };
             canvas.first_label("block", block.labels.iter().map(label).collect());
@@ -225,7 +229,7 @@ impl StripChart for JobChart {
                 .stroke(Color::Now, 2.0, 1.0);
         }
         for &at in &self.ticks {
-            let time = if at > self.now { deadline(at, self.now) } else { minute(at, self.now) };
+            let time = if self.gap_end == Some(at) { deadline(at, self.now) } else { minute(at, self.now) };
             canvas.label("tick", tick(at).plain(&time, Color::Muted));
         }
         let handle = self.limit.map(|(start, limit)| {

@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Cause, Why};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{deadline, node_names, unit};
+use switchyard_actions::words::{minute, node_names, unit};
 use switchyard_actions::your_job::{self, minutes};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::Wording;
@@ -118,7 +118,7 @@ fn running(status: &Status<'_>) -> (String, String) {
         }
         (None, None) => "Your job is running.".to_owned(),
     };
-    let (needs, end) = (whole_minutes(runtime), deadline(job.started_at + job.spec.limit, world.now()));
+    let (needs, end) = (whole_minutes(runtime), minute(job.started_at + job.spec.limit, world.now()));
     let body = match job.spec.limit < runtime {
         true => format!("It has {needs} of work, so it will time out at {end}."),
         false => format!("It has {needs} of work, but the scheduler only knows its time limit."),
@@ -153,11 +153,7 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
         Note::at(Thing::Node(*node), Tone::Plain, format!("Room on {}", node_names(world.fleet(), room)))
     }));
     notes.extend(status.gap.map(|gap| {
-        Note::at(
-            Thing::Job(gap.reserved_for),
-            Tone::Plain,
-            format!("{} has a reservation", world.names().job_title(gap.reserved_for)),
-        )
+        Note::at(Thing::Job(gap.reserved_for), Tone::Plain, world.names().job_title(gap.reserved_for))
     }));
     let subjects = room.iter().copied().map(Thing::Node).chain([Thing::Job(job)]).collect();
     let node = if matches!(status.stage, Stage::Running) {
