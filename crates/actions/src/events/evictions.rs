@@ -16,7 +16,9 @@ pub fn who_evicted(world: &World, victim: JobId, by: JobId) -> String {
 pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> String {
     let queue = |job| {
         let account = world.cluster_state().job(job).map(|record| record.spec.account.trim());
-        account.filter(|name| !name.is_empty()).map_or("its queue".to_owned(), |name| format!("queue {name}"))
+        account
+            .filter(|name| !name.is_empty())
+            .map_or("its queue".to_owned(), |name| format!("the {name} queue"))
     };
     let (theirs, ours) = (queue(victim), queue(by));
     let (victim, by) = (world.names().job_phrase(victim), world.names().job_phrase(by));

@@ -80,7 +80,7 @@ fn describe_shows_the_scheduler_s_steps_and_who_evicted_a_job() {
         let page = kubectl(&world, &format!("describe {kind}"));
         assert!(page.contains("Job 3 evicted job"), "{page}");
         assert!(
-            page.contains("Queue climate is reclaiming GPUs that queue genomics had borrowed."),
+            page.contains("The climate queue is reclaiming GPUs that the genomics queue had borrowed."),
             "{page}"
         );
     }
