@@ -26,6 +26,7 @@ pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
@@ -98,7 +99,10 @@ impl Simulation {
     }
 
     fn of(source: RunSource, time: Timeline) -> Self {
-        let scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
+        let mut scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
+        if RackJob::of(&source).is_some() {
+            scene_builder.color_as_added(time.world(), RackJob::ID);
+        }
         Simulation {
             opened_at: time.world().now(),
             time,

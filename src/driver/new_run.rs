@@ -7,6 +7,8 @@ use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kept_run::KeptRun;
 use switchyard_actions::kubernetes;
+use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::moment;
 use switchyard_engine::import::Moments;
@@ -14,7 +16,7 @@ use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_engine::scenario_file;
 use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_lessons::lab::Session;
-use switchyard_link::Opening;
+use switchyard_link::{Link, Opening};
 use switchyard_model::{Service, SimTime};
 use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
@@ -108,6 +110,10 @@ impl Simulation {
         let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
         let mut next = Simulation::of(opening.source, opening.time);
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
+        // Restart returns to the moment at which a scene asks its question.
+        let question =
+            Scene::of(&next.source, None).and_then(|scene| Link::read(&scene.link()).ok()?.moment.at);
+        next.opened_at = question.filter(|at| *at <= next.world().now()).unwrap_or(next.opened_at);
         if opening.link.origin.is_scenario() && opening.session.is_none() {
             next.is_scenario_file = true;
             next.playback.end = scenario_file::end(&next.source.scenario, next.world());
@@ -235,6 +241,9 @@ pub(super) fn rerun(current: &Simulation, mut source: RunSource) -> Result<Simul
 }
 
 fn edited(source: &RunSource, key: &str, value: &str) -> Result<RunSource, String> {
+    if let Some(job) = RackJob::of(source) {
+        return Ok(job.with(key, value)?.applied_to(source.scenario.clone()));
+    }
     let mut plan = source
         .plan()
         .filter(|planned| planned.files.is_empty())

@@ -135,7 +135,7 @@ pub(super) fn follow(
         HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             _ if simulation.has_dropped_demand => true,
-            Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
+            Some(Base::Yard(_) | Base::Nvl72(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(base @ Base::Plan(_)) => base.needs_files(),
             Some(Base::Trace(..)) | None => true,
             Some(base) => !base.is_variant_of(&opener.linked_base),

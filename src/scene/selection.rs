@@ -21,6 +21,7 @@ pub(crate) struct Subjects(pub(crate) Vec<Bounds>);
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Subjects>().add_systems(Update, outline_subjects.in_set(AppSystems::Present));
+    app.add_systems(Update, outline_borrowed.in_set(AppSystems::Present));
     app.add_systems(Update, draw.in_set(Animating));
 }
 
@@ -61,6 +62,22 @@ fn outline_subjects(
         (topic.is_requested() || *topic == Topic::Restarted) && !focus.shows_gap && scene.0.stalls.is_empty();
     let faces = subjects.0.iter().filter(|bounds| is_framed && bounds.size.z <= RELIEF);
     show_outlines(&mut zone, faces.map(|bounds| (bounds.pose, bounds.size)).collect(), MaterialId::Lamp);
+}
+
+fn outline_borrowed(
+    (scene, captions): (Res<CurrentScene>, Res<Captions>),
+    mut gpus: Local<Vec<Thing>>,
+    mut zone: CachedZone<Vec<Outline>>,
+) {
+    let wanted = &captions.shown().focus.outlined;
+    if *gpus != *wanted || scene.is_changed() {
+        gpus.clone_from(wanted);
+        show_outlines(
+            &mut zone,
+            gpus.iter().flat_map(|gpu| outlines(&scene.0, *gpu)).collect(),
+            MaterialId::Warn,
+        );
+    }
 }
 
 /// A bounding box, as the pose of its base and its size.

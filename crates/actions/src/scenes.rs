@@ -6,6 +6,7 @@ use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::{Setting, table};
 
 use crate::intent::Tab;
+use crate::nvl72::RackJob;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -14,17 +15,22 @@ pub enum Scene {
     Llama3,
     Inference,
     Quotas,
+    Nvl72,
     Scheduler,
 }
 
 impl Scene {
-    pub const ALL: [Scene; 5] = [Self::Cluster, Self::Llama3, Self::Inference, Self::Quotas, Self::Scheduler];
+    pub const ALL: [Scene; 6] =
+        [Self::Cluster, Self::Llama3, Self::Inference, Self::Quotas, Self::Nvl72, Self::Scheduler];
 
     /// The scene that this run belongs to, if there is one.
     pub fn of(source: &RunSource, tab: Option<Tab>) -> Option<Scene> {
+        if RackJob::of(source).is_some() {
+            return Some(Scene::Nvl72);
+        }
         let planned = source.plan().filter(|planned| planned.files.is_empty())?;
         let is_variant = |scene: &Scene| {
-            let mut plan = scene.plan();
+            let Some(mut plan) = scene.plan() else { return false };
             for setting in scene
                 .adjustable()
                 .iter()
@@ -56,6 +62,7 @@ impl Scene {
             Scene::Llama3 => "llama3",
             Scene::Inference => "inference",
             Scene::Quotas => "quotas",
+            Scene::Nvl72 => "nvl72",
             Scene::Scheduler => "scheduler",
         }
     }
@@ -66,6 +73,7 @@ impl Scene {
             Scene::Llama3 => "Llama 3's 16,384 GPUs",
             Scene::Inference => "Inference beside training",
             Scene::Quotas => "Kubernetes quotas",
+            Scene::Nvl72 => "NVL72 racks",
             Scene::Scheduler => "Write a scheduler",
         }
     }
@@ -76,26 +84,30 @@ impl Scene {
             Scene::Llama3 => "See one failed node stop a giant training job.",
             Scene::Inference => "Demand surges every morning. Can you keep up?",
             Scene::Quotas => "Lend idle GPUs to another team, then take them back.",
+            Scene::Nvl72 => "Wait for one fast rack, or start now on two?",
             Scene::Scheduler => "Change one line of code and try to beat Slurm.",
         }
     }
 
-    pub fn plan(self) -> ClusterPlan {
-        match self {
+    /// `None` for a scene whose jobs aren't generated.
+    pub fn plan(self) -> Option<ClusterPlan> {
+        Some(match self {
             Scene::Cluster | Scene::Scheduler => ClusterPlan::first(),
             Scene::Llama3 => ClusterPlan::llama3(),
             Scene::Inference => ClusterPlan::inference(),
             Scene::Quotas => ClusterPlan::quotas(),
-        }
+            Scene::Nvl72 => return None,
+        })
     }
 
     /// The link keys that choose its time, speed and view.
     pub const fn display_keys(self) -> &'static str {
         match self {
-            Scene::Cluster => "",
+            Scene::Cluster | Scene::Nvl72 => "",
             Scene::Llama3 => "speed=600",
             Scene::Inference => "t=5h&speed=600&tab=inference",
-            Scene::Quotas => "tab=queues",
+            // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
+            Scene::Quotas => "t=228min&speed=10",
             Scene::Scheduler => "tab=script",
         }
     }

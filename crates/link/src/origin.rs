@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::nvl72::RackJob;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
 use switchyard_engine::planned::Planned;
@@ -28,6 +29,8 @@ pub enum Base {
     Yard(u32),
     /// What the New cluster form describes.
     Plan(Arc<Planned>),
+    /// The NVL72 scene.
+    Nvl72(RackJob),
     /// A lab on the website, by name.
     Lab(Arc<str>),
     LabFile(Arc<Lab>),
@@ -42,6 +45,7 @@ impl PartialEq for Base {
         match (self, other) {
             (Base::Yard(a), Base::Yard(b)) => a == b,
             (Base::Plan(a), Base::Plan(b)) => Arc::ptr_eq(a, b) || a == b,
+            (Base::Nvl72(a), Base::Nvl72(b)) => a == b,
             (Base::Lab(a), Base::Lab(b)) => a == b,
             (Base::LabFile(a), Base::LabFile(b)) => a == b,
             (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
@@ -241,7 +245,7 @@ impl Origin {
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
         let is_generated = match &self.base {
             Base::Plan(planned) => planned.files.trace.is_none(),
-            base => matches!(base, Base::Yard(_)),
+            base => matches!(base, Base::Yard(_) | Base::Nvl72(_)),
         };
         let of_yard = is_generated.then_some(YARD_OPENS_AT);
         self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
@@ -252,7 +256,7 @@ impl Origin {
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
-                Base::Plan(_) | Base::Yard(_) | Base::Incident(_) => false,
+                Base::Plan(_) | Base::Yard(_) | Base::Nvl72(_) | Base::Incident(_) => false,
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
@@ -275,6 +279,7 @@ impl Origin {
                 source
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
+            Base::Nvl72(job) => job.source().ok_or("This scene could not be loaded.")?,
             Base::Incident(_) => return Err("Loading the incidents…"),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
             &Base::Trace(trace, machines) => {
@@ -310,7 +315,7 @@ impl Origin {
             return Origin::varied(Base::Plan(Arc::new(planned)), source, files);
         }
         let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
-        let mut bases = Vec::new();
+        let mut bases = Vec::from_iter(RackJob::of(source).map(Base::Nvl72));
         match source.jobs {
             JobSource::Yard { nodes } => {
                 bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));

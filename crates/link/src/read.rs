@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::pace;
 use switchyard_actions::scenes::Scene;
 use switchyard_engine::compare::Plan;
@@ -117,6 +118,13 @@ impl Keys {
             return Ok(Base::Scenario(Arc::new(
                 Scenario::from_json(text).map_err(|error| error.to_string())?,
             )));
+        }
+        if self.text("scene") == Some(Scene::Nvl72.name()) {
+            let mut job = RackJob::FIRST;
+            for key in [RackJob::NODES_KEY, RackJob::RACKS_KEY] {
+                job = self.text(key).map_or(Ok(job), |value| job.with(key, value))?;
+            }
+            return Ok(Base::Nvl72(job));
         }
         if let Some(planned) = self.planned()? {
             return Ok(Base::Plan(Arc::new(planned)));
@@ -240,9 +248,10 @@ impl Link {
         }
         // A scene stands for its keys, which the link's own keys override.
         if let Some(scene) =
-            keys.get::<Scene>("scene", "cluster, llama3, inference, quotas or scheduler", value_of)?
+            keys.get::<Scene>("scene", "cluster, llama3, inference, quotas, nvl72 or scheduler", value_of)?
         {
-            keys.pairs = [scene.plan().entries().collect(), pairs(scene.display_keys()), keys.pairs].concat();
+            let settings = scene.plan().map(|plan| plan.entries().collect()).unwrap_or_default();
+            keys.pairs = [settings, pairs(scene.display_keys()), keys.pairs].concat();
         }
         let present =
             keys.get("present", "menu, election, partition, node-failure or backfill", Presentation::read)?;

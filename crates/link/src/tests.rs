@@ -89,6 +89,14 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
+    for keys in ["job_racks=0", "job_racks=3", "job_nodes=13", "job_nodes=x"] {
+        let error = Link::read(&format!("v=1&scene=nvl72&{keys}")).unwrap_err().to_string();
+        assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
+    }
+}
+
+#[test]
     fn user_actions_round_trip_with_the_same_digest_and_future(
         seed: u64,
         nodes in 1..9_u32,

@@ -23,6 +23,8 @@
 //!   latency delays starts, and `slurm.conf` supplies only nodes and scheduler.
 //! - **`z`:** Keys whose values exceed 200 characters or need escaping, as zlib in base64url. Keys outside `z` win.
 
+use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::Scene;
 use switchyard_engine::what_if::Question;
 
 use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
@@ -76,6 +78,11 @@ impl Parts {
                 self.put("trace_conf", planned.files.site.as_ref().and_then(hex));
                 self.put("trace_snapshot", planned.files.snapshot.as_ref().and_then(hex));
                 self.put("trace_queues", planned.files.queues.as_ref().and_then(hex));
+            }
+            Base::Nvl72(job) => {
+                self.put("scene", Some(Scene::Nvl72.name().to_owned()));
+                self.number(RackJob::NODES_KEY, Some(job.nodes.into()));
+                self.number(RackJob::RACKS_KEY, Some(job.racks.into()));
             }
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
             Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),

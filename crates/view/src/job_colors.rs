@@ -27,6 +27,8 @@ pub struct JobColours {
     /// What the colors represent.
     pub by: Colouring,
     accounts: Accounts,
+    /// A job of the workload that counts as added by the visitor.
+    pub(crate) added: Option<JobId>,
     /// The color of each job's account, sorted by job.
     account_colors: Arc<[(JobId, u8)]>,
     /// The time and term of each election, in order.
@@ -61,7 +63,7 @@ impl JobColours {
     /// A job's color, if that is known without its record. Fetching thousands of records slows down a large scene.
     pub(crate) fn known(&self, job: JobId) -> Option<u8> {
         let index = self.account_colors.binary_search_by_key(&job, |known| known.0).ok()?;
-        (self.by == Colouring::Account).then(|| self.account_colors[index].1)
+        (self.by == Colouring::Account && self.added != Some(job)).then(|| self.account_colors[index].1)
     }
 
     pub const fn accounts(&self) -> &Accounts {
@@ -122,7 +124,11 @@ impl JobColours {
 
     /// Like [`of`](Self::of), but the job that the visitor added has its own color.
     pub(crate) fn in_world(&self, world: &World, record: &JobRecord) -> u8 {
-        if world.your_job() == Some(record.spec.id) { ADDED } else { self.of(record, world.now()) }
+        if world.your_job().or(self.added) == Some(record.spec.id) {
+            ADDED
+        } else {
+            self.of(record, world.now())
+        }
     }
 
     /// The legend for the current coloring.

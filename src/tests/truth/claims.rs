@@ -12,7 +12,7 @@ use switchyard_view::captions::{Anchor, Topic};
 use super::oracle::Oracle;
 
 /// A clause in lowercase, and whether it is true, given the words in place of each `*`. Both "is" and "are" are written "be".
-type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
+pub(super) type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
 
 const CONTROL_PLANE: &[Claim] = &[
     ("there be no leader", |o, _| o.world.leader().is_none()),
@@ -102,8 +102,11 @@ const NODES: &[Claim] = &[
     ("the scheduler waits * for * lease to expire", is_lease),
     ("nodes stop their jobs after * without a leader", is_lease),
     ("if * can't reach the leader for *, *", |o, w| is_lease(o, &w[1..])),
-    ("* gpus be out of service", |o, w| 8 * o.down().len() == count(w[0])),
+    ("* gpus be out of service", |o, w| gpus_per_node(o) * o.down().len() == count(w[0])),
     ("nvswitch * on * failed", has_fault),
+    ("nvswitch * in rack * failed", |o, w| {
+        super::nvl72::has_failed(o, &o.world.fleet().racks()[count(w[1]) - 1].nodes)
+    }),
     ("nic * on * be slow", has_fault),
     ("job * takes * per step", |o, w| {
         o.world.fabric().unwrap().rate(job(o, w[0]).spec.id) < switchyard_model::Rate::NOMINAL
@@ -227,6 +230,9 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
             clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
+    if !super::quotas::is_lead_true(oracle) || !super::nvl72::is_lead_true(oracle) {
+        return Err(format!("false: {:?}", oracle.page.scene.lead));
+    }
     numbers(oracle)
 }
 
@@ -235,7 +241,16 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
     if SETTLED.iter().any(|pattern| captures(pattern, clause).is_some()) {
         return Ok(());
     }
-    let mut claims = [CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
+    let of_scene = match oracle.caption.topic {
+        Topic::Lent | Topic::Reclaimed | Topic::Sharing => super::quotas::CLAIMS,
+        Topic::Racks(_) => super::nvl72::CLAIMS,
+        _ => &[],
+    };
+    // The NVL72 scene's job keeps its name in the usual captions.
+    let yours =
+        oracle.world.names().yours.filter(|_| of_scene.is_empty() && oracle.world.your_job().is_none());
+    let clause = &yours.map_or(clause.to_owned(), |job| clause.replace("your job", &format!("job {job}")));
+    let mut claims = [of_scene, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
         Some(true) => Ok(()),
         Some(false) => Err(format!("false: {clause:?}")),
@@ -278,9 +293,12 @@ fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
         Some(cost) if cost.label == "Lost work" && !is_about(&cost.value, total_loss(oracle)) => {
             Err(format!("lost work reads {}, but is {:?}", cost.value, oracle.losses()))
         }
-        Some(cost) if cost.label == "Unavailable" => {
-            same(cost.label, &cost.value, 8.0 * (oracle.down().len() + oracle.cut_off().len()) as f64, 0.0)
-        }
+        Some(cost) if cost.label == "Unavailable" => same(
+            cost.label,
+            &cost.value,
+            (gpus_per_node(oracle) * (oracle.down().len() + oracle.cut_off().len())) as f64,
+            0.0,
+        ),
         _ => Ok(()),
     }
 }
@@ -294,7 +312,7 @@ fn clauses(text: &str) -> Vec<String> {
 }
 
 /// The parts of `text` in place of each `*`, if it fits the pattern.
-fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
+pub(super) fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
     let Some((literal, pattern)) = pattern.split_once('*') else { return (pattern == text).then(Vec::new) };
     let text = text.strip_prefix(literal)?;
     let mut splits = (0..=text.len()).filter_map(|end| text.split_at_checked(end));
@@ -302,14 +320,14 @@ fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
 }
 
 /// The first number in `text`, or zero.
-fn number(text: &str) -> f64 {
+pub(super) fn number(text: &str) -> f64 {
     let text = text.replace(',', "").replace("both", "2");
     text.split(|letter: char| !letter.is_numeric() && letter != '.')
         .find_map(|word| word.parse().ok())
         .unwrap_or(0.0)
 }
 
-fn count(text: &str) -> usize {
+pub(super) fn count(text: &str) -> usize {
     number(text) as usize
 }
 
@@ -323,12 +341,12 @@ fn secs(text: &str) -> f64 {
         .sum()
 }
 
-fn is_at(text: &str, at: SimTime) -> bool {
+pub(super) fn is_at(text: &str, at: SimTime) -> bool {
     let minutes = at.as_micros() / 60_000_000;
     text.contains(&format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60))
 }
 
-fn is_about(text: &str, hours: f64) -> bool {
+pub(super) fn is_about(text: &str, hours: f64) -> bool {
     (number(text) - hours).abs() <= if hours < 99.9 { 0.051 } else { 0.51 }
 }
 
@@ -381,8 +399,9 @@ fn has_fault(oracle: &Oracle<'_>, words: &[&str]) -> bool {
     oracle.world.operations().active().iter().any(|outage| outage.fault.node == Some(node(oracle, words[1])))
 }
 
-fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
-    oracle.world.cluster_state().job(JobId(count(name) as u64)).unwrap()
+pub(super) fn job<'a>(oracle: &Oracle<'a>, name: &str) -> &'a JobRecord {
+    let yours = oracle.world.names().yours.filter(|_| name.starts_with("Your job"));
+    oracle.world.cluster_state().job(yours.unwrap_or(JobId(count(name) as u64))).unwrap()
 }
 
 fn needs(oracle: &Oracle<'_>, words: &[&str]) -> bool {
@@ -420,6 +439,10 @@ fn have_lost(oracle: &Oracle<'_>, name: &str, hours: &str) -> bool {
     }
     let name = if name == "it" { &oracle.caption.title } else { name };
     is_about(hours, *oracle.losses()[&job(oracle, name).spec.id].last().unwrap())
+}
+
+fn gpus_per_node(oracle: &Oracle<'_>) -> usize {
+    oracle.world.units() as usize / oracle.world.agents().len()
 }
 
 fn total_loss(oracle: &Oracle<'_>) -> f64 {

@@ -3,7 +3,9 @@
 //! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
 
 mod claims;
+mod nvl72;
 mod oracle;
+mod quotas;
 
 use std::time::Duration;
 

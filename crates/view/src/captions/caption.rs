@@ -43,6 +43,12 @@ pub enum Topic {
     Restarted,
     Backfilled(JobId),
     YourJob(switchyard_sim::JobState),
+    /// The states of the quotas scene: a team waits for GPUs that it lent, has just taken them back, or neither.
+    Lent,
+    Reclaimed,
+    Sharing,
+    /// The visitor's job in the NVL72 scene.
+    Racks(switchyard_sim::JobState),
     Setting,
     Compared,
     Change,
@@ -154,6 +160,8 @@ pub struct Focus {
     /// What the caption is about. Labels keep off it, and its nodes are outlined.
     pub subjects: Vec<Thing>,
     pub notes: Vec<Note>,
+    /// Borrowed GPUs, each of which gets an outline.
+    pub outlined: Vec<Thing>,
     pub arrows: Vec<(Thing, Thing, Tone)>,
     pub shot: Shot,
     /// Whether the time strip of backfill is open.

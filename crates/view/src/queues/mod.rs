@@ -71,18 +71,13 @@ impl QueuesView {
         }
     }
 
-    /// The leader's queues, or `None` if there is no leader or its scheduler has no queues.
-    pub fn of(world: &World, accounts: &Accounts) -> Option<Self> {
-        let (scheduler, now) = (world.queue_scheduler()?, world.now());
+    /// Only the rows of [`of`](Self::of), which take far less work than the explanations.
+    pub(crate) fn unexplained(world: &World, accounts: &Accounts) -> Option<Self> {
+        let scheduler = world.queue_scheduler()?;
         let nodes = (0..).map_while(|index| scheduler.node(index));
         let total_gpus = nodes.map(|node| node.allocatable.gpus as f64).sum();
-        let mut view = QueuesView::new(
-            scheduler.kind(),
-            &scheduler.status(),
-            total_gpus,
-            accounts,
-            world.pending_steps(),
-        );
+        let mut view =
+            QueuesView::new(scheduler.kind(), &scheduler.status(), total_gpus, accounts, BTreeMap::new());
         let stalled: Vec<JobId> = world.stalls().map(|stall| stall.job).collect();
         let is_running = |job| {
             world
@@ -93,6 +88,14 @@ impl QueuesView {
         for row in &mut view.rows {
             row.count_working(|job| is_running(job) && stalled.binary_search(&job).is_err());
         }
+        Some(view)
+    }
+
+    /// The leader's queues, or `None` if there is no leader or its scheduler has no queues.
+    pub fn of(world: &World, accounts: &Accounts) -> Option<Self> {
+        let (scheduler, now) = (world.queue_scheduler()?, world.now());
+        let mut view = Self::unexplained(world, accounts)?;
+        view.pending = explanations::of_pending(&view.rows, world.pending_steps());
         view.decisions = explanations::of_decisions(world.queue_decisions().iter(), world.names(), now);
         view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();

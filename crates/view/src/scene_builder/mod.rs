@@ -81,6 +81,12 @@ impl SceneBuilder {
         self.job_colours.by = by;
     }
 
+    /// Gives one of the workload's jobs the color of a job that the visitor added.
+    pub fn color_as_added(&mut self, world: &World, job: JobId) {
+        self.job_colours = JobColours::for_jobs(world.jobs());
+        self.job_colours.added = Some(job);
+    }
+
     /// Builds the current scene state. Set `messages` when playback is slow enough to show individual messages.
     pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
         self.follow_traffic(world);

@@ -7,6 +7,9 @@
 
 mod cluster;
 mod controls;
+mod nvl72;
+mod own_caption;
+mod quotas;
 mod your_job;
 
 use std::sync::Arc;
@@ -136,7 +139,11 @@ pub struct OpenScene {
 
 impl OpenScene {
     pub fn new(scene: Option<Scene>) -> Self {
-        let model: Box<dyn SceneModel> = Box::new(cluster::Cluster);
+        let model: Box<dyn SceneModel> = match scene {
+            Some(Scene::Quotas) => Box::new(quotas::Quotas),
+            Some(Scene::Nvl72) => Box::<nvl72::Nvl72>::default(),
+            _ => Box::new(cluster::Cluster),
+        };
         OpenScene { scene, model, your_job: your_job::Follower::default() }
     }
 

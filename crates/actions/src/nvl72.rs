@@ -1,0 +1,72 @@
+//! The run of the NVL72 scene: four partly busy racks, and a job that either waits for one of them or starts on two.
+//!
+//! The jobs are listed in `nvl72.json`, so that waiting pays off at some sizes and not at others. The short ones only steer the
+//! rest into their racks. Heartbeats are slower than usual, because each choice replays several hours. Links name this run, so
+//! the file must not change.
+
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_model::JobId;
+use switchyard_sim::{Scenario, WorkloadSource};
+
+use crate::intent::Intent;
+
+/// The visitor's choices for their job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RackJob {
+    pub nodes: u32,
+    /// Into how many equal segments it is divided. Slurm keeps each segment within a rack.
+    pub racks: u32,
+}
+
+impl RackJob {
+    pub const ID: JobId = JobId(15);
+    pub const FIRST: RackJob = RackJob { nodes: 16, racks: 1 };
+    pub const SIZES: [u32; 3] = [12, 14, 16];
+    /// The keys of the two choices, in links and in [`Intent::EditSetting`].
+    pub const NODES_KEY: &str = "job_nodes";
+    pub const RACKS_KEY: &str = "job_racks";
+
+    /// The choices of this run, if it is the scene's. Its seed, policy, lease and price may differ.
+    pub fn of(source: &RunSource) -> Option<RackJob> {
+        let own = &source.scenario;
+        let WorkloadSource::DetailedJobs(jobs) = own.jobs() else { return None };
+        let last = jobs.last().filter(|job| job.yours && Self::SIZES.contains(&job.nodes))?;
+        let job = RackJob { nodes: last.nodes, racks: if last.segment.is_some() { 2 } else { 1 } };
+        let mut plain = job.source()?.scenario.with_price(own.price());
+        (plain.seed, plain.policy) = (own.seed, own.policy.clone());
+        plain.timing.lease_micros = own.timing.lease_micros;
+        (plain == *own).then_some(job)
+    }
+
+    /// The scene's run with these choices.
+    pub fn source(self) -> Option<RunSource> {
+        Some(self.applied_to(Scenario::from_json(include_str!("nvl72.json")).ok()?))
+    }
+
+    /// The same, keeping everything else about one of the scene's scenarios.
+    pub fn applied_to(self, mut scenario: Scenario) -> RunSource {
+        if let WorkloadSource::DetailedJobs(jobs) = scenario.jobs_mut()
+            && let Some(job) = jobs.last_mut()
+        {
+            (job.nodes, job.segment) = (self.nodes, (self.racks > 1).then(|| self.nodes / self.racks));
+        }
+        RunSource::new(scenario, JobSource::Scenario)
+    }
+
+    /// # Errors
+    /// If that isn't one of the choices.
+    pub fn with(self, key: &str, value: &str) -> Result<RackJob, String> {
+        match (key, value.parse()) {
+            (Self::NODES_KEY, Ok(nodes)) if Self::SIZES.contains(&nodes) => Ok(RackJob { nodes, ..self }),
+            (Self::RACKS_KEY, Ok(racks @ (1 | 2))) => Ok(RackJob { racks, ..self }),
+            _ => {
+                Err("in this scene, job_nodes must be 12, 14 or 16, and job_racks must be 1 or 2".to_owned())
+            }
+        }
+    }
+
+    /// Replays the run with another value for one of the choices.
+    pub fn edit(key: &str, value: u32) -> Intent {
+        Intent::EditSetting { key: key.into(), value: value.to_string().into() }
+    }
+}

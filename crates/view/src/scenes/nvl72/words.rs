@@ -1,0 +1,146 @@
+//! The caption and the leading number of the NVL72 scene.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, minute};
+use switchyard_drawing::{BarStyle, Color, Swatch};
+use switchyard_model::Outcome;
+use switchyard_sim::{JobState, World};
+
+use super::RackUse;
+use super::trials::{Trial, minutes};
+use crate::captions::{Caption, LabLink, Note, Offer, Tone, Topic};
+use crate::cost::Cost;
+use crate::scenes::{Lead, Prediction};
+
+const LAB: LabLink = LabLink {
+    name: "start-now-or-run-fast",
+    title: "Start now or run fast",
+    question: "When does waiting pay off?",
+};
+
+pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption {
+    let Some(record) = world.cluster_state().job(RackJob::ID) else {
+        let title = "NVLink connects all 72 GPUs in each of these racks.";
+        return Caption::new(Topic::Racks(JobState::Pending), title, "Your job isn't in the queue yet.");
+    };
+    let (title, body) = match record.state {
+        JobState::Pending => pending(job, racks),
+        JobState::Running => running(world, job, racks),
+        JobState::Finished(Outcome::Completed) => (
+            format!(
+                "Your job finished {} min after it was submitted.",
+                minutes(record.ended_at.since(record.spec.submit))
+            ),
+            "Waiting for one rack pays off only if the wait is short. Try another job size.",
+        ),
+        JobState::Finished(_) => ("Your job ended before its work was done.".to_owned(), ""),
+    };
+    let mut caption = Caption::new(Topic::Racks(record.state), title, body);
+    if let JobState::Finished(_) = record.state {
+        caption.offers.push(Offer::new("Watch again", Intent::SameStartAgain));
+    }
+    for rack in racks {
+        let (tone, text) = match record.state {
+            _ if rack.has_failed => (Tone::Bad, "NVSwitch failed".to_owned()),
+            JobState::Pending => (Tone::Plain, format!("{} idle", rack.idle)),
+            _ if rack.yours > 0 => (Tone::Plain, format!("Your job: {}", counted(rack.yours as u64, "node"))),
+            _ => continue,
+        };
+        caption.focus.notes.push(Note::at(Thing::Rack(rack.id), tone, text));
+    }
+    let reservation = world.plan().and_then(|plan| plan.head_reservation());
+    let yours = reservation.filter(|first| first.job == RackJob::ID && record.state == JobState::Pending);
+    if let Some(node) = yours.and_then(|first| first.nodes.last()) {
+        caption.focus.notes.push(Note::at(Thing::Node(*node), Tone::Plain, "Reserved for you"));
+    }
+    caption
+}
+
+fn pending(job: RackJob, racks: &[RackUse]) -> (String, &'static str) {
+    let lacks_rack = job.racks == 1 && racks.iter().all(|rack| rack.idle < job.nodes as usize);
+    let title = match lacks_rack {
+        true => format!("Your job needs {} nodes, but no rack has that many idle.", job.nodes),
+        false => format!("Your job is waiting for {} nodes.", job.nodes),
+    };
+    let body = match racks.iter().any(|rack| rack.has_failed) {
+        true => "One failed NVSwitch takes its whole rack out of service.",
+        false => "GPUs in one rack talk over fast NVLink. Between racks, the network is much slower.",
+    };
+    (title, body)
+}
+
+fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static str) {
+    let count = racks.iter().filter(|rack| rack.yours > 0).count();
+    if count == 1 {
+        return ("Your job is running in one rack.".to_owned(), "All of its traffic stays on NVLink.");
+    }
+    let traffic = world.fabric().and_then(|fabric| fabric.traffic(RackJob::ID));
+    let longer = traffic.map(|traffic| 100.0 * (traffic.repaired.total() / traffic.best.total() - 1.0));
+    let title = match longer.filter(|percent| *percent >= 1.0) {
+        Some(percent) => format!("Your job spans {count} racks, so each step takes {percent:.0}% longer."),
+        None => format!("Your job spans {count} racks."),
+    };
+    let body = match count > job.racks as usize {
+        true => "The scheduler that placed it ignores racks, unlike Slurm with block topology.",
+        false => "It didn't need a whole rack to start, but traffic between racks can't use NVLink.",
+    };
+    (title, body)
+}
+
+pub(super) fn lead(world: &World, chosen: usize, results: Option<&[Trial; 2]>) -> Lead {
+    let number = Cost {
+        label: "Time to finish",
+        value: "…".to_owned(),
+        unit: String::new(),
+        detail: String::new(),
+        about: "From your job's submission to its end, according to a simulation of the rest of this run.",
+        tone: Tone::Plain,
+        chart: None,
+    };
+    let footnote = "We assume a mixture-of-experts job that takes an hour in one rack.";
+    let mut lead = Lead { footnote, ..Lead::new(number, LAB) };
+    let Some(results) = results else { return lead };
+    let (own, number) = (&results[chosen], &mut lead.number);
+    if let Some((total, end)) = own.total().zip(own.end) {
+        (number.value, number.unit) = (total.to_string(), "min".to_owned());
+        number.detail = format!("From submission until {}", minute(end, world.now()));
+        lead.parts = vec![
+            (Swatch::Bar(Color::Muted, BarStyle::Planned), "Waiting", format!("{} min", own.wait())),
+            (
+                Swatch::Bar(Color::Ink, BarStyle::Solid),
+                "Running",
+                format!("{} min", total.saturating_sub(own.wait())),
+            ),
+        ];
+    } else {
+        (number.value, number.detail) = ("–".to_owned(), "It doesn't finish in this run".to_owned());
+    }
+    lead.prediction = prediction(own, &results[1 - chosen], 2 - chosen);
+    lead
+}
+
+/// Compares with the `other` placement, which asks for this many `racks`.
+fn prediction(own: &Trial, other: &Trial, racks: usize) -> Option<Prediction> {
+    let (before, after) = (own.total()?, other.total()?);
+    if before == after || other.racks != racks {
+        return None;
+    }
+    let (held, would_hold) = (before.saturating_sub(own.wait()), after.saturating_sub(other.wait()));
+    let (in_queue, on_gpus) = (other.wait().abs_diff(own.wait()), would_hold.abs_diff(held));
+    let drawback = match after < before {
+        true if would_hold > held => format!("But it would run {on_gpus} min longer."),
+        true if other.wait() > own.wait() => format!("But it would wait {in_queue} min longer."),
+        false if would_hold < held => format!("But it would run {on_gpus} min less."),
+        false if other.wait() < own.wait() => format!("But it would wait {in_queue} min less."),
+        _ => String::new(),
+    };
+    let place = if racks == 1 { "In one rack" } else { "On two racks" };
+    let direction = if after < before { "sooner" } else { "later" };
+    Some(Prediction {
+        text: format!("{place}, it would finish {} min {direction}.", after.abs_diff(before)),
+        drawback,
+        intent: RackJob::edit(RackJob::RACKS_KEY, racks as u32),
+    })
+}

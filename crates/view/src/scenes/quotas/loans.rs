@@ -1,0 +1,91 @@
+//! Which teams have lent and borrowed GPUs, and what taking them back has cost or would cost.
+
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::your_job::REACTION;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_queues::{Action, Cause};
+use switchyard_sim::{Command, JobRecord, JobState, World};
+
+use crate::queues::{QueueRow, QueuesView};
+
+/// An eviction is news for this long.
+pub(super) const RECENT: SimDuration = SimDuration::from_secs(300);
+
+pub(super) struct Loans<'a> {
+    pub world: &'a World,
+    pub teams: Vec<QueueRow>,
+}
+
+/// The running jobs that Reclaim has evicted, and the GPU-hours that they lost.
+#[derive(Default)]
+pub(super) struct Evictions {
+    pub jobs: u64,
+    pub hours: f64,
+}
+
+impl Evictions {
+    pub(super) fn since(world: &World, since: SimTime) -> Self {
+        let mut all = Evictions::default();
+        for attempt in (0..world.attempts().len()).filter_map(|index| world.attempts().get(index)) {
+            if attempt.until > Some(since)
+                && world.eviction_cause(attempt.job, attempt.number) == Some(Cause::Reclaim)
+            {
+                all.jobs += 1;
+                all.hours += world.lost_in_attempt(attempt.job, attempt.number).as_hours_f64();
+            }
+        }
+        all
+    }
+}
+
+impl<'a> Loans<'a> {
+    /// `None` while no leader is scheduling.
+    pub(super) fn of(world: &'a World, accounts: &Accounts) -> Option<Self> {
+        let mut teams = QueuesView::unexplained(world, accounts)?.rows;
+        teams.retain(|row| row.is_leaf);
+        Some(Loans { world, teams })
+    }
+
+    /// The oldest job that fits in its team's unused quota, but not in what the borrowers have left over.
+    pub(super) fn waiting(&self) -> Option<(&QueueRow, &'a JobRecord)> {
+        let left_over: f64 = self.teams.iter().map(|team| team.quota - team.used).sum();
+        let blocks = self.teams.iter().flat_map(|team| team.pending.iter().map(move |block| (team, block)));
+        blocks
+            .filter(|(team, block)| left_over < block.gpus && block.gpus <= team.quota - team.used)
+            .filter_map(|(team, block)| Some((team, self.world.cluster_state().job(block.job?)?)))
+            .min_by_key(|(_, job)| job.spec.submit)
+    }
+
+    /// The job that most recently evicted a borrower, if that is still news.
+    pub(super) fn reclaimer(&self) -> Option<&'a JobRecord> {
+        let decisions = self.world.queue_decisions().iter().rev();
+        let mut recent = decisions.take_while(|(at, _)| self.world.now().since(*at) < RECENT);
+        let (_, decision) =
+            recent.find(|(_, decision)| matches!(decision.action, Action::Evict(_, Cause::Reclaim)))?;
+        self.world.cluster_state().job(decision.job)
+    }
+
+    /// The GPUs at work beyond a team's quota. A quota is only a number, so these are the GPUs of its newest jobs.
+    pub(super) fn borrowed_gpus(&self, team: &QueueRow) -> Vec<Thing> {
+        let jobs = team.holding.iter().rev().filter_map(|block| self.world.cluster_state().job(block.job?));
+        let mut gpus = Vec::new();
+        for share in jobs.filter(|job| job.state == JobState::Running).flat_map(|job| job.placement.0.iter())
+        {
+            gpus.extend(share.gpus.slots().map(|gpu| Thing::Slot(share.node, gpu as u8)));
+        }
+        gpus.truncate((team.working - team.quota) as usize);
+        gpus
+    }
+
+    /// Turns Reclaim on in a copy of the world. Returns how many more GPUs the team is admitted for, if any, and at what cost.
+    pub(super) fn try_reclaim(&self, team: &QueueRow) -> Option<(f64, Evictions)> {
+        let mut trial = self.world.clone();
+        trial.stop_checking();
+        trial.apply(Command::SetReclaim(true)).ok()?;
+        trial.run_until(self.world.now() + REACTION, u64::MAX);
+        let gained =
+            trial.queue_scheduler()?.status().iter().find(|queue| queue.name == team.name)?.used - team.used;
+        (gained > 0.0).then(|| (gained, Evictions::since(&trial, self.world.now())))
+    }
+}

@@ -1,0 +1,106 @@
+//! The caption and the leading number of the quotas scene.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::{capitalised, counted, minute};
+use switchyard_drawing::{BarStyle, Color, Swatch};
+use switchyard_model::SimTime;
+use switchyard_sim::Command;
+
+use super::loans::{Evictions, Loans, RECENT};
+use crate::captions::{Caption, LabLink, Note, Tone, Topic, hours};
+use crate::cost::Cost;
+use crate::queues::QueueRow;
+use crate::scenes::{Lead, Prediction};
+
+const LAB: LabLink = LabLink { name: "quotas", title: "Quotas", question: "Can a team get its GPUs back?" };
+
+pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
+    let rule = match reclaims {
+        true => "Teams borrow each other's idle GPUs. With Reclaim, the owner can evict their jobs.",
+        false => "Teams borrow each other's idle GPUs. Without Reclaim, the owner can't take them back.",
+    };
+    let mut caption = if let Some((team, _)) = loans.waiting() {
+        Caption::new(
+            Topic::Lent,
+            format!("The {} team is waiting for GPUs that it lent.", capitalised(&team.name)),
+            rule,
+        )
+    } else if let Some(job) = loans.reclaimer().filter(|_| reclaims) {
+        let title = format!("The {} team took back GPUs that it had lent.", capitalised(&job.spec.account));
+        let body = match Evictions::since(loans.world, SimTime::ZERO) {
+            Evictions { jobs: 0, .. } => "No running job has been evicted so far.".to_owned(),
+            all => format!(
+                "So far, {} cost the borrowers {} GPU-hours of work.",
+                counted(all.jobs, "eviction"),
+                hours(all.hours)
+            ),
+        };
+        Caption { lifetime: Some(RECENT), ..Caption::new(Topic::Reclaimed, title, body) }
+    } else if loans.teams.iter().any(|team| team.borrowed() > 0.0) {
+        Caption::new(Topic::Sharing, "No team needs its lent GPUs back right now.", rule)
+    } else {
+        Caption::new(Topic::Sharing, "Every team is within its quota.", rule)
+    };
+    for team in &loans.teams {
+        let gpus = loans.borrowed_gpus(team);
+        let text =
+            format!("{} runs on {}", capitalised(&team.name), counted(gpus.len() as u64, "borrowed GPU"));
+        if let Some(&gpu) = gpus.iter().max_by_key(|gpu| gpu.node()) {
+            caption.focus.notes.push(Note::at(gpu, Tone::Plain, text));
+            caption.focus.subjects.push(gpu);
+        }
+        caption.focus.outlined.extend(gpus);
+    }
+    caption
+}
+
+pub(super) fn lead(loans: &Loans<'_>, may_advise: bool) -> Lead {
+    let (world, waiting) = (loans.world, loans.waiting());
+    let (secs, detail, tone) = match waiting {
+        Some((_, job)) => {
+            let (name, at) = (world.names().job_title(job.spec.id), job.spec.submit);
+            (
+                world.now().since(at).as_secs_f64(),
+                format!("{name}, submitted at {}", minute(at, world.now())),
+                Tone::Bad,
+            )
+        }
+        None => (0.0, "No job needs lent GPUs".to_owned(), Tone::Plain),
+    };
+    let number = Cost {
+        label: "The lender's wait",
+        value: format!("{:.0}", secs / 60.0),
+        unit: "min".to_owned(),
+        detail,
+        about: "The age of the oldest pending job that fits in its team's quota, but needs GPUs that other teams have borrowed. It may have waited for other reasons before.",
+        tone,
+        chart: None,
+    };
+    let mut lead = Lead::new(number, LAB);
+    lead.prediction = waiting.filter(|_| may_advise).and_then(|(team, _)| prediction(loans, team));
+    lead.footnote = "These jobs have no checkpoints, so an evicted job starts over.";
+    let evictions = Evictions::since(world, SimTime::ZERO);
+    if evictions.jobs > 0 {
+        let lost = format!("{} GPU-hours", hours(evictions.hours));
+        lead.parts.push((Swatch::Bar(Color::Failed, BarStyle::Hatched), "Lost", lost));
+    }
+    lead
+}
+
+fn prediction(loans: &Loans<'_>, team: &QueueRow) -> Option<Prediction> {
+    let (gained, evictions) = loans.try_reclaim(team)?;
+    Some(Prediction {
+        text: format!(
+            "With Reclaim, {} would get {} now.",
+            capitalised(&team.name),
+            counted(gained as u64, "more GPU")
+        ),
+        drawback: match evictions.jobs {
+            0 => "Borrowers would wait instead.".to_owned(),
+            jobs => {
+                format!("{} would lose {} GPU-hours.", counted(jobs, "job"), hours(evictions.hours))
+            }
+        },
+        intent: Intent::Do(Command::SetReclaim(true)),
+    })
+}
