@@ -159,7 +159,7 @@ fn a_replay_from_the_past_expects_the_failure_that_is_still_to_come() {
     let Lead { number, prediction, .. } = settled(&mut visit);
     let advice = prediction.unwrap();
     visit.press(advice.intent);
-    assert_eq!(finish(&mut visit).0.abs_diff(count(&number.value)), count(&advice.text));
+    assert_eq!(count(&settled(&mut visit).number.value).abs_diff(count(&number.value)), count(&advice.text));
 }
 
 #[test]
