@@ -89,14 +89,6 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
-    for keys in ["job_racks=0", "job_racks=3", "job_nodes=13", "job_nodes=x"] {
-        let error = Link::read(&format!("v=1&scene=nvl72&{keys}")).unwrap_err().to_string();
-        assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
-    }
-}
-
-#[test]
     fn user_actions_round_trip_with_the_same_digest_and_future(
         seed: u64,
         nodes in 1..9_u32,
@@ -376,4 +368,12 @@ fn the_past_of_a_late_start_is_computed_in_slices() {
     assert!(shares.len() > 100 && shares[0] < 0.1);
     assert!(shares.array_windows().all(|[before, after]| after - before < 0.1));
     assert_eq!(opening.time.world().digest(), whole.digest());
+}
+
+#[test]
+fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
+    for keys in ["job_racks=0", "job_racks=3", "job_nodes=13", "job_nodes=x"] {
+        let error = Link::read(&format!("v=1&scene=nvl72&{keys}")).unwrap_err().to_string();
+        assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
+    }
 }
