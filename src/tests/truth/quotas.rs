@@ -28,7 +28,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         o.world.queues().teams.iter().all(|team| unused(o.world, &team.name) >= 0.0)
     }),
     ("with reclaim, the owner *", |o, _| {
-        o.world.queue_scheduler().unwrap().status().iter().any(|queue| queue.reclaims)
+        o.world.queues().reclaim.unwrap_or(*o.world.asked_setting().policy == *"kai")
     }),
     ("without reclaim, the owner *", |o, _| o.world.queues().reclaim != Some(true)),
     ("* runs on * borrowed gpu*", |o, w| {
@@ -39,7 +39,9 @@ pub(super) const CLAIMS: &[Claim] = &[
                 .iter()
                 .any(|share| share.gpus.slots().any(|slot| **gpu == Thing::Slot(share.node, slot as u8)))
         });
-        let quota = o.world.queues().teams.iter().find(|team| team.name == w[0]).unwrap().quota as usize;
+        // A committed quota takes effect at the scheduler's next pass.
+        let queues = o.world.queue_scheduler().unwrap().status();
+        let quota = queues.iter().find(|queue| *queue.name == *w[0]).unwrap().quota.unwrap() as usize;
         outlined.count() == count(w[1])
             && shares.iter().flat_map(|share| share.gpus.slots()).count() == quota + count(w[1])
     }),
@@ -103,7 +105,9 @@ fn reclaim_has_the_predicted_gain_and_cost() {
         let advice = visit.scene().lead.unwrap().prediction.unwrap();
         let before = unused(visit.app.simulation().world(), "language");
         visit.press(advice.intent);
-        visit.go_to(visit.secs() + 2.0);
+        let start = visit.secs();
+        (1..30).for_each(|step| visit.go_to(start + 0.003 * f64::from(step)));
+        visit.go_to(start + 2.0);
         let world = visit.app.simulation().world();
         assert_eq!((before - unused(world, "language")) as usize, count(&advice.text));
         let cost = captures("* would lose *", &advice.drawback).unwrap();
@@ -127,12 +131,15 @@ fn restart_returns_to_the_question() {
 #[test]
 fn the_stepper_moves_quota_between_two_teams_until_it_is_undone() {
     let mut visit = Visit::open("v=1&scene=quotas");
+    visit.press(Intent::Pause);
     let SceneControl::Stepper(stepper) = visit.scene().controls.remove(1) else { panic!("no stepper") };
     for (intent, quotas) in
         [(stepper.pick(stepper.current - 1).unwrap(), [96, 80, 80]), (Intent::Undo, [96, 96, 64])]
     {
         visit.press(intent);
-        visit.wait(5);
+        // These steps stop between the commit and the next scheduling pass.
+        (0..30).for_each(|_| visit.go_to(visit.secs() + 0.001));
+        visit.go_to(visit.secs() + 2.0);
         assert!(visit.app.simulation().world().queues().teams.iter().map(|team| team.quota).eq(quotas));
     }
 }
