@@ -369,3 +369,11 @@ fn the_past_of_a_late_start_is_computed_in_slices() {
     assert!(shares.array_windows().all(|[before, after]| after - before < 0.1));
     assert_eq!(opening.time.world().digest(), whole.digest());
 }
+
+#[test]
+fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
+    for keys in ["job_racks=0", "job_racks=3", "job_nodes=13", "job_nodes=x"] {
+        let error = Link::read(&format!("v=1&scene=nvl72&{keys}")).unwrap_err().to_string();
+        assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
+    }
+}

@@ -3,8 +3,10 @@
 //! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
 
 mod claims;
+mod nvl72;
 mod oracle;
 mod your_job;
+mod quotas;
 
 use std::time::Duration;
 

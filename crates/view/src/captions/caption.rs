@@ -46,6 +46,12 @@ pub enum Topic {
     YourJob(JobState),
     /// The visitor's job is pending, but a change would start it.
     YourChoice,
+    /// The states of the quotas scene: a team waits for GPUs that it lent, has just taken them back, or neither.
+    Lent,
+    Reclaimed,
+    Sharing,
+    /// The visitor's job in the NVL72 scene.
+    Racks(JobState),
     Setting,
     Compared,
     Change,
@@ -159,6 +165,8 @@ pub struct Focus {
     /// What the caption is about. Labels keep off it, and its nodes are outlined.
     pub subjects: Vec<Thing>,
     pub notes: Vec<Note>,
+    /// Borrowed GPUs, each of which gets an outline.
+    pub outlined: Vec<Thing>,
     pub arrows: Vec<(Thing, Thing, Tone)>,
     pub shot: Shot,
     /// Whether the time strip of backfill is open.
