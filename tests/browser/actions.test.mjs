@@ -65,7 +65,7 @@ test('every action shows its cost and can be undone', async (t) => {
 
     await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
     await visited.untilCaption(/^A replica has timed out and is requesting votes\./);
-    await visited.untilNote(/^[12] of 3 votes needed$/);
+    await visited.untilNote(/^(1 vote|2 votes) so far$/);
     await assertUndone(START);
   });
 

@@ -2,7 +2,7 @@
 
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{grouped, listed};
+use switchyard_actions::words::{counted, grouped, listed};
 use switchyard_model::ReplicaId;
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Replica, World, replica_of};
@@ -29,7 +29,7 @@ pub(crate) fn tally(world: &World, candidate: &Status, mut notes: Vec<Note>) -> 
     let arrows: Vec<_> =
         voters.map(|voter| (Thing::Replica(voter), Thing::Replica(id), Tone::Good)).collect();
     let votes = arrows.len() + 1;
-    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} votes needed"));
+    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{} so far", counted(votes as u64, "vote")));
     notes.insert(0, Note { votes: Some((votes, needed)), ..note });
     let focus = control_plane(world, notes);
     // In a column, arrows would cross the logs.

@@ -188,7 +188,7 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
     }
     topics.dedup();
     assert_eq!(topics, [Topic::Electing, Topic::Voting]);
-    for tally in ["1 of 3 votes needed", "2 of 3 votes needed"] {
+    for tally in ["1 vote so far", "2 votes so far"] {
         assert!(tallies.iter().any(|seen| seen == tally), "{tally} in {tallies:?}");
     }
     let won = told(&world);

@@ -82,12 +82,12 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
             && let Some((at, width)) =
                 seen(sight, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x)
         {
-            all.extend(Inscription::new(
-                at,
-                0.72 * width,
-                format!("{} behind", longest - replica.last_index),
-                Ink::Light,
-            ));
+            // A dead replica isn't catching up, so its number stands still.
+            let text = match replica.role {
+                Role::Down => format!("log ends at {}", replica.last_index),
+                _ => format!("{} behind", longest - replica.last_index),
+            };
+            all.extend(Inscription::new(at, (9.6 / text.len() as f32).min(0.72) * width, text, Ink::Light));
         }
         let newest = replica.last_index.min(scene.first_index + replica.log.len() as u64 - 1);
         for (cell, (index, entry)) in (scene.first_index..).zip(replica.log).enumerate() {
