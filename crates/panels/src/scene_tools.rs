@@ -12,28 +12,30 @@ use crate::outbox::Outbox;
 use crate::page::{PageView, area};
 
 const HEIGHT: f32 = 30.0;
+const GAP: f32 = 6.0;
 
 /// Returns what they leave of `free`.
 pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) -> Rect {
     let inner = free.shrink2(vec2(12.0, 10.0));
-    let quiet = |name| Control::new(name, Look::Quiet).size(14.0);
+    let tool = |name| Control::new(name, Look::Raised).size(14.0);
     area(ctx, "scene top", inner.with_max_y(inner.top() + HEIGHT), Frame::NONE, |ui| {
         let mut row = ui.max_rect();
         let label = format!("Color by {}", view.legend.by.name());
-        let colors = Control::new(&label, Look::Quiet).size(14.0).with_menu();
+        let colors = Control::new(&label, Look::Raised).size(14.0).with_menu();
         let colors = colors.show(
             ui,
             ui.id().with("colors"),
             take_left(&mut row, colors.width(ui).min(inner.width() / 3.0)),
         );
         menu(&colors, |ui| color_items(ui, &view.legend, out));
-        let pen = quiet("Draw a partition");
+        let pen = tool("Draw a partition");
         let pen_rect = take_right(&mut row, pen.width(ui).min(inner.width() / 3.0));
+        row = row.shrink2(vec2(GAP, 0.0));
         if view.baseline.is_some() || view.baseline_progress.is_some() {
             let label = view
                 .baseline_progress
                 .map_or("Baseline".to_owned(), |percent| format!("Baseline {percent}%"));
-            let baseline = Control::new(&label, Look::Quiet).size(14.0).with_menu();
+            let baseline = Control::new(&label, Look::Raised).size(14.0).with_menu();
             let rect = row.with_min_x((row.right() - baseline.width(ui)).max(row.left()));
             menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| {
                 let items = baseline_items(view).into_iter();
@@ -45,10 +47,10 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
         let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
         pen.sends(ui, pen_rect, Intent::TakePen(Some(CutDirection::Both)), about, out);
     });
-    let bottom = Rect::from_min_size(inner.left_bottom() - vec2(0.0, HEIGHT), vec2(176.0, HEIGHT));
+    let bottom = Rect::from_min_size(inner.left_bottom() - vec2(0.0, HEIGHT), vec2(176.0 + GAP, HEIGHT));
     area(ctx, "scene bottom", bottom, Frame::NONE, |ui| {
         let mut row = ui.max_rect();
-        let step = quiet("Step").icon(Some(Icon::Step));
+        let step = tool("Step").icon(Some(Icon::Step));
         step.sends(
             ui,
             take_left(&mut row, 78.0),
@@ -56,7 +58,8 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
             "Step to the next event",
             out,
         );
-        let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
+        let jump =
+            tool("Jump to").with_menu().show(ui, ui.id().with("jump"), row.with_min_x(row.left() + GAP));
         menu(&jump.explained("Run until the next event of the type you choose, then pause"), |ui| {
             jump_items().map(|(label, intent)| menu_item(ui, &label, intent, out)).collect()
         });
