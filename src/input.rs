@@ -10,6 +10,7 @@ use switchyard_actions::intent::{Intent, MenuPlace, PresentIntent};
 use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
+use switchyard_view::layout::stepping::{Direction, step_node, step_part};
 use switchyard_view::page::PageState;
 
 use crate::app::InputSource;
@@ -79,7 +80,7 @@ const OTHERS: [KeyCode; 5] =
 fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     (held, browser): (Res<ButtonInput<KeyCode>>, Res<Browser>),
-    (captured, page): (Res<InputCapture>, Res<Page>),
+    (captured, page, scene): (Res<InputCapture>, Res<Page>, Res<CurrentScene>),
     (around, selected): (Res<CurrentSurroundings>, Res<Selected>),
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
@@ -122,6 +123,13 @@ fn read_keys(
         // A clicker's blank-screen button sends one of these.
         if page.0.projector && matches!(key, Some(Key::Char('b' | '.'))) {
             intents.write(IntentMessage(Intent::Present(PresentIntent::ToggleBlank)));
+        } else if let Some(Key::Char(letter @ ('q' | 'y'))) = key {
+            let has_shift = held.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
+            let direction = if has_shift { Direction::Backward } else { Direction::Forward };
+            let step = if letter == 'y' { step_node } else { step_part };
+            for intent in step(&scene.0, selected.thing(), direction) {
+                intents.write(IntentMessage(intent));
+            }
         } else if let Some(intent) = key.and_then(intent_of) {
             intents.write(IntentMessage(intent));
         }

@@ -16,6 +16,7 @@ void main() {
     paint(corner, turned(turn, normal.xyz), material_of(look), within, edge);
     on_face = side.xz;
     color *= 1.0 - look.z * (1.0 - side.y);
+    dim(at);
 #ifdef MIRROR
     // This high up, the reflection has faded completely, so the box collapses to a point.
     if (at.y > 0.5 * eye.position.w) gl_Position = vec4(0.0, 0.0, 0.0, 1.0);

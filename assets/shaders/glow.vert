@@ -16,7 +16,7 @@ void main() {
     shape = vec4(place, measures.xy) / max(measures.z, 0.0001);
 
     int material = material_of(look);
-    color = vec4(paints.color[material].rgb, mix(look.y, look.z, paints.theme.x));
+    color = vec4(paints.color[material].rgb, mix(look.y, look.z, paints.theme.x) * (1.0 - dimming(at)));
     // A tile's light is more saturated than its face.
     float brightest = max(max(color.r, 0.001), max(color.g, color.b));
     if (int(paints.finish[material].x) == TILE) color.rgb = brightest * pow(color.rgb / brightest, vec3(1.6));

@@ -40,5 +40,6 @@ void main() {
     vec4 paint = paints.color[material_of(look)];
     across = vec2(reach * side, half_width);
     colour = vec4(paint.rgb, paint.a * (at_b ? look.z : look.y) * min(wanted / half_width, 1.0));
+    colour.a *= 1.0 - dimming(at_b ? b : a);
     dash = vec2(at_b ? measures.z : measures.y, measures.w);
 }

@@ -37,3 +37,9 @@ void paint(vec3 at, vec3 normal, int material, vec3 within, float edge) {
 #endif
     gl_Position = seen(at);
 }
+
+void dim(vec3 at) {
+    float amount = dimming(at);
+    color = mix(color, paints.background.rgb, amount);
+    shading.yz *= 1.0 - amount;
+}

@@ -46,6 +46,8 @@ pub(crate) trait Platform: Send + Sync {
     fn surroundings(&self) -> Surroundings;
     /// The root font size, in CSS pixels.
     fn font_size(&self) -> Option<f32>;
+    /// Whether the main pointer is a finger.
+    fn has_touch(&self) -> bool;
     fn has_essay(&self) -> bool;
     fn has_manual(&self) -> bool;
     /// Whether the page has room for a lab's questions.

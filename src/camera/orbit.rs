@@ -5,6 +5,7 @@ use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::thing::Thing;
 use switchyard_link::Camera;
 use switchyard_view::captions::Shot;
+use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::home;
 
 use super::steering::Fitted;
@@ -39,6 +40,8 @@ pub(crate) struct Orbit {
     pub(super) link_scale: f32,
     /// How close the camera may come. The smaller a hall's racks are drawn, the closer that is.
     pub(super) nearest: f32,
+    /// The arrangement of pods that the views refer to.
+    pub(super) hall: Option<Hall>,
 }
 
 #[derive(Debug)]
@@ -61,6 +64,7 @@ impl Default for Orbit {
             whole: view,
             link_scale: 1.0,
             nearest: DISTANCE.0,
+            hall: None,
         }
     }
 }
@@ -68,11 +72,13 @@ impl Default for Orbit {
 impl Orbit {
     /// The camera setting for a link. Automatic framing is stored as such, so that it adapts to the recipient's screen.
     pub(crate) fn for_link(&self) -> Camera {
+        let distance = self.goal.distance / self.link_scale;
+        let target = self
+            .hall
+            .map_or(self.goal.target, |hall| hall.carry(self.goal.target, distance, &hall.unstacked()));
         match self.is_automatic {
             true => self.framed.map_or(Camera::Home, Camera::On),
-            false => self
-                .linked
-                .unwrap_or(Camera::At(View { distance: self.goal.distance / self.link_scale, ..self.goal })),
+            false => self.linked.unwrap_or(Camera::At(View { target, distance, ..self.goal })),
         }
     }
 
@@ -90,6 +96,18 @@ impl Orbit {
         !self.is_automatic
             || self.framed.is_some()
             || self.fitted.is_some_and(|fitted| fitted.shot != Shot::Cluster)
+    }
+
+    /// Keeps looking at the same racks when the pods are rearranged.
+    pub(super) fn follow_hall(&mut self, hall: Option<Hall>) {
+        if let Some((old, new)) = std::mem::replace(&mut self.hall, hall).zip(hall)
+            && old.is_stacked != new.is_stacked
+        {
+            let distance = self.goal.distance / self.link_scale;
+            for view in [&mut self.now, &mut self.goal] {
+                view.target = old.carry(view.target, distance, &new);
+            }
+        }
     }
 
     /// Rotates the camera around its target.

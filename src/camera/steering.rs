@@ -8,8 +8,9 @@ use switchyard_actions::thing::Thing;
 use switchyard_link::Camera;
 use switchyard_model::NodeId;
 use switchyard_view::captions::Shot;
-use switchyard_view::layout::hall::rack_scale;
+use switchyard_view::layout::hall::{Hall, camera_reach, rack_scale};
 use switchyard_view::layout::pick::view_of;
+use switchyard_view::layout::racks::FloorPlan;
 use switchyard_view::layout::{home, legacy_camera, sight};
 use switchyard_view::scene_state::SceneState;
 use switchyard_view::staging::Staging;
@@ -40,8 +41,9 @@ pub(super) fn plugin(app: &mut App) {
 pub(super) struct Fitted {
     free: Vec2,
     canvas: Vec2,
-    /// The numbers of racks, replicas, replicas in the minority, and services.
-    counts: [usize; 4],
+    plan: FloorPlan,
+    /// The numbers of replicas, replicas in the minority, and services.
+    counts: [usize; 3],
     staging: Staging,
     pub(super) shot: Shot,
 }
@@ -57,7 +59,8 @@ impl Fitted {
         Fitted {
             free,
             canvas,
-            counts: [scene.racks.len(), scene.replicas.len(), minority, scene.services.len()],
+            plan: FloorPlan::of(scene),
+            counts: [scene.replicas.len(), minority, scene.services.len()],
             staging: scene.staging,
             shot,
         }
@@ -112,6 +115,7 @@ fn steer(
         *is_zooming_out = true;
     }
 
+    orbit.follow_hall(Hall::in_scene(scene));
     for request in requests.read() {
         follow(orbit, *request, scene, &fitted);
     }
@@ -174,6 +178,8 @@ fn take_link(orbit: &mut Orbit, camera: Camera, scene: &SceneState) {
             View { distance: (view.distance * orbit.link_scale).clamp(orbit.nearest, DISTANCE.1), ..view };
         orbit.keep_within();
         orbit.now = orbit.goal;
+        orbit.hall = Hall::of(scene.racks.len());
+        orbit.follow_hall(Hall::in_scene(scene));
     }
 }
 
@@ -186,6 +192,11 @@ fn aim(
 ) {
     let size = window.size().max(Vec2::ONE);
     let view = View { yaw_deg: orbit.now.yaw_deg + hero.map_or(0.0, |hero| hero.sway_deg()), ..orbit.now };
-    sight.set_if_neq(Sight(sight::Sight::new(&view, size, free_rect(&free, size).center())));
+    sight.set_if_neq(Sight(sight::Sight::within(
+        camera_reach(&scene.0),
+        &view,
+        size,
+        free_rect(&free, size).center(),
+    )));
     picture.rack_scale = rack_scale(scene.0.racks.len());
 }

@@ -8,6 +8,7 @@ use switchyard_panels::{
     paint_callouts, paint_inscriptions, paint_labels, paint_node_ties, paint_roles,
 };
 use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
+use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;
 use switchyard_view::layout::labels::{Label, LabelKind, labels, overview_labels, state_labels};
@@ -18,8 +19,10 @@ use switchyard_view::scene_state::{Replica, Role};
 use super::Captions;
 use super::explain::Explanation;
 use super::hall::HallOverlay;
+use super::symbols::SymbolOverlay;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
+use crate::driver::Simulation;
 use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
@@ -45,6 +48,7 @@ pub(crate) struct Drawn {
     /// What the caption points at, by its label, and where that is if it exists.
     subjects: Vec<(String, egui::Rect)>,
     labels: Vec<(String, egui::Rect)>,
+    symbols: SymbolOverlay,
 }
 
 pub(super) fn plugin(app: &mut App) {
@@ -55,7 +59,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
-    studio: Option<Res<Studio>>,
+    (studio, time, simulation): (Option<Res<Studio>>, Res<Time<Real>>, Res<Simulation>),
     (scene, flights, subjects): (Res<CurrentScene>, Res<Flights>, Res<Subjects>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
@@ -65,7 +69,7 @@ fn draw(
     let Some(free) = free.0 else { return Ok(()) };
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
-    if studio.is_some_and(|studio| !studio.has_captions()) {
+    if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
         paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
         return Ok(());
     }
@@ -103,17 +107,12 @@ fn draw(
     // The parts of a node are named once they have arrived.
     let is_sliding = scene.0.hardware.open.is_some() && !sliding.is_out();
     let close_up = close_up_labels(&scene.0).map(|labels| if is_sliding { Vec::new() } else { labels });
-    if close_up.is_some() && !is_sliding {
-        let boxes = callout_obstacles(&scene.0);
-        let mut obstacles: Vec<egui::Rect> =
-            boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect();
-        obstacles.extend(drawn.breadcrumb);
-        let callouts: Vec<_> = callouts(&scene.0)
-            .into_iter()
-            .filter_map(|callout| Some((sight.on_page(callout.at)?, callout)))
-            .collect();
-        paint_callouts(&painter, (free, &obstacles), &callouts, &mut drawn.notes);
-    }
+    let is_close_up = close_up.is_some();
+    let obstacles = if is_close_up && !is_sliding {
+        explain_hardware(&painter, free, &scene, &sight, &mut drawn)
+    } else {
+        Vec::new()
+    };
 
     // Beside a diagram, the scene only has room for the names of its racks.
     let has_diagram = labs.view().is_some_and(|lab| lab.diagram.is_some());
@@ -130,7 +129,7 @@ fn draw(
             labels(&scene.0).into_iter().filter(|label| label.kind == LabelKind::Rack).collect()
         } else if is_detailed && !is_election {
             labels(&scene.0).into_iter().chain(flights.tag().cloned()).collect()
-        } else if is_plain && is_roomy {
+        } else if is_plain && (is_roomy || scene.0.staging.is_low && !in_lab) {
             overview_labels(&scene.0)
         } else {
             state_labels(&scene.0)
@@ -141,8 +140,17 @@ fn draw(
         labels
     });
     let labels: Vec<ScreenLabel> = labels.iter().filter_map(|label| screen_label(label, &sight)).collect();
-    let notes: Vec<egui::Rect> =
+    let mut notes: Vec<egui::Rect> =
         drawn.notes.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
+    // Labs, slides, exports and a host's figures choose their own labels.
+    let is_directed = in_lab || page.0.projector || studio.is_some() || page.0.controls == Controls::None;
+    if page.0.captions() && !is_directed && !is_close_up {
+        drawn.symbols.advance(time.elapsed_secs(), simulation.playback.playing);
+        let is_busy = is_detailed || !is_plain || !focus.notes.is_empty();
+        let name = drawn.symbols.paint((&painter, free), (&scene.0, &sight), &notes, is_busy);
+        notes.extend(name.as_ref().map(|(_, rect)| *rect));
+        pins.extend(name);
+    }
     let replicas: Vec<egui::Rect> = scene
         .0
         .replicas
@@ -157,9 +165,29 @@ fn draw(
     };
     drawn.labels.extend(pins);
     if let Some(tag) = &explanation.hover {
-        hover_tag_ui(ctx, tag);
+        hover_tag_ui(ctx, tag, (free, &obstacles));
     }
     Ok(())
+}
+
+/// Paints the callouts of a close-up, and returns what a tooltip must not cover.
+fn explain_hardware(
+    painter: &egui::Painter,
+    free: egui::Rect,
+    scene: &CurrentScene,
+    sight: &Sight,
+    drawn: &mut Drawn,
+) -> Vec<egui::Rect> {
+    let mut obstacles: Vec<egui::Rect> =
+        callout_obstacles(&scene.0).iter().filter_map(|bounds| on_screen(bounds, sight)).collect();
+    obstacles.extend(drawn.breadcrumb);
+    let callouts: Vec<_> = callouts(&scene.0)
+        .into_iter()
+        .filter_map(|callout| Some((sight.on_page(callout.at)?, callout)))
+        .collect();
+    paint_callouts(painter, (free, &obstacles), &callouts, &mut drawn.notes);
+    obstacles.extend(drawn.notes.iter().map(|(_, rect)| *rect));
+    obstacles
 }
 
 /// Each replica's role, and a point below it.
@@ -175,7 +203,7 @@ fn roles(scene: &CurrentScene, sight: &Sight) -> Vec<(egui::Pos2, char, Role)> {
 }
 
 /// The rectangle around a box, as the camera sees it.
-fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
+pub(super) fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
     let points: Option<Vec<egui::Pos2>> =
         bounds.corners().into_iter().map(|corner| sight.on_page(corner)).collect();
     Some(egui::Rect::from_points(&points?))

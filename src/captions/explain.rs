@@ -10,6 +10,7 @@ use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, expla
 use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::layout::details::pick_detail;
+use switchyard_view::legend::team_of;
 use switchyard_view::scene_state::SceneState;
 
 use super::EVERY;
@@ -109,11 +110,17 @@ pub(super) fn hover(
         Some(HoverTag {
             title: view.title,
             state: view.headline,
+            team: team_of(simulation.world(), &scene.0, simulation.scene_builder.job_colours(), thing),
             about: detail.unwrap_or(about_thing(thing)).1,
         })
     });
     let tag = of_thing.or_else(|| {
-        detail.map(|(name, about)| HoverTag { title: name.to_owned(), state: String::new(), about })
+        detail.map(|(name, about)| HoverTag {
+            title: name.to_owned(),
+            state: String::new(),
+            about,
+            team: None,
+        })
     });
     explanation.hover =
         tag.filter(|tag| explanation.clicked.as_ref().is_none_or(|(said, _)| said.body != tag.about));

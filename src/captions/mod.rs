@@ -3,6 +3,7 @@
 mod draw;
 mod explain;
 mod hall;
+mod symbols;
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -170,7 +171,8 @@ fn narrate(
     let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
     let captions = &mut *captions;
-    let headline = headline(world, controls, window.width() < MIDDLE);
+    let has_touch = window.width() < MIDDLE || browser.has_touch();
+    let headline = headline(world, controls, has_touch);
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
     let is_selected = browser.is_caption_selected();
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {
@@ -195,7 +197,7 @@ fn narrate(
         .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
-            let inside = || Some(inside_node(world, page.0.open_node?, window.width() < MIDDLE));
+            let inside = || Some(inside_node(world, page.0.open_node?, has_touch));
             selection.or_else(inside).filter(|_| captions.is_selection_newer)
         })
         .or_else(|| scripting.state.caption(world, page.0.open_tab() == Some(Tab::Script), playing))

@@ -9,7 +9,7 @@ use switchyard_view::scene_builder::Subject;
 use switchyard_view::staging::{Attention, Staging};
 
 use super::Simulation;
-use crate::camera::{FreeRect, Orbit};
+use crate::camera::{FreeRect, Orbit, Sight};
 use crate::captions::Captions;
 use crate::export::Studio;
 use crate::hero::Hero;
@@ -62,7 +62,7 @@ pub(super) fn update_scene(
     mut scene: ResMut<CurrentScene>,
     (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
     (orbit, free, labs, observed): (Res<Orbit>, Res<FreeRect>, Res<Labs>, Res<Observed>),
-    (clock, reduced): (Res<Time<Real>>, Res<ReducedMotion>),
+    (clock, reduced, sight): (Res<Time<Real>>, Res<ReducedMotion>, Res<Sight>),
     (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
@@ -85,6 +85,7 @@ pub(super) fn update_scene(
         has_details: page.0.open_tab().is_some(),
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
+        is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,
     });
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {

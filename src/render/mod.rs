@@ -16,7 +16,7 @@ use bevy::prelude::*;
 pub(crate) use self::picture::{DrawList, Picture, Zone};
 pub(crate) use self::quality::SLOW_FRAME_SECS;
 pub(crate) use self::record::{Block, Curtain, Glow, Opacity, Pen, Segment, Triangle};
-pub(crate) use self::uniforms::Materials;
+pub(crate) use self::uniforms::{Dimming, Materials};
 
 /// The system set that renders the scene and panels at the end of a frame.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]

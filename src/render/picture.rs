@@ -4,7 +4,7 @@ use bevy::prelude::*;
 
 use super::arena::{Arena, Span};
 use super::record::{Block, Curtain, Glow, Segment, Triangle};
-use super::uniforms::Materials;
+use super::uniforms::{Dimming, Materials};
 
 /// All geometry to render. Each system that draws part of the scene owns a [`Zone`] in it.
 #[derive(Resource, Default)]
@@ -20,6 +20,7 @@ pub(crate) struct Picture {
     pub(crate) materials: Materials,
     /// The scale of the racks. Shading and reflections near the floor shrink with them.
     pub(crate) rack_scale: f32,
+    pub(crate) dimming: Dimming,
 }
 
 /// The geometry of one part of the scene.

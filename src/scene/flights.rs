@@ -78,6 +78,10 @@ fn take_off(
     if !scene.is_changed() {
         return;
     }
+    // Next to an open node, the cubes would be huge. Those in the air land at once.
+    if scene.0.hardware.open.is_some() {
+        return flights.blocks.iter_mut().for_each(|block| block.begin = f32::MIN);
+    }
     let now = time.elapsed_secs();
     while flights.recent.front().is_some_and(|&at| now - at > 1.0) {
         flights.recent.pop_front();

@@ -1,4 +1,4 @@
-//! What is on the floor besides racks, replicas and jobs: a pool of light, the queue's lane, and the scheduler's signal.
+//! What is on the floor besides racks, replicas and jobs: a pool of light, the slabs of a hall, the queue's lane, and the scheduler's signal.
 
 use bevy::prelude::*;
 use switchyard_view::layout::hall::Hall;
@@ -21,11 +21,15 @@ pub(super) fn draw(scene: &SceneState, picture: &mut Picture, cache: &mut Cache)
 }
 
 fn draw_light(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Option<Hall>>) {
-    zone.show(picture, Hall::of(scene.racks.len()), |draw_list, hall| {
+    zone.show(picture, Hall::in_scene(scene), |draw_list, hall| {
         let (middle, size) = hall.map_or((Vec3::Z * 0.6, Vec2::new(7.0, 4.5)), |hall| {
             (hall.floor().pose.at, 0.85 * hall.scale * hall.floor().size.xz())
         });
         draw_list.reflections.push(Frame::at(middle).glow(size, 1.1, MaterialId::Pool, Opacity(0.0, 0.22)));
+        for pod in hall.iter().flat_map(Hall::pods) {
+            let (middle, size) = (Frame::from(pod.bounds.pose), pod.bounds.size.xz() - Vec2::new(0.5, 0.9));
+            draw_list.shadows.push(middle.glow(size, 0.06, MaterialId::PodFloor, Opacity(0.16, 0.3)));
+        }
     });
 }
 

@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use switchyard_view::layout::measures::{RACK, RACK_SPACING};
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::layout::racks::{RackPlace, has_far_racks, rack_places};
+use switchyard_view::layout::racks::{FloorPlan, RackPlace, has_far_racks, rack_places};
 use switchyard_view::scene_state::{Feed, SceneState};
 
 use super::draw_list::{DrawList, Frame, ZoneCache};
@@ -14,19 +14,19 @@ use crate::theme::palette::MaterialId;
 const HEIGHT: f32 = 0.05;
 const THICK: f32 = 0.035;
 
-pub(super) type Cache = ZoneCache<(Vec<Feed>, usize)>;
+pub(super) type Cache = ZoneCache<(Vec<Feed>, FloorPlan)>;
 
 pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
     let shows_all = scene.staging.shows_cables && !has_far_racks(scene.racks.len());
     let feeds = scene.feeds.iter().filter(|feed| shows_all || !feed.is_live).cloned().collect();
-    zone.show(picture, (feeds, scene.racks.len()), |draw_list, (feeds, _)| {
+    zone.show(picture, (feeds, FloorPlan::of(scene)), |draw_list, (feeds, _)| {
         feeds.iter().for_each(|feed| rails(draw_list, scene, feed));
     });
 }
 
 /// Draws a feed's rails, one per row of racks.
 fn rails(draw_list: &mut DrawList, scene: &SceneState, feed: &Feed) {
-    let places = rack_places(scene.racks.len());
+    let places = rack_places(scene);
 
     let Some(own) = places.get(feed.racks.clone()) else {
         return;

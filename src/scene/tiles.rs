@@ -74,10 +74,12 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
         return;
     }
     let (frame, size, nodes) = (Frame::from(*pose), shape.size, before_stall(nodes, *still_lit));
-    draw_list.block(&frame, size.with_x(size.x + 0.08), 0.04, MaterialId::Rack);
+    draw_list.block(&frame, size.with_x(size.x + 0.12), 0.05, MaterialId::Rack);
     draw_list.shadows.push(frame.glow(size.xz() + 0.1, 0.16, MaterialId::Shadow, Opacity(0.4, 0.8)));
     let front = Patch { middle: Vec2::Y * (size.y / 2.0 - 0.05), size: size.xy() - Vec2::new(0.06, 0.26) };
-    draw_list.decal(&frame, &front, RELIEF / 3.0, MaterialId::Recess);
+    if *detail == RackDetail::Gpus {
+        draw_list.decal(&frame, &front, RELIEF / 3.0, MaterialId::Recess);
+    }
     for (place, node) in nodes.iter().enumerate() {
         let face = shape.face(place);
         match (health_material(node.health), detail) {
@@ -114,18 +116,21 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
         }
     }
     if let Some(run) = nodes.first().and_then(|node| node.runs().find(Run::is_lit)) {
-        draw_list.reflections.push(frame.moved(Vec3::Z * size.z).glow(
-            Vec2::new(size.x, 0.6),
+        draw_list.reflections.push(frame.moved(Vec3::Z * 1.4 * size.z).glow(
+            Vec2::new(size.x, 0.9),
             0.35,
             MaterialId::Run(run.colour),
-            Opacity(0.2, 0.24),
+            Opacity(0.24, 0.36),
         ));
-        draw_list.halos.push(frame.out_of(&front, 3.0 * RELIEF).glow(
-            front.size,
-            0.2,
-            MaterialId::Run(run.colour),
-            Opacity(0.2, 0.3),
-        ));
+        // From farther away, halos would blur the tiles into stripes.
+        if *detail == RackDetail::Gpus {
+            draw_list.halos.push(frame.out_of(&front, 3.0 * RELIEF).glow(
+                front.size,
+                0.2,
+                MaterialId::Run(run.colour),
+                Opacity(0.2, 0.3),
+            ));
+        }
     }
 }
 
@@ -138,7 +143,7 @@ fn tile(draw_list: &mut DrawList, frame: &Frame, patch: &Patch, slot: &Slot) {
 
 /// A little smaller than the node's face, so that the gaps between nodes are at least a pixel wide.
 fn node_tile(face: &Patch) -> Patch {
-    face.part(Vec2::ZERO, Vec2::new(0.92, 0.8))
+    face.part(Vec2::ZERO, Vec2::new(0.86, 0.74))
 }
 
 const fn health_material(health: Health) -> Option<MaterialId> {
@@ -156,6 +161,6 @@ fn slot_material(slot: &Slot) -> MaterialId {
         (Some(_), ..) => MaterialId::Bad,
         (_, Some(run), _) if run.is_lit() => MaterialId::Run(run.colour),
         (_, Some(held), _) | (_, _, Some(held)) => MaterialId::Mark(held.colour),
-        _ => MaterialId::Rack,
+        _ => MaterialId::GpuIdle,
     }
 }

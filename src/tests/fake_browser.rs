@@ -75,6 +75,10 @@ impl Platform for FakeBrowser {
         Surroundings { in_sight: true, framed: is_still, reduced_motion: is_still, ..Surroundings::default() }
     }
 
+    fn has_touch(&self) -> bool {
+        false
+    }
+
     fn font_size(&self) -> Option<f32> {
         None
     }

@@ -1,6 +1,7 @@
 //! Runs the whole app natively, one `App::update()` at a time, and drives it as the page's scripts do.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod close_up;
 mod fake_browser;
 mod history;
 mod idle;

@@ -111,6 +111,7 @@ materials! {
     Shadow: Flat, 0x01_0205, 0x1B_2540;
     /// The light on the floor of the dark theme.
     Pool: Flat, 0x2F_4678, 0xFF_FFFF;
+    PodFloor: Flat, 0x33_415E, 0x7C_889E;
 }
 
 pub(crate) const MATERIAL_COUNT: usize = PLAIN.len() + 4 * ACCOUNTS + TERMS;

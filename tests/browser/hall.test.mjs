@@ -71,3 +71,13 @@ test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
   await visited.shot('hall-phone-pod');
   assertNoErrors(visited);
 });
+
+test('a camera from a phone, where the pods are stacked, shows the same pod on a desktop', async (t) => {
+  const hash = 'v=1&nodes=2048&i=20:crash_node:n1900&t=30&paused=1';
+  const phone = await visitReady(t, { hash, settings: PHONE });
+  await pin(phone, 'n1901');
+  await phone.act({ show_pod: 7 });
+  await phone.settle();
+  const cam = (await camera(phone)) ?? assert.fail();
+  for (const settings of [PHONE, {}]) await pin(await visitReady(t, { hash: `${hash}&cam=${cam}`, settings }), 'n1901');
+});

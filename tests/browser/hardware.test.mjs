@@ -92,6 +92,7 @@ test('with reduced motion on a phone, the whole node is in view at once and its 
   await partLabels(visited);
   const { placed_labels: labels, notes } = (await visited.state()).captions;
   const rects = [...labels, ...notes].map((label) => label.rect);
+  assert.equal(notes[0]?.text, '4 NVSwitches');
   assert.ok(labels.length >= 12, `only ${labels.length} parts are named`);
   for (const [index, [left, top, right, bottom]] of rects.entries()) {
     assert.ok(left >= 0 && right <= 390);
@@ -100,5 +101,32 @@ test('with reduced motion on a phone, the whole node is in view at once and its 
     }
   }
   await visited.shot('node-open-phone');
+  assertNoErrors(visited);
+});
+
+test('keys step through nodes and parts, and each one is announced', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  for (const [key, name] of [['y', 'n01'], ['q', 'NVSwitch 0 on n01'], ['Q', 'NIC 7 on n01'], ['Y', 'n32']]) {
+    if (key === 'Q') await visited.page.keyboard.down('Shift');
+    await visited.key(key);
+    await visited.page.locator('#live', { hasText: name }).waitFor({ state: 'attached' });
+  }
+  assert.equal((await visited.state()).hardware.open, 31);
+  assertNoErrors(visited);
+});
+
+test('a phone in landscape labels the scene, says Tap, and names the fences when they appear', async (t) => {
+  const visited = await visitReady(t, { settings: { viewport: { width: 844, height: 390 }, hasTouch: true } });
+  await visited.act('pause');
+  await visited.untilCaption(/Tap a node/);
+  /** @param {string} name */
+  const label = (name) => visited.until(name, (now) => now.captions.labels.some((text) => text.startsWith(name)));
+  await label('Control plane');
+  await label('Job queue');
+  for (const replica of [0, 1, 2]) await visited.act({ kill: { replica } });
+  await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 400);
+  await label('Fenced');
+  await visited.shot('fences-landscape');
   assertNoErrors(visited);
 });

@@ -72,8 +72,10 @@ pub static ROWS: [Row; 42] = [
     row(Key::Escape, Intent::Dismiss, "Close a menu or dialog, clear the selection, or close the open node"),
 ];
 
-/// Help text for the camera's keyboard, pointer and touch controls. The camera handles this input itself.
-pub const CAMERA: [(&str, &str); 8] = [
+/// Help text for the camera's keyboard, pointer and touch controls. The scene handles this input itself.
+pub const CAMERA: [(&str, &str); 10] = [
+    ("Y, Shift + Y", "Next or previous node"),
+    ("Q, Shift + Q", "Next or previous part"),
     ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
     ("Drag", "Orbit; Shift + drag or right-drag to pan"),
@@ -134,7 +136,7 @@ mod tests {
 
     #[test]
     fn keys_of_the_camera_are_left_to_it() {
-        let written = |key| matches!(key, Key::Char('+' | '-' | '\u{2212}'));
+        let written = |key| matches!(key, Key::Char('q' | 'y' | '+' | '-' | '\u{2212}'));
         assert!(!ROWS.iter().any(|row| written(row.key)));
     }
 

@@ -3,23 +3,47 @@
 use egui::Context;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
-use switchyard_view::legend;
+use switchyard_view::legend::{self, LegendView};
 use switchyard_view::scene_state::Kind;
 
 use crate::html::{Dialog, Element, group, icon, path, text};
-use crate::legend::entry;
+use crate::legend::{entry, swatches};
 use crate::marks::mark_icon;
 use crate::ui_colours::UiColours;
 
 const FILES: &str = "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, CSV or JSON). Gzipped files work too.";
 
-pub(crate) fn help_ui(ctx: &Context) {
+const TILE: &str = "M2 2h10v10H2z";
+/// The shapes of GPUs and pending jobs: the SVG element, its path, and what it means.
+const SHAPES: [(&str, &str, &str); 5] = [
+    ("path.solid.job", TILE, "Lit tile: a working GPU, in its job's color"),
+    ("path.idle", TILE, "Gray outline: an idle GPU"),
+    ("path.job", "M0 3h14v8H0zM3 7h3M8 7h3", "Colored outline: reserved for the first job in the queue"),
+    (
+        "path.solid.job",
+        "M1 8h2v5H1zM4.5 8h2v5h-2zM10 1h2v12h-2z",
+        "Pending job: one column per GPU; height shows its time limit",
+    ),
+    (
+        "path",
+        "M1 6q1-2 4-2.5M9 3.5q3 .5 4 2.5M13 8q-1 2-4 2.5M5 10.5Q2 10 1 8",
+        "Dashed ring: this job has already started in the baseline",
+    ),
+];
+
+pub(crate) fn help_ui(ctx: &Context, view: &LegendView) {
     let colors = UiColours::of_context(ctx);
     let rest = [
-        keys(keymap::CAMERA.into_iter().chain(keymap::PANELS)),
+        text("h3", format!("Jobs are colored by {}", view.by.name())),
+        swatches(view, colors),
+        group(
+            "ul.legend",
+            SHAPES.map(|(tag, data, words)| entry(icon([text(tag, "").set("d", data)]), words)),
+        ),
         group("ul.legend", legend::MARKS.map(|(mark, words)| entry(mark_icon(mark, colors), words))),
         text("h3", "Messages (visible when paused or at low speed)"),
         group("ul.legend.messages", legend::MESSAGES.map(|(kind, words)| entry(message_icon(kind), words))),
+        keys(keymap::CAMERA.into_iter().chain(keymap::PANELS)),
         text("p.muted", FILES),
     ];
     let columns = [keys(keymap::ROWS.iter().map(|row| (row.key.label(), row.words))), group("div", rest)];

@@ -1,7 +1,9 @@
 //! The tooltip for the scene object under the pointer.
 
 use egui::{Context, FontId, Id, LayerId, Order, Rect, Stroke, StrokeKind, Vec2, vec2};
+use switchyard_actions::intent::Palette;
 
+use crate::callouts::least_covering;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
@@ -14,19 +16,24 @@ const OFFSET: Vec2 = vec2(16.0, 14.0);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoverTag {
     pub title: String,
-    /// The object's status. May be empty.
+    /// The object's status. It names the object, so it replaces the title unless it is empty.
     pub state: String,
     /// An explanation of this kind of object.
     pub about: &'static str,
+    /// The team whose job this is, with its color index if colors stand for teams.
+    pub team: Option<(String, Option<u8>)>,
 }
 
-pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag) {
+/// The tooltip keeps off `obstacles` where `free` has room for that.
+pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[Rect])) {
     let Some(pointer) = ctx.pointer_hover_pos() else { return };
     let (painter, colours) =
         (ctx.layer_painter(LayerId::new(Order::Tooltip, Id::new("hover tag"))), UiColours::of_context(ctx));
+    let (team, color) =
+        tag.team.as_ref().map_or((String::new(), None), |(name, color)| (format!("Team: {name}"), *color));
     let lines = [
-        (&*tag.title, strong_font(13.0), colours.text),
-        (&*tag.state, medium_font(12.0), colours.text),
+        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(13.0), colours.text),
+        (&*team, medium_font(12.0), colours.text),
         (tag.about, FontId::proportional(12.0), colours.muted),
     ];
     let lines = lines.into_iter().filter(|line| !line.0.is_empty());
@@ -37,10 +44,27 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag) {
     });
     let rect = Rect::from_min_size(pointer + OFFSET, text + 2.0 * MARGIN);
     let rect = rect.translate((ctx.content_rect().max - rect.max).min(Vec2::ZERO));
+    let clear = least_covering(pointer, rect.size(), (free, obstacles), &|_| true);
+    let rect = match clear.filter(|_| !obstacles.is_empty()) {
+        Some(clear) => {
+            painter.line_segment([pointer, clear.clamp(pointer)], Stroke::new(1.0, colours.muted));
+            clear
+        }
+        None => rect,
+    };
     painter.rect(rect, 4.0, colours.panel, Stroke::new(1.0, colours.line_strong), StrokeKind::Inside);
     let mut at = rect.min + MARGIN;
-    for line in lines {
+    for (row, line) in lines.into_iter().enumerate() {
         let height = line.size().y;
+        if let (1, Some(color)) = (row, color) {
+            let swatch =
+                Rect::from_center_size(at + vec2(line.size().x + 11.0, height / 2.0), Vec2::splat(10.0));
+            painter.rect_filled(
+                swatch,
+                2.0,
+                UiColours::of_theme(egui::Theme::Dark).job(Palette::Kinds, color),
+            );
+        }
         painter.galley(at, line, colours.text);
         at.y += height + BETWEEN;
     }

@@ -107,7 +107,9 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
         LabelKind::Majority | LabelKind::Minority if free.width() > 700.0 => medium_font(16.0),
         LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
         LabelKind::OnPart(_) => strong_font(if label.room > 52.0 { 14.0 } else { 12.0 }),
-        LabelKind::Part | LabelKind::Pointer | LabelKind::Row | LabelKind::Aside if !is_narrow => {
+        LabelKind::Part | LabelKind::Pointer | LabelKind::Bracket | LabelKind::Row | LabelKind::Aside
+            if !is_narrow =>
+        {
             medium_font(14.0)
         }
         _ => medium_font(12.0),
@@ -121,6 +123,9 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
         LabelKind::Pointer => Align2::RIGHT_BOTTOM.anchor_size(at + vec2(6.0, 2.0), size),
         LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => {
             Align2::LEFT_CENTER.anchor_size(at, size)
+        }
+        LabelKind::Bracket => {
+            Align2::RIGHT_CENTER.anchor_size(at.lerp(label.target?, 0.5) - vec2(12.0, 0.0), size)
         }
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
         LabelKind::More | LabelKind::Services => centered.translate(vec2(
@@ -176,6 +181,15 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
                 vec![foot, pos2(foot.x, target.y), target],
                 Stroke::new(1.2, UiColours::of_theme(egui::Theme::Dark).muted),
             );
+        }
+        LabelKind::Bracket if let Some(bottom) = *target => {
+            let (top, back) = (pos2(bottom.x, 2.0 * rect.center().y - bottom.y), vec2(4.0, 0.0));
+            painter.line(vec![top, top - back, bottom - back, bottom], Stroke::new(1.2, colors.muted));
+        }
+        LabelKind::Aside if let Some(target) = *target => {
+            painter
+                .line_segment([rect.left_center() - vec2(4.0, 0.0), target], Stroke::new(1.2, colors.muted));
+            painter.circle(target, 3.0, Color32::WHITE, Stroke::new(1.0, Color32::BLACK));
         }
         LabelKind::OnPart(_) => {}
         // A thin outline in the background's color keeps the text readable over lines.

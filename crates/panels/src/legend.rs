@@ -48,13 +48,19 @@ pub(crate) fn color_choice(view: &LegendView, colors: &UiColours) -> Element {
         let button = text("button", format!("Color by {}", by.name()));
         button.sends(&Intent::ColourBy(by)).set("aria-pressed", by == view.by)
     });
+
+    let marks =
+        group("ul.legend", view.marks.iter().map(|(mark, name)| entry(mark_icon(*mark, colors), name)));
+    group("div", buttons).with([text("hr", ""), swatches(view, colors), marks])
+}
+
+/// Each color with its name.
+pub(crate) fn swatches(view: &LegendView, colors: &UiColours) -> Element {
     let swatches = view.colours.iter().map(|(color, name)| {
         entry(text("span.swatch", "").set("--color", colors.job(view.by.palette(), *color).to_hex()), name)
     });
-    let more = (view.more > 0).then(|| text("li.muted", format!("and {} more", view.more)));
-    let marks =
-        group("ul.legend", view.marks.iter().map(|(mark, name)| entry(mark_icon(*mark, colors), name)));
-    group("div", buttons).with([text("hr", ""), group("ul.legend.pairs", swatches).with(more), marks])
+    group("ul.legend.pairs", swatches)
+        .with((view.more > 0).then(|| text("li.muted", format!("and {} more", view.more))))
 }
 
 pub(crate) fn entry(symbol: Element, meaning: &str) -> Element {

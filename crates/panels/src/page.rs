@@ -354,7 +354,7 @@ impl PageUi {
 /// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
     if view.state.help {
-        help_ui(ctx);
+        help_ui(ctx, &view.legend);
     }
     if let Some(import) = &view.import {
         import_ui(ctx, import, out);

@@ -96,7 +96,7 @@ fn an_open_h100_names_its_parts() {
     let labels = hardware_labels::close_up_labels(&scene).unwrap();
     let count = |name: &str| labels.iter().filter(|label| label.text.starts_with(name)).count();
     assert_eq!(["GPU ", "NVSwitch ", "CPU", "7"].map(count), [8, 4, 2, 1]);
-    insta::assert_snapshot!(hardware_labels::callouts(&scene)[0].detail, @"18 links per GPU, 450 GB/s each way");
+    insta::assert_snapshot!(hardware_labels::callouts(&scene)[1].detail, @"18 links per GPU, 450 GB/s each way");
     assert!(scene.hardware.open.unwrap().link_traffic.iter().all(Option::is_some));
     assert_eq!(
         cards.trail.iter().map(|crumb| &*crumb.label).collect::<Vec<_>>(),

@@ -5,8 +5,11 @@ use std::sync::Arc;
 use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::mark::Mark;
+use switchyard_actions::thing::Thing;
 use switchyard_model::GpuFault;
+use switchyard_sim::World;
 
+use crate::job_colors::JobColours;
 use crate::scene_state::{Health, Kind, Phase, Run, SceneState};
 
 /// The legend of job colors.
@@ -54,6 +57,35 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
     all.into_iter().filter(|(worn, ..)| *worn).map(|(_, mark, name)| (mark, name)).collect()
 }
 
+/// The team whose job colors a thing, and its color index if colors stand for teams.
+pub fn team_of(
+    world: &World,
+    scene: &SceneState,
+    colors: &JobColours,
+    thing: Thing,
+) -> Option<(String, Option<u8>)> {
+    let job = match thing {
+        Thing::Job(job) => job,
+        Thing::Slot(node, slot) => {
+            let slot = scene.node(node)?.slots.get(usize::from(slot))?;
+            slot.run.or(slot.held)?.job
+        }
+        Thing::Mig(node, unit) => {
+            scene.hardware.instances_on(node).iter().find(|instance| instance.unit == unit)?.run?.job
+        }
+        Thing::Node(node) => {
+            let mut runs = scene.node(node)?.runs();
+            runs.next().filter(|first| runs.all(|run| run.job == first.job))?.job
+        }
+        _ => return None,
+    };
+    let record = world.cluster_state().job(job).filter(|record| !record.spec.account.is_empty())?;
+    Some((
+        record.spec.account.to_string(),
+        (colors.by == Colouring::Account).then(|| colors.in_world(world, record)),
+    ))
+}
+
 /// The messages, each kind in its own shape, for the help page.
 pub const MESSAGES: [(Kind, &str); 7] = [
     (Kind::Append(3), "Log entries (one block per entry)"),
@@ -66,7 +98,7 @@ pub const MESSAGES: [(Kind, &str); 7] = [
 ];
 
 /// The marks, for the help page.
-pub const MARKS: [(Mark, &str); 13] = [
+pub const MARKS: [(Mark, &str); 16] = [
     (Mark::Crown, "Leader"),
     (Mark::Suspect, "Not responding (suspect): its jobs may still be running"),
     (Mark::Fence, "Fenced: it lost its lease and stopped its jobs"),
@@ -76,10 +108,13 @@ pub const MARKS: [(Mark, &str); 13] = [
     (Mark::MemoryError, "GPU memory error: it needs a reset"),
     (Mark::OffBus, "GPU fell off the bus: unavailable until its node restarts"),
     (Mark::HalfStarted, "GPU held idle: its job is stuck, restarting, or waiting for its other pods"),
+    (Mark::Serving, "Model replica that is serving requests"),
+    (Mark::Loading, "Model replica that is still loading"),
+    (Mark::Evicting, "Evicted job in its grace period"),
     (Mark::Cut, "Network partition"),
     (Mark::Election, "Election"),
     (Mark::Backfilled, "Backfilled: started ahead of an earlier job"),
-    (Mark::Switch, "Setting changed"),
+    (Mark::Switch, "Setting changed (on the timeline)"),
 ];
 
 #[cfg(test)]

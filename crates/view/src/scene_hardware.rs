@@ -44,6 +44,8 @@ pub struct Build {
     pub links: Vec<u8>,
     /// The NVSwitches that have trays of their own in each rack, as in an NVL72.
     pub rack_switches: u8,
+    /// The nodes that such a rack holds when it is full.
+    pub rack_nodes: u8,
     pub nics: u8,
 }
 

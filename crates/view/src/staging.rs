@@ -26,6 +26,10 @@ pub struct Staging {
     pub formation: Formation,
     /// Whether the scene is too narrow for the logs in a row to be read.
     pub is_narrow: bool,
+    /// Whether it is wide but low, as on a phone in landscape.
+    pub is_low: bool,
+    /// Whether the page is taller than it is wide, so that a hall stacks its pods.
+    pub is_portrait: bool,
     pub hides_replicas: bool,
     pub hides_queue: bool,
     /// Storage and accounting. They also appear by themselves when they fail.
@@ -52,11 +56,12 @@ pub struct Attention<'a> {
     pub hides_scheduler: bool,
     /// The size of the scene, in logical pixels.
     pub room: Vec2,
+    pub is_portrait: bool,
 }
 
 impl Staging {
     pub fn of(attention: &Attention<'_>) -> Self {
-        let &Attention { focus, things, lab, has_details, hides_scheduler, room } = attention;
+        let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait } = attention;
         let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
             things.iter().chain(&focus.subjects).any(matches)
@@ -78,6 +83,8 @@ impl Staging {
         Staging {
             formation: if has_columns { Formation::Columns } else { Formation::Row },
             is_narrow,
+            is_low: !is_portrait && (170.0..260.0).contains(&room.y) && room.x > 2.0 * room.y,
+            is_portrait,
             hides_replicas: (hides(ScenePart::Replicas)
                 || focus.pinned_job.is_some()
                 || focus.shows_gap && room.y < LOW)

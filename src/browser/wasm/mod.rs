@@ -132,6 +132,12 @@ impl Platform for Shell {
         Surroundings::from_bits(shell::surroundings())
     }
 
+    fn has_touch(&self) -> bool {
+        web_sys::window()
+            .and_then(|window| window.match_media("(pointer: coarse)").ok()?)
+            .is_some_and(|query| query.matches())
+    }
+
     fn font_size(&self) -> Option<f32> {
         let root = document()?.document_element()?;
         let size =

@@ -176,7 +176,7 @@ impl ScenePainter {
         self.halos.follow(gl, &mut picture.halos);
 
         self.materials.set(gl, &picture.materials);
-        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, size));
+        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
     }
 }
 

@@ -14,6 +14,7 @@ use switchyard_view::scene_state::{Health, Node, SceneState};
 use super::draw_list::{CachedZone, DrawList, Frame};
 use super::{Animating, CurrentScene, ReducedMotion, approach};
 use crate::driver::Simulation;
+use crate::render::{Dimming, Picture};
 use crate::theme::palette::MaterialId;
 
 /// As long as the camera takes to get there.
@@ -21,6 +22,8 @@ const SLIDE_SECS: f32 = 0.6;
 /// The seconds that a bead takes from a GPU to an NVSwitch.
 const BEAD_SECS: f32 = 1.4;
 const FANS: u8 = 5;
+/// How far the surroundings fade into the background.
+const DIMMING: f32 = 0.78;
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Sliding>();
@@ -94,6 +97,7 @@ impl Inside {
 pub(super) fn slide(
     (scene, reduced, time): (Res<CurrentScene>, Res<ReducedMotion>, Res<Time<Real>>),
     mut sliding: ResMut<Sliding>,
+    mut picture: ResMut<Picture>,
 ) {
     let step = if reduced.0 { 1.0 } else { time.delta_secs() / SLIDE_SECS };
     let wanted = scene.0.hardware.open_node();
@@ -109,6 +113,10 @@ pub(super) fn slide(
         approach(&mut inside.out, if wanted.is_some() { 1.0 } else { 0.0 }, step);
     }
     sliding.0.take_if(|inside| wanted.is_none() && inside.out <= 0.0);
+    picture.dimming = sliding
+        .0
+        .as_ref()
+        .map_or_else(Dimming::default, |inside| Dimming::around(&inside.drawer, DIMMING * inside.out));
 }
 
 fn draw(sliding: Res<Sliding>, mut zone: CachedZone<Option<Inside>>) {
@@ -145,7 +153,9 @@ fn draw_beads(
 
 fn chassis(draw_list: &mut DrawList, inside: &Inside) {
     let (frame, length) = (inside.frame(), inside.drawer.length);
-    let from = (inside.inset() + 0.05 - RACK.z).max(-0.5);
+    // The side of an NVL72 is open, so it can't hide the drawer's far end.
+    let hidden = if inside.drawer.build.rack_switches > 0 { 0.02 } else { 0.5 };
+    let from = (inside.inset() + 0.05 - RACK.z).max(-hidden);
     let along = |x: f32, y: f32, from: f32, to: f32| {
         (frame.moved(Vec3::new(x, y, f32::midpoint(from, to))), to - from)
     };

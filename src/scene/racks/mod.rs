@@ -3,6 +3,7 @@
 mod cabinet;
 mod face;
 mod marks;
+mod nvl72;
 
 use std::collections::BTreeMap;
 
@@ -225,7 +226,11 @@ impl RackView {
 
     fn draw_list(&self, rack: &Drawn) -> DrawList {
         let (mut draw_list, frame) = (DrawList::default(), Frame::from(rack.pose));
-        cabinet::draw(&mut draw_list, &frame, rack);
+        if rack.shape.switch_trays > 0 {
+            nvl72::draw(&mut draw_list, &frame, rack);
+        } else {
+            cabinet::draw(&mut draw_list, &frame, rack);
+        }
         for (place, (node, view)) in rack.nodes.iter().zip(&self.nodes).enumerate() {
             if rack.open != Some(node.id) {
                 let frame = frame.moved(Vec3::Z * EJECTED * ease_out(view.fall));

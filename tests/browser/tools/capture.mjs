@@ -145,7 +145,7 @@ async function picture(browser, address, name) {
 }
 
 /** The cards of the Scenes page: the width, height, left and top of the part of the window that each one shows. */
-const CARDS = { cluster: '960:436:10:92', llama3: '776:352:120:170' };
+const CARDS = { cluster: '960:436:10:92', llama3: '776:352:130:112' };
 
 /**
  * @param {import('playwright-core').Browser} browser

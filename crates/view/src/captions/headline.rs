@@ -88,7 +88,8 @@ pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
     } else {
         Offer::new("Restart node", Intent::Restart(thing))
     };
-    let hint = format!("{click} a part to see what it does, or to break it.");
+    let keys = if has_touch { "" } else { " Q selects the next part." };
+    let hint = format!("{click} a part to see what it does, or to break it.{keys}");
     let (title, body) = match world.fabric().map(switchyard_fabric::Fabric::hardware) {
         Some(hardware) if !hardware.has_nvlink() => {
             (format!("The GPUs in {name} talk over PCIe, without NVSwitches."), hint)

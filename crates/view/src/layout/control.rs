@@ -48,7 +48,11 @@ pub fn replica_bounds(replica: &Replica) -> Bounds {
 pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
     let count = scene.replicas.len() as f32;
     let shrink = (LONGEST_ROW / count).min(1.0);
-    let middle = if Hall::of(scene.racks.len()).is_some() { ROW_IN_HALL } else { ROW };
+    let middle = match Hall::in_scene(scene) {
+        Some(hall) if hall.is_stacked => ROW_IN_HALL.with_x(hall.floor().pose.at.x),
+        Some(_) => ROW_IN_HALL,
+        None => ROW,
+    };
     Pose {
         at: middle + Vec3::X * (position - (count - 1.0) / 2.0) * ROW_PITCH * shrink,
         yaw: 0.0,

@@ -37,8 +37,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
     if !scene.is_cut() {
         return walls;
     }
-    let racks: Vec<_> =
-        rack_places(scene.racks.len()).into_iter().zip(scene.racks.iter().map(Rack::is_apart)).collect();
+    let racks: Vec<_> = rack_places(scene).into_iter().zip(scene.racks.iter().map(Rack::is_apart)).collect();
     let runs = racks.chunk_by(|(a, is_apart), (b, next)| (a.pod, a.row, is_apart) == (b.pod, b.row, next));
     for run in runs.filter(|run| run[0].1) {
         let poses: Vec<Pose> = run.iter().map(|(place, _)| place.pose).collect();

@@ -79,7 +79,11 @@ pub struct Drawer {
 impl Drawer {
     /// The drawer of the open node.
     pub fn open(scene: &SceneState) -> Option<Self> {
-        let (node, Face(face), rack) = node_face(scene, scene.hardware.open_node()?)?;
+        Self::of(scene, scene.hardware.open_node()?)
+    }
+
+    pub(super) fn of(scene: &SceneState, node: NodeId) -> Option<Self> {
+        let (node, Face(face), rack) = node_face(scene, node)?;
         let pose = rack.child(vec3(0.0, face.middle.y - face.size.y / 2.0 + BOARD, RACK.z / 2.0));
         let (gpus, build) = (node.slots.len(), scene.hardware.build.clone());
         Some(Drawer { node: node.id, pose, length: if gpus > 4 { 1.9 } else { 1.62 }, gpus, build })
@@ -232,7 +236,7 @@ mod tests {
     use super::*;
 
     fn drawer(gpus: usize, links: &[u8], rack_switches: u8) -> Drawer {
-        let build = Build { links: links.to_vec(), rack_switches, nics: gpus as u8 };
+        let build = Build { links: links.to_vec(), rack_switches, nics: gpus as u8, ..Build::default() };
         Drawer {
             node: NodeId(0),
             pose: Pose::upright(Vec3::ZERO),

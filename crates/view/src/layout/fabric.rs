@@ -33,12 +33,12 @@ pub struct SwitchRows {
 impl SwitchRows {
     pub fn of(scene: &SceneState, network: &Network) -> Self {
         let (racks, height) = (scene.racks.len(), RackShape::new(&scene.hardware.build, 0).size.y);
-        let Some(hall) = Hall::of(racks) else {
+        let Some(hall) = Hall::in_scene(scene) else {
             let width = (racks as f32).max(NARROWEST) * RACK_SPACING;
             return SwitchRows { middle: None, width, scale: 1.0, rack_top: height, risen: 1.0 };
         };
         // They hang over the back of the racks that are cabled to them.
-        let places = rack_places(racks);
+        let places = rack_places(scene);
         let cabled =
             network.cables.iter().filter_map(|(rack, _)| places.get(*rack)).map(|place| place.pose.at);
         let (low, high) = cabled.fold((Vec3::MAX, Vec3::MIN), |(low, high), at| (low.min(at), high.max(at)));

@@ -9,8 +9,8 @@ use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_hardware::{Build, MIG_SLOTS};
 
-/// An NVL72 rack is narrower and taller, which leaves its copper spine in sight.
-const NVL72_RACK: Vec3 = Vec3::new(0.76, 2.8, RACK.z);
+/// An NVL72 rack is narrower and taller.
+const NVL72_RACK: Vec3 = Vec3::new(0.9, 2.9, RACK.z);
 /// The height at which the lowest node begins.
 const FIRST_BAY: f32 = 0.11;
 /// A rack with fewer nodes than this has empty bays.
@@ -64,13 +64,15 @@ impl Patch {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RackShape {
     pub size: Vec3,
-    nodes: usize,
+    /// The nodes that it has room for.
+    pub nodes: usize,
     pub switch_trays: usize,
 }
 
 impl RackShape {
     pub fn new(build: &Build, nodes: usize) -> Self {
         let switch_trays = usize::from(build.rack_switches.div_ceil(SWITCHES_PER_TRAY));
+        let nodes = nodes.max(build.rack_nodes.into());
         RackShape { size: if switch_trays > 0 { NVL72_RACK } else { RACK }, nodes, switch_trays }
     }
 
@@ -108,7 +110,7 @@ impl RackShape {
     /// An NVSwitch in one of the switch trays.
     pub fn rack_switch(&self, index: u8) -> Patch {
         let side = f32::from(index % SWITCHES_PER_TRAY) - 0.5;
-        self.switch_tray(usize::from(index / SWITCHES_PER_TRAY)).part(vec2(0.42 * side, 0.0), vec2(0.16, 0.6))
+        self.switch_tray(usize::from(index / SWITCHES_PER_TRAY)).part(vec2(0.42 * side, 0.0), vec2(0.13, 0.5))
     }
 }
 

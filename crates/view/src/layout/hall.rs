@@ -12,6 +12,7 @@ use super::measures::{RACK, RACK_SPACING};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::RackPlace;
+use crate::scene_state::SceneState;
 
 const ROWS_PER_POD: usize = 4;
 /// The distance between rows, in meters at full scale. From the home view, no row hides the one behind it.
@@ -24,6 +25,8 @@ const NAME_MARGIN: f32 = 2.6;
 /// The depth of floor that a row takes. Links store camera positions in the hall, so its floor plan must stay as it is.
 const ROW_DEPTH: f32 = 0.8;
 const AISLE: f32 = 0.7;
+/// From this distance on, a link's camera shows most of the hall.
+const WHOLE_VIEW: f32 = 24.0;
 /// The width and depth of the space that the hall must fit into, and the middle of its front edge.
 const SPACE: Vec2 = vec2(17.0, 9.6);
 const FRONT: Vec3 = vec3(-0.6, 0.0, -2.1);
@@ -35,6 +38,8 @@ pub struct Hall {
     racks_per_row: usize,
     /// How many pods stand side by side.
     columns: usize,
+    /// Whether the pods were rearranged for a portrait page.
+    pub is_stacked: bool,
     /// Its size relative to a full-scale rack, at most 1.
     pub scale: f32,
 }
@@ -49,7 +54,7 @@ pub struct Pod {
 }
 
 impl Hall {
-    /// The hall for this many racks. `None` if they fit in a single arc around the control plane.
+    /// The hall for this many racks, as links and wide pages have it. `None` if they fit in a single arc around the control plane.
     pub fn of(racks: usize) -> Option<Hall> {
         if racks <= RACKS_IN_FIRST_ROW {
             return None;
@@ -59,10 +64,39 @@ impl Hall {
         let racks_per_row =
             if racks < RACKS_PER_POD { racks.div_ceil(racks.div_ceil(longest)) } else { longest };
         let with_columns = |columns| {
-            let hall = Hall { racks, racks_per_row, columns, scale: 1.0 };
+            let hall = Hall { racks, racks_per_row, columns, is_stacked: false, scale: 1.0 };
             Hall { scale: (SPACE / hall.size()).min_element().min(1.0), ..hall }
         };
         (1..=racks.div_ceil(RACKS_PER_POD)).map(with_columns).max_by(|a, b| a.scale.total_cmp(&b.scale))
+    }
+
+    /// The hall as it is drawn. A portrait page has half as many columns of pods, at the same scale.
+    pub fn in_scene(scene: &SceneState) -> Option<Hall> {
+        let hall = Hall::of(scene.racks.len())?;
+        let stacks = scene.staging.is_portrait && hall.columns > 2;
+        Some(if stacks { Hall { columns: hall.columns.div_ceil(2), is_stacked: true, ..hall } } else { hall })
+    }
+
+    /// The floor plan that the cameras in links refer to.
+    pub fn unstacked(self) -> Hall {
+        Hall::of(self.racks).unwrap_or(self)
+    }
+
+    /// Moves the target of a camera at this distance to another arrangement of the same hall. A close one follows its pod.
+    pub fn carry(&self, point: Vec3, distance: f32, to: &Hall) -> Vec3 {
+        if self == to {
+            return point;
+        }
+        if distance > WHOLE_VIEW {
+            return point + to.floor().pose.at - self.floor().pose.at;
+        }
+        // The queue and the replicas are centered in front of a stacked hall.
+        if point.z > FRONT.z {
+            return point.with_x(FRONT.x);
+        }
+        let moves =
+            self.pods().zip(to.pods()).map(|(old, new)| (point - old.bounds.pose.at, new.bounds.pose.at));
+        moves.min_by(|a, b| a.0.length().total_cmp(&b.0.length())).map_or(point, |(offset, pod)| pod + offset)
     }
 
     pub const fn pod_count(&self) -> usize {
@@ -80,10 +114,15 @@ impl Hall {
         racks + vec2(2.0 * MARGIN, self.front_margin() + BACK_MARGIN)
     }
 
+    /// Stacked pods are seen from lower down, so they need more room to stand apart.
+    const fn aisles(&self) -> Vec2 {
+        if self.is_stacked { vec2(2.0, 3.0) } else { Vec2::splat(AISLE) }
+    }
+
     /// The width and depth of the hall at full scale.
     fn size(&self) -> Vec2 {
         let pods = vec2(self.columns as f32, self.pod_count().div_ceil(self.columns) as f32);
-        pods * (self.pod_size() + AISLE) + AISLE
+        pods * (self.pod_size() + self.aisles()) - self.aisles() + 2.0 * AISLE
     }
 
     /// The pose of a point that is so far right of the hall's left edge, and behind its front edge, at full scale.
@@ -94,10 +133,11 @@ impl Hall {
 
     /// The front left corner of a pod. Pods are numbered from left to right, and from front to back.
     fn corner(&self, pod: usize) -> Vec2 {
-        vec2((pod % self.columns) as f32, (pod / self.columns) as f32) * (self.pod_size() + AISLE) + AISLE
+        vec2((pod % self.columns) as f32, (pod / self.columns) as f32) * (self.pod_size() + self.aisles())
+            + AISLE
     }
 
-    pub(super) fn place(&self, rack: usize) -> RackPlace {
+    pub(crate) fn place(&self, rack: usize) -> RackPlace {
         let (pod, within) = (rack / RACKS_PER_POD, rack % RACKS_PER_POD);
         let (row, column) = (within / self.racks_per_row, within % self.racks_per_row);
         let offset = vec2((column as f32 + 0.5) * RACK_SPACING, row as f32 * ROW_PITCH + ROW_DEPTH / 2.0);
@@ -124,6 +164,15 @@ impl Hall {
     pub fn floor(&self) -> Bounds {
         let size = self.size();
         Bounds { pose: self.pose(size / 2.0), size: vec3(size.x, 0.0, size.y) }
+    }
+}
+
+/// How far the camera may back away, in meters. Beyond that its lens widens, so that a large hall keeps its depth.
+pub fn camera_reach(scene: &SceneState) -> f32 {
+    match Hall::in_scene(scene) {
+        Some(hall) if hall.is_stacked => 60.0,
+        Some(hall) if hall.pod_count() > 1 => 22.0,
+        _ => f32::INFINITY,
     }
 }
 

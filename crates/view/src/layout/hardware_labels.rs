@@ -199,14 +199,21 @@ fn explanations(scene: &SceneState) -> Vec<Callout> {
     };
     let mut all = Vec::new();
     if let Some(bundle) = drawer.bundles(0).first() {
-        let title = if drawer.build.is_pcie() { "PCIe" } else { "NVLink" };
+        let title = if drawer.build.is_pcie() {
+            "PCIe"
+        } else if drawer.build.rack_switches > 0 {
+            "NVLinks to the NVSwitches"
+        } else {
+            "NVLink"
+        };
         all.push(callout(bundle.point(0.0, 0.3), title.to_owned(), link_rate.clone()));
     }
     if let Some(last) = drawer.build.links.len().checked_sub(1) {
         let switch = drawer.switch(last);
         let title = counted(drawer.build.links.len() as u64, "NVSwitch");
         let corner = switch.top() + Vec3::X * 0.45 * switch.size.x;
-        all.push(callout(corner, title, "Connect all GPUs to each other at full speed".to_owned()));
+        // The headline is about them, and a phone may have room for only one callout.
+        all.insert(0, callout(corner, title, "Connect all GPUs to each other at full speed".to_owned()));
     }
     if drawer.build.nics > 0 {
         let nic = drawer.nic(0);

@@ -9,9 +9,10 @@ use super::clues::boxes_of;
 use super::control::{formation, row_pose};
 use super::drawer::{Drawer, WIDTH};
 use super::fabric::SwitchRows;
-use super::hall::{Hall, rack_scale};
+use super::hall::{Hall, camera_reach, rack_scale};
 use super::lane::{self, Lane};
 use super::measures::{RACK, REPLICA, SPINE};
+use super::nvl72;
 use super::parts::rack_bounds;
 use super::pick::Bounds;
 use super::racks::{PlacedRack, placed_racks, spine_poses};
@@ -28,7 +29,13 @@ pub const HOME_PITCH_DEG: f32 = 15.5;
 
 /// The view from a yaw and a pitch in which all `points` just fit into a rectangle of `free` pixels. If they are drawn at a smaller
 /// `scale`, the camera may come that much closer.
-fn fit(
+fn fit(points: &[Vec3], scale: f32, angles: (f32, f32), free: Vec2, canvas_height: f32) -> View {
+    fit_within(f32::INFINITY, points, scale, angles, free, canvas_height)
+}
+
+/// The same for a camera with a limited [reach](camera_reach).
+fn fit_within(
+    reach: f32,
     points: &[Vec3],
     scale: f32,
     (yaw_deg, pitch_deg): (f32, f32),
@@ -42,7 +49,7 @@ fn fit(
         2.0 * (FOV_DEG / 2.0).to_radians().tan() * free.max(Vec2::splat(40.0)) / canvas_height.max(40.0),
     );
     for _ in 0..16 {
-        let (low, high) = on_picture_plane(&view, points)
+        let (low, high) = on_picture_plane(&view, reach, points)
             .fold((Vec2::INFINITY, Vec2::NEG_INFINITY), |(low, high), at| (low.min(at), high.max(at)));
         if !low.is_finite() || !high.is_finite() {
             break;
@@ -75,26 +82,42 @@ pub fn of_shot(scene: &SceneState, shot: Shot, free: Vec2, canvas_height: f32) -
 
 /// A hall is seen from high enough that its rows don't hide each other.
 const HALL_PITCH_DEG: f32 = 42.0;
+/// The yaw and pitch for several pods, which show the aisles between them.
+const ACROSS_PODS_DEG: (f32, f32) = (-8.0, 34.0);
 
 /// The view of the whole cluster. An upright scene is seen from higher up, so that the cluster's depth fills its height.
 pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let narrow = ((1.7 - free.x / free.y.max(1.0)) / 0.8).clamp(0.0, 1.0);
-    let pitch = match Hall::of(scene.racks.len()) {
-        Some(_) => HALL_PITCH_DEG,
-        None if free.x > 2.3 * free.y => HOME_PITCH_DEG - 2.0,
-        None => HOME_PITCH_DEG + 12.0 * narrow,
+    let angles = match Hall::in_scene(scene) {
+        Some(hall) if hall.is_stacked => (-4.0, 16.0 + 16.0 * narrow.max(0.5)),
+        Some(hall) if hall.pod_count() > 1 && scene.replicas.is_empty() => ACROSS_PODS_DEG,
+        Some(hall) if hall.pod_count() > 1 => (-4.0, HALL_PITCH_DEG),
+        Some(_) => (0.0, HALL_PITCH_DEG),
+        None if nvl72::are_turned(scene) => {
+            (0.0, if scene.staging.hides_queue { 11.0 } else { HOME_PITCH_DEG + 4.0 * narrow })
+        }
+        None if free.x > 2.3 * free.y => (0.0, HOME_PITCH_DEG - 2.0),
+        None => (0.0, HOME_PITCH_DEG + 12.0 * narrow),
     };
     // The margins hold the labels.
-    let margin = Vec2::new(0.04 * free.x, (0.1 * free.y).min(50.0));
-    fit(&cluster_points(scene), 1.0, (0.0, pitch), free - margin, canvas_height)
+    let is_tight = scene.staging.is_low && !scene.staging.hides_queue;
+    let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (0.1 * free.y).min(50.0) });
+    fit_within(camera_reach(scene), &cluster_points(scene), 1.0, angles, free - margin, canvas_height)
 }
 
 /// The view of one pod of a hall.
 pub fn pod(scene: &SceneState, pod: usize, free: Vec2, canvas_height: f32) -> Option<View> {
-    let bounds = Hall::of(scene.racks.len())?.pod(pod)?.bounds;
+    let bounds = Hall::in_scene(scene)?.pod(pod)?.bounds;
     let corners = [(-0.5, 0.0, 0.5), (0.5, 0.0, 0.5), (-0.5, 1.0, -0.45), (0.5, 1.0, -0.45)];
     let points = corners.map(|corner| bounds.pose.world(bounds.size * Vec3::from(corner)));
-    Some(fit(&points, bounds.pose.scale, (0.0, HALL_PITCH_DEG), free * 0.97, canvas_height))
+    Some(fit_within(
+        camera_reach(scene),
+        &points,
+        bounds.pose.scale,
+        (0.0, HALL_PITCH_DEG),
+        free * 0.97,
+        canvas_height,
+    ))
 }
 
 /// The view of the replicas, with their labels and some of the racks behind them.
@@ -117,9 +140,10 @@ pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas
         let corners = [(-0.7, -0.1), (0.7, -0.1), (-0.7, 1.15), (0.7, 1.15)];
         points
             .extend(corners.map(|(x, y)| placed.place.pose.world(Vec3::new(x, y, 0.5) * placed.shape.size)));
-        yaws.push(placed.place.pose.yaw.to_degrees());
+        yaws.push(-placed.place.angle.unwrap_or(0.0).to_degrees());
     }
-    if points.is_empty() {
+    // The home view leaves room for the labels of NVL72 racks.
+    if points.is_empty() || nvl72::are_turned(scene) && yaws.len() == scene.racks.len() {
         return home(scene, free, canvas_height);
     }
     let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32;
@@ -176,7 +200,14 @@ pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
         points.extend([-0.6, 0.6].map(|x| pose.world(size * Vec3::new(x, 3.0, 0.0))));
     }
     let pitch = if Hall::of(scene.racks.len()).is_some() { 32.0 } else { 19.0 };
-    fit(&points, rack_scale(scene.racks.len()), (0.0, pitch), free * 0.96, canvas_height)
+    fit_within(
+        camera_reach(scene),
+        &points,
+        rack_scale(scene.racks.len()),
+        (0.0, pitch),
+        free * 0.96,
+        canvas_height,
+    )
 }
 
 /// The points that the view of the whole cluster must include.
@@ -194,6 +225,12 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
     let mut points: Vec<Vec3> = boxes.iter().flat_map(Bounds::corners).collect();
     // The names of the racks are on the floor in front of them.
     points.extend(racks.first().map(|first| first.place.pose.world(vec3(0.0, -0.1, 1.1))));
+    points.extend(nvl72::label_room(scene));
+    if let Some(Bounds { pose, size }) =
+        Hall::in_scene(scene).filter(|hall| hall.pod_count() > 1).map(|hall| hall.floor())
+    {
+        points.extend([-0.485, 0.485].map(|x| pose.world(size * vec3(x, 0.0, 0.46))));
+    }
     if !scene.staging.hides_queue {
         points.extend(
             [-0.6, lane::LENGTH / 2.0, lane::LENGTH]
@@ -242,7 +279,7 @@ mod tests {
             let canvas = height + 200.0;
             let view = home(&scene, Vec2::new(width, height), canvas);
             prop_assume!(view.distance < DISTANCE.1);
-            let sight = Sight::new(&view, Vec2::new(width, canvas), Vec2::ZERO);
+            let sight = Sight::within(camera_reach(&scene), &view, Vec2::new(width, canvas), Vec2::ZERO);
             for point in cluster_points(&scene) {
                 let pixel = sight.point(point).unwrap_or(Vec2::MAX);
                 prop_assert!(pixel.x.abs() <= width / 2.0 + 1.0 && pixel.y.abs() <= height / 2.0 + 1.0,

@@ -12,6 +12,7 @@ use super::face::RELIEF;
 use super::hall::Hall;
 use super::lane::{self, Lane, lane_blocks};
 use super::measures::RACK;
+use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{PlacedRack, Showing, full_racks, placed_racks};
 use super::services::service_bounds;
@@ -40,7 +41,7 @@ pub struct Label {
 pub enum LabelKind {
     /// Name of a part of the scene, for a newcomer.
     Part,
-    /// Name of a smaller part, to the right of it.
+    /// Name of a smaller part, to the right of it. A line leads to [`Label::until`], if that is set.
     Aside,
     /// A rack's name, on the floor in front of it.
     Rack,
@@ -63,6 +64,8 @@ pub enum LabelKind {
     Minority,
     /// The name of a small part, with a line that leads to [`Label::until`].
     Pointer,
+    /// Left of a bracket that reaches down to [`Label::until`].
+    Bracket,
     /// What happens to a rack, in a box above it.
     Tag,
     /// Name of a node that is not up, beside its tray.
@@ -93,31 +96,20 @@ impl Label {
 
 pub fn labels(scene: &SceneState) -> Vec<Label> {
     let mut out = state_labels(scene);
-    rack_names(scene, &mut out);
+    if !names_nvl72(scene) {
+        rack_names(scene, &mut out);
+    }
     far_rows(scene, &mut out);
 
     queue_positions(scene, &mut out);
     out.extend(rest_of_queue(scene));
     out.extend(reservation(scene));
-    out.extend(nvl72_parts(scene));
     out
 }
 
-/// Names the parts that only an NVL72 rack has, beside the first row.
-fn nvl72_parts(scene: &SceneState) -> Vec<Label> {
-    let row: Vec<PlacedRack<'_>> =
-        full_racks(scene).filter(|placed| placed.place.row == 0 && placed.shape.switch_trays > 0).collect();
-    let Some((first, last)) = row.first().zip(row.last()) else { return Vec::new() };
-    let trays = first.shape.switch_tray(first.shape.switch_trays / 2).point(0.0) - Vec3::X * 1.2;
-    let spine = Vec3::new(1.15, 0.75 * last.shape.size.y, 0.0);
-    vec![
-        Label::new(
-            first.place.pose.world(trays),
-            counted(first.shape.switch_trays as u64, "NVSwitch tray"),
-            LabelKind::Row,
-        ),
-        Label::new(last.place.pose.world(spine), "Copper\nNVLink spine", LabelKind::Aside),
-    ]
+/// NVL72 racks are unfamiliar, so they keep their labels unless the camera is on the control plane.
+const fn names_nvl72(scene: &SceneState) -> bool {
+    nvl72::are_turned(scene) && (scene.replicas.is_empty() || !scene.staging.hides_queue)
 }
 
 /// The labels that say what state something is in. They stay while a caption points at the scene.
@@ -129,23 +121,34 @@ pub fn state_labels(scene: &SceneState) -> Vec<Label> {
     }
     out.extend(control_labels::leases(scene));
     out.extend(scene.services.iter().map(|service| service_name(scene, service)));
+    if names_nvl72(scene) {
+        rack_names(scene, &mut out);
+        out.extend(nvl72::part_labels(scene));
+    }
     out
 }
 
 /// The labels of the first screen, which also name the parts of the scene.
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
-    if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none()) {
+    if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none() && !nvl72::are_turned(scene)) {
         let above = first
             .place
             .pose
             .world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * (0.22 + clearance(scene)));
         out.push(Label::new(above, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Aside));
-        out.extend(nvl72_parts(scene));
         out.extend(nvswitch(scene));
     }
+    if let Some((hall, model)) = hall.zip(nvl72::model_name(scene)) {
+        let Bounds { pose, size } = hall.floor();
+        out.push(Label::new(
+            pose.world(vec3(0.0, RACK.y, -0.5 * size.z)),
+            format!("{model} racks"),
+            LabelKind::Tag,
+        ));
+    }
     if let Some(first) = scene.replicas.first() {
-        out.push(match hall.is_some() || scene.staging.is_narrow {
+        out.push(match hall.is_some() || scene.staging.is_narrow && !scene.staging.is_low {
             true => Label::new(
                 first.pose.world(vec3(-0.6, -0.2, 0.6)),
                 "Control plane (Raft replicas)",
@@ -226,13 +229,19 @@ fn reservation(scene: &SceneState) -> Option<Label> {
 
 pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
     let is_cut = scene.is_cut();
+    let model = nvl72::model_name(scene).filter(|_| nvl72::are_turned(scene));
     for PlacedRack { rack, place, shape, .. } in full_racks(scene) {
         // The floor in front of a back row is hidden by the row before it, so those racks have their names on top.
         let is_front = place.row == 0;
         let at =
             place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.5) } else { Vec3::Y * shape.size.y });
-        let text =
-            if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
+        let at =
+            if model.is_some() { place.pose.at + vec3(0.0, -0.14 - 0.3 * clearance(scene), 0.7) } else { at };
+        let text = match &model {
+            _ if is_cut && rack.is_apart() => format!("{} cut off", rack.name),
+            Some(model) => format!("{} ({model})", rack.name),
+            None => rack.name.to_string(),
+        };
         out.push(Label::new(at, text, LabelKind::Rack).of(Thing::Rack(rack.id)));
         for (i, node) in
             rack.nodes.iter().enumerate().filter(|(_, node)| {
@@ -268,7 +277,7 @@ fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
 
 /// The name of each pod of a hall that has several, and its front left corner. Kubernetes has pods of its own, so there they are blocks.
 pub fn pod_names(scene: &SceneState) -> Vec<(String, Vec3)> {
-    let Some(hall) = Hall::of(scene.racks.len()).filter(|hall| hall.pod_count() > 1) else {
+    let Some(hall) = Hall::in_scene(scene).filter(|hall| hall.pod_count() > 1) else {
         return Vec::new();
     };
     let word = if scene.is_kubernetes { "Block" } else { "Pod" };
@@ -443,8 +452,8 @@ mod tests {
     fn racks_in_back_rows_have_their_names_on_top() {
         let rack =
             |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
-        let labels = labels(&SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() });
-        let places = rack_places(30);
+        let scene = SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() };
+        let (labels, places) = (labels(&scene), rack_places(&scene));
         assert_eq!((labels.len(), places[29].row), (30, 1));
         for ((label, place), id) in labels.iter().zip(&places).zip(0..) {
             assert_eq!(label.thing, Some(Thing::Rack(RackId(id))));

@@ -34,7 +34,8 @@ pub struct Lane {
 
 impl Lane {
     pub fn of(scene: &SceneState) -> Self {
-        match Hall::of(scene.racks.len()) {
+        match Hall::in_scene(scene) {
+            Some(hall) if hall.is_stacked => Lane { apex: hall.floor().pose.at.with_z(1.0), radius: 200.0 },
             Some(_) => Lane { apex: vec3(4.0, 0.0, -1.15), radius: 200.0 },
             None => {
                 Lane { apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 1.2 } else { 3.7 }), radius: 15.0 }

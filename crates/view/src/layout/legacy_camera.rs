@@ -27,9 +27,12 @@ struct Landmark {
 
 /// The same view on today's floor plan, and the object in its middle if it is a close-up.
 pub fn convert(scene: &SceneState, view: View) -> (View, Option<Thing>) {
+    // Like every camera in a link, the result refers to a hall that isn't stacked.
+    let mut scene = scene.clone();
+    scene.staging.is_portrait = false;
     let toward_eye = view.rotation() * Vec3::Z;
     let miss = |landmark: &Landmark| (landmark.old - view.target).reject_from_normalized(toward_eye).length();
-    let Some(nearest) = landmarks(scene).into_iter().min_by(|a, b| miss(a).total_cmp(&miss(b))) else {
+    let Some(nearest) = landmarks(&scene).into_iter().min_by(|a, b| miss(a).total_cmp(&miss(b))) else {
         return (view, None);
     };
     let wide = ((view.distance - WIDE.0) / (WIDE.1 - WIDE.0)).clamp(0.0, 1.0);

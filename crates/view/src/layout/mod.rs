@@ -19,14 +19,19 @@ pub mod labels;
 pub mod lane;
 pub mod legacy_camera;
 pub mod measures;
+pub mod nvl72;
 pub mod parts;
 pub mod paths;
 pub mod pick;
 pub mod pins;
 pub mod pose;
 pub mod racks;
+#[cfg(test)]
+mod scene_tests;
 pub mod services;
 pub mod sight;
+pub mod stepping;
 pub mod stroke;
+pub mod symbols;
 #[cfg(test)]
 mod tests;

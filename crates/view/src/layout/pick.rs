@@ -180,7 +180,7 @@ mod tests {
         let scene = scene();
         assert_eq!(slots_of_job(&scene, JobId(7)).len(), 8);
         let shown = view_of(&scene, Thing::Job(JobId(7))).expect("it runs");
-        let rack = rack_places(1)[0].pose.at;
+        let rack = rack_places(&scene)[0].pose.at;
         assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.6 && shown.size.x > 0.7, "{shown:?}");
         assert_eq!(bounds_of(&scene, Thing::Job(JobId(7))), None, "it has no block in the lane");
     }
@@ -188,7 +188,7 @@ mod tests {
     #[test]
     fn from_above_the_lid_hides_the_nodes() {
         let scene = scene();
-        let rack = rack_places(1)[0].pose.at;
+        let rack = rack_places(&scene)[0].pose.at;
         assert_eq!(pick(&scene, &down(rack)).map(|hit| hit.0), Some(Thing::Rack(RackId(0))));
     }
 

@@ -10,6 +10,7 @@ use switchyard_model::{CollectTree, NodeId};
 use super::face::{Face, RackShape};
 use super::hall::Hall;
 use super::measures::{RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
+use super::nvl72;
 use super::pose::Pose;
 use super::sight::Sight;
 use crate::scene_state::{Health, Node, Rack, SceneState};
@@ -73,7 +74,7 @@ pub struct PlacedRack<'a> {
 }
 
 pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
-    let places = rack_places(scene.racks.len());
+    let places = rack_places(scene);
     let open = scene.hardware.open_node().and_then(|node| scene.find_node(node));
     let open = open.map(|(rack, _)| (rack, places[rack].row));
     let row_of = |place: &RackPlace| (place.pod, place.row);
@@ -105,7 +106,7 @@ pub fn node_face(scene: &SceneState, id: NodeId) -> Option<(&Node, Face, Pose)> 
     let (rack, place) = scene.find_node(id)?;
     let nodes = &scene.racks[rack].nodes;
     let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place);
-    Some((&nodes[place], face, rack_place(rack, scene.racks.len()).pose))
+    Some((&nodes[place], face, FloorPlan::of(scene).place(rack).pose))
 }
 
 /// How far a dead node slides out of its rack.
@@ -151,24 +152,50 @@ impl PlacedRack<'_> {
     }
 }
 
-/// Places of `count` racks, pod by pod, from left to right and from the front row to the back.
-pub fn rack_places(count: usize) -> Vec<RackPlace> {
-    // Every frame asks several times for the same places, and a large cluster has hundreds.
-    thread_local!(static LAST: RefCell<Vec<RackPlace>> = const { RefCell::new(Vec::new()) });
-    LAST.with_borrow_mut(|last| {
-        if last.len() != count {
-            *last = (0..count).map(|rack| rack_place(rack, count)).collect();
-        }
-        last.clone()
-    })
+/// Everything that decides where the racks stand.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum FloorPlan {
+    /// This many racks, joined in an arc.
+    Arc(usize),
+    /// This many NVL72 racks, each turned to show its spine.
+    Turned(usize),
+    Hall(Hall),
 }
 
-fn rack_place(rack: usize, count: usize) -> RackPlace {
-    if let Some(hall) = Hall::of(count) {
-        return hall.place(rack);
+impl FloorPlan {
+    pub fn of(scene: &SceneState) -> Self {
+        match Hall::in_scene(scene) {
+            Some(hall) => FloorPlan::Hall(hall),
+            None if nvl72::are_turned(scene) => FloorPlan::Turned(scene.racks.len()),
+            None => FloorPlan::Arc(scene.racks.len()),
+        }
     }
-    let angle = (rack as f32 - (count - 1) as f32 / 2.0) * RACK_ANGLE;
-    RackPlace { row: 0, pod: 0, angle: Some(angle), pose: Pose::on_arc(RACK_RADIUS, angle) }
+
+    fn place(self, rack: usize) -> RackPlace {
+        let from_middle = |count: usize| rack as f32 - (count - 1) as f32 / 2.0;
+        let (angle, pose) = match self {
+            FloorPlan::Hall(hall) => return hall.place(rack),
+            FloorPlan::Turned(count) => (from_middle(count) * RACK_ANGLE, nvl72::pose(from_middle(count))),
+            FloorPlan::Arc(count) => {
+                let angle = from_middle(count) * RACK_ANGLE;
+                (angle, Pose::on_arc(RACK_RADIUS, angle))
+            }
+        };
+        RackPlace { row: 0, pod: 0, angle: Some(angle), pose }
+    }
+}
+
+/// The places of the racks, pod by pod, from left to right and from the front row to the back.
+pub fn rack_places(scene: &SceneState) -> Vec<RackPlace> {
+    // Every frame asks several times for the same places, and a large cluster has hundreds.
+    thread_local!(static LAST: RefCell<(FloorPlan, Vec<RackPlace>)> = const { RefCell::new((FloorPlan::Arc(0), Vec::new())) });
+    let plan = FloorPlan::of(scene);
+    LAST.with_borrow_mut(|last| {
+        if last.0 != plan {
+            *last = (plan, (0..scene.racks.len()).map(|rack| plan.place(rack)).collect());
+        }
+        last.1.clone()
+    })
 }
 
 /// The poses of `count` spine switches, anchored at the bottom.
@@ -188,7 +215,7 @@ mod tests {
 
     #[test]
     fn eight_racks_make_one_row_and_stand_apart() {
-        let places = rack_places(8);
+        let places: Vec<_> = (0..8).map(|rack| FloorPlan::Arc(8).place(rack)).collect();
         assert!(places.iter().all(|place| place.row == 0));
         for pair in places.windows(2) {
             let gap = pair[0].pose.at.distance(pair[1].pose.at);

@@ -9,7 +9,9 @@ use crate::scene_state::{SceneState, ServiceKind};
 
 /// A box whose position is measured from the right end of the row of replicas.
 fn beside_row(scene: &SceneState, (x, z): (f32, f32), size: Vec3) -> Bounds {
-    let end = row_pose(scene, scene.replicas.len() as f32 - 0.5).at;
+    // Without replicas, the queue takes their place, so the services stand beyond its signal.
+    let end =
+        row_pose(scene, if scene.replicas.is_empty() { 2.1 } else { scene.replicas.len() as f32 - 0.5 }).at;
     Bounds { pose: Pose::upright(end + vec3(x, 0.0, z)), size }
 }
 

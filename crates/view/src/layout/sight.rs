@@ -22,13 +22,19 @@ fn lens_shift(view: &View) -> f32 {
     (close + (view.pitch_deg.min(STEEP_DEG) - close) * distant).to_radians()
 }
 
+/// The position of a camera that stays within `reach` of its target, and how many times wider its lens is to make up for that.
+fn eye_within(view: &View, reach: f32) -> (Vec3, f32) {
+    let distance = view.distance.min(reach);
+    (View { distance, ..*view }.eye(), view.distance / distance)
+}
+
 /// Where points appear relative to the view's target, in shares of its distance.
-pub(super) fn on_picture_plane(view: &View, points: &[Vec3]) -> impl Iterator<Item = Vec2> {
-    let (shift, eye) = (lens_shift(view), view.eye());
+pub(super) fn on_picture_plane(view: &View, reach: f32, points: &[Vec3]) -> impl Iterator<Item = Vec2> {
+    let (shift, (eye, wider)) = (lens_shift(view), eye_within(view, reach));
     let (back, (sin, cos)) = ((view.rotation() * Quat::from_rotation_x(shift)).inverse(), shift.sin_cos());
     points.iter().map(move |point| {
         let seen = back * (*point - eye);
-        seen.truncate() * cos / (-seen.z).max(0.1 * view.distance) + Vec2::Y * sin
+        (seen.truncate() * cos / (-seen.z).max(0.1 * view.distance / wider) + Vec2::Y * sin) / wider
     })
 }
 
@@ -52,17 +58,23 @@ pub struct Sight {
 impl Sight {
     /// Projects the view's target onto the canvas point `target`. `canvas` and `target` are in logical pixels.
     pub fn new(view: &View, canvas: Vec2, target: Vec2) -> Self {
+        Self::within(f32::INFINITY, view, canvas, target)
+    }
+
+    /// The same with a limited [reach](super::hall::camera_reach).
+    pub fn within(reach: f32, view: &View, canvas: Vec2, target: Vec2) -> Self {
+        let (position, wider) = eye_within(view, reach);
         let canvas = canvas.max(Vec2::ONE);
         let off = (target - canvas / 2.0) / (canvas / 2.0);
         let shift = lens_shift(view);
-        let half_height = (FOV_DEG / 2.0).to_radians().tan() / shift.cos();
+        let half_height = wider * (FOV_DEG / 2.0).to_radians().tan() / shift.cos();
         Self {
-            position: view.eye(),
+            position,
             turn: view.rotation() * Quat::from_rotation_x(shift),
             canvas,
             half_height,
             middle: Vec2::new(off.x, shift.tan() / half_height - off.y),
-            near: (view.distance * 0.1).max(0.05),
+            near: (view.distance / wider * 0.1).max(0.05),
         }
     }
 

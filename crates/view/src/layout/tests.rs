@@ -94,7 +94,7 @@ fn arrows_point_the_way_that_messages_still_pass() {
         scene.passes = Some(passes);
         let inward: Vec<bool> = cut::arrows(&scene, &cut::walls(&scene))
             .iter()
-            .map(|(at, way)| way.dot(racks::rack_places(8)[0].pose.at - *at) > 0.0)
+            .map(|(at, way)| way.dot(racks::rack_places(&scene)[0].pose.at - *at) > 0.0)
             .collect();
         assert_eq!(inward, [passes == Passes::In; 4]);
     }

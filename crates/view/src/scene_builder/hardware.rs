@@ -12,7 +12,7 @@ use super::traffic::TrafficCache;
 use crate::hardware_words::{link_rate, nic_rate};
 use crate::inspector::job_of;
 use crate::job_colors::JobColours;
-use crate::layout::racks::rack_places;
+use crate::layout::hall::Hall;
 use crate::scene_hardware::{
     Bottleneck, Build, Condition, Flow, HardwareState, Instance, MIG_SLOTS, Network, OpenNode,
 };
@@ -62,8 +62,13 @@ fn build(hardware: &Hardware) -> Build {
     let links: Vec<u8> = hardware.interconnect.links_per_switch.iter().copied().map(small).collect();
     let nics = small(hardware.network.nics);
     match hardware.interconnect.nodes {
-        0 | 1 => Build { links, rack_switches: 0, nics },
-        _ => Build { links: Vec::new(), rack_switches: small(links.len() as u32), nics },
+        0 | 1 => Build { links, rack_switches: 0, rack_nodes: 0, nics },
+        nodes => Build {
+            links: Vec::new(),
+            rack_nodes: small(nodes),
+            rack_switches: small(links.len() as u32),
+            nics,
+        },
     }
 }
 
@@ -178,8 +183,8 @@ fn network(world: &World, fabric: &Fabric, thing: Thing, cache: &mut TrafficCach
         network.cables.extend(leaves.filter(|leaf| network.leaves.contains(leaf)).map(|leaf| (index, leaf)));
     }
     // In a hall, only the rows that carry the traffic are shown.
-    let places = rack_places(world.fleet().racks().len());
-    let row_of = |rack: usize| places.get(rack).map(|place| (place.pod, place.row));
+    let hall = Hall::of(world.fleet().racks().len());
+    let row_of = |rack: usize| hall.map(|hall| hall.place(rack)).map(|place| (place.pod, place.row));
     let busy_rows: BTreeSet<_> = network
         .flows
         .iter()
