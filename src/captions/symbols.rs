@@ -10,6 +10,8 @@ use crate::camera::Sight;
 
 /// A longer gap between two passes means that the names weren't on the screen, in seconds.
 const LONGEST_PASS: f32 = 0.5;
+/// Farther above or below its symbol, a name would seem to belong to something else. In logical pixels.
+const REACH: f32 = 66.0;
 
 #[derive(Default)]
 pub(super) struct SymbolOverlay {
@@ -41,7 +43,9 @@ impl SymbolOverlay {
         let scenery: Vec<_> =
             scenery_bounds(scene).iter().filter_map(|bounds| on_screen(bounds, sight)).collect();
         let mut labels = taken.iter().map(|rect| (String::new(), *rect)).collect();
-        paint_callouts(painter, (free, &scenery), &[(sight.on_page(callout.at)?, callout)], &mut labels);
+        let at = sight.on_page(callout.at)?;
+        let nearby = free.intersect(egui::Rect::from_x_y_ranges(free.x_range(), at.y - REACH..=at.y + REACH));
+        paint_callouts(painter, (nearby, &scenery), &[(at, callout)], &mut labels);
         self.was_shown = labels.len() > taken.len();
         labels.pop().filter(|_| self.was_shown)
     }

@@ -158,7 +158,7 @@ fn a_symbol_is_named_once_and_routine_ones_wait() {
     scene.racks[1].nodes[2].health = Health::Fenced;
     assert_eq!(
         [true, true, false, false].map(|is_busy| watch(&scene, is_busy)),
-        ["Fenced: its lease expired", "", "Outline: reserved for a pending job", ""]
+        ["Fenced node: its lease expired", "", "Outline: reserved for a pending job", ""]
     );
 }
 

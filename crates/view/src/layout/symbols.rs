@@ -19,7 +19,7 @@ type Symbol = (&'static str, fn(&Node, &Slot) -> bool);
 
 /// A dead node isn't listed, because it has its own inscription.
 const TROUBLE: [Symbol; 6] = [
-    ("Fenced: its lease expired", |node, _| node.health == Health::Fenced),
+    ("Fenced node: its lease expired", |node, _| node.health == Health::Fenced),
     ("GPU memory error", |_, slot| slot.fault == Some(GpuFault::MemoryError)),
     ("GPU fell off the bus", |_, slot| slot.fault == Some(GpuFault::OffBus)),
     ("Not responding", |node, _| node.health == Health::Suspect),
