@@ -43,7 +43,7 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
 
     let row = |mark, target, label: &str, predicate| CommandRow { mark, target, label: label.to_owned(), predicate };
     match command {
-        _ if let Some(ExtendedCommand::SetArrivalRate(percent)) = command.extended() => row(Switch, None, "Change the load", match percent {
+        _ if let Some(ExtendedCommand::SetArrivalRate(percent)) = command.as_extended() => row(Switch, None, "Change the load", match percent {
             100 => "restored the original load.".to_owned(),
             ..100 => format!("made jobs arrive {}% less often than usual.", 100 - percent),
             _ => format!("made jobs arrive {}% more often than usual.", percent - 100),

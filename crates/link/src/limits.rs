@@ -64,7 +64,11 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
                 cuts += 1;
             }
             Command::Partition(_) | Command::Mute(_) => cuts += 1,
-            _ if matches!(command.extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
+            _ if matches!(
+                command.as_extended(),
+                Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))
+            ) =>
+            {
                 rates += 1;
             }
             Command::SetLimits(_) => models += 1,

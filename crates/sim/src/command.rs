@@ -153,7 +153,7 @@ pub enum Command {
     /// The operator asks the control plane to do something about one job or node.
     Order(Order),
     /// Sets the time limits of pending and future jobs with this [`LimitModel`](switchyard_workload::LimitModel):
-    /// `exact`, `padded:3`. This variant also carries every [extended](Self::extended) command.
+    /// `exact`, `padded:3`. This variant also carries every [extended](Self::as_extended) command.
     // Their names are aliases only so that the error for an unknown command lists them.
     #[serde(alias = "set_arrival_rate")]
     SetLimits(Arc<str>),

@@ -37,7 +37,7 @@ impl From<ExtendedCommand> for Command {
 
 impl Command {
     /// The extended command that this one carries. Check for that before matching on the variants.
-    pub fn extended(&self) -> Option<ExtendedCommand> {
+    pub fn as_extended(&self) -> Option<ExtendedCommand> {
         let Command::SetLimits(json) = self else { return None };
         serde_json::from_str(json).ok()
     }

@@ -17,7 +17,7 @@ use crate::Command;
 
 /// A command that is newer than [`Command`], which can't grow because callers match it exhaustively.
 ///
-/// Convert it with `into` to use it wherever a [`Command`] goes, and get it back with [`Command::extended`]. A program that
+/// Convert it with `into` to use it wherever a [`Command`] goes, and get it back with [`Command::as_extended`]. A program that
 /// records a world's interventions and replays them therefore gets the same run, even if it doesn't know this type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
@@ -32,7 +32,7 @@ const NAMES: &[&str] = &["set_arrival_rate"];
 
 impl Serialize for Command {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self.extended() {
+        match self.as_extended() {
             Some(extended) => extended.serialize(serializer),
             // This is the derived function, which `remote = "Self"` makes inherent.
             None => Command::serialize(self, serializer),

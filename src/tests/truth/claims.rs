@@ -226,7 +226,7 @@ const SETTLED: &[&str] = &[
 
 pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
     let (caption, is_followed) = (oracle.caption, your_job::is_followed(oracle));
-        if is_followed {
+    if is_followed {
         your_job::check_wait(oracle)?;
     }
     if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
@@ -235,8 +235,7 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
             if is_followed && your_job::quotes_scheduler(oracle, text) {
                 continue;
             }
-            clauses(text).iter()
-                .try_for_each(|clause| judge(oracle, clause, may_explain))?;
+            clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
     if !super::quotas::is_lead_true(oracle) || !super::nvl72::is_lead_true(oracle) {
@@ -253,12 +252,15 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
     let of_scene = match oracle.caption.topic {
         Topic::Lent | Topic::Reclaimed | Topic::Sharing => super::quotas::CLAIMS,
         Topic::Racks(_) => super::nvl72::CLAIMS,
-Topic::YourJob(_) | Topic::YourChoice => your_job::CLAIMS,
+        Topic::YourJob(_) | Topic::YourChoice => your_job::CLAIMS,
         _ => &[],
     };
     // In the usual captions, the visitor's job is a job like any other.
-    let yours =
-        oracle.world.names().yours.filter(|job| of_scene.is_empty() && oracle.world.cluster_state().job(*job).is_some());
+    let yours = oracle
+        .world
+        .names()
+        .yours
+        .filter(|job| of_scene.is_empty() && oracle.world.cluster_state().job(*job).is_some());
     let clause = &yours.map_or(clause.to_owned(), |job| clause.replace("your job", &format!("job {job}")));
     let mut claims = [of_scene, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {

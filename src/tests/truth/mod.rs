@@ -5,8 +5,8 @@
 mod claims;
 mod nvl72;
 mod oracle;
-mod your_job;
 mod quotas;
+mod your_job;
 
 use std::time::Duration;
 
@@ -63,8 +63,8 @@ impl Visit {
         self.app.app.world().resource()
     }
 
-    fn scene(&self) -> &SceneView {
-        &self.app.app.world().resource::<Shown>().page.as_ref().unwrap().scene
+    fn scene(&self) -> SceneView {
+        self.app.app.world().resource::<Shown>().page.as_ref().unwrap().scene.clone()
     }
 
     /// For each control of the scene, the intents that it can send.

@@ -13,7 +13,6 @@ use switchyard_view::scenes::{Lead, SceneControl, SceneView};
 use super::Visit;
 use super::claims::{Claim, count, is_at, number};
 use super::oracle::Oracle;
-use crate::situation::Observed;
 
 const COMPLETED: JobState = JobState::Finished(Outcome::Completed);
 
@@ -97,12 +96,6 @@ fn idle(oracle: &Oracle<'_>, nodes: &[NodeId]) -> usize {
 fn held(oracle: &Oracle<'_>, nodes: &[NodeId]) -> usize {
     let job = yours(oracle.world);
     job.placement.nodes().filter(|node| job.state == JobState::Running && nodes.contains(node)).count()
-}
-
-impl Visit {
-    pub(super) fn scene(&self) -> SceneView {
-        self.app.app.world().resource::<Observed>().scene.clone()
-    }
 }
 
 fn settled(visit: &mut Visit) -> Lead {

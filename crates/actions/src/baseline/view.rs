@@ -201,7 +201,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
     };
     match commands[..] {
-        [only] if matches!(only.extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
+        [only] if matches!(only.as_extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
             ["with the new load", "with the old load"].map(str::to_owned)
         }
         [Command::SetBackfill(true)] => with("backfill"),

@@ -211,7 +211,7 @@ impl World {
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
-            _ if let Some(command) = command.extended() => extended::check(&command)?,
+            _ if let Some(command) = command.as_extended() => extended::check(&command)?,
             Command::FailLeaf(rack) | Command::RestoreLeaf(rack) if rack.0 >= racks => {
                 return Err(CommandError::NoSuchRack { rack: *rack, racks });
             }
@@ -288,7 +288,7 @@ impl World {
         self.check_request(command)?;
         let context = &mut self.context;
         match command {
-            _ if let Some(command) = command.extended() => self.execute_extended(&command),
+            _ if let Some(command) = command.as_extended() => self.execute_extended(&command),
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
             Command::SetScript(text) => self.set_script(text)?,

@@ -33,10 +33,10 @@ fn it_is_stored_under_its_own_name() {
         (Command::from(ExtendedCommand::SetArrivalRate(120)), r#"{"set_arrival_rate":120}"#);
     assert_eq!(serde_json::to_string(&command).unwrap(), json);
     assert_eq!(
-        serde_json::from_str::<Command>(json).unwrap().extended(),
+        serde_json::from_str::<Command>(json).unwrap().as_extended(),
         Some(ExtendedCommand::SetArrivalRate(120))
     );
-    assert_eq!(Command::SetLimits("exact".into()).extended(), None);
+    assert_eq!(Command::SetLimits("exact".into()).as_extended(), None);
 }
 
 #[test]

@@ -22,7 +22,7 @@ impl ScriptState {
     pub fn caption(&self, world: &World, is_open: bool, is_playing: bool) -> Option<Caption> {
         let is_latest = match world.interventions().last().map(|act| &act.command) {
             None | Some(Command::SetScript(_)) => true,
-            Some(command) if command.extended().is_some() => false,
+            Some(command) if command.as_extended().is_some() => false,
             Some(Command::SetBackfill(_) | Command::SetLimits(_)) => is_open,
             Some(_) => false,
         };
