@@ -1,4 +1,4 @@
-//! Sorts a module's functions so that similar ones are neighbors, which makes the compressed download smaller.
+//! Makes the download smaller: removes a module's duplicate functions, and sorts the rest so that similar ones are neighbors.
 //!
 //! wasm-bindgen sorts them by size. Sorting by name brings together the copies of each generic function.
 
@@ -8,23 +8,29 @@ use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module, NameMap, NameSection};
 use wasmparser::{CodeSectionReader, FunctionSectionReader, NameSectionReader, Parser};
 
+use crate::duplicates::{Code, originals};
 use crate::functions::Functions;
 
-/// Returns the sorted module. Only our own functions keep their names, which are for stack traces.
+/// Returns the sorted module. Only our own functions keep their names, which are for stack traces. There, a removed
+/// function appears under the name of the one that replaced it.
 pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let functions = Functions::of(module)?;
+    let mut code = Vec::new();
+    for ((_, body), &type_index) in functions.defined().zip(&functions.types) {
+        code.push(Code::read(module, type_index, body)?);
+    }
+    let originals = originals(functions.imported, &code);
     let mut keys = Vec::new();
-    for (index, (name, body)) in functions.defined().enumerate() {
-        let mut opcodes = Vec::new();
-        for operator in body.get_operators_reader()?.into_iter_with_offsets() {
-            opcodes.push(module[operator?.1]);
+    for (position, (name, body)) in functions.defined().enumerate() {
+        let index = functions.imported as usize + position;
+        if originals[index] as usize == index {
+            keys.push((without_hash(name), &code[position].opcodes, body.as_bytes(), position));
         }
-        keys.push((without_hash(name), opcodes, body.as_bytes(), index));
     }
     keys.sort_unstable();
 
     let order: Vec<usize> = keys.iter().map(|&(.., index)| index).collect();
-    let mut new_indexes: Vec<u32> = (0..functions.imported + order.len() as u32).collect();
+    let mut new_indexes = originals.clone();
     let mut names = NameMap::new();
     for (new, &(name, .., old)) in (functions.imported..).zip(&keys) {
         new_indexes[functions.imported as usize + old] = new;
@@ -32,6 +38,7 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
             names.append(new, name);
         }
     }
+    let new_indexes = originals.iter().map(|&original| new_indexes[original as usize]).collect();
     let mut sorted = Module::new();
     Renumbering { order, new_indexes, names }.parse_core_module(&mut sorted, Parser::new(0), module)?;
     Ok(sorted.finish())
@@ -43,7 +50,7 @@ fn without_hash(name: &str) -> &str {
 }
 
 struct Renumbering {
-    /// The old position of each defined function, in the new order.
+    /// The old position of each function that is kept, in the new order.
     order: Vec<usize>,
     /// By old index, including imported functions.
     new_indexes: Vec<u32>,
@@ -92,6 +99,24 @@ impl Reencode for Renumbering {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
+
+    #[test]
+    fn an_export_moves_from_a_duplicate_to_its_original() {
+        let start: &[u8] = b"\0asm\x01\0\0\0\x01\x05\x01\x60\0\x01\x7f";
+        let module: [&[u8]; 4] = [
+            start,
+            b"\x03\x04\x03\0\0\0",      // three functions
+            b"\x07\x05\x01\x01f\0\x02", // of which the last is exported
+            b"\x0a\x10\x03\x04\0\x41\x07\x0b\x04\0\x41\x08\x0b\x04\0\x41\x07\x0b", // return 7, 8 and 7
+        ];
+        let folded: [&[u8]; 4] = [
+            start,
+            b"\x03\x03\x02\0\0",
+            b"\x07\x05\x01\x01f\0\0",
+            b"\x0a\x0b\x02\x04\0\x41\x07\x0b\x04\0\x41\x08\x0b",
+        ];
+        assert_eq!(sort_functions(&module.concat()).unwrap(), folded.concat());
+    }
 
     #[test]
     fn calls_and_exports_follow_the_functions_that_move() {
