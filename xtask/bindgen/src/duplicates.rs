@@ -13,7 +13,7 @@ pub(crate) struct Code {
     pub(crate) opcodes: Vec<u8>,
     type_index: u32,
     /// The locals and instructions, without the operands of calls.
-    bytes: Vec<u8>,
+    pub(crate) bytes: Vec<u8>,
     callees: Vec<u32>,
 }
 

@@ -1,6 +1,7 @@
 //! Makes the download smaller: removes a module's duplicate functions, and sorts the rest so that similar ones are neighbors.
 //!
-//! wasm-bindgen sorts them by size. Sorting by name brings together the copies of each generic function.
+//! wasm-bindgen sorts them by size. Sorting by name brings together the copies of each generic function, and the
+//! implementations of each trait method.
 
 use std::convert::Infallible;
 
@@ -24,7 +25,8 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     for (position, (name, body)) in functions.defined().enumerate() {
         let index = functions.imported as usize + position;
         if originals[index] as usize == index {
-            keys.push((without_hash(name), &code[position].opcodes, body.as_bytes(), position));
+            let (name, Code { opcodes, bytes, .. }) = (without_hash(name), &code[position]);
+            keys.push((family(name), opcodes, bytes, name, body.as_bytes(), position));
         }
     }
     keys.sort_unstable();
@@ -32,7 +34,7 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let order: Vec<usize> = keys.iter().map(|&(.., index)| index).collect();
     let mut new_indexes = originals.clone();
     let mut names = NameMap::new();
-    for (new, &(name, .., old)) in (functions.imported..).zip(&keys) {
+    for (new, &(.., name, _, old)) in (functions.imported..).zip(&keys) {
         new_indexes[functions.imported as usize + old] = new;
         if name.contains("switchyard") {
             names.append(new, name);
@@ -42,6 +44,16 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let mut sorted = Module::new();
     Renumbering { order, new_indexes, names }.parse_core_module(&mut sorted, Parser::new(0), module)?;
     Ok(sorted.finish())
+}
+
+/// The name without the type that implements the trait, or that is dropped.
+fn family(name: &str) -> &str {
+    const DROP: &str = "core::ptr::drop_in_place";
+    match name.rsplit_once(" as ") {
+        _ if name.starts_with(DROP) => DROP,
+        Some((_, method)) if name.starts_with('<') => method,
+        _ => name,
+    }
 }
 
 fn without_hash(name: &str) -> &str {
