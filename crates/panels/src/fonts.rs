@@ -38,17 +38,24 @@ mod tests {
     use egui::epaint::text::{Fonts, TextOptions};
     use egui::{Color32, FontId};
 
-    #[test]
-    fn other_alphabets_get_room() {
+    fn width(text: &str) -> u32 {
         let mut fonts = Fonts::new(TextOptions::default(), super::definitions());
         let mut fonts = fonts.with_pixels_per_point(1.0);
-        let mut width = |text: &str| {
-            fonts
-                .layout_no_wrap(text.to_owned(), FontId::proportional(100.0), Color32::WHITE)
-                .size()
-                .x
-                .round() as u32
-        };
-        assert_eq!(["视觉", "Да", "ęł"].map(&mut width), [200, 116, 96]);
+        fonts.layout_no_wrap(text.to_owned(), FontId::proportional(100.0), Color32::WHITE).size().x.round()
+            as u32
+    }
+
+    /// The expected widths are those of the real harfrust 0.12, for which `patches/harfrust` stands in.
+    #[test]
+    fn letters_are_kerned_and_marks_take_no_room() {
+        assert_eq!(
+            ["AVATAR", "To 7.", "Type, Yay", "a\u{ad}b", "مَرحبا"].map(width),
+            [317, 196, 381, 101, 230]
+        );
+    }
+
+    #[test]
+    fn other_alphabets_get_room() {
+        assert_eq!(["视觉", "Да", "ęł"].map(width), [200, 116, 96]);
     }
 }
