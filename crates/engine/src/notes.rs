@@ -48,7 +48,7 @@ pub fn percent(share: f64) -> String {
 pub fn cut_off(workload: &str, cut_off: &CutOff, fleet: &Fleet) -> Option<String> {
     (cut_off.share() >= WARNING_SHARE).then(|| {
         format!(
-            "{workload}: time limits cut off {} and {} of the {}. The results exclude that work; use --overrun extend to let every job finish.",
+            "{workload}: time limits cut off {} and {} of the {}. The results exclude that work; use --overrun=extend to let every job finish.",
             counted(cut_off.jobs, "job"),
             percent(cut_off.share()),
             unit(fleet)

@@ -43,7 +43,7 @@ fn warning(load: f64, repeated: f64, resource: Resource) -> Option<String> {
         format!(
             "Evictions overload the cluster. So far they have added {added_percent:.0}% to the jobs' {}-hours, which \
              raises the load from {load_percent:.0}% to {raised_percent:.0}%.\n\
-             The queue is likely to keep growing, which slows the replay down. Try --reclaim off, --checkpoint or a \
+             The queue is likely to keep growing, which slows the replay down. Try --reclaim=off, --checkpoint or a \
              lower --load.",
             if resource == Resource::Gpus { "GPU" } else { "CPU" }
         )

@@ -1,4 +1,7 @@
 //! Respells the flags in the engine's messages for callers that pass keywords.
+//!
+//! This goes by syntax, and never by the words around a flag. A message must join a plain word to its flag, as in
+//! `--overrun=extend`. It must put another program's flag in backticks if a keyword has the same name.
 
 use std::sync::OnceLock;
 
@@ -10,10 +13,6 @@ const OPTIONS: &str = "generate overrun scenario resize events reservations sche
     utc-offset draws effort drain resume cancel hold release top time-limit move jobs";
 /// Those that take no value.
 const SWITCHES: &str = "scale calibrate keep-running skip-damaged no-remedies";
-/// The plain words that messages give as values. Any other such word after a flag continues the sentence.
-const WORDS: &str = "on off extend kill typical mixed yard training qos multifactor";
-/// The flags that follow these words belong to another program.
-const PROGRAMS: &str = "sacct sacctmgr squeue scontrol sinfo sbatch srun qhist kubectl kube-scheduler flag";
 
 static TRUE: OnceLock<&str> = OnceLock::new();
 
@@ -36,7 +35,7 @@ pub(crate) fn in_notes(notes: impl IntoIterator<Item = String>) -> Vec<String> {
     notes.into_iter().map(respell).collect()
 }
 
-/// Turns `--nodes 16` into `nodes=16`, and `--slurm-conf` into `slurm_conf`. Quoted text and other programs' flags stay.
+/// Turns `--nodes 16` into `nodes=16`, and `--slurm-conf` into `slurm_conf`. Quoted text and unknown flags stay.
 pub(crate) fn in_message(message: &str) -> String {
     let (mut done, mut rest) = (String::new(), message);
     while let Some(at) = rest.find("--") {
@@ -73,15 +72,12 @@ fn is_keyword(flag: &str) -> bool {
 fn is_ours(before: &str) -> bool {
     let line = before.rsplit('\n').next().unwrap_or("");
     let is_quoted = ['"', '`'].iter().any(|quote| line.matches(*quote).count() % 2 == 1);
-    let mut earlier =
-        line.split_whitespace().rev().skip_while(|word| word.starts_with("--") && !word.ends_with(','));
-    (line.is_empty() || line.ends_with([' ', '(']))
-        && !is_quoted
-        && earlier.next().is_none_or(|word| !is_among(word, PROGRAMS))
+    (line.is_empty() || line.ends_with([' ', '('])) && !is_quoted
 }
 
 /// The value that follows a flag, if any does, and the text after it.
 fn value_at(text: &str) -> Option<(&str, &str)> {
+    let is_joined = text.starts_with('=');
     let text = text.strip_prefix([' ', '='])?;
     if let Some(quoted) = text.strip_prefix('\'') {
         return quoted.split_once('\'');
@@ -89,7 +85,7 @@ fn value_at(text: &str) -> Option<(&str, &str)> {
     let word = text.split(char::is_whitespace).next()?.trim_end_matches(['.', ',', ';', ':', ')']);
     let is_value = word.contains(|c: char| c.is_ascii_digit() || matches!(c, '=' | ','))
         || word.len() > 1 && word.bytes().all(|byte| byte.is_ascii_uppercase())
-        || is_among(word, WORDS);
+        || is_joined;
     (is_value && !word.starts_with(['(', '"']) && !word.starts_with("--")).then(|| text.split_at(word.len()))
 }
 
@@ -109,7 +105,7 @@ mod tests {
                 "Use scale=true, or slurm_conf=\"FILE\" (repair=0)",
             ),
             (
-                "use --overrun extend to go on, or --seeds 0..9.",
+                "use --overrun=extend to go on, or --seeds 0..9.",
                 "use overrun=\"extend\" to go on, or seeds=\"0..9\".",
             ),
             ("Use --partitions '*=NAME' or --load 90%gpu", "Use partitions=\"*=NAME\" or load=\"90%gpu\""),
@@ -117,6 +113,7 @@ mod tests {
                 "invalid value \"a --nodes\" for --failure_rate: no",
                 "invalid value \"a --nodes\" for failure_rate: no",
             ),
+            ("Use --load on a trace, or --reclaim=on.", "Use load on a trace, or reclaim=\"on\"."),
             ("sacct --parsable2, or set it with --delimiter", "sacct --parsable2, or set it with delimiter"),
         ] {
             assert_eq!(in_message(message), expected);
@@ -131,7 +128,8 @@ mod tests {
     #[test]
     fn other_flags_stay() {
         for message in [
-            "export it with sacct --allusers --delimiter=, --format=ALL",
+            "export it with sacct --allusers --parsable2 --format=ALL, or `sacct --delimiter=,`",
+            "squeue --json, qhist --csv or kube-scheduler --config",
             "With --switches=2, it would fit. Or change --segment.",
             "can't read my--nodes.csv; use `switchyard sweep --vary --nodes` -- or ---",
         ] {

@@ -96,7 +96,7 @@ impl ResolvedRun {
         if self.cluster.conditions.hardware.is_none() && has_profiles {
             session.say("The jobs have profiles, which only affect their speed with --hardware.".to_owned());
         } else if spec.hardware().is_some() && spec.profiles.is_none() && !has_profiles {
-            let note = "No job has a profile, so placement doesn't affect speed. Use --profiles mixed to assign profiles.";
+            let note = "No job has a profile, so placement doesn't affect speed. Use --profiles=mixed to assign profiles.";
             session.say(note.to_owned());
         }
     }
@@ -109,7 +109,7 @@ impl ResolvedRun {
             && needs_every_node(&self.fleet, workload);
         if is_needed {
             let note = "The job needs every node, so failed nodes are assumed to be replaced immediately (--repair 0). \
-                        Use --repair typical to wait for repairs.";
+                        Use --repair=typical to wait for repairs.";
             session.say(note.to_owned());
             self.cluster.conditions.reliability.repair = Repair::Fixed(SimDuration::ZERO);
         }

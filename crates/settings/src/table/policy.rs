@@ -138,5 +138,5 @@ fn without_multifactor(run: &Usage<'_>) -> Option<&'static str> {
         .order
         .multifactor()
         .is_none()
-        .then_some("the policy doesn't use multifactor priority (--order multifactor)")
+        .then_some("the policy doesn't use multifactor priority (--order=multifactor)")
 }

@@ -90,5 +90,5 @@ pub static SEED: Setting = Setting {
 
 fn without_training_run(run: &Usage<'_>) -> Option<&'static str> {
     let is_training = run.jobs == JobOrigin::Mix && run.spec.mix == Some(MixKind::Training);
-    (!is_training).then_some("the workload has no training run (--mix training)")
+    (!is_training).then_some("the workload has no training run (--mix=training)")
 }
