@@ -29,13 +29,16 @@ pub(super) const EXAMINED: SimDuration = SimDuration::from_secs(300);
 const LIMIT_CHECK_PERIOD: SimDuration = SimDuration::from_secs(30);
 
 /// Something that the forecast for a job doesn't know.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Unknown {
     pub kind: UnknownKind,
     pub sentence: String,
     /// The command whose output would supply the missing facts.
     pub command: Option<String>,
+    /// Whether the start follows the assumed end of a job. Only the headline needs this, which is worded where the files are read.
+    #[serde(skip)]
+    pub(super) is_guessed_start: bool,
 }
 
 /// In order of importance.
@@ -58,7 +61,12 @@ pub enum UnknownKind {
 impl Unknown {
     /// `command` may be empty.
     pub(super) fn new(kind: UnknownKind, sentence: String, command: &str) -> Self {
-        Unknown { kind, sentence, command: (!command.is_empty()).then(|| command.to_owned()) }
+        Unknown {
+            kind,
+            sentence,
+            command: (!command.is_empty()).then(|| command.to_owned()),
+            is_guessed_start: false,
+        }
     }
 
     pub(super) const fn rules_out_a_start_time(&self) -> bool {
@@ -112,6 +120,8 @@ pub(super) struct Evidence {
     pub(super) lacks_jobs: bool,
     /// Sentences about the jobs in the files that couldn't be read.
     pub(super) unread_jobs: Vec<String>,
+    /// The assumptions that make the whole forecast unreliable.
+    pub(super) cautions: Vec<String>,
     pub(super) stuck_pods: StuckPods,
     /// How many running jobs only stand for what unlisted jobs are using.
     pub(super) placeholders: usize,
@@ -156,6 +166,7 @@ impl Evidence {
             stuck_pods: StuckPods::default(),
             lacks_jobs: !snapshot.lists_jobs && !snapshot.kubernetes,
             unread_jobs: snapshot.unread_jobs.clone(),
+            cautions: snapshot.cautions.clone(),
             lacks_submit_times: !snapshot.lists_submit_times,
             placeholders: snapshot.reported.values().filter(|job| job.hidden).count(),
             assumed_sizes: jobs_where(|job| !job.size_given),
@@ -176,7 +187,8 @@ impl Evidence {
                 GapKind::Incomplete => UnknownKind::Incomplete,
                 _ => UnknownKind::Missing,
             };
-            let unknown = Unknown { kind, sentence: gap.sentence.clone(), command: gap.command.clone() };
+            let unknown =
+                Unknown::new(kind, gap.sentence.clone(), gap.command.as_deref().unwrap_or_default());
             evidence.add(unknown, gap.jobs.clone());
         }
         evidence

@@ -2,7 +2,6 @@
 
 use switchyard_model::{JobId, JobSpec, SharedSort, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
 use super::forecaster::Queued;
@@ -366,6 +365,6 @@ pub(super) fn cautions(
     } else {
         findings.focus.is_none() || !has_no_times(findings)
     };
-    let of_files = live.assumptions.iter().filter(|said| is_relevant && is_caution(said)).cloned();
+    let of_files = live.evidence.cautions.iter().filter(|_| is_relevant).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()
 }

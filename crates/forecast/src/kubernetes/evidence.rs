@@ -24,7 +24,7 @@ const QUOTED_CHARS: usize = 200;
 
 /// What is unknown, and for which pending pods.
 #[derive(Default)]
-pub(super) struct Found(BTreeMap<(UnknownKind, String, String), Vec<JobId>>);
+pub(super) struct Found(BTreeMap<Unknown, Vec<JobId>>);
 
 impl Found {
     pub(super) fn add(
@@ -34,7 +34,13 @@ impl Found {
         command: &str,
         jobs: impl IntoIterator<Item = JobId>,
     ) {
-        self.0.entry((kind, sentence, command.to_owned())).or_default().extend(jobs);
+        self.0.entry(Unknown::new(kind, sentence, command)).or_default().extend(jobs);
+    }
+
+    pub(super) fn add_guessed_start(&mut self, job: JobId) {
+        let sentence = "It is waiting for jobs that have no deadline, so its start time is a guess.";
+        let unknown = Unknown::new(UnknownKind::Missing, sentence.to_owned(), "");
+        self.0.entry(Unknown { is_guessed_start: true, ..unknown }).or_default().push(job);
     }
 
     /// `subject` is what has the caveat: a pod or a job.
@@ -91,8 +97,7 @@ pub(super) fn unknowns(
         about_obstacles(live, pods, outcome, &mut found);
         about_nodes(live, pods, &mut found);
     }
-    let all = found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty());
-    all.map(|((kind, sentence, command), jobs)| (Unknown::new(kind, sentence, &command), jobs)).collect()
+    found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty()).collect()
 }
 
 pub(super) fn describe_command(label: &str) -> String {
@@ -115,7 +120,7 @@ pub(super) fn other_schedulers(pods: &Pods) -> Option<Unknown> {
 
 fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let (state, all) = (&pods.state, || live.waiting().map(|spec| spec.id));
-    if let Some(Unknown { kind, sentence, command }) = other_schedulers(pods) {
+    if let Some(Unknown { kind, sentence, command, .. }) = other_schedulers(pods) {
         found.add(kind, sentence, &command.unwrap_or_default(), all());
     }
     for note in &state.notes {

@@ -152,6 +152,7 @@ pub(super) fn snapshot(
         kubernetes: input.kubernetes,
         pods,
         assumptions: Vec::new(),
+        cautions: Vec::new(),
         gaps: Vec::new(),
         unread_jobs: std::mem::take(&mut assumptions.unread_jobs),
         lists_jobs: input.has_queue,
@@ -179,6 +180,7 @@ pub(super) fn snapshot(
     input.exact.apply_to_jobs(&mut snapshot, &own, assumptions);
     snapshot.gaps = assumptions.gaps.resolve(&snapshot, &queue, (&own, site));
     snapshot.assumptions = assumptions.sentences();
+    snapshot.cautions = assumptions.cautions();
     Ok(snapshot)
 }
 

@@ -14,9 +14,22 @@ pub(super) struct Assumptions {
     pub(super) unused_nodes: Vec<String>,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Sentence {
+    pub(super) text: &'static str,
+    /// Whether it makes the whole forecast unreliable.
+    pub(super) is_caution: bool,
+}
+
+impl From<&'static str> for Sentence {
+    fn from(text: &'static str) -> Self {
+        Sentence { text, is_caution: false }
+    }
+}
+
 #[derive(Debug)]
 struct Assumption {
-    sentence: &'static str,
+    sentence: Sentence,
     examples: Vec<String>,
     more: u64,
     of_jobs: bool,
@@ -24,20 +37,20 @@ struct Assumption {
 
 impl Assumptions {
     /// Records an assumption about the whole snapshot. Omit the sentence's final period.
-    pub(super) fn say(&mut self, sentence: &'static str) {
+    pub(super) fn say(&mut self, sentence: impl Into<Sentence>) {
         self.about(sentence, "");
     }
 
     /// Records an assumption about one node or name.
-    pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
+    pub(super) fn about(&mut self, sentence: impl Into<Sentence>, example: &str) {
         if !self.unused_nodes.iter().any(|node| node == example) {
-            self.add(sentence, example, false);
+            self.add(sentence.into(), example, false);
         }
     }
 
     /// Records an assumption about one job, marked so that its ID doesn't read as a count.
-    pub(super) fn about_job(&mut self, sentence: &'static str, label: &str) {
-        self.add(sentence, label, true);
+    pub(super) fn about_job(&mut self, sentence: impl Into<Sentence>, label: &str) {
+        self.add(sentence.into(), label, true);
     }
 
     /// Something that belongs in the headline of the affected jobs. `command` supplies the missing facts, and may be empty.
@@ -60,7 +73,7 @@ impl Assumptions {
         self.gap(GapKind::Unmodeled, affects, &format!("The simulation doesn't model {what}"), "");
     }
 
-    fn add(&mut self, sentence: &'static str, example: &str, of_jobs: bool) {
+    fn add(&mut self, sentence: Sentence, example: &str, of_jobs: bool) {
         let place = self.all.iter().position(|known| known.sentence == sentence).unwrap_or_else(|| {
             self.all.push(Assumption { sentence, examples: Vec::new(), more: 0, of_jobs });
             self.all.len() - 1
@@ -76,16 +89,24 @@ impl Assumptions {
     }
 
     pub(super) fn sentences(&self) -> Vec<String> {
-        let sentence = |Assumption { sentence, examples, more, of_jobs }: &Assumption| {
-            let noun = match (examples.len(), of_jobs) {
-                (0, _) => return format!("{sentence}."),
-                (_, false) => "",
-                (1, true) => "job ",
-                (_, true) => "jobs ",
-            };
-            let more = if *more > 0 { format!(" and {more} more") } else { String::new() };
-            format!("{sentence} ({noun}{}{more}).", examples.join(", "))
+        self.all.iter().map(Assumption::words).collect()
+    }
+
+    pub(super) fn cautions(&self) -> Vec<String> {
+        self.all.iter().filter(|one| one.sentence.is_caution).map(Assumption::words).collect()
+    }
+}
+
+impl Assumption {
+    fn words(&self) -> String {
+        let Assumption { sentence: Sentence { text: sentence, .. }, examples, more, of_jobs } = self;
+        let noun = match (examples.len(), of_jobs) {
+            (0, _) => return format!("{sentence}."),
+            (_, false) => "",
+            (1, true) => "job ",
+            (_, true) => "jobs ",
         };
-        self.all.iter().map(sentence).collect()
+        let more = if *more > 0 { format!(" and {more} more") } else { String::new() };
+        format!("{sentence} ({noun}{}{more}).", examples.join(", "))
     }
 }

@@ -261,16 +261,17 @@ impl Planner<'_> {
         for (applies, sentence) in [
             (
                 choices.len() > 1 && !record.has("Partition"),
-                "Pending jobs whose partition isn't listed are assigned to the least busy partition",
+                "Pending jobs whose partition isn't listed are assigned to the least busy partition".into(),
             ),
             (asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0, cautions::NO_SIZES),
             (
                 asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),
-                "GPU counts that don't divide evenly among a job's nodes are rounded up",
+                "GPU counts that don't divide evenly among a job's nodes are rounded up".into(),
             ),
             (
                 matches!(spec.shape, Shape::Tasks { .. }) && row.request.per_node[MEMORY].is_some(),
-                "For jobs that can run on any number of nodes, memory per node is divided among the tasks",
+                "For jobs that can run on any number of nodes, memory per node is divided among the tasks"
+                    .into(),
             ),
         ] {
             if applies {

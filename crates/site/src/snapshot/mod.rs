@@ -239,6 +239,8 @@ pub struct ClusterSnapshot {
     pub pods: Option<crate::kubernetes::ClusterState>,
     /// The assumptions that were made where the files lack information, each as one sentence.
     pub assumptions: Vec<String>,
+    /// Those of the assumptions that are important enough to show next to every result.
+    pub cautions: Vec<String>,
     /// What may make the forecast wrong for particular pending jobs.
     pub gaps: Vec<Gap>,
     /// A sentence for each part of the files that has jobs that couldn't be read.

@@ -12,10 +12,6 @@ use crate::UnknownKind;
 use crate::evidence::EXAMINED;
 use crate::play::Played;
 
-/// The sentence for a start that follows the assumed end of a job.
-pub(super) const GUESSED: &str =
-    "It is waiting for jobs that have no deadline, so its start time is a guess.";
-
 /// What kind of obstacle a scheduler's message names, if that is clear.
 pub(super) fn reported_obstacle(message: &str) -> Option<StepKind> {
     let message = message.to_ascii_lowercase();
@@ -185,7 +181,7 @@ impl<'a> QueuedCluster<'a> {
                 }
             }
             if by_deadlines.guessed.contains_key(&id) {
-                found.add(UnknownKind::Missing, GUESSED.to_owned(), "", [id]);
+                found.add_guessed_start(id);
             }
         }
     }

@@ -9,7 +9,7 @@ use switchyard_queues::{StepKind, Verdict};
 use switchyard_workload::kubernetes::{Caveat, QueuedJob};
 
 use super::QueuedCluster;
-use super::evidence::{GUESSED, is_about_volume, reported_obstacle};
+use super::evidence::{is_about_volume, reported_obstacle};
 use super::prerequisites::Prerequisites;
 use crate::answer::Findings;
 use crate::kubernetes::causes;
@@ -124,7 +124,7 @@ impl QueuedCluster<'_> {
     }
 
     fn is_guessed(findings: &Findings<'_>, job: JobId) -> bool {
-        findings.unknowns_of(job).iter().any(|unknown| unknown.sentence == GUESSED)
+        findings.unknowns_of(job).iter().any(|unknown| unknown.is_guessed_start)
     }
 
     /// Whether only the scheduler's own message explains why a job is pending, and that is about a volume.
@@ -176,7 +176,7 @@ impl QueuedCluster<'_> {
             |(place, unknown): &(usize, &Unknown)| *place < NAMED || unknown.kind == UnknownKind::Unmodeled;
         let unknowns =
             findings.unknowns_of(id).iter().enumerate().filter(is_named).map(|(_, unknown)| unknown);
-        let unknowns = unknowns.filter(|unknown| unknown.sentence != GUESSED);
+        let unknowns = unknowns.filter(|unknown| !unknown.is_guessed_start);
         sentences.extend(unknowns.map(Unknown::words));
         if !is_stuck {
             sentences.extend(self.stalled_obstacles(id).and_then(|jobs| self.held_up_by(&jobs)));
@@ -323,9 +323,8 @@ impl QueuedCluster<'_> {
         }
         let unknowns =
             jobs().flat_map(|job| findings.unknowns_of(job).iter().map(move |unknown| (job, unknown)));
-        let worst = unknowns
-            .filter(|(_, unknown)| unknown.sentence != GUESSED)
-            .min_by_key(|(_, unknown)| unknown.kind);
+        let worst =
+            unknowns.filter(|(_, unknown)| !unknown.is_guessed_start).min_by_key(|(_, unknown)| unknown.kind);
         parts.extend(worst.map(|(job, unknown)| {
             if jobs().all(|other| findings.unknowns_of(other).contains(unknown)) {
                 unknown.words()
