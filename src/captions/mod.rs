@@ -143,7 +143,7 @@ fn notice_interruptions(
         && now.course == before.course;
     captions.is_interrupted |= looks_away || jumped || acted || selects || dismisses;
     if let Some(Notice(text)) = notices.read().last() {
-        let notice = Caption::of_text(Topic::Notice, text);
+        let notice = Caption::of_notice(text);
         let secs = notice.reading_secs().max(4.0);
         (captions.notice, captions.is_interrupted) = (Some((notice, secs)), true);
     }
@@ -223,8 +223,7 @@ fn narrate(
     }
 
     let before = captions.shown().clone();
-    let is_of_script = [before.topic, wanted.topic].contains(&Topic::Script) && before.title != wanted.title;
-    let interrupts = std::mem::take(&mut captions.is_interrupted) || is_of_script;
+    let interrupts = std::mem::take(&mut captions.is_interrupted);
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
     let caption = captions.shown();
     simulation.playback.is_held = is_selected && caption.topic.follows_run();
@@ -232,7 +231,9 @@ fn narrate(
         simulation.playback.make_time_to_read(caption.lifetime);
     }
     let is_story = page.0.captions() && caption.topic.is_announced();
-    if is_new && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
+    // A script's results and errors all have one topic.
+    let is_news = is_new || caption.topic == Topic::Script;
+    if is_news && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
         spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
     if (*caption != before || rings_changed) && !observed.is_changed() {

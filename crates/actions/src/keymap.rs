@@ -104,6 +104,11 @@ impl Key {
             Key::Home => "Home".to_owned(),
         }
     }
+
+    /// Its name in `aria-keyshortcuts`.
+    pub fn aria_name(self) -> String {
+        if self == Key::Escape { "Escape".to_owned() } else { self.label() }
+    }
 }
 
 /// The intent bound to a key.
@@ -113,9 +118,14 @@ pub fn intent_of(key: Key) -> Option<Intent> {
 
 /// The label of the key for this intent.
 pub fn key_for(intent: &Intent) -> Option<String> {
+    key_of(intent).map(Key::label)
+}
+
+/// The key for this intent.
+pub fn key_of(intent: &Intent) -> Option<Key> {
     // With a selection, the two do the same.
     let intent = if *intent == Intent::CutSelected { &Intent::PartitionDuringWrite } else { intent };
-    ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key.label())
+    ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key)
 }
 
 #[cfg(test)]

@@ -22,14 +22,21 @@ pub(crate) enum Exit {
     Interrupted = 130,
 }
 
+pub(crate) const MEANINGS: [(Exit, &str); 8] = [
+    (Exit::Ok, "success"),
+    (Exit::Usage, "usage error"),
+    (Exit::Input, "an input file is unreadable or invalid"),
+    (Exit::Output, "the output could not be written"),
+    (Exit::NoProgress, "no job could run, or the simulation stalled with jobs pending"),
+    (Exit::Violation, "an invariant was violated (please report this as a bug)"),
+    (Exit::Unmet, "an expectation was not met, or a disabled safety rule went undetected"),
+    (Exit::Interrupted, "interrupted"),
+];
+
 /// For `--help`.
-pub(crate) const HELP: &str = "\
-Exit codes:
-    0  success
-    2  usage error
-    3  an input file is unreadable or invalid
-    4  the output could not be written
-    5  no job could run, or the simulation stalled with jobs pending
-    6  an invariant was violated (please report this as a bug)
-    7  an expectation was not met, or a disabled safety rule went undetected
-  130  interrupted";
+pub(crate) fn help() -> String {
+    format!(
+        "Exit codes:{}",
+        MEANINGS.map(|(exit, meaning)| format!("\n{:>5}  {meaning}", exit as u8)).concat()
+    )
+}

@@ -141,8 +141,7 @@ impl<'a> Control<'a> {
         out: &mut Outbox,
     ) -> Response {
         // The id follows the intent and not the words, so that Play keeps the focus when it becomes Pause.
-        let response =
-            self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(key_for(&intent).as_deref());
+        let response = self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(&intent);
         let response = if about.is_empty() { response } else { response.explained(&tooltip(about, &intent)) };
         if response.clicked() {
             out.push(intent);
@@ -274,7 +273,7 @@ pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>
 pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outbox) -> Response {
     let key = key_for(&intent).filter(|_| has_keys(ui));
     let button = egui::Button::new(label).right_text(muted(ui, key.as_deref().unwrap_or_default()));
-    let response = ui.add(button).named(|| label.to_owned()).shortcut(key.as_deref());
+    let response = ui.add(button).named(|| label.to_owned()).shortcut(&intent);
     if response.clicked() {
         out.push(intent);
         ui.close();

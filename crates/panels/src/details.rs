@@ -5,7 +5,6 @@ use egui::{
     WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::keymap::key_for;
 use switchyard_actions::mark::Mark;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
@@ -270,11 +269,7 @@ fn views_ui(
         let (intent, cell) = (Intent::OpenTab(*view), take_left(&mut row, width(view)));
         let response = control(view).show(ui, ui.id().with(("view", view.name())), cell);
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, *view == open, view.name()));
-        if response
-            .shortcut(key_for(&intent).as_deref())
-            .on_hover_text(tooltip(view.name(), &intent))
-            .clicked()
-        {
+        if response.shortcut(&intent).on_hover_text(tooltip(view.name(), &intent)).clicked() {
             out.push(intent);
         }
     }

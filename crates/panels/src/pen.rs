@@ -174,7 +174,7 @@ fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Ou
     ui.label("One way").on_hover_text(
         "The isolated hosts can receive messages but can't send any. You can also hold Shift.",
     );
-    if close_button(ui, "Cancel (Esc)").clicked() {
+    if close_button(ui, "Cancel").clicked() {
         out.push(Intent::TakePen(None));
     }
 }

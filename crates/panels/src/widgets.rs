@@ -78,6 +78,7 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
 /// A button that sends an intent and shows its keyboard shortcut, if any.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     button_with_key(ui, Button::new(words), (medium_font(12.0), UiColours::of(ui).muted), intent, out)
+        .named(|| words.to_owned())
 }
 
 /// The page's primary button.
@@ -87,6 +88,7 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
     let text = strong(words, size + 0.5).color(colours.on_accent);
     let button = Button::new(text).fill(GOLD).stroke(Stroke::NONE);
     button_with_key(ui, button, (strong_font(12.0), colours.on_accent), intent, out)
+        .named(|| words.to_owned())
 }
 
 fn button_with_key(
@@ -100,7 +102,7 @@ fn button_with_key(
     if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
         button = button.right_text(RichText::new(key).font(key_font).color(key_color));
     }
-    let response = ui.add(button.wrap_mode(egui::TextWrapMode::Extend)).shortcut(key.as_deref());
+    let response = ui.add(button.wrap_mode(egui::TextWrapMode::Extend)).shortcut(&intent);
     if response.clicked() {
         out.push(intent);
     }
@@ -124,11 +126,11 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
     ui.spacing().interact_size.y < 36.0
 }
 
-/// A square button with a cross, and its words on hover.
+/// A square button with a cross, which does the same as Escape.
 pub(crate) fn close_button(ui: &mut Ui, words: &str) -> Response {
     let side = ui.spacing().interact_size.y.max(28.0);
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::click());
-    let response = response.on_hover_text(words);
+    let response = response.on_hover_text(tooltip(words, &Intent::Dismiss)).shortcut(&Intent::Dismiss);
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, words));
     let visuals = ui.style().interact(&response);
     if response.hovered() || response.has_focus() {
@@ -143,7 +145,7 @@ pub(crate) fn close_button(ui: &mut Ui, words: &str) -> Response {
 
 /// Puts a close button at the right end of a title's row. Returns whether it was pressed.
 pub(crate) fn close_at_right(ui: &mut Ui) -> bool {
-    ui.with_layout(Layout::right_to_left(Align::Center), |ui| close_button(ui, "Close (Esc)").clicked()).inner
+    ui.with_layout(Layout::right_to_left(Align::Center), |ui| close_button(ui, "Close").clicked()).inner
 }
 
 /// A square in the color of an account or a job.

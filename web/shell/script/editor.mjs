@@ -6,6 +6,7 @@ import { withCode } from './markup.mjs';
 
 /**
  * @typedef {object} ScriptError
+ * @property {string | null} hint follows the message
  * @property {string} message
  * @property {string} script the text that has the error
  * @property {number | null} line counted from 1
@@ -97,10 +98,9 @@ export function showSample(script, text) {
 }
 
 /** @param {ScriptError} error */
-function describe({ message, line, replacement }) {
-  const [, first, rest] = message.match(/^(.*?[.?!])\s+(.*)$/s) ?? ['', message, ''];
+function describe({ message, hint, line, replacement }) {
   const place = line ? [make('span', { className: 'place' }, `Line ${line}: `)] : [];
-  const words = make('p', {}, make('b', {}, ...place, ...withCode(first)), ' ', ...withCode(rest));
+  const words = make('p', {}, make('b', {}, ...place, ...withCode(message)), ' ', ...withCode(hint ?? ''));
   const replace = () => {
     const word = faultyWord();
     if (word && replacement) edit(word.start, word.end, replacement);

@@ -49,18 +49,18 @@ pub(crate) struct CompareArgs {
     /// Print the results as JSON
     ///
     /// Times are in seconds, and utilization is a fraction from 0 to 1.
-    #[arg(long, help_heading = "Output")]
+    #[arg(long, help_heading = crate::help::OUTPUT)]
     pub(crate) json: bool,
 
     #[command(flatten)]
     pub(crate) length: show::length::LengthArgs,
 
     /// Also compare every metric from `replay --metrics`
-    #[arg(long, help_heading = "Output")]
+    #[arg(long, help_heading = crate::help::OUTPUT)]
     pub(crate) metrics: bool,
 
     /// Write a self-contained HTML report
-    #[arg(long, value_name = "FILE.html", help_heading = "Output")]
+    #[arg(long, value_name = "FILE.html", help_heading = crate::help::OUTPUT)]
     pub(crate) html: Option<PathBuf>,
 
     #[command(flatten)]

@@ -53,11 +53,11 @@ pub(crate) struct SweepArgs {
     pub(crate) replicates: ReplicateArgs,
 
     /// Write to this file; rerun to resume an interrupted sweep
-    #[arg(short, long, value_name = "FILE.csv", help_heading = "Output")]
+    #[arg(short, long, value_name = "FILE.csv", help_heading = crate::help::OUTPUT)]
     pub(crate) output: Option<PathBuf>,
 
     /// Add a column for every metric from `replay --metrics`
-    #[arg(long, help_heading = "Output")]
+    #[arg(long, help_heading = crate::help::OUTPUT)]
     pub(crate) metrics: bool,
 
     #[command(flatten)]

@@ -7,6 +7,9 @@ use clap::{Command, CommandFactory};
 use crate::commands::Args;
 use crate::exit;
 
+/// The heading of the options that choose what a command prints or writes.
+pub(crate) const OUTPUT: &str = "Output";
+
 /// The options that `-h` shows, for the commands that have too many for one screen.
 const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
     (
@@ -32,7 +35,7 @@ pub(crate) fn command() -> Command {
         .after_help(
             "Run `switchyard <COMMAND> -h` for a summary, or use `--help` for all options and examples.",
         )
-        .after_long_help(format!("{}\n\n{}", examples::OVERVIEW, exit::HELP))
+        .after_long_help(format!("{}\n\n{}", examples::OVERVIEW, exit::help()))
         .mut_subcommands(with_help)
 }
 
@@ -52,7 +55,7 @@ fn with_help(mut command: Command) -> Command {
         let all: Vec<String> = all.iter().map(indented).collect();
         sections.push(format!("Examples:\n{}", all.join("\n\n")));
     }
-    sections.push(exit::HELP.to_owned());
+    sections.push(exit::help());
     if let Some((_, common)) = COMMON_OPTIONS.iter().find(|(of, _)| *of == name) {
         command = command.mut_args(|arg| {
             let is_advanced = arg.get_long().is_some_and(|long| !common.contains(&long));

@@ -101,7 +101,7 @@ fn commands_options_and_exit_codes() {
     let is_shared = |arg: &Arg| {
         let own = row(arg);
         // An option without a heading, such as --json, is easier to find with its command.
-        arg.get_help_heading().is_some_and(|heading| heading != "Output")
+        arg.get_help_heading().is_some_and(|heading| heading != help::OUTPUT)
             && rows.iter().filter(|other| **other == own).count() > 2
     };
     let mut shared = BTreeMap::<_, Vec<_>>::new();
@@ -114,7 +114,7 @@ fn commands_options_and_exit_codes() {
     let shared = shared.into_iter().map(|(heading, rows)| {
         heading.map(|heading| format!("### {heading}\n\n")).unwrap_or_default() + &table(HEADS, rows) + "\n"
     });
-    let codes = exit::HELP.lines().filter_map(|line| line.trim().split_once("  "));
+    let codes = exit::MEANINGS.map(|(exit, meaning)| [(exit as u8).to_string(), meaning.into()]);
     let mut described = BTreeMap::new();
     let parts = [
         (
@@ -122,7 +122,7 @@ fn commands_options_and_exit_codes() {
             commands().map(|command| section(command, &groups, &mut described, is_shared)).collect(),
         ),
         ("shared", shared.collect()),
-        ("exit codes", table(["code", "meaning"], codes.map(|(code, text)| [code.into(), text.into()]))),
+        ("exit codes", table(["code", "meaning"], codes)),
     ];
     assert_current("reference/cli.md", &parts);
 }

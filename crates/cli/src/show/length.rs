@@ -8,11 +8,11 @@ use switchyard_report::brief::Brief;
 #[derive(Debug, clap::Args)]
 pub(crate) struct LengthArgs {
     /// Print all results (the default when the output is redirected)
-    #[arg(long, help_heading = "Output")]
+    #[arg(long, help_heading = crate::help::OUTPUT)]
     full: bool,
 
     /// Print a one-screen summary (the default on a terminal)
-    #[arg(long, conflicts_with_all = ["full", "json", "metrics"], help_heading = "Output")]
+    #[arg(long, conflicts_with_all = ["full", "json", "metrics"], help_heading = crate::help::OUTPUT)]
     brief: bool,
 }
 

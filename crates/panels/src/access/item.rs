@@ -2,7 +2,6 @@
 
 use egui::Rect;
 use egui::accesskit::{Action, Node, Role, Toggled};
-use switchyard_actions::keymap;
 
 /// An element of the page as a screen reader gets it.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,10 +32,8 @@ impl Item {
         if is_text && name.is_empty() {
             return None;
         }
-        let (name, key) =
-            if role == "button" { split_key(name, node.keyboard_shortcut()) } else { (name, None) };
         let mut item = Item::new(id, role, name, rect);
-        item.set("aria-keyshortcuts", key.map(|key| if key == "Esc" { "Escape" } else { key }));
+        item.set("aria-keyshortcuts", node.keyboard_shortcut());
         item.set("aria-description", node.description());
         item.set("aria-disabled", (node.is_disabled() && !is_text).then_some("true"));
         let toggled = node.toggled().map(|toggled| if toggled == Toggled::True { "true" } else { "false" });
@@ -119,12 +116,4 @@ fn role(node: &Node) -> Option<&'static str> {
         Role::Group => "group",
         _ => return None,
     })
-}
-
-/// Splits a label such as `Heal H` or `Pause (Space)` into name and shortcut.
-fn split_key<'a>(name: &'a str, key: Option<&'a str>) -> (&'a str, Option<&'a str>) {
-    match name.strip_suffix(')').and_then(|name| name.rsplit_once(" (")) {
-        Some((name, key)) if keymap::ROWS.iter().any(|row| row.key.label() == key) => (name, Some(key)),
-        _ => (key.and_then(|key| name.strip_suffix(key)?.strip_suffix(' ')).unwrap_or(name), key),
-    }
 }

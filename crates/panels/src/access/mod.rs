@@ -9,6 +9,8 @@ use std::ops::RangeInclusive;
 
 use egui::accesskit::{Action, ActionData, Node, Role};
 use egui::{Response, Ui};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap::key_of;
 
 pub use item::Item;
 pub use tree::regions;
@@ -43,9 +45,11 @@ pub trait Accessible: Sized {
         self.named(text).with_node(|node| node.set_role(Role::Image))
     }
 
-    /// Sets the keyboard shortcut, which is then omitted from the accessible name.
-    fn shortcut(self, key: Option<&str>) -> Self {
-        self.with_node(|node| key.into_iter().for_each(|key| node.set_keyboard_shortcut(key)))
+    /// Sets the keyboard shortcut, if the intent has one.
+    fn shortcut(self, intent: &Intent) -> Self {
+        self.with_node(|node| {
+            key_of(intent).into_iter().for_each(|key| node.set_keyboard_shortcut(key.aria_name()))
+        })
     }
 }
 

@@ -81,7 +81,8 @@ fn chapter(list: &LabList, index: usize) -> Element {
     let count = (!labs.is_empty()).then(|| text("p.muted", format!("{done} of {}", labs.len())));
     let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1))]).with(count);
     let mut course = group("ul.required", lab_links(&labs));
-    if title == "Operations" {
+    // Incidents conclude the course.
+    if index + 1 == CHAPTERS.len() {
         let incident = group("button", [text("span.mark", ""), text("span", "Diagnose an incident")]);
         course.children.push(group("li", [incident.sends(&Intent::Lab(LabIntent::Incident))]));
     }

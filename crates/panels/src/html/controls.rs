@@ -1,7 +1,7 @@
 //! Buttons and links. Each carries its intents as JSON, which the browser sends back when it is clicked.
 
 use switchyard_actions::intent::{FullPage, Intent, LabIntent};
-use switchyard_actions::keymap::key_for;
+use switchyard_actions::keymap::{Key, key_of};
 
 use super::Element;
 
@@ -14,7 +14,7 @@ impl Element {
     pub(crate) fn sends_all(self, intents: &[Intent]) -> Self {
         let json = serde_json::to_string(intents).unwrap_or_default();
         debug_assert_eq!(serde_json::from_str::<Vec<Intent>>(&json).ok().as_deref(), Some(intents));
-        let key = intents.last().and_then(key_for).map(|key| key.replace("Esc", "Escape"));
+        let key = intents.last().and_then(key_of).map(Key::aria_name);
         self.set("data-intents", json).set_some("aria-keyshortcuts", key)
     }
 

@@ -3,7 +3,6 @@
 use egui::{
     Align, Align2, Key, Rect, Response, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2,
 };
-use switchyard_actions::keymap::key_for;
 use switchyard_actions::switch::SwitchView;
 use switchyard_view::scenes::Choice;
 
@@ -52,11 +51,7 @@ pub(super) fn switch_ui(ui: &Ui, view: &SwitchView, is_main: bool, rect: Rect, o
     let x =
         egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(response.id, on));
     ui.painter().circle_filled(pos2(x, track.center().y), radius - 3.0, if on { unlit } else { knob });
-    if response
-        .shortcut(key_for(&view.intent).as_deref())
-        .explained(&tooltip(&view.words, &view.intent))
-        .clicked()
-    {
+    if response.shortcut(&view.intent).explained(&tooltip(&view.words, &view.intent)).clicked() {
         out.push(view.intent.clone());
     }
 }

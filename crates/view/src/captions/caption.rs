@@ -11,7 +11,7 @@ use crate::inspector::InspectorView;
 
 /// How long a caption points at something that has already happened, in seconds of play.
 const FOCUS_SECS: f64 = 12.0;
-/// A first sentence with more characters than this is too long for a title.
+/// Text with more characters than this is too long for a title.
 const LONGEST_TITLE: usize = 90;
 
 /// What a caption is about. While the topic stays the same, its numbers may change on screen.
@@ -206,11 +206,9 @@ impl Caption {
         Caption { topic, title: title.into(), body: body.into(), ..Caption::default() }
     }
 
-    /// The first sentence of `text` becomes the title, unless it is too long for one.
-    pub fn of_text(topic: Topic, text: &str) -> Self {
-        let ends = [". ", "? ", "! "].into_iter().filter_map(|stop| text.find(stop));
-        let (title, body) = text.split_at(ends.min().map_or(text.len(), |stop| stop + 1));
-        Self::of_parts(topic, title, body.trim_start())
+    /// The text becomes the title, unless it is too long for one.
+    pub fn of_notice(text: &str) -> Self {
+        Self::of_parts(Topic::Notice, text, "")
     }
 
     pub fn of_lab(lab: &LabView) -> Self {

@@ -1,5 +1,7 @@
 //! Short explanations of each kind of object in the scene, and a keyboard tour of them.
 
+use std::mem::{Discriminant, discriminant};
+
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
@@ -168,8 +170,17 @@ pub fn explain(detail: Detail, at: Vec3) -> Caption {
     Caption::explanation(about_detail(detail), Anchor::Point(at))
 }
 
+/// A kind of object on the tour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stop {
+    Thing(Discriminant<Thing>),
+    /// Messages of one kind share a stop, whatever they carry.
+    Message(Discriminant<Kind>),
+    Detail(Detail),
+}
+
 /// One explanation for each kind of object that the scene shows now.
-pub fn tour(scene: &SceneState) -> Vec<Caption> {
+fn tour(scene: &SceneState) -> Vec<(Stop, Caption)> {
     let rack = scene.racks.first();
     let node = rack.and_then(|rack| rack.nodes.last());
     let things = [
@@ -186,16 +197,25 @@ pub fn tour(scene: &SceneState) -> Vec<Caption> {
         Some(Thing::Accounting),
         scene.replicas.first().map(|replica| Thing::Replica(replica.id)),
     ];
-    let mut tour: Vec<Caption> = things
+    let mut tour: Vec<_> = things
         .into_iter()
         .flatten()
-        .map(|thing| Caption::explanation(about_thing(thing), Anchor::Thing(thing)))
+        .map(|thing| {
+            (
+                Stop::Thing(discriminant(&thing)),
+                Caption::explanation(about_thing(thing), Anchor::Thing(thing)),
+            )
+        })
         .collect();
     for outline in outlines(scene) {
+        let stop = match outline.detail {
+            Detail::Message(kind) => Stop::Message(discriminant(&kind)),
+            detail => Stop::Detail(detail),
+        };
         if let Some(at) = outline.points.get(outline.points.len() / 2)
-            && tour.iter().all(|stop| stop.body != about_detail(outline.detail).1)
+            && tour.iter().all(|(other, _)| *other != stop)
         {
-            tour.push(explain(outline.detail, *at));
+            tour.push((stop, explain(outline.detail, *at)));
         }
     }
     tour
@@ -204,21 +224,21 @@ pub fn tour(scene: &SceneState) -> Vec<Caption> {
 /// Steps through the explanations. It tracks which were shown instead of an index, because the scene keeps changing.
 #[derive(Clone, Debug, Default)]
 pub struct Tour {
-    explained: Vec<String>,
+    explained: Vec<Stop>,
 }
 
 impl Tour {
     /// Moves to the next kind of object, or ends the tour after the last one.
     pub fn advance(&mut self, scene: &SceneState) {
-        match tour(scene).into_iter().find(|stop| !self.explained.contains(&stop.body)) {
-            Some(stop) => self.explained.push(stop.body),
+        match tour(scene).into_iter().find(|(stop, _)| !self.explained.contains(stop)) {
+            Some((stop, _)) => self.explained.push(stop),
             None => self.explained.clear(),
         }
     }
 
     /// The current explanation, anchored at its object's current position.
     pub fn current(&self, scene: &SceneState) -> Option<Caption> {
-        let body = self.explained.last()?;
-        tour(scene).into_iter().find(|stop| stop.body == *body)
+        let current = self.explained.last()?;
+        tour(scene).into_iter().find_map(|(stop, caption)| (stop == *current).then_some(caption))
     }
 }

@@ -36,9 +36,10 @@ impl ScriptState {
         let examples: Vec<_> = examples.map(|example| [example.name, example.text]).collect();
         let error = self.failure.as_ref().map(|failure| {
             let (error, script) = (&failure.error, &*failure.script);
-            let fields::Explained { message, column, replacement } = fields::explain(error, script);
+            let fields::Explained { message, hint, column, replacement } = fields::explain(error, script);
             json!({
                 "message": message,
+                "hint": hint,
                 "script": script,
                 "line": error.line,
                 "column": column,

@@ -65,19 +65,19 @@ pub(super) const BY_FUNCTION: [(&str, &str, Names); 3] = [
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Explained {
     pub(super) message: String,
+    /// What follows the message, with less emphasis.
+    pub(super) hint: Option<String>,
     pub(super) column: Option<u32>,
     /// The field that was probably meant by the word at that column.
     pub(super) replacement: Option<&'static str>,
 }
 
-/// The engine words an error for the command line, as "what is wrong; what to do".
 pub(super) fn explain(error: &CustomError, script: &str) -> Explained {
     if let Some(explained) = misspelling(error, script) {
         return explained;
     }
-    let mut sentences: Vec<String> = error.message.split("; ").map(sentence).collect();
-    sentences.extend(error.job.map(|job| format!("This happened for job {job}.")));
-    Explained { message: sentences.join(" "), column: error.column, replacement: None }
+    let hint = error.job.map(|job| format!("This happened for job {job}."));
+    Explained { message: sentence(&error.message), hint, column: error.column, replacement: None }
 }
 
 fn sentence(clause: &str) -> String {
@@ -102,7 +102,8 @@ fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
         .filter(|name| difference(word, name) <= word.len() / 2)?;
 
     Some(Explained {
-        message: format!("A {owner} has no field named `{word}`. Did you mean `{closest}`?"),
+        message: format!("A {owner} has no field named `{word}`."),
+        hint: Some(format!("Did you mean `{closest}`?")),
         column: Some(line[..start].chars().count() as u32 + 1),
         replacement: Some(closest),
     })

@@ -144,8 +144,8 @@ fn a_script_from_elsewhere_is_shown_with_its_error_in_the_live_cluster() {
     let view = page.state.view();
     assert_eq!(view["given"]["text"], script);
     assert_eq!(
-        view["error"]["message"],
-        "A job has no field named `limit_mins`. Did you mean `limit_minutes`?"
+        [&view["error"]["message"], &view["error"]["hint"]],
+        ["A job has no field named `limit_mins`.", "Did you mean `limit_minutes`?"]
     );
     assert_eq!(
         (&view["error"]["column"], &view["error"]["replacement"]),
@@ -293,6 +293,7 @@ fn the_editor_shows_what_a_script_printed() {
     assert_eq!(page.state.view()["output"], "8");
     page.run("fn priority(job) { sqr(2) }");
     let view = page.state.view();
-    assert_eq!(view["error"]["message"], "Unknown function sqr. Did you mean sqrt? This happened for job 1.");
+    assert_eq!(view["error"]["message"], "Unknown function sqr; did you mean sqrt?");
+    assert_eq!(view["error"]["hint"], "This happened for job 1.");
     assert_eq!(view["output"], "");
 }
