@@ -8,6 +8,7 @@ import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { linkOf, openLink } from './harness/links.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
+import { assertLaidOut } from './harness/workspace.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
 
@@ -61,6 +62,38 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   assert.match(link, /^v=1&hardware=dgx-h100&nodes=64&workload=training&load=90&failure_rate=6.5&checkpoint=[1-3]h&/);
   await openLink(visited, 'v=1&nodes=1&t=0');
   assert.equal((await openLink(visited, link)).digest, digest);
+  assertNoErrors(visited);
+});
+
+test('the keyboard works the lists and sliders, and fields follow the form', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=4&workload=small&paused=1&what_if=more-nodes:8' });
+  const { page } = visited;
+  const field = (/** @type {string} */ name) => page.getByRole('textbox', { name, exact: true });
+  await visited.fill('Nodes', '5');
+  await visited.press('Use 13 nodes');
+  assert.equal(await field('Nodes').inputValue(), '13');
+  await page.getByRole('slider', { name: 'Nodes slider' }).focus();
+  await visited.key('Home');
+  await visited.untilText(/1 rack, 1 node,/);
+  await visited.fill('Nodes', '8');
+
+  await page.getByRole('button', { name: 'Scheduler: Slurm' }).focus();
+  for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await visited.key(key);
+  await page.waitForSelector('[aria-label="Scheduler: Kueue"][aria-expanded="false"]:focus');
+  await visited.press('Add teams');
+  await visited.fill('Team 1: Name', 'ocean');
+  await visited.press('More settings');
+  await visited.until('the answer', ({ planner }) => planner?.stage === 'done' && planner.command.includes('ocean='));
+  await assertLaidOut(visited);
+  const second = await field('Team 2: Name').inputValue();
+  await visited.press('Remove team 1');
+  assert.equal(await field('Team 1: Name').inputValue(), second);
+
+  await visited.press('Share');
+  await visited.press('Copy the command');
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^switchyard compare .*kueue/);
+  await visited.key('Escape');
+  await visited.until('the scene', ({ planner }) => !planner);
   assertNoErrors(visited);
 });
 

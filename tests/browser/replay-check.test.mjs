@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
+import { assertLaidOut } from './harness/workspace.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
 
@@ -36,11 +37,12 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   await visited.dropBytes('history.swf', history('; MaxProcs: 8\n'));
   await visited.press("Run on the trace's cluster");
   assert.equal((await untilFit(visited, 'good')).playing, false);
-  await visited.untilText(/Can you trust a what-if\?\nProbably\. /, 'Replay check');
+  await visited.untilText(/Can you trust a what-if\?\nProbably\./, 'Replay check');
   await visited.shot('replay-check');
 
   await visited.press('Inferred outages');
   await visited.untilText(/For 20 h, nothing was running/);
+  await assertLaidOut(visited);
   await visited.press('Exclude this outage');
   await untilFit(visited, 'partial');
   await visited.press('Include this outage');
@@ -56,7 +58,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   await weeks.focus();
   await visited.frames(4);
   for (const key of ['ArrowRight', 'ArrowRight']) await visited.key(key);
-  await visited.untilText(/Week of Jan 15, 2025.*Recorded 3\.4 h, replayed 3\.4 h/);
+  await visited.untilText(/Week of Jan 15, 2025.*\nRecorded 3\.4 h, replayed 3\.4 h/);
   await visited.key('Enter');
   const opened = await visited.until('the week', (state) => state.now_micros === 14 * DAY * 1e6 && !state.playing);
   assert.equal(opened.replay_check, null);
@@ -81,6 +83,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   assert.match(asked.planner?.command ?? '', / --calibrate$/);
   await visited.untilText(/The trace recorded a mean wait of 47 min, and the baseline is a good fit/);
   await visited.shot('what-if-recorded');
+  await assertLaidOut(visited);
 
   await visited.act({ show_replay_check: true });
   await visited.press('Calibrate');

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Align2, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response,
-    Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
+    Align, Align2, Color32, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response, Sense,
+    Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
@@ -209,11 +209,6 @@ pub(crate) fn paint_text(
 /// The same for secondary text.
 pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect {
     paint_text(ui, rect, align, text, FontId::proportional(13.0), UiColours::of(ui).muted)
-}
-
-/// Puts laid-out text with its upper left corner at `at`, as a label that screen readers find.
-pub(crate) fn put_text(ui: &mut Ui, at: egui::Pos2, text: Arc<Galley>) -> Response {
-    ui.place(Rect::from_min_size(at.round(), text.size()), Label::new(text))
 }
 
 /// A child of `ui` that lays its widgets out in a row within `rect`.

@@ -1,6 +1,6 @@
 //! The logo and the navigation: Scenes, Learn, Details and the menu.
 
-use egui::{Align2, Context, Rect, Ui, vec2};
+use egui::{Context, Ui, vec2};
 use switchyard_actions::intent::{
     CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab,
 };
@@ -10,16 +10,14 @@ use switchyard_model::NodeId;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::scenes::Choice;
 
-use crate::control::paint_text;
 use crate::html::{self, Element, group, icon, path, text};
-use crate::marks::paint_logo;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, MIDDLE};
 use crate::scene_layout::menu_sliders;
 use crate::scene_tools::{baseline_items, jump_items};
 use crate::ui_colours::UiColours;
-use crate::widgets::{strong_font, tooltip};
+use crate::widgets::tooltip;
 
 const SCENES: f32 = 64.0;
 const LEARN: f32 = 58.0;
@@ -50,15 +48,6 @@ fn has_scenes(kind: LayoutKind, page_width: f32) -> bool {
 /// The name of the scene, if there is room for it beside the logo.
 pub(crate) fn scene_name(view: &PageView, page_width: f32) -> Option<&'static str> {
     view.scene.name.filter(|_| page_width >= 1_240.0)
-}
-
-/// Paints the logo and `name` into `rect`, for the pages that egui draws whole.
-pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
-    let colors = UiColours::of(ui);
-    let logo = Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0));
-    paint_logo(ui.painter(), logo, colors);
-    let rest = rect.with_min_x(rect.left() + 34.0);
-    paint_text(ui, rest, Align2::LEFT_CENTER, name, strong_font(16.0), colors.text);
 }
 
 pub(crate) fn logo() -> Element {

@@ -5,11 +5,12 @@ use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
 use switchyard_engine::import::{FleetOffer, SizeQuestion};
 use switchyard_view::compare::TO_END;
-use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing, parse_size, size_prompt};
+use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing};
 
 use crate::html::{self, Element, group, icon, text};
 use crate::marks::mark_icon;
 use crate::outbox::Outbox;
+use crate::real_size::RealSize;
 use crate::ui_colours::UiColours;
 
 /// How many lines of a section are shown at first. "Show more" doubles that.
@@ -87,23 +88,12 @@ fn lines(ctx: &Context, Section { title, lines }: &Section) -> Element {
 
 /// Asks for the real size of a guessed cluster.
 fn real_size(ctx: &Context, question: &SizeQuestion, out: &mut Outbox) -> Element {
-    const LABEL: &str = "Real number of nodes";
-    // Other files lead to another guess, which gets a new field.
-    let name = format!("real size {}", question.guess.nodes);
-    let typed =
-        html::value(ctx, &name).or(question.answer.map(|nodes| nodes.to_string())).unwrap_or_default();
-    let (answer, problem) = match parse_size(question, &typed) {
-        Ok(answer) => (answer, None),
-        Err(problem) => (None, Some(problem)),
-    };
-    if html::was_set(ctx, &name) && answer != question.answer {
+    let field = RealSize::read(ctx, question, None);
+    let answer = field.nodes.unwrap_or_default();
+    if field.is_edited && answer != question.answer {
         out.push(Intent::Import(ImportIntent::SetNodes(answer)));
     }
-    let field = html::input(LABEL, typed).set("data-sets", &name).set("placeholder", question.guess.nodes);
-    let field = field.set("maxlength", 9).set_some("aria-description", problem.as_ref());
-    let row = group("div.inline", [text("span", LABEL), field]).with(problem.map(|why| text("p.error", why)));
-    let prompt = text(if question.answer.is_some() { "p.muted" } else { "p.warning" }, size_prompt(question));
-    group("div.stack", [prompt, row]).set("data-key", name)
+    field.element
 }
 
 fn offer_row(offer: &FleetOffer, is_first: bool) -> Element {

@@ -253,16 +253,6 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
     }
 }
 
-/// Paints the project's logo, a set of diverging tracks.
-pub(crate) fn paint_logo(painter: &Painter, rect: Rect, colours: &UiColours) {
-    let pen = Pen { painter, rect, stroke: Stroke::new(2.2, colours.text) };
-    pen.line(&[(0.0, 0.5), (0.38, 0.5)]);
-    pen.line(&[(0.38, 0.5), (0.55, 0.14), (1.0, 0.14)]);
-    pen.line(&[(0.38, 0.5), (0.55, 0.86), (1.0, 0.86)]);
-    let gold = Pen { stroke: Stroke::new(2.2, colours.accent), ..pen };
-    gold.line(&[(0.38, 0.5), (1.0, 0.5)]);
-}
-
 /// Draws in a square from (0, 0) to (1, 1).
 #[derive(Clone, Copy)]
 struct Pen<'a> {

@@ -3,6 +3,7 @@
 import { element } from '../elements.mjs';
 import { focusCanvas, focusOpener } from '../focus.mjs';
 import { topDialog } from '../regions.mjs';
+import { watchWidgets } from './widgets.mjs';
 
 /** The canvas acts on pointer events, which have no click count, so these limits define a double-click there. */
 const DOUBLE_CLICK = { milliseconds: 500, pixels: 5 };
@@ -23,6 +24,8 @@ function closest({ target }, selector) {
 /** Call this before anything else listens for keys or pointers on the window. */
 export function watchInput() {
   ignoreSecondClicks();
+  // This comes first, so that `onClick` finds the focus already out of a dropdown's list.
+  watchWidgets(controls);
   controls.addEventListener('click', onClick);
   controls.addEventListener('input', ({ target }) => target instanceof HTMLInputElement && send(target, target.value));
   // As with a painted button, a click leaves the focus on the canvas, so that Space still pauses.
@@ -93,11 +96,11 @@ function send({ dataset: { sets, intents } }, value) {
 /** Escape closes a dialog, Enter submits its form, and the arrows move within a menu. @param {KeyboardEvent} event */
 function onDialogKey(event) {
   const dialog = topDialog();
-  const close = dialog?.querySelector('[data-closes]');
+  const close = dialog?.querySelector('.dropdown [data-closes]') ?? dialog?.querySelector('[data-closes]');
   if (!dialog || !(close instanceof HTMLElement) || event.isComposing || document.querySelector('dialog[open], #stage[inert]')) return;
   const items = [...dialog.querySelectorAll('.popup :is(button, input)')];
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const submit = dialog.querySelector('[type="submit"]');
+  const submit = (closest(event, '[data-form]') ?? dialog).querySelector('[type="submit"]');
   if (event.key === 'Escape') {
     if (!event.repeat) close.click();
   } else if (event.key === 'Enter' && closest(event, 'input') && submit instanceof HTMLElement) {

@@ -1,11 +1,13 @@
 // Turns the elements of crates/panels/src/html/ into DOM nodes. An update is compared with the previous description and never
 // with the DOM, because a translator may have replaced any text there.
 
+import { onAttribute } from './widgets.mjs';
+
 /** @typedef {{ tag: string, attributes: [string, string][], text: string, children: Description[] }} Description */
 /** @typedef {{ node: HTMLElement | SVGElement, description: Description, children: Rendered[] }} Rendered */
 
 const SVG = 'http://www.w3.org/2000/svg';
-const SVG_TAGS = new Set(['svg', 'use', 'path', 'polyline', 'polygon', 'circle']);
+const SVG_TAGS = new Set(['svg', 'use', 'path', 'polyline', 'polygon', 'circle', 'rect', 'text', 'tspan']);
 
 /**
  * Returns `before` with its node updated, or a new node if the tag or the key differs.
@@ -66,6 +68,7 @@ function setAttributes(node, now, before) {
     if (before.get(name) === value) continue;
     if (name.startsWith('--')) node.style.setProperty(name, value);
     else node.setAttribute(name, value);
+    onAttribute(node, name);
   }
 }
 

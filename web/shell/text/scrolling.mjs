@@ -1,11 +1,14 @@
 // Scrolling within a block: to the element that the app asks for, and with lines that stay attached to a list's items.
 
 /**
- * The part of a block that scrolls.
+ * The part of a block that scrolls. Of several, it is the innermost one with the focus or the pointer.
  * @param {HTMLElement} block
  */
 export function scrollerOf(block) {
-  return block.querySelector('.scroller') ?? block;
+  const all = [...block.querySelectorAll('.scroller')];
+  const long = all.length > 1 ? all.filter((one) => one.scrollHeight > one.clientHeight) : [];
+  const innermost = (/** @type {string} */ state) => long.filter((one) => one.matches(state)).at(-1);
+  return innermost(':focus-within') ?? innermost(':hover') ?? long[0] ?? all[0] ?? block;
 }
 
 /**

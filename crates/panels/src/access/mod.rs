@@ -48,7 +48,7 @@ pub trait Accessible: Sized {
     /// Sets the keyboard shortcut, if the intent has one.
     fn shortcut(self, intent: &Intent) -> Self {
         self.with_node(|node| {
-            key_of(intent).into_iter().for_each(|key| node.set_keyboard_shortcut(key.aria_name()))
+            key_of(intent).into_iter().for_each(|key| node.set_keyboard_shortcut(key.aria_name()));
         })
     }
 }

@@ -2,7 +2,7 @@
 
 mod screen;
 
-use egui::{Color32, FontFamily, Rect, Ui};
+use egui::{Color32, FontFamily, Rect, Theme, Ui};
 use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::fonts::{MEDIUM, STRONG};
@@ -31,7 +31,11 @@ pub(crate) fn paint_legend(ui: &Ui, rect: Rect, items: &[(Swatch, &str)]) {
 
 /// The value of a color in the current theme.
 pub(crate) fn color(ui: &Ui, role: Color) -> Color32 {
-    let colors = UiColours::of(ui);
+    themed_color(Theme::from_dark_mode(ui.visuals().dark_mode), role)
+}
+
+pub(crate) fn themed_color(theme: Theme, role: Color) -> Color32 {
+    let colors = UiColours::of_theme(theme);
     match role {
         Color::Ink => colors.text,
         Color::Muted => colors.muted,
@@ -47,7 +51,7 @@ pub(crate) fn color(ui: &Ui, role: Color) -> Color32 {
         Color::Term(term) => colors.term(term),
         Color::OnTerm => colors.on_term,
         Color::Yours | Color::Running | Color::Reserved | Color::Backfilled | Color::Series(_) => {
-            Color32::from_hex(&role.hex(ui.visuals().dark_mode)).unwrap_or(colors.text)
+            Color32::from_hex(&role.hex(theme == Theme::Dark)).unwrap_or(colors.text)
         }
     }
 }

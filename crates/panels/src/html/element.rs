@@ -48,6 +48,11 @@ impl Element {
         self
     }
 
+    /// Makes this an image for screen readers.
+    pub(crate) fn described(self, alt_text: &str) -> Self {
+        self.set("role", "img").set("aria-label", alt_text)
+    }
+
     pub(crate) fn set_some(self, name: &'static str, value: Option<impl Display>) -> Self {
         value.into_iter().fold(self, |element, value| element.set(name, value))
     }

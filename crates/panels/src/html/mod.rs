@@ -3,18 +3,22 @@
 //! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it over the canvas. The browser owns
 //! the clicks and the focus of these elements, so egui has no widgets for them.
 
+mod chart;
 mod controls;
 mod element;
 mod overlay;
 mod values;
+mod workspace;
 
 use egui::{Context, Id, LayerId, Order, Rect, Ui};
 
+pub(crate) use self::chart::{chart, hotspot, svg};
 pub use self::element::Element;
 pub(crate) use self::element::{group, icon, path, picture, text};
 pub(crate) use self::overlay::{Dialog, popup, show_overlay};
 pub use self::values::set_value;
-pub(crate) use self::values::{input, number, value, was_set};
+pub(crate) use self::values::{edited, input, number, slider, value, was_set};
+pub(crate) use self::workspace::{Workspace, dropdown, pane, progress, table, table_row};
 use crate::access::Item;
 
 #[derive(Clone, Debug, PartialEq)]

@@ -44,6 +44,11 @@ pub(crate) fn was_set(ctx: &Context, name: &str) -> bool {
     with_values(ctx, |values| values.iter().any(|value| value.name == name && value.is_new))
 }
 
+/// The value, if it arrived in this frame.
+pub(crate) fn edited(ctx: &Context, name: &str) -> Option<String> {
+    if was_set(ctx, name) { value(ctx, name) } else { None }
+}
+
 pub(super) fn end_frame(ctx: &Context) {
     with_values(ctx, |values| {
         values.retain_mut(|value| {
@@ -62,7 +67,18 @@ pub(crate) fn input(label: &str, initial: impl Display) -> Element {
         .sets(label, initial)
 }
 
+/// A slider whose value is the index of one of its stops. `reading` is what that stop stands for.
+pub(crate) fn slider(label: &str, index: usize, stops: usize, reading: &str) -> Element {
+    let range = text("input", "").set("type", "range").set("max", stops.saturating_sub(1));
+    range.set("aria-label", label).set("aria-valuetext", reading).sets(label, index).controlled()
+}
+
 impl Element {
+    /// Makes a field show the app's value instead of what was typed, except while it has the focus.
+    pub(crate) fn controlled(self) -> Self {
+        self.set("data-controlled", "")
+    }
+
     /// Makes a click set a value.
     pub(crate) fn sets(self, name: &str, value: impl Display) -> Self {
         self.set("data-sets", name).set("value", value)

@@ -1,174 +1,135 @@
-//! Paints the recorded and replayed waits, the inferred outages and the error bars.
+//! Draws the recorded and replayed waits, the inferred outages and the error bars.
 
-use egui::{Align2, Color32, FontId, Pos2, Rangef, Rect, Shape, Stroke, Ui, pos2, vec2};
-use switchyard_drawing::{Color, LineChart};
+use egui::Context;
+use switchyard_drawing::{Canvas, Color, Label, Plot, Rect, point};
 use switchyard_view::replay_check::{Chart, Outage, Period};
 
-use crate::control::text_width;
-use crate::drawing;
-use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, paint_hatch, strong_font};
+use super::chart::Selection;
+use crate::html::{self, Element};
 
+const AXIS_WIDTH: f64 = 56.0;
 /// The room above the curves for the labels of outages.
-const LABELS_HEIGHT: f32 = 40.0;
-const LABEL_WIDTH: f32 = 96.0;
+const LABELS_HEIGHT: f64 = 40.0;
+const LABEL_WIDTH: f64 = 96.0;
 /// A shorter outage is only a tick at the top, unless it is labeled or selected.
-const NARROWEST_BAND: f32 = 6.0;
+const NARROWEST_BAND: f64 = 6.0;
 
-pub(super) struct Plot<'a> {
-    pub(super) chart: &'a Chart,
-    pub(super) frame: Rect,
-    /// They leave room at the top of the frame for the labels of outages.
-    axes: switchyard_drawing::Plot,
-    lines: LineChart,
-    labeled: Vec<usize>,
+/// The picture, and over it the areas that select a period or an outage.
+pub(super) fn waits(ctx: &Context, mut canvas: Canvas, chart: &Chart, selection: &Selection) -> Vec<Element> {
+    let top = if chart.outages.is_empty() { 8.0 } else { LABELS_HEIGHT };
+    let area = Rect::between(AXIS_WIDTH, top, canvas.bounds.width, canvas.bounds.height - 26.0);
+    let plot = Plot::new(area, chart.x_axis.clone(), chart.y_axis.clone());
+    let (mut parts, step) = (Vec::new(), f64::from(chart.step) * area.width);
+    for (index, period) in chart.periods.iter().enumerate() {
+        let column = Rect::new(plot.x(period.x.into()) - step / 2.0, top, step, area.height);
+        parts.push(
+            selection.selects_period(
+                html::hotspot(column, &format!("{}\n{}", period.name, period.reading)),
+                index,
+            ),
+        );
+    }
+    let labeled = chart.labeled_outages((LABEL_WIDTH / area.width) as f32, (area.width / 180.0) as usize);
+    for (index, outage) in chart.outages.iter().enumerate() {
+        let band = draw_outage(
+            &mut canvas,
+            &plot,
+            outage,
+            labeled.contains(&index),
+            selection.outage == Some(index),
+        );
+        let tooltip = format!("Inferred outage, {}\n{}", outage.dates, outage.evidence);
+        parts.push(selection.selects_outage(html::hotspot(band.inset(-2.0, -8.0), &tooltip), Some(index)));
+    }
+    let lines = chart.drawing();
+    lines.draw(&mut canvas, &plot);
+    draw_miss(&mut canvas, &plot, chart);
+    if let Some(index) = selection.period {
+        lines.draw_cursor(&mut canvas, &plot, chart.periods[index].x.into(), Color::Now);
+    }
+    parts.insert(0, html::svg(ctx, canvas));
+    parts
 }
 
-pub(super) fn paint_band(ui: &Ui, rect: Rect, color: Color32) {
-    ui.painter().rect_filled(rect, 0, color.gamma_multiply(0.2));
-    paint_hatch(ui.painter(), rect, Stroke::new(1.2, color.gamma_multiply(0.85)));
+/// Returns the bounds of its band or tick.
+fn draw_outage(
+    canvas: &mut Canvas,
+    plot: &Plot,
+    outage: &Outage,
+    is_labeled: bool,
+    is_selected: bool,
+) -> Rect {
+    let (left, right) = (plot.x(outage.x.start.into()), plot.x(outage.x.end.into()));
+    let is_band = is_labeled || is_selected || right - left >= NARROWEST_BAND;
+    let (narrowest, top, height) =
+        if is_band { (NARROWEST_BAND, 0.0, plot.area.bottom()) } else { (2.0, plot.area.top - 8.5, 7.0) };
+    let width = (right - left).max(narrowest);
+    let rect = Rect::new((left + right - width) / 2.0, top, width, height);
+    let (color, is_excluded) =
+        (if is_selected { Color::Now } else { Color::Muted }, outage.is_excluded == Some(true));
+    if is_excluded {
+        canvas.rect("outage", rect, 0.0).stroke(color, 1.0, 0.8);
+    } else if is_band {
+        canvas.rect("outage", rect, 0.0).fill(color, 0.15);
+        canvas.hatch("outage", rect, 7.0).stroke(color, 1.2, 0.6);
+    } else {
+        canvas.rect("outage", rect, 0.0).fill(color, 0.8);
+    }
+    if is_labeled {
+        let line = |y| Label::start(rect.right() + 6.0, y).halo();
+        canvas.label("dates", line(7.0).bold(&outage.dates, Color::Muted));
+        canvas.label(
+            "length",
+            line(21.0).plain(if is_excluded { "Excluded" } else { &outage.length }, Color::Muted),
+        );
+    }
+    rect
 }
 
-impl<'a> Plot<'a> {
-    pub(super) fn new(chart: &'a Chart, frame: Rect) -> Self {
-        let curves =
-            frame.with_min_y(frame.top() + if chart.outages.is_empty() { 8.0 } else { LABELS_HEIGHT });
-        let labeled = chart.labeled_outages(LABEL_WIDTH / frame.width(), (frame.width() / 180.0) as usize);
-        let axes = switchyard_drawing::Plot::new(curves.into(), chart.x_axis.clone(), chart.y_axis.clone());
-        Plot { chart, frame, axes, lines: chart.drawing(), labeled }
-    }
+fn draw_miss(canvas: &mut Canvas, plot: &Plot, chart: &Chart) {
+    let Some(miss) = &chart.miss else { return };
+    let width = canvas.text_width(miss.words, 13.0, false) + 6.0;
+    let place = chart.note_place((width / plot.area.width) as f32, (28.0 / plot.area.height) as f32);
+    let (Some((x, y)), Some(peak)) = (place, chart.periods.get(miss.worst)) else { return };
+    let corner = plot.point((x.into(), y.into()));
+    let label = Label::middle(corner.x + width / 2.0, corner.y - 9.0).size(13.0).halo();
+    let Some(note) = canvas.label("miss", label.plain(miss.words, Color::Failed)) else { return };
+    let dot = plot.point((peak.x.into(), peak.recorded.midpoint(peak.replayed.unwrap_or(0.0)).into()));
+    let bend = point(dot.x, note.center().y);
+    canvas.line("miss", &[dot, bend, note.nearest(bend)]).stroke(Color::Failed, 1.2, 1.0);
+    canvas.circle("miss", dot, 2.5).fill(Color::Failed, 1.0);
+}
 
-    fn at(&self, x: f32, y: f32) -> Pos2 {
-        self.axes.point((x.into(), y.into())).into()
+pub(super) fn errors(mut canvas: Canvas, chart: &Chart, selected: Option<usize>) -> Canvas {
+    let Rect { width, height, .. } = canvas.bounds;
+    let y = |bar: f32| f64::from(1.0 - bar) * height / 2.0;
+    let band = Rect::between(AXIS_WIDTH, y(Period::BAND), width, y(-Period::BAND));
+    let x = |period: &Period| band.left + f64::from(period.x) * band.width;
+    canvas.rect("tolerance", band, 0.0).fill(Color::Muted, 0.1);
+    canvas.line("zero", &[point(band.left, y(0.0)), point(width, y(0.0))]).stroke(Color::Muted, 1.0, 0.3);
+    for (edge, words) in [(band.top, "+20%"), (band.bottom(), "-20%")] {
+        canvas.label("tolerance", Label::end(band.left - 7.0, edge).plain(words, Color::Muted));
     }
-
-    pub(super) fn period_at(&self, at: Pos2) -> usize {
-        self.chart.period_at((at.x - self.frame.left()) / self.frame.width())
-    }
-
-    fn band(&self, outage: &Outage, is_prominent: bool) -> Rect {
-        let x = Rangef::new(self.at(outage.x.start, 0.0).x, self.at(outage.x.end, 0.0).x);
-        if is_prominent || x.span() >= NARROWEST_BAND {
-            Rect::from_x_y_ranges(x.expand((NARROWEST_BAND - x.span()).max(0.0) / 2.0), self.frame.y_range())
-        } else {
-            Rect::from_center_size(
-                pos2(x.center(), self.axes.area.top as f32 - 5.0),
-                vec2(x.span().max(2.0), 7.0),
-            )
-        }
-    }
-
-    pub(super) fn outage_at(&self, at: Pos2) -> Option<usize> {
-        let is_hit = |(index, outage): (usize, &Outage), reach| {
-            self.band(outage, self.labeled.contains(&index)).expand2(vec2(reach, 8.0)).contains(at)
+    let half = (f64::from(chart.step) * band.width * 0.32).clamp(0.5, 14.0);
+    for (index, period) in chart.periods.iter().enumerate() {
+        let color = match period.matches {
+            _ if selected == Some(index) => Color::Now,
+            true => Color::Muted,
+            false => Color::Failed,
         };
-        let first_within =
-            |reach| self.chart.outages.iter().enumerate().position(|outage| is_hit(outage, reach));
-        first_within(0.0).or_else(|| first_within(3.0))
+        let bar = Rect::between(
+            x(period) - half,
+            y(period.bar.max(0.0)) - 0.5,
+            x(period) + half,
+            y(period.bar.min(0.0)) + 0.5,
+        );
+        canvas.rect("error", bar, 1.0).fill(color, 1.0);
+        canvas.reserve(bar);
     }
-
-    /// `room` includes the labels of the axes.
-    pub(super) fn paint(&self, ui: &Ui, room: Rect, selected_outage: Option<usize>) {
-        self.paint_outages(ui, selected_outage);
-        let mut canvas = drawing::canvas(ui, room);
-        self.lines.draw(&mut canvas, &self.axes);
-        drawing::paint(ui, canvas);
-        self.paint_note(ui);
+    if let Some(worst) = chart.miss.as_ref().and_then(|miss| chart.periods.get(miss.worst)) {
+        // It goes on the side of the axis that its own bar leaves free.
+        let label = Label::middle(x(worst), y(-0.66_f32.copysign(worst.bar))).size(13.0).nudged();
+        canvas.label("worst", label.bold(&worst.error, Color::Failed));
     }
-
-    fn paint_outages(&self, ui: &Ui, selected: Option<usize>) {
-        let colors = UiColours::of(ui);
-        for (index, outage) in self.chart.outages.iter().enumerate() {
-            let (is_labeled, is_excluded) = (self.labeled.contains(&index), outage.is_excluded == Some(true));
-            let band = self.band(outage, is_labeled || selected == Some(index));
-            let color = if selected == Some(index) { colors.accent } else { colors.faint };
-            if is_excluded {
-                ui.painter().rect_stroke(band, 0, Stroke::new(1.0, color), egui::StrokeKind::Outside);
-            } else if band.height() < self.frame.height() / 2.0 {
-                ui.painter().rect_filled(band, 0, color);
-            } else {
-                paint_band(ui, band, color);
-            }
-        }
-        // The labels come last and have a background, because another outage may follow closely.
-        for outage in self.labeled.iter().filter_map(|index| self.chart.outages.get(*index)) {
-            let at = self.band(outage, true).right_top() + vec2(6.0, -2.0);
-            let length = if outage.is_excluded == Some(true) { "Excluded" } else { &outage.length };
-            let lines =
-                [(0.0, &*outage.dates, strong_font(12.0)), (14.0, length, FontId::proportional(12.0))];
-            let background = ui.painter().add(Shape::Noop);
-            let [first, second] = lines.map(|(down, text, font)| {
-                ui.painter().text(at + vec2(0.0, down), Align2::LEFT_TOP, text, font, colors.muted)
-            });
-            ui.painter().set(background, Shape::rect_filled(first.union(second), 0, colors.panel));
-        }
-    }
-
-    fn paint_note(&self, ui: &Ui) {
-        let Some(miss) = &self.chart.miss else { return };
-        let color = UiColours::of(ui).bad;
-        let width = text_width(ui, miss.words, medium_font(13.0)) + 6.0;
-        let place =
-            self.chart.note_place(width / self.axes.area.width as f32, 28.0 / self.axes.area.height as f32);
-        let (Some((x, y)), Some(peak)) = (place, self.chart.periods.get(miss.worst)) else { return };
-        let note = Rect::from_min_size(self.at(x, y) - vec2(0.0, 18.0), vec2(width, 18.0));
-        let dot = self.at(peak.x, peak.recorded.midpoint(peak.replayed.unwrap_or(0.0)));
-        let corner = pos2(dot.x, note.center().y);
-        let end = if dot.x < note.left() { note.left_center() } else { note.right_center() };
-        ui.painter().line(vec![dot, corner, end], Stroke::new(1.2, color));
-        ui.painter().circle_filled(dot, 2.5, color);
-        ui.painter().rect_filled(note, 3, UiColours::of(ui).panel);
-        ui.painter().text(note.center(), Align2::CENTER_CENTER, miss.words, medium_font(13.0), color);
-    }
-
-    pub(super) fn paint_cursor(&self, ui: &Ui, index: usize, color: Color) {
-        let Some(period) = self.chart.periods.get(index) else { return };
-        let mut canvas = drawing::canvas(ui, self.frame);
-        self.lines.draw_cursor(&mut canvas, &self.axes, period.x.into(), color);
-        drawing::paint(ui, canvas);
-    }
-
-    pub(super) fn paint_errors(&self, ui: &Ui, rows: Rangef, selected: Option<usize>) {
-        let (painter, colors) = (ui.painter(), UiColours::of(ui));
-        let y = |bar: f32| rows.center() - bar * rows.span() / 2.0;
-        let band = Rect::from_x_y_ranges(self.frame.x_range(), y(Period::BAND)..=y(-Period::BAND));
-        painter.rect_filled(band, 0, colors.panel_alt);
-        painter.hline(band.x_range(), band.center().y, Stroke::new(1.0, colors.line_strong));
-        for (corner, words) in [(band.left_top(), "+20%"), (band.left_bottom(), "-20%")] {
-            painter.text(
-                corner - vec2(7.0, 0.0),
-                Align2::RIGHT_CENTER,
-                words,
-                FontId::proportional(12.0),
-                colors.muted,
-            );
-        }
-        let half = (self.chart.step * self.frame.width() * 0.32).clamp(0.5, 14.0);
-        for (index, period) in self.chart.periods.iter().enumerate() {
-            let x = self.at(period.x, 0.0).x;
-            let color = match period.matches {
-                _ if selected == Some(index) => colors.accent,
-                true => colors.faint,
-                false => colors.bad,
-            };
-            let bar = Rect::from_two_pos(pos2(x - half, y(0.0)), pos2(x + half, y(period.bar)));
-            painter.rect_filled(bar.expand2(vec2(0.0, 0.5)), 1, color);
-        }
-        // The other side of the axis is always free.
-        if let Some(worst) = self.chart.miss.as_ref().and_then(|miss| self.chart.periods.get(miss.worst)) {
-            let x = self
-                .at(worst.x, 0.0)
-                .x
-                .clamp(band.left() + 24.0, (band.right() - 24.0).max(band.left() + 24.0));
-            let is_clear = |period: &Period| {
-                period.bar * worst.bar >= 0.0
-                    || period.matches
-                    || (self.at(period.x, 0.0).x - x).abs() > 22.0 + half
-            };
-            if self.chart.periods.iter().all(is_clear) {
-                let at = pos2(x, y(-0.66_f32.copysign(worst.bar)));
-                painter.text(at, Align2::CENTER_CENTER, &worst.error, strong_font(13.0), colors.bad);
-            }
-        }
-    }
+    canvas
 }

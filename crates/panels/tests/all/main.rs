@@ -6,3 +6,4 @@ mod harness;
 mod lanes;
 mod layout;
 mod tabs;
+mod workspaces;

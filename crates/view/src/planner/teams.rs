@@ -48,10 +48,9 @@ impl TeamTable {
         TeamTable { rows, add, summary }
     }
 
-    pub fn edited(&self, row: usize, column: usize, typed: &str) -> String {
-        let mut rows = self.rows.clone();
-        rows[row][column] = typed.replace([',', '=', '+'], "");
-        text_of(&rows)
+    pub fn edit(&mut self, row: usize, column: usize, typed: &str) -> String {
+        self.rows[row][column] = typed.replace([',', '=', '+'], "");
+        text_of(&self.rows)
     }
 
     pub fn without(&self, row: usize) -> String {

@@ -196,11 +196,11 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
     }
     assert_eq!(planner.plan.get(&table::TEAM), "climate=85,genomics=85,language=85");
 
-    planner.set("teams", &team_table(&planner).edited(1, 1, "")).unwrap();
+    planner.set("teams", &team_table(&planner).edit(1, 1, "")).unwrap();
     assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and its quota"));
     assert_eq!(team_table(&planner).rows[1], ["genomics", "", ""]);
-    planner.set("teams", &team_table(&planner).edited(1, 1, "64")).unwrap();
-    planner.set("teams", &team_table(&planner).edited(1, 2, "8")).unwrap();
+    planner.set("teams", &team_table(&planner).edit(1, 1, "64")).unwrap();
+    planner.set("teams", &team_table(&planner).edit(1, 2, "8")).unwrap();
     planner.set("teams", &team_table(&planner).without(2)).unwrap();
     planner.set("reclaim", "on").unwrap();
     assert_eq!(team_table(&planner).summary, "149 of 256 GPUs assigned");

@@ -3,8 +3,6 @@
 mod check;
 mod forms;
 mod labs;
-mod new_cluster;
-mod replay_check;
 
 use std::sync::Arc;
 

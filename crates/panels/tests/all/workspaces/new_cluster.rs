@@ -1,12 +1,12 @@
 //! The New cluster form, with each kind of answer and with a problem.
 
-use egui_kittest::Harness;
+use switchyard_actions::intent::{Intent, PlannerIntent};
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
-use switchyard_panels::{Outbox, SetUp, Theme, new_cluster_ui};
+use switchyard_panels::new_cluster_ui;
 use switchyard_view::planner::{Planner, PlannerView, Preliminary, answer};
 
-use crate::layout::check::{SIZES, text_defects};
+use super::{assert_complete, frame};
 
 fn views() -> Vec<PlannerView> {
     let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
@@ -44,26 +44,19 @@ fn views() -> Vec<PlannerView> {
 }
 
 #[test]
-fn the_new_cluster_form() {
-    let (views, mut set_up) = (views(), SetUp::default());
-    let draw = move |ui: &mut egui::Ui, view: &mut PlannerView| {
-        if set_up.follow(ui.ctx(), Theme::Dark, Default::default()) {
-            new_cluster_ui(ui.ctx(), view, &mut Outbox::default());
-        }
-    };
-    let (mut page, mut defects) = (Harness::builder().build_ui_state(draw, views[0].clone()), Vec::new());
-    // The last size is a phone on which nothing is scrolled out of sight.
-    for size in SIZES.into_iter().chain([(360.0, 2_400.0)]) {
-        page.set_size(size.into());
-        for view in &views {
-            *page.state_mut() = view.clone();
-            page.run_steps(3);
-            defects.extend(
-                text_defects(&page, egui::Rect::NOTHING)
-                    .into_iter()
-                    .map(|defect| format!("{defect} at {size:?}")),
-            );
-        }
+fn each_kind_of_answer_is_shown() {
+    for view in views() {
+        assert_complete(&|ctx, out| new_cluster_ui(ctx, &view, out));
     }
-    assert!(defects.is_empty(), "{}", defects.join("\n"));
+}
+
+#[test]
+fn all_edits_of_a_frame_come_before_its_start() {
+    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    planner.set("policy", "kueue").unwrap();
+    planner.set("teams", "a=128,b=64").unwrap();
+    let values = [("Team 1: Quota", "96"), ("Team 2: May borrow", "8"), ("start", "")];
+    let (_, intents) = frame(&|ctx, out| new_cluster_ui(ctx, &planner.view(), out), &values);
+    let teams = PlannerIntent::Set("teams".into(), "a=96,b=64+8".into());
+    assert_eq!(intents[1..], [teams, PlannerIntent::Start].map(Intent::Planner));
 }

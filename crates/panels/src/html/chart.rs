@@ -1,0 +1,46 @@
+//! Drawings as SVG elements. The style sheet decides their size, which `web/shell/text/widgets.mjs` reports back.
+
+use egui::{Context, Theme};
+use switchyard_drawing::{Canvas, Color, Geometry, Rect, Shape, svg};
+
+use super::{Element, group, text, value};
+use crate::drawing::themed_color;
+
+/// How wide the page's condensed font is at most, compared with Helvetica.
+const STRETCH: f64 = 0.95;
+
+/// A box whose contents depend on its size. It is empty until the browser has measured it.
+pub(crate) fn chart(ctx: &Context, name: &str, draw: &dyn Fn(Canvas) -> Vec<Element>) -> Element {
+    let bounds = value(ctx, name).and_then(|size| {
+        let (width, height) = size.split_once(' ')?;
+        Some(Rect::new(0.0, 0.0, width.parse().ok()?, height.parse().ok()?))
+    });
+    let contents = bounds.map(|bounds| draw(Canvas::new(bounds, STRETCH))).unwrap_or_default();
+    group("div.drawing", contents).set("data-key", name).set("data-measures", name)
+}
+
+pub(crate) fn svg(ctx: &Context, canvas: Canvas) -> Element {
+    let theme = ctx.theme();
+    group("svg", canvas.finish().iter().map(|shape| element(shape, theme))).set("aria-hidden", true)
+}
+
+/// An invisible area of a chart that has a tooltip.
+pub(crate) fn hotspot(rect: Rect, tooltip: &str) -> Element {
+    let edges =
+        [("--left", rect.left), ("--top", rect.top), ("--width", rect.width), ("--height", rect.height)];
+    let area = text("span.hotspot", "").set("title", tooltip).set("aria-hidden", true);
+    edges.into_iter().fold(area, |area, (name, length)| area.set(name, format!("{length:.1}px")))
+}
+
+fn element(shape: &Shape, theme: Theme) -> Element {
+    let paint = |color: Color| themed_color(theme, color).to_hex();
+    let (tag, mut attributes) = svg::element(shape);
+    attributes.retain(|(name, _)| *name != "class");
+    let spans = if let Geometry::Text { spans, .. } = &shape.geometry { &spans[..] } else { &[] };
+    Element { attributes, ..text(tag, "") }
+        .set_some("fill", shape.fill.map(|(color, _)| paint(color)))
+        .set_some("stroke", shape.stroke.map(|(color, ..)| paint(color)))
+        .with(spans.iter().map(|span| {
+            text(if span.is_bold { "tspan.bold" } else { "tspan" }, &span.text).set("fill", paint(span.color))
+        }))
+}

@@ -1,0 +1,67 @@
+//! A dialog that fills the page, and the parts that such dialogs share. `web/workspace.css` lays them out.
+
+use egui::Context;
+use switchyard_actions::intent::Intent;
+
+use super::{Element, group, show_overlay, text, value};
+use crate::header::logo;
+
+/// The name of the value that says which dropdown is open.
+const OPEN_DROPDOWN: &str = "open dropdown";
+
+pub(crate) struct Workspace<'a> {
+    /// The name of its block.
+    pub name: &'static str,
+    pub title: &'a str,
+    pub close: Intent,
+    pub body: Vec<Element>,
+    pub footer: Vec<Element>,
+}
+
+impl Workspace<'_> {
+    pub(crate) fn show(self, ctx: &Context) {
+        const BACK: &str = "Back to the cluster";
+        let brand = group("div.brand", [logo(), text("b", "Switchyard")]).set("aria-hidden", true);
+        let back = text("button.quiet", BACK).sends(&self.close).set("data-closes", "");
+        let top = group("div.top", [brand, text("h2", self.title), back]);
+        let parts = [top, group("div.panes.scroller", self.body), group("div.bottom", self.footer)];
+        show_overlay(ctx, self.name, self.title, true, group("div.overlay.workspace", parts));
+    }
+}
+
+pub(crate) fn pane(name: &str, parts: Vec<Element>) -> Element {
+    group("div.pane.scroller", parts).set("role", "group").set("aria-label", name)
+}
+
+/// A button that opens a list of other buttons. Each of those closes the list again.
+pub(crate) fn dropdown(
+    ctx: &Context,
+    name: &str,
+    button: Element,
+    items: &dyn Fn() -> Vec<Element>,
+) -> Element {
+    let is_open = value(ctx, OPEN_DROPDOWN).is_some_and(|open| open == name);
+    let button = button.sets(OPEN_DROPDOWN, if is_open { "" } else { name }).set("aria-expanded", is_open);
+    let mut parts = vec![button];
+    if is_open {
+        parts.push(text("div.backdrop", "").sets(OPEN_DROPDOWN, "").set("data-closes", ""));
+        parts.push(group("div.popup.scroller", items().into_iter().map(|item| item.sets(OPEN_DROPDOWN, ""))));
+    }
+    group("div.dropdown", parts)
+}
+
+/// The share is rounded, because each change sends the whole dialog to the browser.
+pub(crate) fn progress(label: &str, share: f32) -> Element {
+    text("progress", "").set("value", format!("{share:.2}")).set("aria-label", label)
+}
+
+pub(crate) fn table(headings: &[String], rows: Vec<Element>) -> Element {
+    let headings = group("tr", headings.iter().map(|heading| text("th", heading).set("scope", "col")));
+    group("table", [group("thead", [headings]), group("tbody", rows)])
+}
+
+/// The first cell is the row's heading.
+pub(crate) fn table_row(cells: &[String]) -> Element {
+    group("tr", cells.first().map(|heading| text("th", heading).set("scope", "row")))
+        .with(cells.iter().skip(1).map(|cell| text("td", cell)))
+}
