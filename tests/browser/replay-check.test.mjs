@@ -58,7 +58,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   await weeks.focus();
   await visited.frames(4);
   for (const key of ['ArrowRight', 'ArrowRight']) await visited.key(key);
-  await visited.untilText(/Week of Jan 15, 2025.*\nRecorded 3\.4 h, replayed 3\.4 h/);
+  await visited.untilText(/Week of Jan 15, 2025\n.*Recorded 3\.4 h, replayed 3\.4 h/);
   await visited.key('Enter');
   const opened = await visited.until('the week', (state) => state.now_micros === 14 * DAY * 1e6 && !state.playing);
   assert.equal(opened.replay_check, null);
