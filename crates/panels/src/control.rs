@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Align2, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response,
-    Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
+    Align, Align2, Color32, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response, Sense,
+    Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
@@ -141,8 +141,7 @@ impl<'a> Control<'a> {
         out: &mut Outbox,
     ) -> Response {
         // The id follows the intent and not the words, so that Play keeps the focus when it becomes Pause.
-        let response =
-            self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(key_for(&intent).as_deref());
+        let response = self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(&intent);
         let response = if about.is_empty() { response } else { response.explained(&tooltip(about, &intent)) };
         if response.clicked() {
             out.push(intent);
@@ -212,11 +211,6 @@ pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect
     paint_text(ui, rect, align, text, FontId::proportional(13.0), UiColours::of(ui).muted)
 }
 
-/// Puts laid-out text with its upper left corner at `at`, as a label that screen readers find.
-pub(crate) fn put_text(ui: &mut Ui, at: egui::Pos2, text: Arc<Galley>) -> Response {
-    ui.place(Rect::from_min_size(at.round(), text.size()), Label::new(text))
-}
-
 /// A child of `ui` that lays its widgets out in a row within `rect`.
 pub(crate) fn row_in(ui: &mut Ui, name: &str, rect: Rect, from: Align) -> Ui {
     let layout = if from == Align::Max {
@@ -274,7 +268,7 @@ pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>
 pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outbox) -> Response {
     let key = key_for(&intent).filter(|_| has_keys(ui));
     let button = egui::Button::new(label).right_text(muted(ui, key.as_deref().unwrap_or_default()));
-    let response = ui.add(button).named(|| label.to_owned()).shortcut(key.as_deref());
+    let response = ui.add(button).named(|| label.to_owned()).shortcut(&intent);
     if response.clicked() {
         out.push(intent);
         ui.close();
