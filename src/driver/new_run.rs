@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kept_run::KeptRun;
@@ -220,13 +221,15 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
 }
 
 /// Runs a changed source with the visitor's actions, and heads for the moment that is shown.
-pub(super) fn rerun(current: &Simulation, mut source: RunSource) -> Result<Simulation, IntentError> {
+pub(super) fn rerun(current: &Simulation, source: RunSource) -> Result<Simulation, IntentError> {
     let (world, playback) = (current.world(), &current.playback);
-    let all = world.interventions().iter().chain(world.planned()).cloned().collect();
-    let planned = std::mem::replace(&mut source.scenario.interventions, all);
+    let (newest, scenario) = (current.time.history().world(), &current.source.scenario);
+    let mut actions = visitor_acts(newest, scenario);
+    // A saved run has the visitor's later actions in its plan.
+    let planned = newest.planned().filter(|one| !scenario.interventions.contains(one));
+    actions.extend(planned.chain(current.time.upcoming()).cloned());
     let mut next = Simulation::new(source)?;
-    // The world has the visitor's actions in its plan, but they don't become part of the scenario.
-    next.source.scenario.interventions = planned;
+    next.time.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
     next.playback.end = playback.end;
     next.playback.playing = playback.playing && playback.stop_at.is_none();

@@ -1,9 +1,10 @@
 //! The user's position in time: either live, or replaying the past.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Price, SimDuration, SimTime};
-use switchyard_sim::{Command, CommandError, Event, History, Progress, Record, World};
+use switchyard_model::{Price, SharedSort, SimDuration, SimTime};
+use switchyard_sim::{Command, CommandError, Event, History, Intervention, Progress, Record, World};
 
 use crate::message::last_word;
 /// The lowest and the highest memory limit that a script can set for a run's history, in MB.
@@ -17,6 +18,8 @@ const COPY_SECS: f64 = 0.25;
 const USUAL_NODES: f64 = 256.0;
 /// Minimum simulated time between checkpoints.
 const CLOSEST: SimDuration = SimDuration::from_secs(60);
+/// Far from its goal, a seek keeps copies as playback at this speed does. Only a large cluster gets fewer that way.
+const FAR_SPEED: f64 = 240.0;
 /// How far ahead to search for a stop condition. The search has to fit in one frame.
 const AHEAD: SimDuration = SimDuration::from_secs(1_800);
 
@@ -91,6 +94,8 @@ pub struct Timeline {
     past: Option<World>,
     /// Memory limit for checkpoints, in MB.
     bound: u32,
+    /// The actions to [repeat](Self::repeat) that the run hasn't reached.
+    upcoming: VecDeque<Intervention>,
 }
 
 impl Timeline {
@@ -101,7 +106,27 @@ impl Timeline {
             history: History::new("original run", world, CLOSEST, most),
             past: None,
             bound: FIRST_BOUND,
+            upcoming: VecDeque::new(),
         }
+    }
+
+    /// Applies these actions, which are in order, as the run reaches them. Unlike a scenario's plan, they don't return after an undo.
+    pub fn repeat(&mut self, actions: Vec<Intervention>) {
+        self.upcoming = actions.into();
+    }
+
+    /// The actions to repeat that the run hasn't reached.
+    pub fn upcoming(&self) -> impl Iterator<Item = &Intervention> {
+        self.upcoming.iter()
+    }
+
+    /// All interventions of this branch in order, including those that are still to come.
+    pub fn course(&self) -> Vec<Intervention> {
+        let world = self.history.world();
+        let mut all: Vec<_> =
+            world.interventions().iter().chain(world.planned()).chain(&self.upcoming).cloned().collect();
+        all.shared_sort_by_key(|one| one.at);
+        all
     }
 
     /// The history's memory limit, in MB.
@@ -166,6 +191,14 @@ impl Timeline {
         let size = (self.history.world().agents().len() as f64 / USUAL_NODES).max(1.0);
         let apart = SimDuration::from_micros((speed * COPY_SECS * size * 1e6) as u64);
         self.history.space_copies(apart.max(CLOSEST));
+        while let Some(next) = self.upcoming.front().filter(|next| next.at <= until) {
+            if self.history.run_until(next.at, budget) == Progress::OutOfBudget {
+                return Progress::OutOfBudget;
+            }
+            // In a changed run, its target may be gone already.
+            drop(self.history.apply(next.command.clone()));
+            self.upcoming.pop_front();
+        }
         self.history.run_until(until, budget)
     }
 
@@ -195,7 +228,8 @@ impl Timeline {
         };
         // Limit the time span too, because checkpoints take work even when there are no events.
         let until = goal.min(now + AHEAD);
-        self.run_until(until, SLICE, 0.0) == Progress::Reached && until == at
+        self.run_until(until, SLICE, if until < goal { FAR_SPEED } else { 0.0 }) == Progress::Reached
+            && until == at
     }
 
     /// Checkpoints the latest state, so that branching from it needs no replay.
@@ -254,7 +288,10 @@ impl Timeline {
             Some(past) if past.next_at().is_some_and(|next| next <= head) => past.step(),
             _ => {
                 self.past = None;
-                self.history.step();
+                match self.upcoming.front().filter(|next| Some(next.at) < self.history.world().next_at()) {
+                    Some(next) => _ = self.run_until(next.at, u64::MAX, 0.0),
+                    None => self.history.step(),
+                }
             }
         }
     }
@@ -268,6 +305,7 @@ impl Timeline {
             None => self.history.apply(command),
             Some(then) => {
                 self.history.branch(name, then, command)?;
+                self.upcoming.clear();
                 self.past = None;
                 Ok(())
             }
@@ -277,6 +315,7 @@ impl Timeline {
     /// Starts a branch with only the first `kept` interventions, at the time of the first omitted one.
     pub fn branch_before(&mut self, kept: usize, name: &str) {
         if self.history.branch_before(name, kept) {
+            self.upcoming.clear();
             self.past = None;
         }
     }
@@ -357,6 +396,24 @@ mod tests {
         assert_eq!(*time.branches().0[1], *"without A");
         time.switch_to(0);
         assert_eq!(time.world().now(), at(400));
+    }
+
+    #[test]
+    fn repeated_actions_give_the_same_run_and_stay_undone() {
+        let (mut first, mut again) = (timeline(), timeline());
+        for (secs, replica) in [(50, 0), (150, 1)] {
+            first.run_until(at(secs), u64::MAX, 60.0);
+            first.apply(Command::CrashReplica(ReplicaId(replica)), "").unwrap();
+        }
+        again.repeat(first.course());
+        assert!(again.run_to(StopCondition::Start));
+        assert_eq!((again.course(), again.upcoming().count()), (first.course(), 1));
+        while !again.approach(at(150), None) {}
+        assert_eq!(again.world().digest(), first.world().digest());
+        again.branch_before(1, "");
+        again.branch_before(0, "");
+        again.run_until(at(400), u64::MAX, 60.0);
+        assert_eq!(again.course(), []);
     }
 
     #[test]

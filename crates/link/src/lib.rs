@@ -133,8 +133,9 @@ impl Link {
     /// Records the actions of the visible branch, including those after the current time. Pass `swap` if the
     /// branch is a baseline.
     pub fn set_course(&mut self, time: &Timeline, scenario: &Scenario, swap: Option<&Swap>) {
-        let acts =
+        let mut acts =
             swap.map_or_else(|| visitor_acts(time.history().world(), scenario), |swap| swap.acts.clone());
+        acts.extend(time.upcoming().cloned());
         (self.acts, self.baseline) = (Some(acts.into()), swap.is_some());
     }
 
