@@ -34,6 +34,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "frames": web.frames,
     "drawing": web.drawing,
     "what-if": web.what_if,
+    "sliders": partial(web.results_of, "sliders"),
     "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),
     "hero": partial(web.results_of, "hero"),
