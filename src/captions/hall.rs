@@ -15,6 +15,7 @@ use crate::camera::Sight;
 use crate::panels::PanelIntents;
 use crate::redraw::RedrawState;
 use crate::scene::ReducedMotion;
+use crate::situation::Observed;
 use crate::web::guest::CurrentSurroundings;
 
 /// A narrower scene has no room for the names of the pods.
@@ -23,6 +24,7 @@ const NARROWEST: f32 = 560.0;
 #[derive(SystemParam)]
 pub(super) struct HallOverlay<'w, 's> {
     time: Res<'w, Time<Real>>,
+    observed: Res<'w, Observed>,
     reduced: Res<'w, ReducedMotion>,
     around: Res<'w, CurrentSurroundings>,
     intents: ResMut<'w, PanelIntents>,
@@ -32,7 +34,7 @@ pub(super) struct HallOverlay<'w, 's> {
 }
 
 impl HallOverlay<'_, '_> {
-    /// Returns the text and place of each pin.
+    /// Returns the text and place of each pin and button, which other labels keep off.
     pub(super) fn draw(
         &mut self,
         painter: &egui::Painter,
@@ -41,8 +43,10 @@ impl HallOverlay<'_, '_> {
         sight: &Sight,
     ) -> Vec<(String, egui::Rect)> {
         let (now, before) = (self.time.elapsed_secs(), std::mem::take(&mut *self.pinned_at));
-        let mut painted = Vec::new();
-        for pin in pins(scene, sight) {
+        let (pins, mut painted) = (pins(scene, sight, &self.observed.scene.numbered_nodes), Vec::new());
+        let mut taken =
+            pins.iter().map(|pin| egui::Rect::from_pos(egui::pos2(pin.at.x, pin.at.y)).expand(5.0)).collect();
+        for pin in pins {
             let times = pin.nodes.iter().map(|node| (*node, before.get(node).copied().unwrap_or(now)));
             let age = if self.reduced.0 {
                 PULSE_SECS
@@ -53,14 +57,20 @@ impl HallOverlay<'_, '_> {
             if age < PULSE_SECS {
                 self.redraw.wake();
             }
-            painted.extend(paint_pin(painter, free, &pin, age).map(|rect| (pin.text, rect)));
+            let text = pin
+                .number
+                .filter(|_| pin.text.is_empty())
+                .map_or(pin.text.clone(), |number| number.to_string());
+            painted.extend(paint_pin(painter, free, &pin, age, &mut taken).map(|rect| (text, rect)));
         }
         let is_close_up = scene.hardware.open.is_some() || scene.hardware.network.is_some();
         if free.width() >= NARROWEST && !is_close_up && self.around.0.controls != Controls::None {
             let taken: Vec<egui::Rect> = painted.iter().map(|(_, rect)| *rect).collect();
             for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
                 let Some(corner) = sight.on_page(corner) else { continue };
-                pod_button(painter.ctx(), free, (pod, &name, corner), &taken, &mut self.intents.0);
+                let place =
+                    pod_button(painter.ctx(), free, (pod, &name, corner), &taken, &mut self.intents.0);
+                painted.extend(place.map(|rect| (name, rect)));
             }
         }
         painted

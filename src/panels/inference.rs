@@ -35,9 +35,11 @@ pub(super) fn advance(
     // A machine that draws slowly would otherwise take minutes to finish the day.
     let share = (time.delta() / 4).clamp(BUDGET, IN_HASTE);
     let budget = if playback.goal.or(playback.seek).is_some() { IN_HASTE } else { share };
-    outlook.0.take_if(|(_, outlook)| !outlook.fits(newest));
-    let (_, outlook) =
-        outlook.0.get_or_insert_with(|| (simulation.run, Outlook::new(&simulation.source.scenario, newest)));
+    let actions = simulation.time().course();
+    outlook.0.take_if(|(_, outlook)| !outlook.fits(newest, &actions));
+    let (_, outlook) = outlook
+        .0
+        .get_or_insert_with(|| (simulation.run, Outlook::new(&simulation.source.scenario, newest, &actions)));
     while outlook.advance(simulation.world()) {
         steps.0 += 1;
         redraw.wake();

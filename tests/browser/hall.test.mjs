@@ -29,12 +29,14 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   const visited = await visitReady(t);
   await visited.act({ show_page: 'scenes' });
   await visited.press("Llama 3's 16,384 GPUs");
-  await visited.untilCaption(/every 3 hours\. That is Meta's published rate.*assumptions/);
+  await visited.untilCaption(/every 3 hours\. One failed node stops the whole run/);
   await visited.runTo(1200);
   await visited.settle();
+  await visited.untilNote(/^One training run/);
+  await visited.untilText(/The failure rate is Llama 3's\. Other settings are our assumptions/);
   await visited.shot('hall');
 
-  for (const node of [345, 1126, 1127]) await visited.act({ kill: { node } });
+  for (const node of [345, 1900, 1901]) await visited.act({ kill: { node } });
   const far = await pin(visited, 'n0346');
   await pin(visited, '2 nodes');
   await visited.shot('hall-failures');
@@ -58,6 +60,28 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   await visited.settle();
   await visited.until('the parts are named', (now) => now.captions.labels.includes('GPU 0'));
   await visited.shot('hall-open-node');
+  assertNoErrors(visited);
+});
+
+test('the hall numbers its failures, and its controls replay them', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=llama3&checkpoint=2h&t=7200&paused=1' });
+  await visited.untilCaption(/^The training run had 2 failures today and lost 1 h 2\d min/);
+  await pin(visited, '1');
+  await pin(visited, 'n1123');
+  await visited.untilNote(/of 16 spares left/);
+  const { captions } = await visited.state();
+  const pods = captions.placed_labels.filter((label) => label.text.startsWith('Pod'));
+  assert.notEqual(pods.length, 0);
+  for (const { text, rect: [left, top, right, bottom] } of captions.notes) {
+    assert.ok(pods.every(({ rect }) => rect[2] <= left || right <= rect[0] || rect[3] <= top || bottom <= rect[1]), `${text} covers a pod's name`);
+  }
+
+  await visited.press(/^With a checkpoint every/);
+  await visited.press('Decrease spare nodes');
+  await visited.until('the same moment', (state) => state.now_micros === 7200e6 && !state.playing);
+  await visited.untilCaption(/^The training run had 2 failures today and lost \d+ min/);
+  await visited.untilText(/nodes failed at 01:03 and 01:09/);
+  await visited.untilNote(/of 8 spares left/);
   assertNoErrors(visited);
 });
 

@@ -28,18 +28,22 @@ test('the example is short in the morning, and scaling up early fixes that at th
   assert.doesNotMatch(await visited.text(), /^Inference$/m);
   await visited.act({ show_page: 'scenes' });
   await visited.press('Inference beside training');
-  await visited.untilText(/6,144 GPU-hours \(\$18,432\), 100\.0%/, PANEL);
+  await visited.untilText(/Scaling up 45 min early/);
+  assert.doesNotMatch(await visited.text(), /6,144 GPU-hours/, 'Details starts closed');
   await visited.runTo(29_400);
   await visited.untilCaption(/^Inference needs \d+ model replicas, but only \d+ are ready\. .* takes 45 min/);
   await visited.untilNote(/nodes? loading/);
-  await visited.untilText(/Short by up to \d+/, PANEL);
+  await visited.untilText(/Short by up to \d+/);
   await visited.settle();
   await visited.shot('inference');
 
-  await visited.press('Scale up early');
-  await visited.untilText(/Demand served: (100|99\.[89])%/, PANEL);
+  await visited.press(/^Scaling up 45 min early/);
+  await visited.untilText(/Cost to training today: \d+ GPU-hours/);
   await visited.until('the same moment', (state) => state.now_micros === 29_400e6 && !state.playing);
   assert.match(serviceOf(await linkOf(visited)), /early=45min/);
+  await visited.act({ open_tab: 'inference' });
+  await visited.untilText(/6,144 GPU-hours \(\$18,432\), 100\.0%/, PANEL);
+  await visited.untilText(/Demand served: (100|99\.[89])%/, PANEL);
   assertNoErrors(visited);
 });
 

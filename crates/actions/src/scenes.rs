@@ -94,7 +94,7 @@ impl Scene {
         match self {
             Scene::Cluster => "",
             Scene::Llama3 => "speed=600",
-            Scene::Inference => "t=5h&speed=600&tab=inference",
+            Scene::Inference => "t=5h&speed=600",
             Scene::Quotas => "tab=queues",
             Scene::Scheduler => "tab=script",
         }

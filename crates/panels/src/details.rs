@@ -129,7 +129,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Inference(view) => {
             // A lab and an embed without controls keep their run.
             let can_restart = page.lab.is_none() && controls != Controls::None;
-            crate::inference::inference_ui(ui, view.as_deref(), can_restart, out);
+            crate::inference::inference_ui(ui, view.as_deref(), can_restart, page.scene.name.is_some(), out);
         }
         TabView::Raft(view) => raft_ui(ui, view, out),
         TabView::Terminal(view) => {

@@ -15,19 +15,41 @@ const STEM: f32 = 34.0;
 pub const PULSE_SECS: f32 = 0.9;
 const BUTTON_HEIGHT: f32 = 24.0;
 
-/// Paints a pin that appeared `age` seconds ago, and returns the space that it takes.
-pub fn paint_pin(painter: &Painter, free: Rect, pin: &Pin, age: f32) -> Option<Rect> {
+/// Paints a pin that appeared `age` seconds ago, and returns the space that it takes. Its head keeps off what is `taken`,
+/// and is added to that.
+pub fn paint_pin(painter: &Painter, free: Rect, pin: &Pin, age: f32, taken: &mut Vec<Rect>) -> Option<Rect> {
     let foot = Some(pos2(pin.at.x, pin.at.y)).filter(|foot| free.contains(*foot))?;
     let colors = UiColours::of_context(painter.ctx());
+    let (text, has_name) =
+        (painter.layout_no_wrap(pin.text.clone(), strong_font(13.0), colors.text), !pin.text.is_empty());
+    let size = vec2(2.0 * RADIUS + if has_name { text.size().x + 13.0 } else { 0.0 }, 2.0 * RADIUS);
     // Near an edge, the head hangs below the node and the name goes to its left.
-    let head = foot + vec2(0.0, if foot.y - STEM - RADIUS < free.top() { STEM } else { -STEM });
-    let text = painter.layout_no_wrap(pin.text.clone(), strong_font(13.0), colors.text);
-    let size = vec2(text.size().x + 2.0 * RADIUS + 13.0, 2.0 * RADIUS);
-    let (pill, text_left) = if head.x - RADIUS + size.x <= free.right() {
-        (Align2::LEFT_CENTER.anchor_size(head - vec2(RADIUS, 0.0), size), head.x + RADIUS + 4.0)
-    } else {
-        (Align2::RIGHT_CENTER.anchor_size(head + vec2(RADIUS, 0.0), size), head.x + RADIUS + 9.0 - size.x)
-    };
+    let up = if foot.y - STEM - RADIUS < free.top() { STEM } else { -STEM };
+    let places = [
+        (0.0, 1.0),
+        (-0.75, 0.9),
+        (0.75, 0.9),
+        (0.0, -0.8),
+        (-0.75, -0.7),
+        (0.75, -0.7),
+        (-1.2, 0.1),
+        (1.2, 0.1),
+    ]
+    .map(|(x, y)| {
+        let head = foot + vec2(x * STEM, y * up);
+        if head.x - RADIUS + size.x <= free.right() {
+            (head, Align2::LEFT_CENTER.anchor_size(head - vec2(RADIUS, 0.0), size), head.x + RADIUS + 4.0)
+        } else {
+            (
+                head,
+                Align2::RIGHT_CENTER.anchor_size(head + vec2(RADIUS, 0.0), size),
+                head.x + RADIUS + 9.0 - size.x,
+            )
+        }
+    });
+    let is_clear = |pill: Rect| free.contains_rect(pill) && !taken.iter().any(|other| other.intersects(pill));
+    let (head, pill, text_left) = *places.iter().find(|place| is_clear(place.1)).unwrap_or(&places[0]);
+    taken.push(pill);
     if age < PULSE_SECS {
         let progress = age / PULSE_SECS;
         painter.circle_stroke(
@@ -42,32 +64,41 @@ pub fn paint_pin(painter: &Painter, free: Rect, pin: &Pin, age: f32) -> Option<R
     painter.line_segment([foot, head], Stroke::new(2.0, colors.bad));
     painter.circle(foot, 3.5, colors.bad, Stroke::new(1.0, Color32::WHITE));
     painter.rect(pill, RADIUS, colors.panel, Stroke::new(1.0, colors.bad), StrokeKind::Inside);
-    painter.circle_filled(head, RADIUS, colors.bad);
-    for arm in [vec2(4.0, 4.0), vec2(4.0, -4.0)] {
-        painter.line_segment([head - arm, head + arm], Stroke::new(2.0, Color32::WHITE));
+    let (fill, ink) = if has_name { (colors.bad, colors.panel) } else { (colors.panel, colors.bad) };
+    painter.circle(head, RADIUS - 1.5, fill, Stroke::new(1.5, colors.bad));
+    if let Some(number) = pin.number {
+        painter.text(head, Align2::CENTER_CENTER, number.to_string(), strong_font(13.0), ink);
+    } else {
+        for arm in [vec2(4.0, 4.0), vec2(4.0, -4.0)] {
+            painter.line_segment([head - arm, head + arm], Stroke::new(2.0, Color32::WHITE));
+        }
     }
     painter.galley(pos2(text_left, head.y - text.size().y / 2.0), text, colors.text);
     Some(pill.union(Rect::from_center_size(foot, Vec2::splat(RADIUS))))
 }
 
 /// A button that zooms in on a pod, which starts at the pod's front left corner. It is left out if it would cover a pin.
+/// Returns its place.
 pub fn pod_button(
     ctx: &Context,
     free: Rect,
     (pod, name, corner): (u32, &str, Pos2),
     pins: &[Rect],
     out: &mut Outbox,
-) {
-    let rect = Rect::from_min_size(corner + vec2(4.0, -0.9 * BUTTON_HEIGHT), vec2(60.0, BUTTON_HEIGHT));
+) -> Option<Rect> {
+    let rect = Rect::from_min_size(corner + vec2(4.0, -0.9 * BUTTON_HEIGHT), vec2(52.0, BUTTON_HEIGHT));
+    // The front pods can reach just past the edge of the scene.
+    let rect = rect.translate(vec2(0.0, (free.bottom() - 2.0 - rect.bottom()).clamp(-BUTTON_HEIGHT, 0.0)));
     if !free.contains_rect(rect) || pins.iter().any(|pin| pin.intersects(rect)) {
-        return;
+        return None;
     }
     Area::new(Id::new(("pod", pod))).fixed_pos(rect.min).movable(false).constrain(false).fade_in(false).show(
         ctx,
         |ui| {
             ui.set_min_size(rect.size());
-            let button = Control::new(name, Look::Quiet).size(13.0);
+            let button = Control::new(name, Look::Raised).size(12.0);
             button.sends(ui, rect, Intent::ShowPod(pod), "Zoom in on these racks. Esc zooms out.", out);
         },
     );
+    Some(rect)
 }

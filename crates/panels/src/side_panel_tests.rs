@@ -121,11 +121,11 @@ fn the_inference_view_fits_the_side_panel() {
     let scenario = scenario.with_services(services.map(|text| text.parse().unwrap()).into());
     let mut world = World::new(&scenario, FleetSpec::yard().build().unwrap(), Vec::new()).unwrap();
     pass(&mut world, 10);
-    let mut outlook = Outlook::new(&scenario, &world);
+    let mut outlook = Outlook::new(&scenario, &world, &[]);
     while outlook.advance(&world) {}
     let view = InferenceView::of(&world, &world, Some(&outlook));
-    let seen = check("inference", |ui, out| inference::inference_ui(ui, view.as_ref(), true, out));
-    for part in ["search", "Scale up early by", "Short by up to 3", "08:00 to 08:25", "now 00:00", "25 min"] {
+    let seen = check("inference", |ui, out| inference::inference_ui(ui, view.as_ref(), true, false, out));
+    for part in ["search", "Scale up early by", "Short by up to 3", "Now, 00:00", "25 min"] {
         assert!(seen.iter().any(|words| words == part), "{part}: {seen:?}");
     }
 }

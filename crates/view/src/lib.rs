@@ -15,6 +15,7 @@ pub mod compare;
 #[cfg(test)]
 mod consequence_tests;
 pub mod cost;
+mod day;
 pub mod diagram;
 pub mod embed;
 pub mod export;

@@ -12,7 +12,7 @@ use switchyard_view::captions::{Anchor, Topic};
 use super::oracle::Oracle;
 
 /// A clause in lowercase, and whether it is true, given the words in place of each `*`. Both "is" and "are" are written "be".
-type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
+pub(super) type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
 
 const CONTROL_PLANE: &[Claim] = &[
     ("there be no leader", |o, _| o.world.leader().is_none()),
@@ -189,7 +189,7 @@ const SCHEDULING: &[Claim] = &[
     }),
     ("* job* be pending", |o, w| pending(o.world) == count(w[0])),
     ("*, it would be *", |o, w| pending(o.baseline.unwrap()) == count(w[1])),
-    ("inference needs *", |o, w| count(&o.page.metrics.model_replicas.as_ref().unwrap().unit) == count(w[0])),
+    ("inference needs *", |o, w| super::inference::demand(o).ceil() as usize == count(w[0])),
     ("* be ready", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
     ("* node* serving", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
     ("* node* loading", |o, w| replicas_ready(o, |ready| ready > o.world.now()) == count(w[0])),
@@ -227,6 +227,8 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
             clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
+    super::hall::check(oracle)?;
+    super::inference::check(oracle)?;
     numbers(oracle)
 }
 
@@ -235,7 +237,10 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
     if SETTLED.iter().any(|pattern| captures(pattern, clause).is_some()) {
         return Ok(());
     }
-    let mut claims = [CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
+    let mut claims =
+        [super::hall::CLAIMS, super::inference::CLAIMS, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING]
+            .into_iter()
+            .flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
         Some(true) => Ok(()),
         Some(false) => Err(format!("false: {clause:?}")),
@@ -302,19 +307,19 @@ fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
 }
 
 /// The first number in `text`, or zero.
-fn number(text: &str) -> f64 {
+pub(super) fn number(text: &str) -> f64 {
     let text = text.replace(',', "").replace("both", "2");
     text.split(|letter: char| !letter.is_numeric() && letter != '.')
         .find_map(|word| word.parse().ok())
         .unwrap_or(0.0)
 }
 
-fn count(text: &str) -> usize {
+pub(super) fn count(text: &str) -> usize {
     number(text) as usize
 }
 
 /// Reads a duration such as `1 h 30 min`.
-fn secs(text: &str) -> f64 {
+pub(super) fn secs(text: &str) -> f64 {
     let words: Vec<_> = text.split(' ').collect();
     let units = [("s", 1.0), ("min", 60.0), ("h", 3_600.0), ("d", 86_400.0)];
     words
@@ -323,7 +328,7 @@ fn secs(text: &str) -> f64 {
         .sum()
 }
 
-fn is_at(text: &str, at: SimTime) -> bool {
+pub(super) fn is_at(text: &str, at: SimTime) -> bool {
     let minutes = at.as_micros() / 60_000_000;
     text.contains(&format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60))
 }
@@ -435,7 +440,7 @@ fn reclaims(oracle: &Oracle<'_>) -> bool {
     events.find_map(|record| if let Event::ReclaimSet(on) = record.event { Some(on) } else { None }).unwrap()
 }
 
-fn replicas_ready(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> usize {
+pub(super) fn replicas_ready(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> usize {
     let times = oracle.jobs(JobState::Running).filter_map(|job| oracle.world.replica_ready_at(job.spec.id));
     times.filter(|ready| matches(*ready)).count()
 }

@@ -3,7 +3,10 @@
 //! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
 
 mod claims;
+mod hall;
+mod inference;
 mod oracle;
+mod sliders;
 
 use std::time::Duration;
 
@@ -181,10 +184,12 @@ fn a_repair_ends_the_caption_about_its_fault() {
 #[test]
 fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
     let mut visit = Visit::open("v=1&scene=llama3&t=31min&speed=600");
+    // The first checkpoint is complete a few seconds after 00:31.
+    visit.go_to(1_920.0);
     visit.press(Intent::KillNode);
     // A slow machine needs more frames, so this waits for a simulated time, shortly after the recovery.
     let mut titles = Vec::new();
-    while visit.secs() < 48.0 * 60.0 {
+    while visit.secs() < 52.0 * 60.0 {
         titles.push(visit.wait(1).remove(0).0);
     }
     for stage in ["are stuck", "is reloading"] {

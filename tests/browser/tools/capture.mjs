@@ -95,8 +95,8 @@ const PICTURES = {
     await visited.until('the answer', ({ planner }) => planner?.stage === 'done', 600_000);
   },
   'inference.webp': async (visited) => {
-    await visited.act('inference_example');
-    await visited.untilText(/24 hours/, 'Inference panel');
+    await openLink(visited, 'v=1&scene=inference&paused=1');
+    await visited.untilText(/Scaling up \d/);
     await visited.runTo(29_400);
     await visited.untilCaption(/^Inference needs/);
   },

@@ -1,13 +1,15 @@
 //! A job's progress strip: saved work is solid, checkpoints are bright, and lost work is hatched.
 
-use egui::{Align2, Color32, FontId, Rect, Sense, Stroke, StrokeKind, Ui, vec2};
+use egui::{Align2, Color32, FontId, Rect, Sense, Stroke, Ui, vec2};
+use switchyard_drawing::Color;
 use switchyard_sim::StretchKind;
-use switchyard_view::cards::{Segment, StripCard};
+use switchyard_view::cards::{Segment, StripCard, draw_stretch};
 
 use crate::access::Accessible;
 use crate::control::{paint_note, paint_text, take_top, text_width};
+use crate::drawing;
 use crate::ui_colours::{UiColours, ink_on};
-use crate::widgets::{medium_font, paint_dashed_rect, paint_hatch, strong_font};
+use crate::widgets::{medium_font, strong_font};
 
 pub(super) const HEIGHT: f32 = 102.0;
 
@@ -32,8 +34,13 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
     let place = |segment: &Segment| {
         Rect::from_x_y_ranges(x(segment.from)..=x(segment.to).max(x(segment.from) + 1.0), bar.y_range())
     };
+    let mut canvas = drawing::canvas(ui, bar);
     for segment in &card.segments {
-        paint_segment(ui, place(segment), segment, color);
+        draw_stretch(&mut canvas, place(segment).into(), segment.kind, Color::Running);
+    }
+    drawing::paint_job(ui, canvas, color);
+    for segment in &card.segments {
+        label_segment(ui, place(segment), segment, color);
     }
     // Stretches that are too narrow for their words are named above: the losses first, and the latest of each kind first.
     let mut taken: Vec<Rect> = Vec::new();
@@ -70,39 +77,12 @@ fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rec
     }
 }
 
-fn paint_segment(ui: &Ui, whole: Rect, segment: &Segment, color: Color32) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
-    let rect = if whole.width() > 5.0 { whole.shrink2(vec2(0.5, 0.0)) } else { whole };
+fn label_segment(ui: &Ui, rect: Rect, segment: &Segment, color: Color32) {
     let ink = match segment.kind {
-        StretchKind::Saved => {
-            painter.rect_filled(rect, 2.0, color);
-            ink_on(color)
-        }
-        StretchKind::Unsaved => {
-            painter.rect(rect, 2.0, color.gamma_multiply(0.35), Stroke::new(1.0, color), StrokeKind::Inside);
-            colors.text
-        }
-        StretchKind::Checkpoint => {
-            painter.rect_filled(rect, 1.0, colors.text);
-            return;
-        }
-        StretchKind::Restart => {
-            painter.rect_filled(rect, 1.0, colors.faint);
-            return;
-        }
-        StretchKind::Lost => {
-            paint_hatch(painter, rect, Stroke::new(2.2, colors.bad));
-            painter.rect_stroke(rect, 1.0, Stroke::new(1.0, colors.bad), StrokeKind::Inside);
-            return;
-        }
-        StretchKind::Pending => {
-            painter.rect_filled(rect, 2.0, colors.raised);
-            colors.muted
-        }
-        _ => {
-            paint_dashed_rect(painter, rect, Stroke::new(1.0, color), 4.0, 3.0);
-            colors.muted
-        }
+        StretchKind::Saved => ink_on(color),
+        StretchKind::Unsaved => UiColours::of(ui).text,
+        StretchKind::Checkpoint | StretchKind::Restart | StretchKind::Lost => return,
+        _ => UiColours::of(ui).muted,
     };
     if text_width(ui, &segment.label, medium_font(12.0)) + 8.0 <= rect.width() {
         paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(12.0), ink);

@@ -22,6 +22,13 @@ pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| color(ui, role));
 }
 
+/// The same, with a job's own color for [`Color::Running`].
+pub(crate) fn paint_job(ui: &Ui, canvas: Canvas, job: Color32) {
+    screen::paint(ui.painter(), canvas, &fonts(), &|role| {
+        if role == Color::Running { job } else { color(ui, role) }
+    });
+}
+
 /// Paints a legend that has a place of its own.
 pub(crate) fn paint_legend(ui: &Ui, rect: Rect, items: &[(Swatch, &str)]) {
     let mut canvas = canvas(ui, rect);

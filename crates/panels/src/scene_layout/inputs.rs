@@ -87,7 +87,7 @@ pub(super) fn stepped_to(
 }
 
 /// A change is an action or a new run, so a drag only takes effect when it ends.
-pub(super) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) {
+pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) {
     let (colors, painter, last) = (UiColours::of(ui), ui.painter(), choice.options.len() - 1);
     background(ui, choice, rect);
     let mut rest = rect.shrink2(vec2(12.0, 0.0));

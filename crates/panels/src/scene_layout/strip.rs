@@ -168,7 +168,7 @@ fn handle_ui(ui: &Ui, choice: &Choice, row: Rect, stops: &[f64], out: &mut Outbo
 }
 
 /// Makes a plot over time a slider, which can also go into the future. `shown` is the present as a fraction of the plot.
-fn seek_ui(ui: &Ui, strip: &Strip, plot: Rect, shown: f32, out: &mut Outbox) -> Option<Rangef> {
+pub(crate) fn seek_ui(ui: &Ui, strip: &Strip, plot: Rect, shown: f32, out: &mut Outbox) -> Option<Rangef> {
     const NAME: &str = "Time of day";
     let period = strip.period?;
     let secs =

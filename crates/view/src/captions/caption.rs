@@ -50,6 +50,8 @@ pub enum Topic {
     Done,
     /// What the visitor's scheduler script does, or why it failed.
     Script,
+    /// How a scene's day is going.
+    Today,
     /// A service has fewer model replicas ready than it needs.
     Inference,
 }
@@ -257,6 +259,11 @@ impl Caption {
 
     pub(super) fn costing(self, cost: Option<Cost>) -> Self {
         Caption { cost, ..self }
+    }
+
+    /// Its buttons, for a caption in which none is the suggested next step.
+    pub(crate) fn minor_offers(&self) -> Vec<Offer> {
+        self.offers.iter().map(|offer| Offer { is_main: false, ..offer.clone() }).collect()
     }
 
     /// All its words.

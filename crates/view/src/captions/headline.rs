@@ -68,7 +68,7 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
 }
 
 /// For a cluster of the size and failure rate of Llama 3's, says which of its numbers are published and which are assumed.
-fn llama3(world: &World) -> Option<Caption> {
+pub(crate) fn llama3(world: &World) -> Option<Caption> {
     let reliability = world.reliability().filter(|_| world.fleet().nodes().len() == LLAMA3_NODES as usize)?;
     if reliability.failure_rate.total_cmp(&Reliability::LLAMA3_RATE).is_ne() {
         return None;

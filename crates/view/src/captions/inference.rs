@@ -47,14 +47,7 @@ fn why(world: &World, status: &Status) -> (String, Option<Offer>) {
         let pending = counted_are(status.pending, "model replica");
         return (format!("{pending} pending, and no training job is being evicted to make room."), None);
     }
-    let lead = status.grace + service.load;
-    let steps = match (status.grace.is_zero(), service.load.is_zero()) {
-        (true, true) => return ("The scheduler is starting more.".to_owned(), None),
-        (true, false) => "Loading the model",
-        (false, true) => "Evicting training",
-        (false, false) => "Evicting training and loading the model",
-    };
-    let takes = format!("{steps} takes {}.", span(lead));
+    let (lead, takes) = (status.grace + service.load, scale_up_takes(status));
     let cost = extra_gpu_hours(world, status, lead - service.early);
     if cost <= 0.0 {
         return (takes, None);
@@ -62,6 +55,17 @@ fn why(world: &World, status: &Status) -> (String, Option<Offer>) {
     let cost = with_cost(&counted(cost.ceil() as u64, "GPU-hour"), cost.ceil(), world.price());
     let offer = Offer::main("Scale up early", scale_up_early(service, lead));
     (format!("{takes} Starting that early costs about {cost} a day."), Some(offer))
+}
+
+/// A sentence on how long a new model replica takes to become ready.
+pub(crate) fn scale_up_takes(status: &Status) -> String {
+    let steps = match (status.grace.is_zero(), status.service.load.is_zero()) {
+        (true, true) => return "The scheduler is starting more.".to_owned(),
+        (true, false) => "Loading the model",
+        (false, true) => "Evicting training",
+        (false, false) => "Evicting training and loading the model",
+    };
+    format!("{steps} takes {}.", span(status.grace + status.service.load))
 }
 
 /// What it costs to submit each of today's new model replicas this much earlier.

@@ -100,7 +100,7 @@ pub(super) fn is_broken(world: &World, rule: Sabotage) -> bool {
 }
 
 /// The node nearest to the top of its rack, whose label can go above the racks.
-pub(super) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub(crate) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let fleet = world.fleet();
     nodes.max_by_key(|node| {
         let rack = fleet.racks().get(fleet.node(*node)?.rack.0 as usize)?;

@@ -1,6 +1,7 @@
 //! A job's progress along a time axis: saved work, checkpoints, lost work and restarts.
 
 use switchyard_actions::words::{counted, day, minute, unit};
+use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Rect};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{StretchKind, World};
 
@@ -29,6 +30,31 @@ pub struct Segment {
     pub from: f32,
     pub to: f32,
     pub label: String,
+}
+
+/// How a stretch of a job with this color looks, here and in the hall's strip.
+pub(crate) const fn stretch_style(kind: StretchKind, job: Color) -> (Color, BarStyle) {
+    match kind {
+        StretchKind::Saved => (job, BarStyle::Solid),
+        StretchKind::Unsaved => (job, BarStyle::Pale),
+        StretchKind::Checkpoint => (Color::Ink, BarStyle::Solid),
+        StretchKind::Restart => (Color::Muted, BarStyle::Solid),
+        StretchKind::Lost => (Color::Failed, BarStyle::Hatched),
+        StretchKind::Pending => (Color::Muted, BarStyle::Pale),
+        _ => (job, BarStyle::Planned),
+    }
+}
+
+pub fn draw_stretch(canvas: &mut Canvas, rect: Rect, kind: StretchKind, job: Color) {
+    let (color, style) = stretch_style(kind, job);
+    if style == BarStyle::Solid {
+        canvas.rect("stretch", rect, 0.0).fill(color, 1.0);
+    } else {
+        Bar::new(rect, color, style).draw(canvas, "stretch");
+    }
+    if matches!(kind, StretchKind::Lost | StretchKind::Unsaved) {
+        canvas.rect("edge", rect.inset(0.0, 0.5), 0.0).stroke(color, 1.0, 1.0);
+    }
 }
 
 impl StripCard {

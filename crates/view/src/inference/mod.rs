@@ -1,5 +1,6 @@
 //! The Inference view: one day of the run's services, and where that day's GPU-hours go.
 
+mod chart;
 mod outlook;
 mod status;
 #[cfg(test)]
@@ -8,17 +9,16 @@ mod tests;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::words::{counted, day, grouped, minute, span};
-use switchyard_model::{
-    Price, Service, ServicePlan, SimDuration, SimTime, WHOLE_REPLICA, dollars, duration, with_cost,
-};
+use switchyard_actions::words::{counted, grouped, span};
+use switchyard_model::{Price, Service, ServicePlan, SimDuration, SimTime, dollars, duration, with_cost};
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_sim::World;
 
+pub use self::chart::{DayChart, Supply};
 pub use self::outlook::Outlook;
 pub(crate) use self::status::{Status, headline_number, running_jobs};
-
-const DAY: SimDuration = SimDuration::from_secs(86_400);
+use crate::day::{self, DAY};
+use crate::scenes::Choice;
 
 #[derive(Clone, Debug)]
 pub struct InferenceView {
@@ -35,7 +35,8 @@ pub struct InferenceView {
     /// The five uses of GPU time, and then their total.
     pub rows: Vec<Row>,
     plan: Arc<ServicePlan>,
-    serving: Serving,
+    pub(crate) serving: Serving,
+    present: Vec<Status>,
     gpus: u32,
 }
 
@@ -49,41 +50,14 @@ pub struct Row {
     pub share: String,
 }
 
-/// The day of one service. Heights are in model replicas of that service.
-#[derive(Clone, Debug, PartialEq)]
-pub struct DayChart {
-    pub title: String,
-    /// The height of the whole cluster, from which training hangs down.
-    pub capacity: f32,
-    /// The top of the axis. It is below `capacity` if the service is small.
-    pub top: f32,
-    pub stretches: Vec<Stretch>,
-    pub worst: Option<Worst>,
-    /// The label, value and definition of each result.
-    pub results: [(&'static str, String, String); 4],
-}
-
-/// A time in which nothing changes.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Stretch {
-    pub during: Window,
-    pub needed: f32,
-    pub ready: f32,
-    pub training: f32,
-}
-
-/// The label of the largest shortfall, and the point where it is deepest.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Worst {
-    pub title: String,
-    pub when: String,
-    pub at: (SimTime, f32),
-}
-
 impl InferenceView {
     /// The day that `shown` is in. `newest` is the same run as far as it has been simulated. `None` in a run without services.
     pub fn of(shown: &World, newest: &World, outlook: Option<&Outlook>) -> Option<Self> {
-        let (plan, day) = (Arc::clone(shown.services()?), day_of(shown));
+        Self::on(day_of(shown), shown, newest, outlook)
+    }
+
+    pub(crate) fn on(day: Window, shown: &World, newest: &World, outlook: Option<&Outlook>) -> Option<Self> {
+        let plan = Arc::clone(shown.services()?);
         let simulated_until = newest.now().clamp(day.from, day.to);
         let mut serving = newest.serving_in(Window { to: simulated_until, ..day })?;
         if let Some(rest) =
@@ -102,7 +76,7 @@ impl InferenceView {
             now: shown.now(),
             simulated_until,
             missing,
-            forecast: if newest.interventions().is_empty() {
+            forecast: if outlook.is_none_or(Outlook::has_every_action) {
                 "Forecast"
             } else {
                 "Forecast, without your faults"
@@ -111,6 +85,7 @@ impl InferenceView {
             rows,
             plan,
             serving,
+            present: Status::of_all(shown),
             gpus,
         })
     }
@@ -122,41 +97,31 @@ impl InferenceView {
     /// The chart of the service with this index.
     pub fn chart(&self, index: usize) -> Option<DayChart> {
         let (planned, result) = (self.plan.services().get(index)?, self.serving.services.get(index)?);
-        let (serving, size) = (&self.serving, planned.service.gpus.max(1) as f32);
-        let (mut stretches, mut from, mut highest) = (Vec::new(), self.day.from, planned.service.max as f32);
-        while from < serving.period.to {
-            let [needed, ready, training] =
-                [&planned.demand, &result.ready, &serving.training_gpus].map(|steps| value_at(steps, from));
-            let to = needed.1.min(ready.1).min(training.1).min(serving.period.to);
-            let needed = needed.0 as f32 / WHOLE_REPLICA as f32;
-            let during = Window { from, to };
-            stretches.push(Stretch {
-                during,
-                needed,
-                ready: ready.0 as f32,
-                training: training.0 as f32 / size,
-            });
-            (from, highest) = (to, highest.max(needed));
-        }
+        let supply = Supply::of(planned, &result.ready, &self.serving.training_gpus, self.serving.period);
+        let highest = supply.needed.iter().map(|point| point.1).fold(planned.service.max.into(), f64::max);
+        let capacity = f64::from(self.gpus) / f64::from(planned.service.gpus.max(1));
         // Booting takes a few seconds, in which nothing is ready.
         let shortfalls = result.shortfalls.iter().filter(|short| short.during.length().as_secs_f64() >= 60.0);
-        let worst =
-            shortfalls.max_by_key(|short| (short.replicas, short.during.length())).and_then(|short| {
-                let Window { from, to } = short.during;
-                let mut within = stretches.iter().filter(|stretch| stretch.during.from >= from);
-                let deepest =
-                    within.find(|stretch| stretch.needed - stretch.ready > short.replicas as f32 - 1.0)?;
-                Some(Worst {
-                    title: format!("Short by up to {}", grouped(short.replicas)),
-                    when: format!("{} to {}", minute(from, from), minute(to, to)),
-                    at: (deepest.during.from, deepest.needed.midpoint(deepest.ready)),
-                })
-            });
+        Some(DayChart {
+            day: self.day,
+            now: self.now,
+            present: self.present.get(index).map(|status| [status.needed, status.ready])?,
+            forecast: (self.simulated_until, self.missing.unwrap_or(self.forecast)),
+            capacity,
+            top: capacity.min(2.0 * highest).max(highest),
+            supply,
+            worst: shortfalls.max_by_key(|short| (short.replicas, short.during.length())).copied(),
+        })
+    }
+
+    /// The label, value and definition of each result of the service with this index.
+    pub fn results(&self, index: usize) -> Option<[(&'static str, String, String); 4]> {
+        let (serving, result) = (&self.serving, self.serving.services.get(index)?);
         let gpu_hours = |hours: f64| {
             with_cost(&format!("{} GPU-h", grouped(hours.round() as u64)), hours.round(), self.price)
         };
         let minutes_short = (result.time_short().as_secs_f64() / 60.0).round() as u64;
-        let results = [
+        Some([
             ("Demand served", served(result.served_share()), "The share of the day's demand for which a model replica is ready.".to_owned()),
             ("Time short", format!("{} min", grouped(minutes_short)), "How long fewer model replicas are ready than needed.".to_owned()),
             (
@@ -172,19 +137,27 @@ impl InferenceView {
                     counted(serving.evictions, "eviction")
                 ),
             ),
-        ];
-        let title = match day(self.day.from) {
-            1 => "Model replicas over one day".to_owned(),
-            day => format!("Model replicas on day {day}"),
-        };
-        let capacity = self.gpus as f32 / size;
-        let top = capacity.min(2.0 * highest).max(highest);
-        Some(DayChart { title, capacity, top, stretches, worst, results })
+        ])
     }
 }
 
+/// The steps of the slider: up to 90 minutes, or further for a model that loads very slowly.
+pub(crate) fn early_steps(service: &Service) -> [SimDuration; 9] {
+    let scale = service.load.as_micros().div_ceil(3_600_000_000).max(1);
+    [0, 5, 10, 15, 20, 30, 45, 60, 90]
+        .map(|minutes| SimDuration::from_secs(60 * minutes).saturating_mul(scale))
+}
+
+pub fn early_slider(service: &Service) -> Choice {
+    let about =
+        "The service asks for model replicas this long before it needs them. A change runs the day again.";
+    Choice::new("Scale up early by", about, early_steps(service).into(), service.early, &|early| {
+        (if early.is_zero() { "0 min".to_owned() } else { span(early) }, scale_up_early(service, early))
+    })
+}
+
 /// Restarts the run with a service that scales up this long before it needs to.
-pub fn scale_up_early(service: &Service, early: SimDuration) -> Intent {
+pub(crate) fn scale_up_early(service: &Service, early: SimDuration) -> Intent {
     Intent::EditService(format!("{}:early={}", service.name, duration::print(early)).into())
 }
 
@@ -199,9 +172,12 @@ pub(crate) fn served(share: f64) -> String {
 
 /// The day that the world is in, or the last one on which a service ran.
 pub(crate) fn day_of(world: &World) -> Window {
+    day_at(world, world.now())
+}
+
+pub(crate) fn day_at(world: &World, at: SimTime) -> Window {
     let last = world.services().map_or(SimTime::MAX, |plan| plan.end() - SimDuration::from_micros(1));
-    let from = SimTime::ZERO + DAY.saturating_mul(day(world.now().min(last)) - 1);
-    Window { from, to: from + DAY }
+    day::around(at.min(last))
 }
 
 /// The value of a step function, and when it next changes.

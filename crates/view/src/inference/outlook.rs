@@ -3,31 +3,48 @@
 use std::sync::Arc;
 
 use switchyard_engine::resolve::conditions_of;
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{Repair, SimDuration, SimTime};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_scheduler::queues::Queues;
-use switchyard_sim::{Scenario, Setting, World};
+use switchyard_sim::{Command, Intervention, Scenario, Setting, World};
 
 use super::day_of;
+use crate::day;
 
 /// An eviction is only counted once its grace period is over, so the replay runs at least this far past midnight.
 const OVERRUN: SimDuration = SimDuration::from_secs(3_600);
 
-/// It uses the scheduler and the queues that are in force, but knows nothing of the visitor's faults.
+/// It repeats kills, restarts and changes of reclaim. After any other action, it only takes over the scheduler, the queues and
+/// the jobs that the world has now.
 #[derive(Debug)]
 pub struct Outlook {
     /// `None` if the run can't be replayed.
     replay: Option<StepwiseReplay<'static>>,
     /// Everything before this moment is known.
     reached: SimTime,
-    made_for: (Setting, Arc<Queues>, usize),
+    seed: u64,
+    actions: Vec<Intervention>,
+    /// How many of the actions the replay has passed.
+    passed: usize,
+    /// What it took over from the world, if it can't repeat the actions.
+    taken_over: Option<(Setting, Arc<Queues>, usize)>,
 }
 
 impl Outlook {
-    pub fn new(scenario: &Scenario, world: &World) -> Self {
+    /// `actions` are all interventions of the run, including future ones.
+    pub fn new(scenario: &Scenario, world: &World, actions: &[Intervention]) -> Self {
         let (mut conditions, environment) = (conditions_of(scenario), world.environment());
-        conditions.queues = Arc::clone(world.queues());
+        let reliability = &mut conditions.reliability;
+        let takes_kills = !reliability.has_failures() && reliability.spares == 0;
+        let repeats = actions.iter().all(|action| {
+            matches!(action.command, Command::SetReclaim(_)) || takes_kills && day::is_kill_or_restart(action)
+        });
+        if !repeats {
+            conditions.queues = Arc::clone(world.queues());
+        } else if takes_kills {
+            (reliability.fault_trace, reliability.repair) = (day::kills(actions), Repair::Typical);
+        }
         // A job that was submitted by hand must not extend the services.
         for (service, planned) in
             conditions.services.iter_mut().zip(world.services().map_or(&[][..], |plan| plan.services()))
@@ -40,23 +57,49 @@ impl Outlook {
         Outlook {
             replay: replay.ok().filter(|_| environment.initial.is_none()),
             reached: SimTime::ZERO,
-            made_for: (world.setting().clone(), conditions.queues, world.jobs().len()),
+            seed: scenario.seed,
+            actions: actions.to_vec(),
+            passed: if repeats { 0 } else { actions.len() },
+            taken_over: (!repeats).then(|| (world.setting().clone(), conditions.queues, world.jobs().len())),
         }
     }
 
-    /// Whether the world still has the scheduler, the queues and the jobs that this was made for.
-    pub fn fits(&self, world: &World) -> bool {
-        let (setting, queues, jobs) = &self.made_for;
-        setting == world.setting() && queues == world.queues() && *jobs == world.jobs().len()
+    /// Whether the run is still the one that this was made for.
+    pub fn fits(&self, world: &World, actions: &[Intervention]) -> bool {
+        self.actions == actions
+            && self.taken_over.as_ref().is_none_or(|(setting, queues, jobs)| {
+                setting == world.setting() && queues == world.queues() && *jobs == world.jobs().len()
+            })
+    }
+
+    pub(crate) const fn has_every_action(&self) -> bool {
+        self.taken_over.is_none()
     }
 
     /// Replays one more instant of the day that `shown` is in. Returns `false` if there was nothing left to do.
     pub fn advance(&mut self, shown: &World) -> bool {
-        let until = day_of(shown).to + self.made_for.1.grace().max(OVERRUN);
-        let Some(replay) = self.replay.as_mut().filter(|_| self.reached < until) else { return false };
-        match replay.advance(until) {
+        self.advance_through(day_of(shown))
+    }
+
+    pub(crate) fn advance_through(&mut self, day: Window) -> bool {
+        let Some(replay) = &mut self.replay else { return false };
+        let until = day.to + replay.cluster().queues().grace().max(OVERRUN);
+        if self.reached >= until {
+            return false;
+        }
+        let next = self.actions.get(self.passed).filter(|next| next.at < until);
+        match replay.advance(next.map_or(until, |next| next.at)) {
             Ok(true) => {
                 self.reached = self.reached.max(replay.now().min(until - SimDuration::from_micros(1)));
+            }
+            Ok(false) if let Some(action) = next => {
+                self.passed += 1;
+                if let Command::SetReclaim(on) = action.command {
+                    let mut queues = Arc::clone(replay.cluster().queues());
+                    Arc::make_mut(&mut queues).reclaim = Some(on);
+                    // The world also ignores a change that its scheduler rejects.
+                    drop(replay.set_queues(queues, self.seed));
+                }
             }
             Ok(false) => self.reached = until,
             Err(_) => self.replay = None,
@@ -69,7 +112,7 @@ impl Outlook {
     }
 
     /// As much of the period as has been replayed.
-    pub(super) fn serving_in(&self, period: Window) -> Option<Serving> {
+    pub(crate) fn serving_in(&self, period: Window) -> Option<Serving> {
         let to = period.to.min(self.reached);
         self.replay.as_ref().filter(|_| period.from < to)?.serving_in(Window { to, ..period })
     }

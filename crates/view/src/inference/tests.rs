@@ -21,6 +21,7 @@ use crate::ledger::LedgerView;
 use crate::queues::QueuesView;
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::Phase;
+use crate::scenes::StripChart;
 use crate::situation::Context;
 use crate::summary::RunSummary;
 
@@ -44,7 +45,7 @@ fn shared(policy: &str, service: &str, secs: u64) -> (Scenario, World) {
 }
 
 fn whole_day(scenario: &Scenario, world: &World) -> InferenceView {
-    let mut outlook = Outlook::new(scenario, world);
+    let mut outlook = Outlook::new(scenario, world, world.interventions());
     while outlook.advance(world) {}
     InferenceView::of(world, world, Some(&outlook)).unwrap()
 }
@@ -63,13 +64,13 @@ fn a_step_in_demand_is_short_for_the_grace_period_and_the_load_time() {
     let (scenario, world) = shared("kai", CHAT, 1_000);
     let view = whole_day(&scenario, &world);
     let chart = view.chart(0).unwrap();
-    let worst = chart.worst.unwrap();
-    assert_eq!((&*worst.title, &*worst.when), ("Short by up to 2", "00:10 to 00:25"));
-    assert_eq!((&*chart.results[1].1, view.missing), ("15 min", None));
+    assert!(chart.description().ends_with("Short by up to 2 from 00:10 to 00:25."));
+    assert_eq!((&*view.results(0).unwrap()[1].1, view.missing), ("15 min", None));
     // Half a replica-hour of 25 is missing, plus the seconds before the first leader, and the share is rounded down.
-    assert_eq!(chart.results[0].1, "97.9%");
-    assert_eq!(chart.stretches.last().unwrap().during.to, view.day.to);
-    assert!(chart.stretches.iter().all(|stretch| stretch.ready + stretch.training <= chart.capacity));
+    assert_eq!(view.results(0).unwrap()[0].1, "97.9%");
+    let Supply { ready, training, .. } = chart.supply;
+    assert_eq!(ready.last().unwrap().0 as u64, 86_400);
+    assert!(ready.iter().zip(training).all(|(ready, training)| ready.1 + training.1 <= chart.capacity));
 }
 
 #[test]
@@ -154,11 +155,10 @@ fn a_killed_model_replica_shows_in_the_chart_and_loses_no_work() {
     let killed = caption(&scenario, &world).unwrap();
     assert!(killed.title.ends_with("is down, so 8 GPUs are out of service."), "{}", killed.title);
     assert_eq!(killed.cost.unwrap().label, "Unavailable");
-    let stretches = whole_day(&scenario, &world).chart(0).unwrap().stretches;
-    let ready_at = |secs| {
-        stretches.iter().find(|stretch| stretch.during.to > SimTime::from_secs(secs)).unwrap().ready as u32
-    };
-    assert_eq!([100, 200].map(ready_at), [1, 0]);
+    let ready = whole_day(&scenario, &world).chart(0).unwrap().supply.ready;
+    let ready_at = |secs| ready.iter().find(|point| point.0 > secs).unwrap().1 as u32;
+    // The last of these is in the forecast, which knows about the kill too.
+    assert_eq!([100.0, 200.0, 400.0].map(ready_at), [1, 0, 0]);
 }
 
 #[test]

@@ -17,8 +17,10 @@ pub struct Pin {
     /// Where its first node is, in logical pixels.
     pub at: Vec2,
     pub nodes: Vec<NodeId>,
-    /// The node's name, or the number of nodes.
+    /// The node's name, or the number of nodes. Among numbered pins, only the latest has a name.
     pub text: String,
+    /// The number that the same failure has in the strip.
+    pub number: Option<usize>,
 }
 
 fn has_failed(node: &Node) -> bool {
@@ -26,23 +28,37 @@ fn has_failed(node: &Node) -> bool {
 }
 
 /// The pins of a scene. A cluster that isn't in a hall has none, because its nodes are large enough to show their own state.
-pub fn pins(scene: &SceneState, sight: &Sight) -> Vec<Pin> {
+///
+/// Each of the `numbered` nodes has a pin of its own, even after its repair.
+pub fn pins(scene: &SceneState, sight: &Sight, numbered: &[NodeId]) -> Vec<Pin> {
     let mut pins: Vec<Pin> = Vec::new();
     if Hall::of(scene.racks.len()).is_none() || scene.hardware.open.is_some() {
         return pins;
     }
-    for placed in placed_racks(scene).iter().filter(|placed| placed.showing != Showing::Hidden) {
-        for (place, node) in placed.rack.nodes.iter().enumerate().filter(|(_, node)| has_failed(node)) {
+    let name = |node| {
+        let lease = scene.lease(node).map(|lease| format!(", lease {}", lease.text()));
+        scene.node_name(node) + &lease.unwrap_or_default()
+    };
+    let racks = placed_racks(scene);
+    for (index, &node) in numbered.iter().enumerate().rev() {
+        let at = scene.find_node(node).and_then(|(rack, place)| {
+            sight.point(racks.get(rack).filter(|placed| placed.showing != Showing::Hidden)?.node_front(place))
+        });
+        let text = if index + 1 == numbered.len() { name(node) } else { String::new() };
+        pins.extend(at.map(|at| Pin { at, nodes: vec![node], text, number: Some(index + 1) }));
+    }
+    for placed in racks.iter().filter(|placed| placed.showing != Showing::Hidden) {
+        for (place, node) in placed
+            .rack
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| has_failed(node) && !numbered.contains(&node.id))
+        {
             let Some(at) = sight.point(placed.node_front(place)) else { continue };
-            match pins.iter_mut().find(|pin| (pin.at - at).abs().cmplt(APART).all()) {
+            match pins.iter_mut().find(|pin| pin.number.is_none() && (pin.at - at).abs().cmplt(APART).all()) {
                 Some(pin) => pin.nodes.push(node.id),
-                None => {
-                    let lease = scene
-                        .lease(node.id)
-                        .map(|lease| format!(", lease {}", lease.text()))
-                        .unwrap_or_default();
-                    pins.push(Pin { at, nodes: vec![node.id], text: scene.node_name(node.id) + &lease });
-                }
+                None => pins.push(Pin { at, nodes: vec![node.id], text: name(node.id), number: None }),
             }
         }
     }
@@ -73,7 +89,7 @@ mod tests {
         let scene = SceneState { racks: (0..racks).map(rack).collect(), ..SceneState::default() };
         let canvas = Vec2::new(1280.0, 720.0);
         let sight = Sight::new(&home(&scene, Vec2::new(1000.0, 540.0), canvas.y), canvas, canvas / 2.0);
-        pins(&scene, &sight).into_iter().map(|pin| (pin.text, pin.nodes.len())).collect()
+        pins(&scene, &sight, &[]).into_iter().map(|pin| (pin.text, pin.nodes.len())).collect()
     }
 
     #[test]

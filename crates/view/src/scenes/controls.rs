@@ -87,7 +87,7 @@ pub struct Choice {
 
 impl Choice {
     /// `values` are in ascending order. The current one is added if it is missing, as it may be after opening a link.
-    pub(super) fn new<T: Ord + Copy>(
+    pub(crate) fn new<T: Ord + Copy>(
         name: &'static str,
         about: &'static str,
         mut values: Vec<T>,
@@ -106,6 +106,13 @@ impl Choice {
             predicted: None,
             is_main: false,
         }
+    }
+
+    /// Makes it the main control, with a tick on the option that is predicted.
+    pub(super) fn main(self, prediction: Option<&super::Prediction>) -> Self {
+        let predicted =
+            prediction.and_then(|it| self.options.iter().position(|option| option.1 == it.intent));
+        Choice { predicted, is_main: true, ..self }
     }
 
     pub fn value(&self) -> &str {

@@ -7,6 +7,8 @@
 
 mod cluster;
 mod controls;
+mod hall;
+mod inference;
 mod your_job;
 
 use std::sync::Arc;
@@ -16,7 +18,7 @@ use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_drawing::{Canvas, Rect, Swatch};
 use switchyard_engine::run_source::RunSource;
-use switchyard_model::SimTime;
+use switchyard_model::{NodeId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
 
@@ -38,6 +40,8 @@ pub struct SceneView {
     pub controls: Vec<SceneControl>,
     /// Whether the queue and the control plane appear only when they are the subject.
     pub hides_scheduler: bool,
+    /// The nodes that get a numbered pin in a hall, from 1 on.
+    pub numbered_nodes: Vec<NodeId>,
 }
 
 /// The leading number, and what goes with it.
@@ -112,6 +116,11 @@ impl<'a> Run<'a> {
     fn world(self) -> &'a World {
         self.time.world()
     }
+
+    /// The goal, if it is so far beyond what has been simulated that the visitor has to wait for it.
+    fn distant_goal(self) -> Option<SimTime> {
+        self.goal.filter(|goal| goal.since(self.time.history().world().now()) > SimDuration::from_secs(900))
+    }
 }
 
 /// Describes one scene. It lives for as long as the scene is open, so it can keep its predictions.
@@ -136,7 +145,11 @@ pub struct OpenScene {
 
 impl OpenScene {
     pub fn new(scene: Option<Scene>) -> Self {
-        let model: Box<dyn SceneModel> = Box::new(cluster::Cluster);
+        let model: Box<dyn SceneModel> = match scene {
+            Some(Scene::Llama3) => Box::new(hall::Hall::default()),
+            Some(Scene::Inference) => Box::new(inference::Inference::default()),
+            _ => Box::new(cluster::Cluster),
+        };
         OpenScene { scene, model, your_job: your_job::Follower::default() }
     }
 

@@ -102,13 +102,26 @@ impl Situation {
 
     /// How long the leading fact is expected to hold, if it is worth slowing down for. Small jobs may fail by themselves all the time.
     pub(crate) fn lifetime(&self, world: &World) -> Option<SimDuration> {
-        let has_acted = self.action.last().is_some_and(|last| world.now().since(last.at) < NEWS_LASTS);
+        let has_acted = self.has_recent_action(world);
         match self.lead.as_ref()? {
             Fact::Recovering(_, victims, _) if !has_acted && victims.first()?.units < world.units() / 2 => {
                 None
             }
             fact => fact.lifetime(world),
         }
+    }
+
+    pub(crate) fn has_recent_action(&self, world: &World) -> bool {
+        self.action.last().is_some_and(|last| world.now().since(last.at) < NEWS_LASTS)
+    }
+
+    /// Whether there is no news, so that a scene can return to its own headline.
+    pub(crate) fn is_calm(&self, world: &World) -> bool {
+        !self.has_recent_action(world)
+            && matches!(
+                self.lead,
+                None | Some(Fact::Done | Fact::Compared | Fact::Reclaim(_) | Fact::Nodes(Trouble::Down))
+            )
     }
 
     pub(crate) const fn has_leader(&self) -> bool {

@@ -1,26 +1,27 @@
-//! The Inference view: a service's day, the slider that scales it up early, and the day's GPU-hours.
+//! The Inference view: the results of a service's day, and its GPU-hours. Outside the inference scene, it also has that
+//! scene's chart and slider.
 
-mod chart;
+use std::sync::Arc;
 
-use egui::{Align2, FontId, Id, Key, Rect, Sense, Stroke, Ui, Vec2, WidgetInfo, pos2, vec2};
+use egui::{Align2, FontId, Id, Rect, Sense, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::scenes::Scene;
-use switchyard_actions::words::span;
-use switchyard_model::{Service, SimDuration};
-use switchyard_view::inference::{DayChart, InferenceView, scale_up_early};
+use switchyard_view::inference::{InferenceView, early_slider};
+use switchyard_view::scenes::Strip;
 
-use crate::access::{self, Accessible};
+use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::control::{take_left, take_right};
-use crate::focus::slider_key;
+use crate::drawing;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
 use crate::price::price_ui;
+use crate::scene_layout::{seek_ui, slider_ui};
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, muted, paint_label, strong, strong_font};
+use crate::widgets::{has_keys, medium_font, muted, paint_label, strong_font};
 
 /// The label and the tooltip of the button that opens the example.
 const EXAMPLE: (&str, &str) = (
@@ -31,13 +32,16 @@ const EXAMPLE: (&str, &str) = (
 const WIDE: f32 = 480.0;
 /// The height of everything but the chart, in a wide panel.
 const OTHER_ROWS: f32 = 232.0;
-const SLIDER_WIDTH: f32 = 270.0;
-/// The slider moves in steps of this many seconds, and has at least this many.
-const STEP_SECS: u64 = 300;
-const LEAST_STEPS: u64 = 24;
 const ROW: f32 = 19.0;
 
-pub(crate) fn inference_ui(ui: &mut Ui, view: Option<&InferenceView>, can_restart: bool, out: &mut Outbox) {
+/// If the scene `has_strip`, that shows the first service's day.
+pub(crate) fn inference_ui(
+    ui: &mut Ui,
+    view: Option<&InferenceView>,
+    can_restart: bool,
+    has_strip: bool,
+    out: &mut Outbox,
+) {
     let Some(view) = view else {
         ui.label(muted(
             ui,
@@ -51,24 +55,17 @@ pub(crate) fn inference_ui(ui: &mut Ui, view: Option<&InferenceView>, can_restar
     let room = ui.available_size();
     scrolling(ui, &mut |ui| {
         ui.spacing_mut().item_spacing.y = 2.0;
-        let (width, index) = (ui.available_width(), service_ui(ui, view));
-        let (Some(chart), Some(service)) = (view.chart(index), view.services().nth(index)) else { return };
-        let height = if has_keys(ui) { 22.0 } else { 32.0 };
-        let title = ui.label(strong(&chart.title, 14.0)).heading().rect;
-        if can_restart {
-            let beside = Rect::from_min_size(
-                pos2(title.left() + width - SLIDER_WIDTH, title.center().y - height / 2.0 + 2.0),
-                vec2(SLIDER_WIDTH, height - 4.0),
-            );
-            let rect = if width >= WIDE { beside } else { allocate(ui, height) };
-            early_ui(ui, rect, service, out);
+        let index = service_ui(ui, view);
+        if let Some(service) = view.services().nth(index).filter(|_| index > 0 || !has_strip) {
+            if can_restart {
+                let rect = allocate(ui, if has_keys(ui) { 36.0 } else { 44.0 });
+                slider_ui(ui, &early_slider(service), rect, out);
+            }
+            chart_ui(ui, view, index, (room.y - OTHER_ROWS).clamp(150.0, 440.0), out);
         }
-        let key = allocate(ui, 18.0);
-        chart::paint_key(ui, key);
-        let height = (room.y - OTHER_ROWS).clamp(130.0, 440.0);
-        let rect = allocate(ui, height);
-        chart::chart_ui(ui, rect, view, &chart, out);
-        results_ui(ui, &chart);
+        if let Some(results) = view.results(index) {
+            results_ui(ui, &results);
+        }
         table_ui(ui, view, out);
     });
 }
@@ -95,51 +92,19 @@ fn service_ui(ui: &mut Ui, view: &InferenceView) -> usize {
     chosen
 }
 
-/// Each change restarts the run, so a drag only takes effect when it ends.
-fn early_ui(ui: &Ui, mut rect: Rect, service: &Service, out: &mut Outbox) {
-    const NAME: &str = "Scale up early by";
-    const ABOUT: &str =
-        "The service asks for model replicas this long before it needs them. A change runs the day again.";
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
-    let words = |early: SimDuration| if early.is_zero() { "0 min".to_owned() } else { span(early) };
-    let early_at = |step: u64| SimDuration::from_secs(step * STEP_SECS);
-    let steps_in = |time: SimDuration| time.as_micros().div_ceil(STEP_SECS * 1_000_000);
-    let current = steps_in(service.early);
-    let last = LEAST_STEPS.max(2 * steps_in(service.load)).max(current);
-    let label = take_left(&mut rect, 100.0);
-    painter.text(label.left_center(), Align2::LEFT_CENTER, NAME, FontId::proportional(13.0), colors.muted);
-    let value = take_right(&mut rect, 62.0);
-    let track = rect.shrink2(vec2(8.0, 0.0)).x_range();
-    let response = ui.interact(rect, Id::new(NAME), Sense::click_and_drag());
-    response.widget_info(|| WidgetInfo::slider(true, current as f64, NAME));
-    // A tooltip on the slider itself would cover the chart that it changes.
-    ui.interact(label, Id::new(ABOUT), Sense::hover()).on_hover_text(ABOUT);
-    let response = response.with_node(|node| node.set_description(ABOUT));
-    let set = access::slider(&response, current as f64, 0.0..=last as f64, || words(service.early));
-    let pointed = response
-        .interact_pointer_pos()
-        .map(|at| (((at.x - track.min) / track.span()).clamp(0.0, 1.0) * last as f32).round() as u64);
-    let wanted = match slider_key(ui, &response) {
-        Some(Key::ArrowLeft) => Some(current.saturating_sub(1)),
-        Some(Key::ArrowRight) => Some(last.min(current + 1)),
-        Some(Key::Home) => Some(0),
-        Some(_) => Some(last),
-        None => pointed
-            .filter(|_| response.clicked() || response.drag_stopped())
-            .or(set.map(|step| step.round() as u64)),
-    };
-    if let Some(early) = wanted.map(early_at).filter(|early| *early != service.early) {
-        out.push(scale_up_early(service, early));
-    }
-    let knob = pos2(egui::lerp(track, pointed.unwrap_or(current) as f32 / last as f32), rect.center().y);
-    painter.hline(track, knob.y, Stroke::new(4.0, colors.line_strong));
-    painter.hline(track.min..=knob.x, knob.y, Stroke::new(4.0, colors.info));
-    painter.circle_filled(knob, 7.0, colors.text);
-    let shown = words(pointed.map_or(service.early, early_at));
-    painter.text(value.right_center(), Align2::RIGHT_CENTER, shown, strong_font(13.0), colors.text);
+fn chart_ui(ui: &mut Ui, view: &InferenceView, index: usize, height: f32, out: &mut Outbox) {
+    let Some(chart) = view.chart(index) else { return };
+    let strip = Strip { chart: Arc::new(chart), height, period: Some(view.day), steppers: Vec::new() };
+    let rect = allocate(ui, height);
+    let mut canvas = drawing::canvas(ui, rect);
+    let plot = strip.chart.draw(&mut canvas).plot;
+    drawing::paint(ui, canvas);
+    ui.interact(rect, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
+    let shown = view.now.since(view.day.from).as_secs_f64() / view.day.length().as_secs_f64();
+    seek_ui(ui, &strip, plot.into(), shown.min(1.0) as f32, out);
 }
 
-fn results_ui(ui: &mut Ui, chart: &DayChart) {
+fn results_ui(ui: &mut Ui, results: &[(&str, String, String)]) {
     let is_wide = ui.available_width() >= WIDE;
     let mut rect = allocate(ui, if is_wide { 36.0 } else { 72.0 });
     let width = rect.width();
@@ -147,7 +112,7 @@ fn results_ui(ui: &mut Ui, chart: &DayChart) {
         true => [0.21, 0.17, 0.34, 0.28].map(|share| take_left(&mut rect, share * width)).to_vec(),
         false => grid(rect, 4, 2),
     };
-    for ((label, value, about), cell) in chart.results.iter().zip(cells) {
+    for ((label, value, about), cell) in results.iter().zip(cells) {
         paint_label(ui, cell.min, Align2::LEFT_TOP, label);
         let at = cell.min + vec2(0.0, 14.0);
         ui.painter().text(at, Align2::LEFT_TOP, value, strong_font(14.0), UiColours::of(ui).text);

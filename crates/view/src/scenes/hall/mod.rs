@@ -1,0 +1,168 @@
+//! The data hall: what a day of failures costs one large training run, and how often it should write a checkpoint.
+
+mod chart;
+mod estimate;
+mod record;
+mod words;
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::{grouped, span};
+use switchyard_drawing::Color;
+use switchyard_model::{RecordedFault, SimDuration, SimTime, duration};
+use switchyard_scheduler::metrics::Window;
+use switchyard_settings::{Setting, table};
+use switchyard_sim::Intervention;
+
+use self::chart::RunChart;
+use self::estimate::{Estimate, USUAL_WAIT};
+use self::record::DayRecord;
+use super::{Button, Choice, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
+use crate::captions::Caption;
+use crate::day;
+use crate::situation::{Fact, Situation};
+
+/// The slider's steps, in minutes.
+const INTERVALS: [u64; 9] = [2, 5, 10, 15, 20, 30, 45, 60, 120];
+const SPARES: [u32; 7] = [0, 2, 4, 8, 16, 32, 64];
+
+#[derive(Debug, Default)]
+pub(super) struct Hall {
+    /// The run's number, its actions, and the end of the day that the rest was computed for.
+    made_for: (u64, Vec<Intervention>, SimTime),
+    faults: Vec<RecordedFault>,
+    /// The current interval comes first. Empty after an action that a replay can't repeat.
+    estimates: Vec<Estimate>,
+    /// The intervals that have no estimate yet, with the next one last.
+    to_do: Vec<Option<SimDuration>>,
+}
+
+fn intervals() -> [SimDuration; 9] {
+    INTERVALS.map(|minutes| SimDuration::from_secs(60 * minutes))
+}
+
+fn edit(setting: &Setting, value: &str) -> Intent {
+    Intent::EditSetting { key: setting.key.into(), value: value.into() }
+}
+
+fn checkpoint_every(interval: SimDuration) -> Intent {
+    edit(&table::CHECKPOINT, &duration::print(interval))
+}
+
+impl Hall {
+    /// Advises the interval that is best for the whole day. If none is clearly better than the current one, it shows the
+    /// cost of the longest. It gives the loss so far, unless the difference has yet to show.
+    fn prediction(&self, shown: &DayRecord) -> Option<Prediction> {
+        let (current, today) = (self.estimates.first()?, day::around(shown.period.from));
+        // The other jobs can push the run onto nodes that it doesn't have in the replay.
+        if !self.to_do.is_empty()
+            || current.record(shown.period, USUAL_WAIT).failures.len() != shown.failures.len()
+        {
+            return None;
+        }
+        let best = self.estimates.iter().min_by_key(|estimate| estimate.loss(today)[1])?;
+        let is_better = best.loss(today)[1] < current.loss(today)[0];
+        let other =
+            if is_better { best } else { self.estimates.iter().max_by_key(|one| one.settings.checkpoint)? };
+        let interval = other.settings.checkpoint.filter(|it| Some(*it) != current.settings.checkpoint)?;
+        let ([least, most], lost) = (other.loss(shown.period), shown.minutes_lost());
+        let has_shown = if is_better { most + 10 <= lost } else { lost + 10 <= least };
+        let (loss, period) = if has_shown { ("the loss", shown.period) } else { ("the day's loss", today) };
+        let text = format!(
+            "With a checkpoint every {}, {loss} would be {}.",
+            span(interval),
+            words::range(other.loss(period))
+        );
+        let drawback = match (has_shown, is_better) {
+            (false, _) => format!("Without a change, it will be {}.", words::range(current.loss(today))),
+            (true, false) => "The current interval is close to the best for today's failures.".to_owned(),
+            (true, true) => String::new(),
+        };
+        Some(Prediction { text, drawback, intent: checkpoint_every(interval) })
+    }
+}
+
+impl SceneModel for Hall {
+    fn advance(&mut self, run: Run<'_>) -> bool {
+        let world = run.world();
+        let Some(settings) = world.reliability() else { return false };
+        let until = day::around(run.distant_goal().unwrap_or(world.now())).to;
+        let made_for = (run.number, run.time.course(), until);
+        if self.made_for != made_for {
+            let mut to_do = Vec::new();
+            if made_for.1.iter().all(day::is_kill_or_restart) {
+                to_do.extend(intervals().map(Some));
+                to_do.push(settings.checkpoint);
+            }
+            let faults = estimate::faults(world, settings, &made_for.1, until);
+            *self = Hall { made_for, faults, estimates: Vec::new(), to_do };
+        }
+        let Some(interval) = self.to_do.pop() else { return false };
+        self.estimates.extend(Estimate::new(run, interval, &self.faults, until));
+        true
+    }
+
+    fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
+        let world = run.world();
+        let Some((job, settings)) = world.jobs().first().map(|job| &*job.spec).zip(world.reliability())
+        else {
+            return SceneView::default();
+        };
+        let (record, numbered_nodes) = DayRecord::of(world, job.id, settings, &self.faults);
+        let estimated = (run.distant_goal().zip(self.estimates.first()))
+            .map(|(to, estimate)| estimate.record(Window { to, ..day::around(to) }, USUAL_WAIT));
+        let color = Color::Account(run.colors.accounts().color_of(job));
+        let chart = RunChart { record: estimated.unwrap_or(record), now: world.now(), color };
+        let is_calm = match &now.lead {
+            Some(Fact::Recovering(_, victims, _)) => {
+                victims.iter().all(|victim| victim.job != job.id) && !now.has_recent_action(world)
+            }
+            _ => now.is_calm(world),
+        };
+        let caption = match self.estimates.first().filter(|_| chart.is_estimate()) {
+            Some(estimate) => {
+                Some(words::catching_up(world, chart.record.period.to, estimate.loss(chart.record.period)))
+            }
+            None => is_calm.then(|| words::headline(world, job, &chart.record, story)),
+        };
+        let mut lead = words::lead(job, &chart);
+        lead.prediction = self.prediction(&chart.record);
+
+        let about = "Frequent checkpoints take time to write, but a failure loses less work. A change replays the same failures.";
+        let slider = Choice::new(
+            "Checkpoint every",
+            about,
+            intervals().into(),
+            settings.checkpoint.unwrap_or(SimDuration::MAX),
+            &|interval| {
+                (
+                    if interval == SimDuration::MAX { "Never".to_owned() } else { span(interval) },
+                    checkpoint_every(interval),
+                )
+            },
+        );
+        let about = "Idle nodes that enter service when others fail by themselves. The training run takes any node that becomes free, so spares mostly change the room for other jobs.";
+        let spares = Choice::new("Spare nodes", about, SPARES.into(), settings.spares, &|count| {
+            (grouped(count.into()), edit(&table::SPARES, &count.to_string()))
+        });
+        SceneView {
+            name: Some("Training at scale"),
+            caption,
+            controls: vec![
+                SceneControl::Slider(slider.main(lead.prediction.as_ref())),
+                SceneControl::Stepper(spares),
+                SceneControl::Button(Button::KILL_NODE),
+            ],
+            lead: Some(lead),
+            strip: Some(Strip {
+                period: Some(day::around(chart.record.period.from)),
+                chart: Arc::new(chart),
+                height: 146.0,
+                steppers: Vec::new(),
+            }),
+            hides_scheduler: true,
+            numbered_nodes,
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! The hall's headline, its labels and its leading number.
+
+use switchyard_actions::thing::{RACKS_PER_POD, Thing};
+use switchyard_actions::words::{counted, grouped, minute};
+use switchyard_model::{JobSpec, NodeId, SimTime};
+use switchyard_sim::{JobState, World};
+
+use super::chart::RunChart;
+use super::record::{DayRecord, LOSSES};
+use crate::captions::{Caption, LabLink, Note, Tone, Topic, llama3};
+use crate::cost::Cost;
+use crate::scenes::Lead;
+
+const LAB: LabLink =
+    LabLink { name: "checkpoints", title: "Checkpoints", question: "How often should a job save?" };
+
+fn length(minutes: u64) -> String {
+    match (minutes / 60, minutes % 60) {
+        (0, minutes) => format!("{minutes} min"),
+        (hours, 0) => format!("{hours} h"),
+        (hours, minutes) => format!("{hours} h {minutes} min"),
+    }
+}
+
+/// An estimate in minutes, widened to multiples of five.
+pub(super) fn range([least, most]: [u64; 2]) -> String {
+    if most - least <= 4 {
+        return format!("about {}", length((least.midpoint(most) + 2) / 5 * 5));
+    }
+    // A lease ends a few seconds sooner or later than the estimate assumes.
+    format!("{} to {}", length(least.saturating_sub(1) / 5 * 5), length((most + 1).next_multiple_of(5)))
+}
+
+/// It keeps the buttons of the `story` that it replaces.
+pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: Option<&Caption>) -> Caption {
+    let lost = length(record.minutes_lost());
+    let mut title = format!(
+        "The training run had {} today and lost {lost}.",
+        counted(record.failures.len() as u64, "failure")
+    );
+    let mut body = "One failed node stops the whole run. It restarts with another node and repeats the work since its last checkpoint.";
+    if let Some(ended) =
+        world.cluster_state().job(job.id).filter(|job| matches!(job.state, JobState::Finished(_)))
+    {
+        title = format!("The training run ended at {}.", minute(ended.ended_at, world.now()));
+        body = "Move the slider to replay it with the same failures.";
+    } else if let Some(opening) = llama3(world).filter(|_| record.failures.is_empty()) {
+        title = opening.title;
+    }
+    let mut caption = Caption::new(Topic::Today, title, body);
+    caption.offers = story.map(Caption::minor_offers).unwrap_or_default();
+    caption.focus.notes = notes(world, job);
+    caption
+}
+
+pub(super) fn catching_up(world: &World, goal: SimTime, loss: [u64; 2]) -> Caption {
+    let title = format!("By {}, the run will have lost {}.", minute(goal, goal), range(loss));
+    let body = format!(
+        "That is an estimate from a quick replay. The full simulation has reached {}.",
+        minute(world.now(), goal)
+    );
+    Caption::new(Topic::Today, title, body)
+}
+
+fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
+    let mut notes = Vec::new();
+    let mut add = |node: Option<NodeId>, text| {
+        notes.extend(node.map(|node| Note::at(Thing::Node(node), Tone::Plain, text)));
+    };
+    if let Some(run) = world.cluster_state().job(job.id).filter(|run| run.state == JobState::Running) {
+        // A label has the most room at the edge of the hall: behind the sixth pod, and beside the eighth.
+        let from_rack = |first: usize| {
+            let racks = world.fleet().racks().iter().skip(first);
+            racks.filter_map(|rack| rack.nodes.last().copied())
+        };
+        let (gpus, all) = (grouped(run.placement.total().gpus.into()), grouped(world.units().into()));
+        let is_own = |node: &NodeId| run.placement.share_of(*node).is_some();
+        add(
+            from_rack(6 * RACKS_PER_POD - 12).find(is_own),
+            format!("One training run ({})\non {gpus} of the {all} GPUs", world.names().job_phrase(job.id)),
+        );
+        add(from_rack(7 * RACKS_PER_POD + 15).find(|node| !is_own(node)), "Other jobs".to_owned());
+    }
+    if let Some(spares) = world.reliability().map(|settings| settings.spares).filter(|spares| *spares > 0) {
+        let last = world.spares().last().or(world.fleet().nodes().last().map(|node| node.id));
+        add(last, format!("{} of {} left", world.spares().count(), counted(spares.into(), "spare")));
+    }
+    notes
+}
+
+pub(super) fn lead(job: &JobSpec, chart: &RunChart) -> Lead {
+    let (gpus, minutes) = (u64::from(job.shape.total().gpus), chart.record.minutes_lost());
+    let number = Cost {
+        label: if chart.is_estimate() { "GPU-hours lost (estimate)" } else { "GPU-hours lost today" },
+        value: grouped((gpus * minutes + 30) / 60),
+        unit: String::new(),
+        detail: format!("{} × {}", counted(gpus, "GPU"), length(minutes)),
+        about: "The training run's time since midnight that did no lasting work: work that a failure discarded, time stuck or restarting, and checkpoint writes.",
+        tone: if minutes > 0 { Tone::Bad } else { Tone::Plain },
+        chart: None,
+    };
+    let parts = LOSSES.iter().zip(chart.record.losses()).map(|(kind, minutes)| {
+        let (swatch, name) = chart.key(*kind);
+        (swatch, name, length(minutes))
+    });
+    let footnote = "The failure rate is Llama 3's. Other settings are our assumptions.";
+    Lead { parts: parts.collect(), footnote, ..Lead::new(number, LAB) }
+}

@@ -1,0 +1,267 @@
+//! Inference beside training: how early a service should scale up, and what that costs training.
+//!
+//! Each step of the slider is replayed in the background, so a move shows its day at once while the world catches up.
+//! A replay may not evict the same jobs as the world, so its numbers are called forecasts, and are rounded.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::switch::SwitchView;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, grouped, minute, span};
+use switchyard_drawing::{BarStyle, Color, Swatch};
+use switchyard_model::{Service, SimDuration, WHOLE_REPLICA};
+use switchyard_scheduler::metrics::{Serving, Window};
+use switchyard_sim::World;
+
+use super::{Button, Lead, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
+use crate::captions::{Caption, Focus, LabLink, Note, Tone, Topic, highest, scale_up_takes};
+use crate::cost::Cost;
+use crate::inference::{
+    InferenceView, Outlook, Status, day_at, early_slider, early_steps, running_jobs, scale_up_early, served,
+    value_at,
+};
+use crate::situation::{Fact, Situation};
+
+const LAB: LabLink =
+    LabLink { name: "inference", title: "Inference beside training", question: "How early is early enough?" };
+/// The share of demand that a replay has to serve for its setting to be advised.
+const NEARLY_ALL: f64 = 0.998;
+
+#[derive(Debug, Default)]
+pub(super) struct Inference {
+    /// The seed, and the services without their early start. Moving the slider changes neither.
+    made_for: (u64, Vec<Service>),
+    day: Window,
+    trials: Vec<Trial>,
+}
+
+/// The run with one setting of the slider.
+#[derive(Debug)]
+struct Trial {
+    early: SimDuration,
+    outlook: Outlook,
+    is_done: bool,
+    result: Option<Serving>,
+}
+
+impl Inference {
+    fn trial(&self, early: SimDuration) -> Option<&Trial> {
+        self.trials.iter().find(|trial| trial.early == early)
+    }
+
+    /// The GPU-hours that the services hold in the day, beyond what they would without scaling up early.
+    fn cost(&self, serving: &Serving) -> Option<u64> {
+        let held = |serving: &Serving| serving.gpu_time.serving + serving.gpu_time.loading;
+        let extra = held(serving).as_hours_f64()
+            - held(self.trial(SimDuration::ZERO)?.result.as_ref()?).as_hours_f64();
+        Some((extra / 10.0).round() as u64 * 10)
+    }
+
+    /// Advises the first step that serves nearly all demand.
+    fn prediction(&self, service: &Service) -> Option<Prediction> {
+        for early in early_steps(service) {
+            let result =
+                self.trial(early).filter(|trial| trial.outlook.has_every_action())?.result.as_ref()?;
+            if result.served_share() >= NEARLY_ALL {
+                let cost = self.cost(result).filter(|_| early != service.early && !early.is_zero())?;
+                let also = if early < service.early { "still " } else { "" };
+                return Some(Prediction {
+                    text: format!("Scaling up {} early would {also}serve nearly every request.", span(early)),
+                    drawback: format!("It would cost training about {} today.", counted(cost, "GPU-hour")),
+                    intent: scale_up_early(service, early),
+                });
+            }
+        }
+        None
+    }
+
+    /// A shortage leads while it lasts. Otherwise the day's cost does, or its shortage if there is no cost.
+    fn lead(&self, world: &World, view: &InferenceView, service: &Service, short: Option<&Status>) -> Lead {
+        let day = Some(&view.serving).filter(|_| view.missing.is_none());
+        let cost = if service.early.is_zero() { Some(0) } else { day.and_then(|day| self.cost(day)) };
+        let [share, cost] = [day.map(|day| served(day.served_share())), cost.map(grouped)]
+            .map(|text| text.unwrap_or("…".to_owned()));
+        let detail = if view.simulated_until < view.day.to {
+            "Forecast for the whole day"
+        } else {
+            "Over the whole day"
+        };
+        let number = |label, value: &str, unit: &str, about| Cost {
+            label,
+            value: value.to_owned(),
+            unit: unit.to_owned(),
+            detail: detail.to_owned(),
+            about,
+            tone: Tone::Plain,
+            chart: None,
+        };
+        let mut parts = vec![
+            (Swatch::Bar(Color::Ink, BarStyle::Pale), "Served today", share.clone()),
+            (Swatch::Bar(Color::Warning, BarStyle::Solid), "Cost", format!("{cost} GPU-h")),
+        ];
+        let number = if let Some((status, plan)) = short.zip(world.services()) {
+            let demand = value_at(&plan.services()[status.index].demand, world.now()).0;
+            let percent = ((100 * (demand - status.ready * WHOLE_REPLICA) + demand / 2) / demand).max(1);
+            let about = "The share of requests that no model replica is ready for. The last replica that is needed may be only partly busy.";
+            Cost {
+                detail: format!(
+                    "{} of {} not ready",
+                    status.needed - status.ready,
+                    counted(status.needed, "replica")
+                ),
+                tone: Tone::Bad,
+                ..number("Demand not served now", &format!("{percent}%"), "", about)
+            }
+        } else if service.early.is_zero() {
+            parts.remove(0);
+            number(
+                "Demand served today",
+                &share,
+                "",
+                "The share of the day's demand for which a model replica is ready.",
+            )
+        } else {
+            parts.pop();
+            let about = "The GPU time that inference holds today, beyond what it holds in a replay that doesn't scale up early. It is rounded to tens.";
+            number("Cost to training today", &cost, "GPU-hours", about)
+        };
+        Lead {
+            dots: short.map(|status| (status.ready, status.needed)),
+            parts,
+            prediction: self.prediction(service),
+            footnote: "Forecasts come from a quick replay, so today's totals can still change.",
+            ..Lead::new(number, LAB)
+        }
+    }
+}
+
+impl SceneModel for Inference {
+    fn advance(&mut self, run: Run<'_>) -> bool {
+        let (scenario, newest, actions) =
+            (&run.source.scenario, run.time.history().world(), run.time.course());
+        let Some(service) = scenario.services().first() else { return false };
+        let with_early = |early| {
+            let mut services = scenario.services().to_vec();
+            services[0].early = early;
+            services
+        };
+        let made_for = (scenario.seed, with_early(SimDuration::ZERO));
+        if self.made_for != made_for
+            || self.trials.first().is_some_and(|trial| !trial.outlook.fits(newest, &actions))
+        {
+            *self = Inference { made_for, ..Inference::default() };
+        }
+        let day = day_at(newest, run.distant_goal().unwrap_or(run.world().now()));
+        if std::mem::replace(&mut self.day, day) != day {
+            self.trials.iter_mut().for_each(|trial| (trial.is_done, trial.result) = (false, None));
+        }
+        let mut wanted = std::iter::once(service.early).chain(early_steps(service));
+        let Some(early) = wanted.find(|early| self.trial(*early).is_none_or(|trial| !trial.is_done)) else {
+            return false;
+        };
+        if let Some(trial) = self.trials.iter_mut().find(|trial| trial.early == early) {
+            if !trial.outlook.advance_through(day) {
+                (trial.is_done, trial.result) = (true, trial.outlook.serving_in(day));
+            }
+        } else {
+            let outlook = Outlook::new(&scenario.clone().with_services(with_early(early)), newest, &actions);
+            self.trials.push(Trial { early, outlook, is_done: false, result: None });
+        }
+        true
+    }
+
+    fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
+        let (world, goal) = (run.world(), run.distant_goal());
+        let Some(status @ Status { service, .. }) = now.services.first() else { return SceneView::default() };
+        let outlook = self.trial(service.early).map(|trial| &trial.outlook);
+        let Some(view) = InferenceView::on(self.day, world, run.time.history().world(), outlook) else {
+            return SceneView::default();
+        };
+        let mut caption = match (goal, &now.lead) {
+            (Some(goal), _) => {
+                let body = "Until the simulation gets there, the chart shows a forecast from a quick replay.";
+                Some(Caption::new(
+                    Topic::Today,
+                    format!("Simulating the day up to {}…", minute(goal, goal)),
+                    body,
+                ))
+            }
+            (_, Some(Fact::Shortfall(status))) => {
+                story.map(|story| pointing_to_slider(story.clone(), status))
+            }
+            _ => now.is_calm(world).then(|| headline(status, story)),
+        };
+        if let Some(caption) = caption.as_mut().filter(|_| goal.is_none()) {
+            caption.focus.notes = notes(world, status);
+        }
+        let lead = self.lead(
+            world,
+            &view,
+            service,
+            Some(status).filter(|_| goal.is_none() && status.ready < status.needed),
+        );
+        SceneView {
+            name: Some("Inference"),
+            caption,
+            controls: vec![
+                SceneControl::Slider(early_slider(service).main(lead.prediction.as_ref())),
+                SceneControl::Switch { switch: SwitchView::of(world), is_main: false },
+                SceneControl::Button(Button::KILL_NODE),
+            ],
+            lead: Some(lead),
+            strip: view.chart(0).map(|chart| Strip {
+                chart: Arc::new(chart),
+                height: 196.0,
+                period: Some(view.day),
+                steppers: Vec::new(),
+            }),
+            hides_scheduler: true,
+            ..SceneView::default()
+        }
+    }
+}
+
+/// The slider and the prediction take the place of the caption's own button and estimate.
+fn pointing_to_slider(mut caption: Caption, status: &Status) -> Caption {
+    if caption
+        .offers
+        .pop_if(|offer| status.index == 0 && matches!(offer.intent, Intent::EditService(_)))
+        .is_some()
+    {
+        caption.body = format!("{} Try scaling up earlier, before demand rises.", scale_up_takes(status));
+    }
+    caption
+}
+
+fn headline(status: &Status, story: Option<&Caption>) -> Caption {
+    let title = format!(
+        "Inference needs {}, and has {} ready.",
+        counted(status.needed, "model replica"),
+        grouped(status.ready)
+    );
+    let body = match status.service.early.is_zero() {
+        true => {
+            "Round GPUs serve the model. Training borrows the rest, but has to give them back when demand rises."
+        }
+        false => "Scaling up early gets replicas ready in time, but they hold GPUs that training could use.",
+    };
+    Caption {
+        offers: story.map(Caption::minor_offers).unwrap_or_default(),
+        ..Caption::new(Topic::Today, title, body)
+    }
+}
+
+fn notes(world: &World, status: &Status) -> Vec<Note> {
+    let mut training = BTreeSet::new();
+    for job in running_jobs(world).filter(|job| !world.is_model_replica(job.spec.id)) {
+        training.extend(job.placement.nodes().filter(|node| !status.evicting_nodes.contains(node)));
+    }
+    let (mut notes, text) =
+        (Focus::of_service(world).notes, format!("{} training", counted(training.len() as u64, "node")));
+    notes.extend(
+        highest(world, training.iter().copied()).map(|node| Note::at(Thing::Node(node), Tone::Plain, text)),
+    );
+    notes
+}

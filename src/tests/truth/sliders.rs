@@ -1,0 +1,119 @@
+//! Takes the advice of the hall and of the inference scene, and compares what was predicted with what the world then does.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::timeline::Timeline;
+use switchyard_model::SimTime;
+use switchyard_view::scenes::{Lead, Prediction, SceneControl, SceneView};
+
+use super::Visit;
+use super::claims::{number, secs};
+use super::hall::allows;
+use super::oracle::Replay;
+use crate::open_scene::SceneSlot;
+use crate::situation::Observed;
+
+fn scene(visit: &Visit) -> &SceneView {
+    &visit.app.app.world().resource::<Observed>().scene
+}
+
+fn lead(visit: &Visit) -> &Lead {
+    scene(visit).lead.as_ref().unwrap()
+}
+
+/// Waits until the world has reached its goal, and the predictions are done.
+fn settle(visit: &mut Visit) {
+    let slices = |visit: &Visit| visit.app.app.world().non_send::<SceneSlot>().slices;
+    let mut before = None;
+    while before.replace(slices(visit)) != before || visit.app.simulation().playback.goal.is_some() {
+        visit.wait(1);
+    }
+}
+
+fn advice(visit: &mut Visit) -> Prediction {
+    settle(visit);
+    let prediction = lead(visit).prediction.clone().unwrap();
+    let SceneControl::Slider(slider) = &scene(visit).controls[0] else { panic!("the slider comes first") };
+    assert_eq!(slider.pick(slider.predicted.unwrap()).as_ref(), Some(&prediction.intent));
+    prediction
+}
+
+fn rerun(visit: &mut Visit, intents: Vec<Intent>) {
+    visit.app.act(intents);
+    let start = Timeline::new(visit.app.simulation().time().history().at(SimTime::ZERO));
+    visit.replays = [(); 2].map(|()| Replay::new(&start));
+}
+
+fn secs_lost(visit: &Visit) -> f64 {
+    secs(lead(visit).number.detail.split_once("× ").unwrap().1)
+}
+
+#[test]
+fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
+    let mut visit = Visit::open("v=1&scene=llama3&checkpoint=2h&t=25min");
+    visit.press(Intent::Pause);
+    visit.press(Intent::KillNode);
+    visit.go_to(11_000.0);
+    let (prediction, before, pins) =
+        (advice(&mut visit), secs_lost(&visit), scene(&visit).numbered_nodes.clone());
+    let predicted = prediction.text.split_once("the loss would be ").unwrap().1;
+    assert_eq!(pins.len(), 4);
+
+    // The second move comes before the first has reached the kill.
+    rerun(
+        &mut visit,
+        vec![Intent::EditSetting { key: "checkpoint".into(), value: "2min".into() }, prediction.intent],
+    );
+    assert!(allows(predicted, secs_lost(&visit)), "the first frame has the answer");
+    assert!(crate::link::fragment().contains("crash_node"));
+    settle(&mut visit);
+    let after = secs_lost(&visit);
+    assert!(allows(predicted, after) && after < before, "{before} to {after}, not {predicted}");
+    assert_eq!((visit.secs() as u64, &scene(&visit).numbered_nodes), (11_000, &pins));
+    visit.press(Intent::Undo);
+    assert_eq!(visit.app.simulation().time().course(), []);
+}
+
+/// With these settings, a wait of two minutes makes the run miss a checkpoint just before its failure at 13:38.
+#[test]
+fn the_halls_estimate_allows_for_a_missed_checkpoint_and_a_new_day_starts_afresh() {
+    let mut visit = Visit::open("v=1&scene=llama3");
+    visit.press(Intent::Pause);
+    for (goal, failures) in [(50_400.0, 5), (88_200.0, 0)] {
+        visit.press(Intent::GoTo { secs: goal });
+        let title = visit.captions().shown().title.clone();
+        while visit.app.simulation().playback.goal.is_some() {
+            visit.app.frame();
+        }
+        advice(&mut visit);
+        assert!(
+            allows(title.split_once("will have lost ").unwrap().1, secs_lost(&visit)),
+            "{title} {:?}",
+            lead(&visit)
+        );
+        assert_eq!(scene(&visit).numbered_nodes.len(), failures);
+    }
+}
+
+#[test]
+fn scaling_up_as_advised_serves_99_percent_at_the_predicted_cost() {
+    let result = |visit: &Visit| {
+        let serving = visit.app.simulation().world().serving().unwrap();
+        (serving.served_share(), (serving.gpu_time.serving + serving.gpu_time.loading).as_hours_f64())
+    };
+    let mut visit = Visit::open("v=1&scene=inference&t=8h");
+    visit.press(Intent::Pause);
+    assert_eq!(lead(&visit).number.label, "Demand not served now");
+    // Demand has stopped rising by noon, so the afternoon adds no shortage and no cost.
+    visit.go_to(43_200.0);
+    let (prediction, before) = (advice(&mut visit), result(&visit));
+    let predicted = number(&prediction.drawback);
+    rerun(&mut visit, vec![prediction.intent]);
+    assert!((number(&lead(&visit).number.value) - predicted).abs() <= 10.0, "the first frame has the answer");
+    settle(&mut visit);
+    let after = result(&visit);
+    assert!(before.0 < 0.95 && after.0 > 0.99, "{before:?} to {after:?}");
+    for claimed in [predicted, number(&lead(&visit).number.value)] {
+        assert!((after.1 - before.1 - claimed).abs() <= 10.0, "{before:?} to {after:?}, not {claimed}");
+    }
+    assert_eq!(lead(&visit).prediction, None);
+}
