@@ -105,7 +105,7 @@ impl Scene {
         match self {
             Scene::Cluster | Scene::Nvl72 => "",
             Scene::Llama3 => "speed=600",
-            Scene::Inference => "t=5h&speed=600&tab=inference",
+            Scene::Inference => "t=5h&speed=600",
             // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
             Scene::Quotas => "t=228min&speed=10",
             Scene::Scheduler => "tab=script",

@@ -194,7 +194,7 @@ const SCHEDULING: &[Claim] = &[
     }),
     ("* job* be pending", |o, w| pending(o.world) == count(w[0])),
     ("*, it would be *", |o, w| pending(o.baseline.unwrap()) == count(w[1])),
-    ("inference needs *", |o, w| count(&o.page.metrics.model_replicas.as_ref().unwrap().unit) == count(w[0])),
+    ("inference needs *", |o, w| super::inference::demand(o).ceil() as usize == count(w[0])),
     ("* be ready", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
     ("* node* serving", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
     ("* node* loading", |o, w| replicas_ready(o, |ready| ready > o.world.now()) == count(w[0])),
@@ -241,6 +241,8 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
     if !super::quotas::is_lead_true(oracle) || !super::nvl72::is_lead_true(oracle) {
         return Err(format!("false: {:?}", oracle.page.scene.lead));
     }
+    super::hall::check(oracle)?;
+    super::inference::check(oracle)?;
     numbers(oracle)
 }
 
@@ -262,7 +264,10 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
         .yours
         .filter(|job| of_scene.is_empty() && oracle.world.cluster_state().job(*job).is_some());
     let clause = &yours.map_or(clause.to_owned(), |job| clause.replace("your job", &format!("job {job}")));
-    let mut claims = [of_scene, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING].into_iter().flatten();
+    let mut claims =
+        [of_scene, super::hall::CLAIMS, super::inference::CLAIMS, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING]
+            .into_iter()
+            .flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
         Some(true) => Ok(()),
         Some(false) => Err(format!("false: {clause:?}")),
@@ -470,7 +475,7 @@ fn reclaims(oracle: &Oracle<'_>) -> bool {
     events.find_map(|record| if let Event::ReclaimSet(on) = record.event { Some(on) } else { None }).unwrap()
 }
 
-fn replicas_ready(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> usize {
+pub(super) fn replicas_ready(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> usize {
     let times = oracle.jobs(JobState::Running).filter_map(|job| oracle.world.replica_ready_at(job.spec.id));
     times.filter(|ready| matches(*ready)).count()
 }

@@ -76,6 +76,7 @@ impl SceneModel for Nvl72 {
             strip: Some(Strip { chart, height: 136.0, period: None, steppers: Vec::new() }),
             controls: controls(job, &racks),
             hides_scheduler: true,
+            ..SceneView::default()
         }
     }
 }

@@ -61,7 +61,7 @@ pub(super) struct Trials {
 /// Those that are still to come count too, because a replay repeats them.
 fn actions(run: Run<'_>) -> impl Iterator<Item = &Intervention> {
     let newest = run.time.history().world();
-    newest.interventions().iter().chain(newest.planned())
+    newest.interventions().iter().chain(newest.planned()).chain(run.time.upcoming())
 }
 
 impl Trials {
