@@ -178,7 +178,7 @@ fn play(seed: u64) {
             19 => visit.press(Intent::RepairAll),
             20 | 21 if visit.scene().name.is_none() => visit.press(Intent::YourJob(JobIntent::Add)),
             20..=26 if let Some(intents) = visit.controls().choose(&mut random) => {
-                visit.press(intents.choose(&mut random).unwrap().clone())
+                visit.press(intents.choose(&mut random).unwrap().clone());
             }
             _ => drop(visit.wait(random.random_range(0..100))),
         }

@@ -1,5 +1,7 @@
 //! Adds the visitor's job to the first screen's cluster at many moments, and takes the advice.
 
+#![allow(clippy::unwrap_used)]
+
 use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_actions::testing::pass;
 use switchyard_actions::timeline::Timeline;
