@@ -76,22 +76,15 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
 /// With these settings, a wait of two minutes makes the run miss a checkpoint just before its failure at 13:38.
 #[test]
 fn the_halls_estimate_allows_for_a_missed_checkpoint_and_a_new_day_starts_afresh() {
-    let mut visit = Visit::open("v=1&scene=llama3");
+    let mut visit = Visit::open("v=1&scene=llama3&t=88200");
     visit.press(Intent::Pause);
-    for (goal, failures) in [(50_400.0, 5), (88_200.0, 0)] {
-        visit.press(Intent::GoTo { secs: goal });
-        let title = visit.captions().shown().title.clone();
-        while visit.app.simulation().playback.goal.is_some() {
-            visit.app.frame();
-        }
-        advice(&mut visit);
-        assert!(
-            allows(title.split_once("will have lost ").unwrap().1, secs_lost(&visit)),
-            "{title} {:?}",
-            lead(&visit)
-        );
-        assert_eq!(scene(&visit).numbered_nodes.len(), failures);
-    }
+    assert_eq!(scene(&visit).numbered_nodes, []);
+    visit.go_to(50_400.0);
+    assert_eq!(scene(&visit).numbered_nodes.len(), 5);
+    let real = secs_lost(&visit);
+    rerun(&mut visit, vec![Intent::EditSetting { key: "checkpoint".into(), value: "30min".into() }]);
+    let title = &visit.captions().shown().title;
+    assert!(allows(title.split_once("will have lost ").unwrap().1, real), "{title} It lost {real} s.");
 }
 
 #[test]
