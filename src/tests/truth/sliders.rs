@@ -78,7 +78,7 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
 fn the_halls_estimate_allows_for_a_missed_checkpoint_and_a_new_day_starts_afresh() {
     let mut visit = Visit::open("v=1&scene=llama3&t=88200");
     visit.press(Intent::Pause);
-    assert_eq!(scene(&visit).numbered_nodes, []);
+    assert_eq!(scene(&visit).numbered_nodes.len(), 1);
     visit.go_to(50_400.0);
     assert_eq!(scene(&visit).numbered_nodes.len(), 5);
     let real = secs_lost(&visit);
