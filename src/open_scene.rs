@@ -11,8 +11,8 @@ use crate::driver::Simulation;
 use crate::modes::Lesson;
 use crate::redraw::RedrawState;
 
-/// Predictions get a quarter of each frame within these bounds, so that they also finish on a machine that draws slowly.
-const BUDGET: (Duration, Duration) = (Duration::from_millis(6), Duration::from_millis(40));
+/// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
+const BUDGET: (Duration, Duration) = (Duration::from_millis(8), Duration::from_millis(40));
 
 /// It can hold a replay, which can't be sent between threads.
 pub(crate) struct SceneSlot {
@@ -54,9 +54,12 @@ pub(crate) fn advance(
             slot.open = OpenScene::new(scene);
         }
     }
-    let (began, budget) = (Instant::now(), (time.delta() / 4).clamp(BUDGET.0, BUDGET.1));
-    while began.elapsed() < budget && slot.open.advance(simulation.as_run()) {
+    let (began, budget) = (Instant::now(), (time.delta() / 3).clamp(BUDGET.0, BUDGET.1));
+    while slot.open.advance(simulation.as_run()) {
         slot.slices += 1;
         redraw.wake();
+        if began.elapsed() >= budget {
+            break;
+        }
     }
 }

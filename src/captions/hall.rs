@@ -18,8 +18,8 @@ use crate::scene::ReducedMotion;
 use crate::situation::Observed;
 use crate::web::guest::CurrentSurroundings;
 
-/// A narrower scene has no room for the names of the pods.
-const NARROWEST: f32 = 560.0;
+/// A smaller scene has no room for the names of the pods.
+const SMALLEST: egui::Vec2 = egui::vec2(560.0, 240.0);
 
 #[derive(SystemParam)]
 pub(super) struct HallOverlay<'w, 's> {
@@ -64,7 +64,11 @@ impl HallOverlay<'_, '_> {
             painted.extend(paint_pin(painter, free, &pin, age, &mut taken).map(|rect| (text, rect)));
         }
         let is_close_up = scene.hardware.open.is_some() || scene.hardware.network.is_some();
-        if free.width() >= NARROWEST && !is_close_up && self.around.0.controls != Controls::None {
+        if free.width() >= SMALLEST.x
+            && free.height() >= SMALLEST.y
+            && !is_close_up
+            && self.around.0.controls != Controls::None
+        {
             let taken: Vec<egui::Rect> = painted.iter().map(|(_, rect)| *rect).collect();
             for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
                 let Some(corner) = sight.on_page(corner) else { continue };

@@ -183,10 +183,7 @@ fn narrate(
     captions.notice.take_if(|(_, left)| *left <= 0.0);
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
     // A notice keeps repairs and Undo, so that several actions can be undone in a row.
-    let undo = captions.story.offers.iter().filter(|offer| {
-        matches!(offer.intent, Intent::Undo | Intent::Heal | Intent::RepairAll | Intent::Restart(_))
-            && labs.view().is_none()
-    });
+    let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
     let mut wanted = (captions.notice.as_ref())
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))

@@ -163,6 +163,11 @@ fn carry_out(
             simulation.source.scenario = simulation.source.scenario.clone().with_price(*price);
         }
         Intent::SwapBaseline => simulation.swap_baseline()?,
+        // The run is still catching up after a change to its settings.
+        Intent::Undo if simulation.time.upcoming().next().is_some() => {
+            simulation.time.drop_last_upcoming();
+            notices.write(Notice("Your last action was undone.".to_owned()));
+        }
         Intent::Undo => {
             if !simulation.undo() {
                 return Err(IntentError::NothingToUndo);

@@ -21,7 +21,7 @@ use switchyard_link::{Link, Opening};
 use switchyard_model::{Service, SimTime};
 use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
-use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
+use switchyard_sim::{Command, ExtendedCommand, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Purpose, Simulation, StartRun};
@@ -349,6 +349,9 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     }
     if next.world().limits() != old.limits() {
         next.time.apply(Command::SetLimits(old.limits().to_string().into()), "")?;
+    }
+    if next.world().arrival_rate() != old.arrival_rate() {
+        next.time.apply(ExtendedCommand::SetArrivalRate(old.arrival_rate()).into(), "")?;
     }
     if !to_slurm && next.world().asked_setting().backfill != backfill {
         next.time.apply(Command::SetBackfill(backfill), "")?;

@@ -75,7 +75,9 @@ fn renew(
     let plan = source.plan().filter(|planned| planned.files.is_empty()).map(|planned| Box::new(planned.plan));
     let run = match source.jobs {
         _ if plan.is_some() && source.from.is_none() => {
-            json(serde_json::to_string(&KeptRun { plan, ..KeptRun::of(world, None) }))
+            let mut run = KeptRun { plan, ..KeptRun::of(world, None) };
+            run.interventions.extend(simulation.time().upcoming().cloned());
+            json(serde_json::to_string(&run))
         }
         JobSource::Yard { nodes } if simulation.source.from.is_none() => {
             json(serde_json::to_string(&KeptRun::of(world, nodes)))

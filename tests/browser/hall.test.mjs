@@ -80,7 +80,7 @@ test('the hall numbers its failures, and its controls replay them', async (t) =>
   await visited.press('Decrease spare nodes');
   await visited.until('the same moment', (state) => state.now_micros === 7200e6 && !state.playing);
   await visited.untilCaption(/^The training run had 2 failures today and lost \d+ min/);
-  await visited.untilText(/nodes failed at 01:03 and 01:09/);
+  await visited.untilText(/failures at 01:03 and 01:09/);
   await visited.untilNote(/of 8 spares left/);
   assertNoErrors(visited);
 });

@@ -51,7 +51,7 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   const visited = await visitReady(t, { hash: 'v=1&page=scenes' });
   await visited.untilText(/A small cluster\nYou are here/);
   await visited.press('Kubernetes quotas');
-  assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas$/)).policy, 'kueue');
+  assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas&t=228min&speed=10$/)).policy, 'kueue');
   await visited.press('Details');
   await visited.press('Pending');
   await visited.untilText(/Pending\nQueues\nGantt\nScheduler\nScript/, 'Details');

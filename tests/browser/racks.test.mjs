@@ -9,7 +9,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 test('a team waits for the GPUs that it lent, until Reclaim takes them back', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&scene=quotas&paused=1' });
+  const visited = await visitReady(t, { hash: 'v=1&scene=quotas&t=228min&speed=10&paused=1' });
   await opened(visited);
   await visited.untilCaption(/Language team is waiting for GPUs that it lent/);
   await visited.untilNote(/Climate runs on 44 borrowed GPUs/);

@@ -103,16 +103,17 @@ impl Scene {
     /// The link keys that choose its time, speed and view.
     pub const fn display_keys(self) -> &'static str {
         match self {
-            Scene::Cluster | Scene::Nvl72 => "",
+            Scene::Cluster | Scene::Quotas | Scene::Nvl72 => "",
             Scene::Llama3 => "speed=600",
             Scene::Inference => "t=5h&speed=600",
-            // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
-            Scene::Quotas => "t=228min&speed=10",
             Scene::Scheduler => "tab=script",
         }
     }
 
+    /// The link on its card. Unlike the defaults in `display_keys`, its time may change between releases.
     pub fn link(self) -> String {
-        format!("v=1&scene={}", self.name())
+        // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
+        let moment = if self == Scene::Quotas { "&t=228min&speed=10" } else { "" };
+        format!("v=1&scene={}{moment}", self.name())
     }
 }

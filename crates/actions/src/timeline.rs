@@ -120,6 +120,12 @@ impl Timeline {
         self.upcoming.iter()
     }
 
+    /// Drops the last of those actions.
+    pub fn drop_last_upcoming(&mut self) {
+        let last = self.upcoming.back().map(|last| last.at);
+        self.upcoming.retain(|one| Some(one.at) != last);
+    }
+
     /// All interventions of this branch in order, including those that are still to come.
     pub fn course(&self) -> Vec<Intervention> {
         let world = self.history.world();
@@ -408,6 +414,9 @@ mod tests {
         again.repeat(first.course());
         assert!(again.run_to(StopCondition::Start));
         assert_eq!((again.course(), again.upcoming().count()), (first.course(), 1));
+        let mut undone = again.clone();
+        undone.drop_last_upcoming();
+        assert_eq!(undone.course(), first.course()[..1]);
         while !again.approach(at(150), None) {}
         assert_eq!(again.world().digest(), first.world().digest());
         again.branch_before(1, "");

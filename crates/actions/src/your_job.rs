@@ -19,7 +19,7 @@ pub const REACTION: SimDuration = SimDuration::from_secs(2);
 /// Enough time for Slurm's next backfill cycle, with the default `bf_interval`.
 const BACKFILL_CYCLE: SimDuration = SimDuration::from_secs(35);
 /// On a larger cluster, trying many jobs would take too much of a frame.
-const MOST_NODES_TRIED: usize = 256;
+pub const MOST_NODES_TRIED: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -40,7 +40,7 @@ pub(crate) fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
         + if has_scenes(kind, page_width) { SCENES } else { 0.0 }
 }
 
-/// Whether Scenes has a button of its own. On a low page, the title needs that room.
+/// Whether Scenes has a button of its own. On a short page, the title needs that room.
 fn has_scenes(kind: LayoutKind, page_width: f32) -> bool {
     page_width >= if kind == LayoutKind::Compact { 800.0 } else { 370.0 }
 }

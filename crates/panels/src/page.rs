@@ -428,7 +428,7 @@ fn caption_room(band: Rect, layout: &PanelLayout, has_scene_name: bool) -> Capti
     };
     CaptionRoom {
         rect,
-        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 4.0)),
+        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 8.0)),
         body_top: navigation.map_or(0.0, |navigation| {
             navigation.bottom() + if layout.kind == LayoutKind::Desktop { 7.0 } else { 1.0 }
         }),

@@ -1,5 +1,7 @@
 //! The timeline at the bottom of the page: its events and the displayed time.
 
+use std::ops::RangeInclusive;
+
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::timeline::Timeline;
@@ -84,8 +86,11 @@ impl TapeView {
             end_secs: end.as_micros() as f64 / 1e6,
             bands: bands(newest, share),
             starts: starts(newest, begin, end),
-            marks: marks(newest, share).into_iter().filter(|mark| mark.at <= 1.0).collect(),
-            left: time.history().branches()[branch].left().map(|left| share(left.at)),
+            marks: marks(newest, begin..=end, share),
+            left: time.history().branches()[branch]
+                .left()
+                .filter(|left| (begin..=end).contains(&left.at))
+                .map(|left| share(left.at)),
             branches: branches.iter().map(ToString::to_string).collect(),
             branch,
 
@@ -170,14 +175,14 @@ fn starts(world: &World, begin: SimTime, end: SimTime) -> Vec<f32> {
     parts.iter().map(|part| part / most).collect()
 }
 
-fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
+fn marks(world: &World, period: RangeInclusive<SimTime>, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
     let happened = world.landmarks().iter().filter_map(|record| {
         let mark = axis_mark(world, &record.event)?;
         Some((record.at, mark, sentence(world, &record.event)))
     });
     let broke = world.violations().iter();
     let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{}.", broke.invariant.violation())));
-    let mut all: Vec<_> = happened.chain(broke).collect();
+    let mut all: Vec<_> = happened.chain(broke).filter(|(at, ..)| period.contains(at)).collect();
     // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
     all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
     let mut marks: Vec<TapeMark> = Vec::new();

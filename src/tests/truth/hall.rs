@@ -21,7 +21,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("the training run ended at *", |o, w| {
         matches!(run(o).state, JobState::Finished(_)) && is_at(w[0], run(o).ended_at)
     }),
-    ("by *, the run will have lost *", |o, w| {
+    ("by *, the run be expected to lose *", |o, w| {
         let lead = &o.page.scene.lead.as_ref().unwrap().number;
         lead.label.contains("estimate") && allows(w[1], secs(lead.detail.split_once("× ").unwrap().1))
     }),

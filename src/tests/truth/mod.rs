@@ -87,6 +87,7 @@ impl Visit {
             .chain(
                 scene.lead.iter().flat_map(|lead| &lead.prediction).map(|advice| vec![advice.intent.clone()]),
             )
+            .filter(|intents| !intents.is_empty())
             .collect()
     }
 

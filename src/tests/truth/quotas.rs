@@ -23,7 +23,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("so far, * eviction* cost the borrowers * gpu-hours of work", |o, w| have_lost(o.world, w[0], w[2])),
     ("no running job has been evicted so far", |o, _| have_lost(o.world, "0", "0")),
-    ("no team needs its lent gpus back right now", |o, _| lender(o).is_none()),
+    ("no job be waiting for lent quota right now", |o, _| lender(o).is_none()),
     ("every team be within its quota", |o, _| {
         o.world.queues().teams.iter().all(|team| unused(o.world, &team.name) >= 0.0)
     }),
@@ -97,7 +97,7 @@ fn have_lost(world: &World, attempts: &str, hours: &str) -> bool {
 
 #[test]
 fn reclaim_has_the_predicted_gain_and_cost() {
-    let mut visit = Visit::open("v=1&scene=quotas");
+    let mut visit = Visit::open(&switchyard_actions::scenes::Scene::Quotas.link());
     visit.press(Intent::Pause);
     for minutes in [0.0, 2.0, 15.0, 20.0] {
         visit.go_to(visit.secs() + 60.0 * minutes);
@@ -119,7 +119,7 @@ fn reclaim_has_the_predicted_gain_and_cost() {
 
 #[test]
 fn restart_returns_to_the_question() {
-    let mut visit = Visit::open("v=1&scene=quotas&t=230min");
+    let mut visit = Visit::open("v=1&scene=quotas&t=230min&speed=10");
     visit.press(Intent::Pause);
     visit.press(Intent::SameStartAgain);
     while visit.app.simulation().playback.playing {
@@ -130,7 +130,7 @@ fn restart_returns_to_the_question() {
 
 #[test]
 fn the_stepper_moves_quota_between_two_teams_until_it_is_undone() {
-    let mut visit = Visit::open("v=1&scene=quotas");
+    let mut visit = Visit::open(&switchyard_actions::scenes::Scene::Quotas.link());
     visit.press(Intent::Pause);
     let SceneControl::Stepper(stepper) = visit.scene().controls.remove(1) else { panic!("no stepper") };
     for (intent, quotas) in

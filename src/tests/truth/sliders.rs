@@ -84,7 +84,7 @@ fn the_halls_estimate_allows_for_a_missed_checkpoint_and_a_new_day_starts_afresh
     let real = secs_lost(&visit);
     rerun(&mut visit, vec![Intent::EditSetting { key: "checkpoint".into(), value: "30min".into() }]);
     let title = &visit.captions().shown().title;
-    assert!(allows(title.split_once("will have lost ").unwrap().1, real), "{title} It lost {real} s.");
+    assert!(allows(title.split_once("expected to lose ").unwrap().1, real), "{title} It lost {real} s.");
 }
 
 #[test]

@@ -82,8 +82,12 @@ pub(super) fn check_wait(oracle: &Oracle<'_>) -> Result<(), String> {
     };
     let wait = match lead.number.label {
         "Your expected wait" => oracle.world.forecast()[&job.spec.id].since(now),
-        "Your wait so far" => now.since(job.spec.submit),
-        _ => job.started_at.since(job.spec.submit),
+        _ => {
+            let end = if matches!(job.state, JobState::Finished(_)) { job.ended_at } else { now };
+            let attempts = (1..=job.attempt).map(|number| oracle.attempt(job.spec.id, number).unwrap());
+            attempts
+                .fold(end.since(job.spec.submit), |rest, one| rest - one.until.unwrap_or(end).since(one.from))
+        }
     };
     let real = wait.as_secs_f64() / secs(&format!("1 {}", lead.number.unit));
     if (number(&lead.number.value) - real).abs() <= 0.5 {

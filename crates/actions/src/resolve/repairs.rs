@@ -38,6 +38,7 @@ pub(super) fn repair_all(world: &World) -> Result<Vec<Command>, IntentError> {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests {
     use switchyard_model::{RackId, ReplicaId};
     use switchyard_sim::{DiskFault, Endpoint};

@@ -18,7 +18,7 @@ const REGIONS: [(&str, &str); 17] = [
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),
     ("add job", "Queue"),
-    ("strip", "Strip"),
+    ("strip", "Scene chart"),
     ("metrics", "Metrics"),
     (OTHERS, "Note"),
     ("timeline", "Timeline"),

@@ -74,7 +74,7 @@ pub(super) fn stepped_to(
     let set = access::slider(slider, current as f64, 0.0..=last as f64, || value.to_owned());
     match slider_key(ui, slider) {
         Some(Key::ArrowLeft) => current.checked_sub(1),
-        Some(Key::ArrowRight) => Some(current + 1),
+        Some(Key::ArrowRight) => Some(last.min(current + 1)),
         Some(Key::Home) => Some(0),
         Some(_) => Some(last),
         None => set.map(|step| step.round() as usize),
@@ -86,7 +86,7 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
     let (colors, painter, last) = (UiColours::of(ui), ui.painter(), choice.options.len() - 1);
     background(ui, choice, rect);
     let mut rest = rect.shrink2(vec2(12.0, 0.0));
-    let name_width = text_width(ui, choice.name, medium_font(15.0)) + 4.0;
+    let name_width = text_width(ui, choice.name, medium_font(15.0)) + if choice.is_main { 10.0 } else { 4.0 };
     let value_width =
         choice.options.iter().map(|(label, _)| text_width(ui, label, strong_font(15.0))).fold(0.0, f32::max)
             + 4.0;

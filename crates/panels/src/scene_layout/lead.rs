@@ -37,8 +37,8 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
     let (room, colors) = (ui.max_rect(), UiColours::of(ui));
     let is_large = is_large_column(room);
     let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
-    if let Some(lab) = lead.lab.filter(|_| is_large) {
-        lab_ui(ui, lab, take_bottom(&mut rest, 52.0));
+    if is_large {
+        lab_ui(ui, lead.lab, take_bottom(&mut rest, 52.0));
     }
     let metrics = [&view.metrics.pending, &view.metrics.utilization];
     if view.scene.name.is_none() && is_large {
@@ -183,12 +183,7 @@ fn key_ui(ui: &Ui, legend: &LegendView, mut rest: Rect) {
         painter.rect_filled(swatch, 2.0, colors.job(legend.by.palette(), *color));
         ui.interact(swatch.expand(2.0), ui.id().with(("key", name)), Sense::hover()).on_hover_text(&**name);
     }
-    paint_note(
-        ui,
-        row.translate(vec2(4.0, 0.0)),
-        Align2::LEFT_CENTER,
-        &format!("One per {}", legend.by.name()),
-    );
+    paint_note(ui, row.translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, &format!("By {}", legend.by.name()));
     let mut row = take_top(&mut rest, 22.0);
     for (name, fill, edge) in
         [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)]

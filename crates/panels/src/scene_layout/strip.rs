@@ -18,7 +18,7 @@ use crate::page::{PageView, area};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-/// A lower scene has no room for a strip.
+/// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;
 /// In a narrower strip, the steppers go below the chart.
 const NARROW: f32 = 480.0;

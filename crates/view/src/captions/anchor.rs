@@ -9,6 +9,7 @@ use crate::layout::control::{cell_bounds, replica_bounds};
 use crate::layout::face::RELIEF;
 use crate::layout::labels::rest_of_queue;
 use crate::layout::lane::lane_blocks;
+use crate::layout::nvl72;
 use crate::layout::parts::rack_bounds;
 use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
@@ -25,6 +26,10 @@ pub fn anchor_bounds(scene: &SceneState, anchor: Anchor) -> Option<Bounds> {
         Anchor::Entry(id, index) => {
             let cell = index.checked_sub(scene.first_index).filter(|cell| *cell < LOG_CELLS as u64)?;
             Some(cell_bounds(scene.replica(id)?, cell as usize))
+        }
+        // These racks have the names of their parts on both sides, so their notes go on top.
+        Anchor::Thing(rack @ Thing::Rack(_)) if nvl72::are_turned(scene) => {
+            bounds_of(scene, rack).map(|rack| point(rack.pose.world(Vec3::Y * rack.size.y)))
         }
         Anchor::Thing(thing) => {
             let highest = boxes(scene, thing).into_iter().max_by(|a, b| a.pose.at.y.total_cmp(&b.pose.at.y));

@@ -113,6 +113,14 @@ impl Offer {
         Offer { label: label.into(), intent, is_main: false }
     }
 
+    /// Whether it repairs or undoes something, and so stays useful under another caption.
+    pub const fn reverts(&self) -> bool {
+        matches!(
+            self.intent,
+            Intent::Undo | Intent::Heal | Intent::RepairAll | Intent::Restart(_) | Intent::Do(_)
+        )
+    }
+
     pub fn main(label: impl Into<String>, intent: Intent) -> Self {
         Offer { is_main: true, ..Offer::new(label, intent) }
     }

@@ -59,12 +59,13 @@ impl Inference {
         Some((extra / 10.0).round() as u64 * 10)
     }
 
-    /// Advises the first step that serves nearly all demand.
+    /// Advises the first step that is known to serve nearly all demand.
     fn prediction(&self, service: &Service) -> Option<Prediction> {
         for early in early_steps(service) {
-            let result =
-                self.trial(early).filter(|trial| trial.outlook.has_every_action())?.result.as_ref()?;
-            if result.served_share() >= NEARLY_ALL {
+            let trial = self.trial(early).filter(|trial| trial.outlook.has_every_action());
+            if let Some(result) = trial.and_then(|trial| trial.result.as_ref())
+                && result.served_share() >= NEARLY_ALL
+            {
                 let cost = self.cost(result).filter(|_| early != service.early && !early.is_zero())?;
                 let also = if early < service.early { "still " } else { "" };
                 return Some(Prediction {
@@ -157,7 +158,13 @@ impl SceneModel for Inference {
         if std::mem::replace(&mut self.day, day) != day {
             self.trials.iter_mut().for_each(|trial| (trial.is_done, trial.result) = (false, None));
         }
-        let mut wanted = std::iter::once(service.early).chain(early_steps(service));
+        // The step that covers the time to scale up is usually the one to advise, so it comes early.
+        let likely =
+            early_steps(service).into_iter().find(|early| *early >= service.load + newest.queues().grace());
+        let mut wanted = [service.early, SimDuration::ZERO]
+            .into_iter()
+            .chain(likely)
+            .chain(early_steps(service).into_iter().rev());
         let Some(early) = wanted.find(|early| self.trial(*early).is_none_or(|trial| !trial.is_done)) else {
             return false;
         };

@@ -58,12 +58,12 @@ pub struct Lead {
     pub prediction: Option<Prediction>,
     /// Small print, such as the scene's assumptions.
     pub footnote: &'static str,
-    pub lab: Option<LabLink>,
+    pub lab: LabLink,
 }
 
 impl Lead {
     const fn new(number: Cost, lab: LabLink) -> Self {
-        Lead { number, dots: None, parts: Vec::new(), prediction: None, footnote: "", lab: Some(lab) }
+        Lead { number, dots: None, parts: Vec::new(), prediction: None, footnote: "", lab }
     }
 }
 

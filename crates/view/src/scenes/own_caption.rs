@@ -1,11 +1,10 @@
 //! Decides between a scene's own caption and the news of a fault or another action.
 
-use switchyard_actions::intent::Intent;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Command, World};
 
 use crate::captions::{Caption, Offer};
-use crate::situation::{Fact, Situation};
+use crate::situation::Situation;
 
 /// After an action that the scene doesn't describe itself, its caption returns this much later.
 const DETOUR: SimDuration = SimDuration::from_secs(600);
@@ -19,23 +18,14 @@ pub(super) fn unless_upstaged(
     describes: fn(&Command) -> bool,
 ) -> Option<Caption> {
     let Some(story) = story else { return Some(own) };
-    let is_urgent = matches!(
-        now.lead,
-        Some(Fact::ShowsBaseline | Fact::RunsTwice { .. } | Fact::Violated(_) | Fact::EvictionLoop(_))
-    );
     let is_news = now
         .action
         .last()
         .is_some_and(|last| !describes(&last.command) && world.now().since(last.at) < DETOUR);
-    if is_urgent || is_news || !now.has_leader() || world.stalls().next().is_some() {
+    if now.is_urgent() || is_news || !now.has_leader() || world.stalls().next().is_some() {
         return None;
     }
-    let kept = story.offers.iter().filter(|offer| {
-        matches!(
-            offer.intent,
-            Intent::Undo | Intent::Heal | Intent::RepairAll | Intent::Restart(_) | Intent::Do(_)
-        )
-    });
+    let kept = story.offers.iter().filter(|offer| offer.reverts());
     own.offers.extend(kept.map(|offer| Offer { is_main: false, ..offer.clone() }));
     own.offers.truncate(3);
     Some(own)

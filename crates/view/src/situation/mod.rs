@@ -115,6 +115,14 @@ impl Situation {
         self.action.last().is_some_and(|last| world.now().since(last.at) < NEWS_LASTS)
     }
 
+    /// Whether the leading fact matters more than anything that a scene has to say.
+    pub(crate) const fn is_urgent(&self) -> bool {
+        matches!(
+            self.lead,
+            Some(Fact::ShowsBaseline | Fact::RunsTwice { .. } | Fact::Violated(_) | Fact::EvictionLoop(_))
+        )
+    }
+
     /// Whether there is no news, so that a scene can return to its own headline.
     pub(crate) fn is_calm(&self, world: &World) -> bool {
         !self.has_recent_action(world)

@@ -114,7 +114,7 @@ impl StripChart for RunChart {
         let times: Vec<String> = self.record.failures.iter().map(|at| minute(*at, *at)).collect();
         match times[..] {
             [] => format!("{}: no failures.", self.title()),
-            _ => format!("{}: nodes failed at {}.", self.title(), listed(&times)),
+            _ => format!("{}: failures at {}.", self.title(), listed(&times)),
         }
     }
 }

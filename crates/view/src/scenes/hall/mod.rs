@@ -75,7 +75,7 @@ impl Hall {
             words::range(other.loss(period))
         );
         let drawback = match (has_shown, is_better) {
-            (false, _) => format!("Without a change, it will be {}.", words::range(current.loss(today))),
+            (false, _) => format!("Without a change, the estimate is {}.", words::range(current.loss(today))),
             (true, false) => "The current interval is close to the best for today's failures.".to_owned(),
             (true, true) => String::new(),
         };
@@ -142,7 +142,7 @@ impl SceneModel for Hall {
                 )
             },
         );
-        let about = "Idle nodes that enter service when others fail by themselves. The training run takes any node that becomes free, so spares mostly change the room for other jobs.";
+        let about = "Idle nodes that replace those that fail at random. The training run takes any free node, so spares mostly affect how much capacity other jobs get.";
         let spares = Choice::new("Spare nodes", about, SPARES.into(), settings.spares, &|count| {
             (grouped(count.into()), edit(&table::SPARES, &count.to_string()))
         });

@@ -54,7 +54,7 @@ pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: 
 }
 
 pub(super) fn catching_up(world: &World, goal: SimTime, loss: [u64; 2]) -> Caption {
-    let title = format!("By {}, the run will have lost {}.", minute(goal, goal), range(loss));
+    let title = format!("By {}, the run is expected to lose {}.", minute(goal, goal), range(loss));
     let body = format!(
         "That is an estimate from a quick replay. The full simulation has reached {}.",
         minute(world.now(), goal)
@@ -68,7 +68,7 @@ fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
         notes.extend(node.map(|node| Note::at(Thing::Node(node), Tone::Plain, text)));
     };
     if let Some(run) = world.cluster_state().job(job.id).filter(|run| run.state == JobState::Running) {
-        // A label has the most room at the edge of the hall: behind the sixth pod, and beside the eighth.
+        // A label has the most room at the edge of the hall: beside the fifth and the eighth pod.
         let from_rack = |first: usize| {
             let racks = world.fleet().racks().iter().skip(first);
             racks.filter_map(|rack| rack.nodes.last().copied())
@@ -76,7 +76,7 @@ fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
         let (gpus, all) = (grouped(run.placement.total().gpus.into()), grouped(world.units().into()));
         let is_own = |node: &NodeId| run.placement.share_of(*node).is_some();
         add(
-            from_rack(6 * RACKS_PER_POD - 12).find(is_own),
+            from_rack(5 * RACKS_PER_POD - 16).find(is_own),
             format!("One training run ({})\non {gpus} of the {all} GPUs", world.names().job_phrase(job.id)),
         );
         add(from_rack(7 * RACKS_PER_POD + 15).find(|node| !is_own(node)), "Other jobs".to_owned());

@@ -3,7 +3,7 @@
 use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_model::{Outcome, SimDuration, SimTime};
-use switchyard_sim::{Intervention, JobState, Progress, Scenario, Stretch, StretchKind, World};
+use switchyard_sim::{JobState, Progress, Scenario, Stretch, StretchKind, World};
 
 use crate::scenes::Run;
 
@@ -58,16 +58,9 @@ pub(super) struct Trials {
     results: Vec<Trial>,
 }
 
-/// Those that are still to come count too, because a replay repeats them.
-fn actions(run: Run<'_>) -> impl Iterator<Item = &Intervention> {
-    let newest = run.time.history().world();
-    newest.interventions().iter().chain(newest.planned()).chain(run.time.upcoming())
-}
-
 impl Trials {
     pub(super) fn new(run: Run<'_>, job: RackJob) -> Self {
-        let scenario =
-            Scenario { interventions: actions(run).cloned().collect(), ..run.source.scenario.clone() };
+        let scenario = Scenario { interventions: run.time.course(), ..run.source.scenario.clone() };
         Trials { nodes: job.nodes, scenario, running: None, results: Vec::new() }
     }
 
@@ -76,7 +69,7 @@ impl Trials {
         let (own, other) = (&self.scenario, &run.source.scenario);
         (self.nodes, own.seed, &own.policy, &own.timing)
             == (job.nodes, other.seed, &other.policy, &other.timing)
-            && actions(run).eq(&own.interventions)
+            && run.time.course() == own.interventions
     }
 
     /// For one rack and for two, once both are known.

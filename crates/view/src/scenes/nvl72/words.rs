@@ -52,7 +52,7 @@ pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption
     }
     let reservation = world.plan().and_then(|plan| plan.head_reservation());
     let yours = reservation.filter(|first| first.job == RackJob::ID && record.state == JobState::Pending);
-    if let Some(node) = yours.and_then(|first| first.nodes.last()) {
+    if let Some(node) = yours.and_then(|first| first.nodes.first()) {
         caption.focus.notes.push(Note::at(Thing::Node(*node), Tone::Plain, "Reserved for you"));
     }
     caption
@@ -84,7 +84,7 @@ fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static 
     };
     let body = match count > job.racks as usize {
         true => "The scheduler that placed it ignores racks, unlike Slurm with block topology.",
-        false => "It didn't need a whole rack to start, but traffic between racks can't use NVLink.",
+        false => "It didn't have to wait for one rack, but traffic between racks can't use NVLink.",
     };
     (title, body)
 }

@@ -69,7 +69,7 @@ fn quota(world: &World) -> Option<Choice> {
     let current = queues.teams[lender].quota;
     let both = current.checked_add(queues.teams[borrower].quota).filter(|both| *both <= world.units())?;
     let values = (1..both / QUOTA_STEP).map(|step| step * QUOTA_STEP).collect();
-    let about = "The GPUs that the Language team owns. What it gains, the Climate team gives up.";
+    let about = "The GPUs that the Language team owns. Raising its quota lowers the Climate team's by the same amount.";
     Some(Choice::new("Language's quota", about, values, current, &|quota| {
         let mut changed = Arc::clone(&queues);
         let teams = &mut Arc::make_mut(&mut changed).teams;

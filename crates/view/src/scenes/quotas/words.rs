@@ -37,7 +37,7 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
         };
         Caption { lifetime: Some(RECENT), ..Caption::new(Topic::Reclaimed, title, body) }
     } else if loans.teams.iter().any(|team| team.borrowed() > 0.0) {
-        Caption::new(Topic::Sharing, "No team needs its lent GPUs back right now.", rule)
+        Caption::new(Topic::Sharing, "No job is waiting for lent quota right now.", rule)
     } else {
         Caption::new(Topic::Sharing, "Every team is within its quota.", rule)
     };

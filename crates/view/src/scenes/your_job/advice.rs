@@ -2,7 +2,7 @@
 
 use switchyard_actions::intent::JobIntent;
 use switchyard_actions::queue::Why;
-use switchyard_actions::your_job::{JobSize, LIMITS, REACTION};
+use switchyard_actions::your_job::{JobSize, LIMITS, MOST_NODES_TRIED, REACTION};
 use switchyard_model::NodeId;
 
 use super::{Stage, Status};
@@ -51,7 +51,9 @@ impl Advice {
     /// The `previous` advice stays while it holds, so that its button doesn't change under the pointer.
     pub(super) fn of(status: &Status<'_>, previous: Option<&Advice>) -> Option<Advice> {
         let Stage::Pending { why, .. } = &status.stage else { return None };
-        let Why::Reason(_) = **why else { return None };
+        if !matches!(**why, Why::Reason(_)) || status.world.agents().len() > MOST_NODES_TRIED {
+            return None;
+        }
         let (world, size) = (status.world, JobSize::of(status.world, &status.job.spec));
         let attempt = |change: &Change| {
             let started = change.intent().would_start(world)?;

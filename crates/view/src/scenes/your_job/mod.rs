@@ -23,7 +23,7 @@ use crate::situation::{Fact, Situation};
 /// The caption tells how the job ended for this long.
 const EPILOGUE: SimDuration = SimDuration::from_secs(600);
 
-/// How the visitor's job stands.
+/// The status of the visitor's job.
 struct Status<'a> {
     world: &'a World,
     job: &'a JobRecord,
@@ -62,11 +62,11 @@ impl Follower {
         story: Option<&Caption>,
     ) {
         let world = run.world();
-        let is_upstaged = matches!(
-            now.lead,
-            Some(Fact::ShowsBaseline | Fact::Finished(_) | Fact::RunsTwice { .. } | Fact::Violated(_))
-        );
-        if is_upstaged || !now.is_visitors || !is_last_action(world) {
+        if now.is_urgent()
+            || matches!(now.lead, Some(Fact::Finished(_)))
+            || !now.is_visitors
+            || !is_last_action(world)
+        {
             return;
         }
         if !now.has_leader() {
@@ -121,7 +121,7 @@ impl<'a> Status<'a> {
                 )
             }
             JobState::Running => (Stage::Running, filled_gap(world, job)),
-            JobState::Finished(outcome) if world.now().since(job.ended_at) < EPILOGUE => {
+            JobState::Finished(outcome) if job.attempt > 0 && world.now().since(job.ended_at) < EPILOGUE => {
                 (Stage::Ended(outcome), None)
             }
             JobState::Finished(_) => return None,

@@ -7,7 +7,7 @@ use switchyard_actions::words::{minute, node_names, unit};
 use switchyard_actions::your_job::{self, minutes};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::Wording;
-use switchyard_sim::World;
+use switchyard_sim::{StretchKind, World};
 
 use super::advice::{Advice, Change};
 use super::{EPILOGUE, Stage, Status};
@@ -93,7 +93,7 @@ fn pending(status: &Status<'_>, why: &Why) -> (String, String) {
         Cause::Busy => "waiting for room in the cluster".to_owned(),
         Cause::Scattered => format!("waiting because the idle {unit}s are scattered"),
         Cause::Priority => "waiting for its turn".to_owned(),
-        Cause::Limit => "waiting because it would exceed a quota".to_owned(),
+        Cause::Limit => "waiting because it would exceed a quota or limit".to_owned(),
         Cause::NodesAway => "waiting for nodes that are unavailable".to_owned(),
         Cause::HalfStarted => "only partly scheduled".to_owned(),
         Cause::Never => "unable to run on this cluster".to_owned(),
@@ -119,7 +119,7 @@ fn running(status: &Status<'_>) -> (String, String) {
         (None, None) => "Your job is running.".to_owned(),
     };
     let (needs, end) = (whole_minutes(runtime), minute(job.started_at + job.spec.limit, world.now()));
-    let body = match job.spec.limit < runtime {
+    let body = match job.spec.limit < runtime && job.attempt == 1 {
         true => format!("It has {needs} of work, so it will time out at {end}."),
         false => format!("It has {needs} of work, but the scheduler only knows its time limit."),
     };
@@ -167,14 +167,15 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
 
 pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
     let (job, now) = (status.job, status.world.now());
+    let stretches = status.world.progress_strip(job.spec.id).unwrap_or_default().stretches;
+    let pending = stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
+    let waited = pending.fold(SimDuration::ZERO, |sum, stretch| sum + stretch.until.since(stretch.from));
     let (label, wait, detail) = match status.stage {
         Stage::Pending { expected_start: Some(start), .. } => {
             ("Your expected wait", start.since(now), "If every job uses its full limit")
         }
-        Stage::Pending { .. } => {
-            ("Your wait so far", now.since(job.spec.submit), "There is no estimate of its start")
-        }
-        _ => ("Your job waited", job.started_at.since(job.spec.submit), ""),
+        Stage::Pending { .. } => ("Your wait so far", waited, "No estimated start time"),
+        _ => ("Your job waited", waited, ""),
     };
     let (value, unit) = match wait.as_secs_f64() {
         secs @ ..59.5 => (secs, "s"),
