@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
-use switchyard_actions::intent::{ImportIntent, Intent};
+use switchyard_actions::intent::{ImportIntent, Intent, JobIntent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
 use switchyard_actions::selection;
@@ -204,7 +204,7 @@ fn carry_out(
             if let Some(action) = action {
                 act(simulation, action, notices);
             }
-            if let Intent::YourJob(_) = intent {
+            if matches!(intent, Intent::YourJob(change) if *change != JobIntent::Follow) {
                 // The scheduler's answer shows at once, even while the run is paused.
                 simulation.time.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
             }
@@ -234,6 +234,18 @@ fn carry_out(
 
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
     match action {
+        // An action belongs to the visitor's moment, and not to whichever one the rerun is passing.
+        Action::Apply(commands) | Action::ApplyAt(_, commands)
+            if let Some(at) = simulation.catches_up_to
+                && simulation.playback.goal == Some(at)
+                && simulation.time.is_live() =>
+        {
+            let earlier = simulation.time.upcoming().filter(|one| one.at <= at).cloned();
+            simulation.time.repeat(
+                earlier.chain(commands.into_iter().map(|command| Intervention { at, command })).collect(),
+            );
+            notices.write(Notice(format!("That takes effect when the simulation is back at {}.", clock(at))));
+        }
         Action::Apply(commands) => {
             simulation.playback.lease_wait = None;
             for command in commands {

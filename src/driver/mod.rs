@@ -80,6 +80,8 @@ pub(crate) struct Simulation {
     opened_at: SimTime,
     /// The run is about to be replaced by the same one, begun at this time.
     late_start: Option<SimTime>,
+    /// The visitor's moment, if this run repeats another with changed settings.
+    catches_up_to: Option<SimTime>,
     /// Whether the visitor has just started a trace with recorded waits, so that the replay check should open.
     pub(crate) wants_check: bool,
     /// The most recent swap between the run and its baseline.
@@ -113,6 +115,7 @@ impl Simulation {
             run: 0,
             is_scenario_file: false,
             late_start: None,
+            catches_up_to: None,
             wants_check: false,
             swap: None,
             parked: None,

@@ -240,6 +240,7 @@ pub(super) fn rerun(current: &Simulation, source: RunSource) -> Result<Simulatio
     next.playback.end = playback.end;
     next.playback.playing = playback.playing && playback.stop_at.is_none();
     next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
+    next.catches_up_to = next.playback.goal;
     Ok(next)
 }
 

@@ -1,13 +1,13 @@
 //! Messages for systems that react to an intent but don't carry it out. They are sent even if the intent is refused.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{ImportIntent, Intent};
+use switchyard_actions::intent::{ImportIntent, Intent, JobIntent};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::thing::Thing;
 
 use super::send;
 use crate::baseline::BaselineMessage;
-use crate::captions::TourMessage;
+use crate::captions::{Captions, TourMessage};
 use crate::labs::{LabMessage, Labs};
 use crate::panels::PageMessage;
 
@@ -105,6 +105,7 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
             send(world, PageMessage::NodeOpened(*node));
         }
         Intent::Home => send(world, PageMessage::NodeOpened(None)),
+        Intent::YourJob(JobIntent::Follow) => world.resource_mut::<Captions>().has_looked_away = false,
         Intent::Enter(line) => send(world, LabMessage::LineEntered(line.clone())),
         _ => {}
     }

@@ -14,8 +14,9 @@ test('a team waits for the GPUs that it lent, until Reclaim takes them back', as
   await visited.untilCaption(/Language team is waiting for GPUs that it lent/);
   await visited.untilNote(/Climate runs on 44 borrowed GPUs/);
   await visited.press('Reclaim');
+  await visited.untilCaption(/takes effect as soon as the run continues/);
   await visited.runTo(229 * 60);
-  await visited.untilCaption(/Language team took back GPUs.*5 evictions/);
+  await visited.untilCaption(/Language team .* took GPUs back.*5 evictions/);
   await visited.press("Increase language's quota");
   await visited.untilText(/Language's quota: 112 GPUs/);
   await visited.press('Add a job');

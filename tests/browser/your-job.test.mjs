@@ -25,7 +25,7 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
     await visit.act('kill_node');
     await visit.act('kill_node');
     await visit.press('Repair all');
-    await visit.until('no node is down', (state) => !/down/.test(state.card));
+    await titled(visit, /You repaired 2 faults/);
     assert.doesNotMatch(await visit.text(), /Repair all/);
     assertNoErrors(visit);
   });

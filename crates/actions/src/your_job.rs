@@ -32,6 +32,8 @@ pub enum JobIntent {
     /// In minutes.
     SetLimit(u32),
     Cancel,
+    /// Returns to it after the visitor has looked away.
+    Follow,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -103,6 +105,7 @@ impl JobIntent {
             JobIntent::SetLimit(limit) => {
                 vec![Command::Order(Order::SetLimit { job: job()?.id, limit: minutes(*limit) })]
             }
+            JobIntent::Follow => job().map(|_| Vec::new())?,
             JobIntent::Cancel => vec![Command::Order(Order::Cancel(job()?.id))],
         })
     }

@@ -62,11 +62,13 @@ fn are_failures(oracle: &Oracle<'_>, pins: &[NodeId]) -> bool {
         else {
             continue;
         };
-        let latest = (1..=attempts)
-            .filter_map(|number| oracle.attempt(RUN, number))
-            .rfind(|one| one.from <= record.at);
-        if latest
-            .is_some_and(|one| one.lost.as_deref().unwrap_or(&run(oracle).placement).share_of(node).is_some())
+        let all = (1..=attempts).filter_map(|number| oracle.attempt(RUN, number));
+        // The scheduler can still place the run on a node that has only just died.
+        let next = all
+            .clone()
+            .find(|one| (record.at..record.at + oracle.world.timing().lease()).contains(&one.from));
+        let mut affected = all.rev().find(|one| one.from <= record.at).into_iter().chain(next);
+        if affected.any(|one| one.lost.as_deref().unwrap_or(&run(oracle).placement).share_of(node).is_some())
         {
             failures.insert((record.at, node));
         }

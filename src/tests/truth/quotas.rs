@@ -15,7 +15,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("the * team be waiting for gpus that it lent", |o, w| {
         lender(o).is_some_and(|job| *job.spec.account == *w[0])
     }),
-    ("the * team took back gpus that it had lent", |o, w| {
+    ("the * team was below its quota and took gpus back", |o, w| {
         o.world.queue_decisions().iter().any(|(_, decision)| {
             *o.world.job(decision.job).unwrap().spec.account == *w[0]
                 && matches!(decision.action, Action::Evict(_, Cause::Reclaim))

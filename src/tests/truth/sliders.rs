@@ -110,3 +110,16 @@ fn scaling_up_as_advised_serves_99_percent_at_the_predicted_cost() {
     }
     assert_eq!(lead(&visit).prediction, None);
 }
+
+#[test]
+fn an_action_during_a_rerun_happens_at_the_visitors_moment() {
+    let mut visit = Visit::open("v=1&scene=llama3");
+    visit.press(Intent::Pause);
+    let now = visit.app.simulation().world().now();
+    rerun(
+        &mut visit,
+        vec![Intent::EditSetting { key: "spares".into(), value: "8".into() }, Intent::KillNode],
+    );
+    settle(&mut visit);
+    assert!(matches!(visit.app.simulation().world().interventions(), [kill] if kill.at == now));
+}

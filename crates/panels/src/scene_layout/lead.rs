@@ -17,15 +17,20 @@ use crate::page::PageView;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-pub(super) const ROW_HEIGHT: f32 = 58.0;
+pub(super) const ROW_HEIGHT: f32 = 70.0;
 const KEY_HEIGHT: f32 = 76.0;
 /// The leading number and a prediction need this much of a large column, and the live charts get the rest.
 const LEAD_HEIGHT: f32 = 176.0;
 
 /// The number on the left, and the prediction on the right.
 pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
-    let width = (0.46 * row.width()).min(260.0);
-    cost_ui(ui, &lead.number, take_left(&mut row, width), 28.0);
+    let width = (0.42 * row.width()).min(260.0);
+    cost_ui(
+        ui,
+        &lead.number,
+        take_left(&mut row, width).with_max_y(row.top() + if width > 200.0 { ROW_HEIGHT } else { 56.0 }),
+        28.0,
+    );
     if let Some(prediction) = &lead.prediction {
         let size = if row.width() < 300.0 { 13.0 } else { 16.0 };
         prediction_ui(ui, prediction, &mut row, size, is_interactive, out);
@@ -102,7 +107,7 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
 fn paint_paragraph(ui: &Ui, text: &str, rest: &mut Rect, font: FontId, color: Color32) -> Option<Rect> {
     let galley = wrapped(ui, text, font, color, vec2(rest.width(), f32::MAX), Align::Min);
     (!text.is_empty() && galley.size().y <= rest.height()).then(|| {
-        let place = take_top(rest, galley.size().y + 4.0);
+        let place = take_top(rest, galley.size().y + 2.0);
         ui.painter().galley(place.min.round(), galley, color);
         place
     })

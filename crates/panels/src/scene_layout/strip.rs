@@ -21,7 +21,7 @@ use crate::widgets::{medium_font, strong_font};
 /// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;
 /// In a narrower strip, the steppers go below the chart.
-const NARROW: f32 = 480.0;
+const NARROW: f32 = 440.0;
 const STEPPER_ROW: f32 = 48.0;
 /// An arrow key moves the time by one of this many steps, which is ten minutes of a day.
 const TIME_STEPS: usize = 144;

@@ -65,7 +65,10 @@ impl<'a> Jobs<'a> {
             [only] => world.names().job_phrase(only.job),
             _ => counted(all.len() as u64, "job"),
         };
-        let lost = gpu_hours(world, all.iter().map(|victim| victim.lost_hours).sum());
+        let mut lost = gpu_hours(world, all.iter().map(|victim| victim.lost_hours).sum());
+        if all.iter().any(|victim| victim.is_repeat) {
+            lost += " this time";
+        }
         Some(Jobs { world, all, largest: all.first()?, name, lost })
     }
 

@@ -17,8 +17,8 @@ pub(super) fn explain(action: &Command, comparison: &Comparison) -> Option<Strin
             "fewer jobs were pending only because more had failed",
         ],
         Reversal::Reordered => [
-            "more jobs were pending because other jobs took the GPUs they would have used",
-            "fewer jobs were pending because some took GPUs that other jobs would have used",
+            "more jobs were pending because jobs had started in a different order",
+            "fewer jobs were pending than in the untouched cluster because they started in a different order",
         ],
         Reversal::LateJobs => [
             "utilization was lower because jobs had finished earlier than in the untouched cluster",

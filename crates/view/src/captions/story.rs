@@ -1,9 +1,10 @@
 //! Puts the leading fact of a [`Situation`] into words, and adds the buttons that go with it.
 
-use switchyard_actions::commands::attributed;
+use switchyard_actions::commands::{attributed, describe_command};
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
+use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_sim::{Cause, Command, Endpoint, Event, World};
+use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
 use super::{
@@ -70,7 +71,13 @@ pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<
 fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Option<Caption> {
     let done = |body: String| {
         let last = now.action.last()?;
-        let done = attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command);
+        let is_repair = |one: &&Intervention| {
+            describe_command(world.fleet(), world.names(), &one.command).mark == Mark::Mended
+        };
+        let done = match now.action.iter().rev().take_while(is_repair).count() {
+            repairs @ 2.. if now.is_visitors => format!("You repaired {repairs} faults."),
+            _ => attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command),
+        };
         let down = nodes::Subject::of(world, now, Trouble::Down).map(|nodes| format!(" {}.", nodes.state()));
         Some(Caption::of_parts(Topic::Done, &done, &(body + &down.unwrap_or_default())))
     };

@@ -100,7 +100,7 @@ impl Inference {
         };
         let mut parts = vec![
             (Swatch::Bar(Color::Ink, BarStyle::Pale), "Served today", share.clone()),
-            (Swatch::Bar(Color::Warning, BarStyle::Solid), "Cost", format!("{cost} GPU-h")),
+            (Swatch::Bar(Color::Warning, BarStyle::Solid), "Extra cost", format!("{cost} GPU-h")),
         ];
         let number = if let Some((status, plan)) = short.zip(world.services()) {
             let demand = value_at(&plan.services()[status.index].demand, world.now()).0;
@@ -249,9 +249,7 @@ fn headline(status: &Status, story: Option<&Caption>) -> Caption {
         grouped(status.ready)
     );
     let body = match status.service.early.is_zero() {
-        true => {
-            "Round GPUs serve the model. Training borrows the rest, but has to give them back when demand rises."
-        }
+        true => "White circles are GPUs that serve the model. Training borrows the rest until demand rises.",
         false => "Scaling up early gets replicas ready in time, but they hold GPUs that training could use.",
     };
     Caption {

@@ -174,6 +174,8 @@ impl OpenScene {
         let mut view = self.model.view(run, now, story);
         if may_follow {
             self.your_job.follow(&mut view, run, now, story);
+        } else {
+            your_job::offer_to_follow(&mut view, run.world(), story);
         }
         view
     }

@@ -45,6 +45,8 @@ pub(crate) struct Victim {
     pub resumes: SimTime,
     /// What this interruption has cost, including the restart.
     pub lost_hours: f64,
+    /// Whether the job had already lost an attempt before this one.
+    pub is_repeat: bool,
 }
 
 /// The stages of a recovery, the most urgent first.
@@ -128,6 +130,7 @@ impl Victim {
             waited: restart.start.since(one.ended.unwrap_or(now)),
             resumes: restart.end,
             lost_hours,
+            is_repeat: one.attempt > 1,
         })
     }
 }

@@ -75,7 +75,7 @@ impl Hall {
             words::range(other.loss(period))
         );
         let drawback = match (has_shown, is_better) {
-            (false, _) => format!("Without a change, the estimate is {}.", words::range(current.loss(today))),
+            (false, _) => format!("Otherwise, {}.", words::range(current.loss(today))),
             (true, false) => "The current interval is close to the best for today's failures.".to_owned(),
             (true, true) => String::new(),
         };

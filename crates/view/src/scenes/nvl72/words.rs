@@ -132,8 +132,8 @@ fn prediction(own: &Trial, other: &Trial, racks: usize) -> Option<Prediction> {
     let drawback = match after < before {
         true if would_hold > held => format!("But it would run {on_gpus} min longer."),
         true if other.wait() > own.wait() => format!("But it would wait {in_queue} min longer."),
-        false if would_hold < held => format!("But it would run {on_gpus} min less."),
-        false if other.wait() < own.wait() => format!("But it would wait {in_queue} min less."),
+        false if would_hold < held => format!("But its runtime would be {on_gpus} min shorter."),
+        false if other.wait() < own.wait() => format!("But its wait would be {in_queue} min shorter."),
         _ => String::new(),
     };
     let place = if racks == 1 { "In one rack" } else { "On two racks" };

@@ -59,8 +59,10 @@ impl<'a> Loans<'a> {
 
     /// The job that most recently evicted a borrower, if that is still news.
     pub(super) fn reclaimer(&self) -> Option<&'a JobRecord> {
+        let last_action = self.world.interventions().last().map_or(SimTime::ZERO, |last| last.at);
         let decisions = self.world.queue_decisions().iter().rev();
-        let mut recent = decisions.take_while(|(at, _)| self.world.now().since(*at) < RECENT);
+        let mut recent =
+            decisions.take_while(|(at, _)| self.world.now().since(*at) < RECENT && *at >= last_action);
         let (_, decision) =
             recent.find(|(_, decision)| matches!(decision.action, Action::Evict(_, Cause::Reclaim)))?;
         self.world.cluster_state().job(decision.job)

@@ -4,10 +4,10 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{capitalised, counted, minute};
 use switchyard_drawing::{BarStyle, Color, Swatch};
 use switchyard_model::SimTime;
-use switchyard_sim::Command;
+use switchyard_sim::{Command, Op};
 
 use super::loans::{Evictions, Loans, RECENT};
-use crate::captions::{Caption, LabLink, Note, Tone, Topic, hours};
+use crate::captions::{Caption, LabLink, Note, Offer, Tone, Topic, hours};
 use crate::cost::Cost;
 use crate::queues::QueueRow;
 use crate::scenes::{Lead, Prediction};
@@ -26,7 +26,8 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
             rule,
         )
     } else if let Some(job) = loans.reclaimer().filter(|_| reclaims) {
-        let title = format!("The {} team took back GPUs that it had lent.", capitalised(&job.spec.account));
+        let title =
+            format!("The {} team was below its quota and took GPUs back.", capitalised(&job.spec.account));
         let body = match Evictions::since(loans.world, SimTime::ZERO) {
             Evictions { jobs: 0, .. } => "No running job has been evicted so far.".to_owned(),
             all => format!(
@@ -41,6 +42,11 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
     } else {
         Caption::new(Topic::Sharing, "Every team is within its quota.", rule)
     };
+    // A commit takes milliseconds, so this is only seen during a pause.
+    if loans.world.login().asked().any(|op| matches!(op, Op::SetReclaim(_) | Op::SetQueues(_))) {
+        "Your change takes effect as soon as the run continues.".clone_into(&mut caption.body);
+        caption.offers.push(Offer::new("Continue", Intent::Play));
+    }
     for team in &loans.teams {
         let gpus = loans.borrowed_gpus(team);
         let text =
@@ -91,9 +97,9 @@ fn prediction(loans: &Loans<'_>, team: &QueueRow) -> Option<Prediction> {
     let (gained, evictions) = loans.try_reclaim(team)?;
     Some(Prediction {
         text: format!(
-            "With Reclaim, {} would get {} now.",
+            "With Reclaim, {} would get {} of its quota back now.",
             capitalised(&team.name),
-            counted(gained as u64, "more GPU")
+            counted(gained as u64, "GPU")
         ),
         drawback: match evictions.jobs {
             0 => "Borrowers would wait instead.".to_owned(),

@@ -17,7 +17,7 @@ use switchyard_sim::{Command, JobRecord, JobState, Order, World};
 
 use self::advice::Advice;
 use super::{Choice, Run, SceneView, Strip};
-use crate::captions::Caption;
+use crate::captions::{Caption, Offer};
 use crate::situation::{Fact, Situation};
 
 /// The caption tells how the job ended for this long.
@@ -83,6 +83,19 @@ impl Follower {
         view.hides_scheduler = false;
         let chart = Arc::new(chart::JobChart::of(&status, run.colors));
         view.strip = Some(Strip { chart, height: 146.0, period: None, steppers: status.steppers() });
+    }
+}
+
+/// Adds the way back to a job that the visitor has stopped following.
+pub(super) fn offer_to_follow(view: &mut SceneView, world: &World, story: Option<&Caption>) {
+    let is_active = your_job::record(world).is_some_and(|job| !matches!(job.state, JobState::Finished(_)));
+    if is_active
+        && is_last_action(world)
+        && let Some(mut caption) =
+            view.caption.as_ref().or(story).filter(|caption| caption.offers.len() < 3).cloned()
+    {
+        caption.offers.insert(0, Offer::new("Follow your job", Intent::YourJob(JobIntent::Follow)));
+        view.caption = Some(caption);
     }
 }
 

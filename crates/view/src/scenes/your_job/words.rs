@@ -58,6 +58,9 @@ pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
     // A smaller job fits most of the time, so that is only worth slowing down for at first.
     let is_new = status.world.now().since(status.job.spec.submit) < PENDING_LASTS;
     let is_choice = advice.is_some_and(|advice| is_new || matches!(advice.change, Change::Shorten(_)));
+    if offers.len() == 1 {
+        offers.insert(0, Offer::new("Stop following", Intent::Home));
+    }
     offers.push(Offer::new("Undo", Intent::Undo));
     Caption {
         offers,
