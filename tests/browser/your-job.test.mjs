@@ -4,28 +4,27 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
-const titled = (visit, pattern) => visit.until(`the title matches ${pattern}`, (state) => pattern.test(state.captions.title));
-
 for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 }]) {
   test(`a visitor's job jumps into a gap at ${viewport.width} pixels`, async (t) => {
     const visit = await visitReady(t, { hash: '#v=1&scene=cluster&t=35min&paused=1', settings: { viewport } });
     await visit.press('Add a job');
-    await titled(visit, /doesn't fit in the \d+-minute gap/);
+    await visit.untilCaption(/doesn't fit in the \d+-minute gap/);
     await visit.press('Increase time limit');
     await visit.untilText(/Time limit: 90 min/);
     await visit.press(/^Shorten to/);
-    await titled(visit, /jumped into the gap/);
+    await visit.untilCaption(/jumped into the gap/);
     await visit.runTo(45 * 60);
-    await titled(visit, /Your job completed/);
+    await visit.untilCaption(/Your job completed/);
     await visit.press('Done');
 
     const slider = await visit.page.getByRole('slider', { name: 'Load' }).boundingBox();
+    assert.ok(slider);
     await visit.click(slider.x + slider.width - 4, slider.y + slider.height / 2);
-    await titled(visit, /You made jobs arrive/);
+    await visit.untilCaption(/You made jobs arrive/);
     await visit.act('kill_node');
     await visit.act('kill_node');
     await visit.press('Repair all');
-    await titled(visit, /You repaired 2 faults/);
+    await visit.untilCaption(/You repaired 2 faults/);
     assert.doesNotMatch(await visit.text(), /Repair all/);
     assertNoErrors(visit);
   });

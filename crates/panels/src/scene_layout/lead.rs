@@ -24,12 +24,14 @@ const LEAD_HEIGHT: f32 = 176.0;
 
 /// The number on the left, and the prediction on the right.
 pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
-    let width = (0.42 * row.width()).min(260.0);
+    let width = (0.4 * row.width()).clamp(134.0, 260.0);
+    // A narrow row has no room for the line below the number.
+    let is_wide = width > 200.0;
     cost_ui(
         ui,
         &lead.number,
-        take_left(&mut row, width).with_max_y(row.top() + if width > 200.0 { ROW_HEIGHT } else { 56.0 }),
-        28.0,
+        take_left(&mut row, width).with_max_y(row.top() + if is_wide { ROW_HEIGHT } else { 44.0 }),
+        if is_wide { 28.0 } else { 25.0 },
     );
     if let Some(prediction) = &lead.prediction {
         let size = if row.width() < 300.0 { 13.0 } else { 16.0 };

@@ -106,7 +106,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
         None => (0.0, HOME_PITCH_DEG + 12.0 * narrow),
     };
     // The margins hold the labels.
-    let is_tight = scene.staging.is_low && !scene.staging.hides_queue;
+    let is_tight = scene.staging.is_low && (!scene.staging.hides_queue || nvl72::are_turned(scene));
     let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (0.1 * free.y).min(50.0) });
     fit_within(camera_reach(scene), &cluster_points(scene), 1.0, angles, free - margin, canvas_height)
 }

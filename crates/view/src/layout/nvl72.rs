@@ -48,7 +48,7 @@ pub(super) fn label_room(scene: &SceneState) -> Vec<Vec3> {
     if scene.staging.is_narrow {
         return vec![first.with_y(3.4)];
     }
-    [1.0, -1.0].map(|side| first.with_x(side * (first.x - 2.1)).with_y(3.3)).into()
+    [1.0, -1.0].map(|side| first.with_x(side * (first.x - 2.1)).with_y(3.18)).into()
 }
 
 /// Points at the spine of the last rack, and at the trays of the first.

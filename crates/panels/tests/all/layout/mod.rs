@@ -3,6 +3,7 @@
 mod check;
 mod forms;
 mod labs;
+mod scenes;
 
 use std::sync::Arc;
 

@@ -1,0 +1,37 @@
+//! Each scene's leading number, strip and controls, once its predictions are done.
+
+use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::timeline::Timeline;
+use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::run_source::RunSource;
+use switchyard_view::job_colors::JobColours;
+use switchyard_view::scenes::{OpenScene, Run};
+use switchyard_view::situation::{Context, Situation};
+
+use super::check::assert_laid_out;
+use crate::harness::{Open, pass, screen};
+
+#[test]
+fn every_scene_fits_every_page() {
+    let scenes = [(Scene::Llama3, 100), (Scene::Inference, 420), (Scene::Quotas, 228), (Scene::Nvl72, 11)];
+    let screens = scenes.map(|(scene, minutes)| {
+        let source = match scene.plan() {
+            Some(plan) => RunSource::planned(&plan, &PlanFiles::default()).unwrap(),
+            None => RackJob::FIRST.source().unwrap(),
+        };
+        let mut world = source.loaded_world().unwrap();
+        world.stop_checking();
+        pass(&mut world, 60 * minutes);
+        let (colors, now) =
+            (JobColours::for_world(&world), Situation::of(&world, Context::of(&source.scenario, None)));
+        let (time, mut open) = (Timeline::new(world), OpenScene::new(Some(scene)));
+        let run = Run { number: 0, source: &source, time: &time, goal: None, colors: &colors };
+        while open.advance(run) {}
+        let mut screen = screen(&time, None, Open::default());
+        screen.view.scene = open.view(run, &now, None, true);
+        assert!(screen.view.scene.lead.as_ref().unwrap().prediction.is_some(), "{scene:?}");
+        (scene.name().to_owned(), screen)
+    });
+    assert_laid_out(screens.into());
+}
