@@ -70,7 +70,7 @@ impl Block {
     #[cfg(test)]
     pub(super) fn is_lit_tile(&self) -> bool {
         let groups =
-            [(MaterialId::Run(0), MaterialId::Block(0)), (MaterialId::Dimmed(0), MaterialId::Term(0))];
+            [(MaterialId::Run(0), MaterialId::Block(0)), (MaterialId::Dimmed(0), MaterialId::DimmedBlock(0))];
         groups.iter().any(|(first, next)| (first.index()..next.index()).contains(&self.look[0].into()))
     }
 
