@@ -49,7 +49,7 @@ macro_rules! materials {
                     $(Self::$name => Place::$name as usize,)*
                     Self::Run(INFERENCE | ADDED) | Self::Mark(INFERENCE | ADDED) => Place::Serving as usize,
                     Self::Block(INFERENCE) => Place::NvSwitch as usize,
-                    Self::Block(ADDED) => Place::YourJob as usize,
+                    Self::Block(ADDED) => Self::YourJob.index(),
                     Self::Run(color) => of_job(0, color),
                     Self::Block(color) => of_job(1, color),
                     Self::Mark(color) => of_job(2, color),

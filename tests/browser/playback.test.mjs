@@ -37,7 +37,7 @@ test('at five frames a second an election takes eight to ten seconds, and its vo
     ms += FRAME_MS;
   }
   assert.ok(ms >= 8000 && ms <= 10_000, `${ms} ms`);
-  assert.match([...notes].join(), /1 of 3 votes/);
+  assert.match([...notes].join(), /1 vote so far/);
 });
 
 test('what is typed within one frame of the terminal’s key goes to the terminal', async (t) => {

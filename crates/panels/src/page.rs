@@ -151,12 +151,13 @@ impl PageUi {
         let worksheet = lab.filter(|lab| investigation.is_none() && has_worksheet(lab, has_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let board = lab.and_then(|lab| lab.board.as_ref());
-        // A close-up needs the room, and has its own cards.
-        let is_overview = view.state.open_node.is_none() && !view.shows_attempts();
+        let has_caption = controls != Controls::None || view.state.captions();
+        // A close-up needs the room and has its own cards, and an embed without a caption is only a picture.
+        let is_overview = has_caption && view.state.open_node.is_none() && !view.shows_attempts();
         let lead = view.scene.lead.as_ref().filter(|_| is_overview);
         let contents = Contents {
             controls,
-            caption: controls != Controls::None || view.state.captions(),
+            caption: has_caption,
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| {

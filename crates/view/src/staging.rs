@@ -32,6 +32,8 @@ pub struct Staging {
     pub is_portrait: bool,
     pub hides_replicas: bool,
     pub hides_queue: bool,
+    /// Whether a hall's largest job keeps its label although the queue is hidden.
+    pub labels_main_job: bool,
     /// Storage and accounting. They also appear by themselves when they fail.
     pub shows_services: bool,
     /// The management network and the power feeds.
@@ -93,6 +95,8 @@ impl Staging {
                 || focus.shot == Shot::ControlPlane
                 || hides(ScenePart::Queue)
                 || lab.is_some_and(|lab| lab.board.is_some()),
+            // A scene's own headline has no subject, and brings its own labels.
+            labels_main_job: is_about_racks && (focus.notes.is_empty() || !focus.subjects.is_empty()),
             shows_services: shows_all
                 || lab.is_some_and(|lab| lab.investigation.is_some())
                 || is_about(|thing| matches!(thing, Thing::Storage | Thing::Accounting)),

@@ -27,7 +27,7 @@ impl<'a> Functions<'a> {
                     }
                 }
                 Payload::FunctionSection(section) => {
-                    all.types = section.into_iter().collect::<Result<_, _>>()?
+                    all.types = section.into_iter().collect::<Result<_, _>>()?;
                 }
                 Payload::CodeSectionEntry(body) => all.bodies.push(body),
                 Payload::DataSection(section) => all.data_bytes = section.range().len(),

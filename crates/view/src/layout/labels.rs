@@ -116,7 +116,9 @@ const fn names_nvl72(scene: &SceneState) -> bool {
 pub fn state_labels(scene: &SceneState) -> Vec<Label> {
     let mut out: Vec<Label> = control_labels::roles(scene).collect();
     out.extend(control_labels::sides(scene));
-    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1) && !scene.staging.hides_queue {
+    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
+        && (scene.staging.labels_main_job || !scene.staging.hides_queue)
+    {
         out.extend(main_job(scene));
     }
     out.extend(control_labels::leases(scene));
