@@ -36,6 +36,8 @@ const LEASE_SECS: f64 = 8.0;
 /// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
 const READING_SECS: f64 = LEAST_SECS + 1.0;
 const DECIDING_SECS: f64 = 20.0;
+/// A rerun gets at least this much of each frame.
+const RERUN_SECS: f64 = 0.012;
 
 /// The playback state.
 #[derive(Clone, Debug)]
@@ -211,7 +213,9 @@ pub(crate) fn advance(
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
     if let Some(goal) = simulation.playback.goal {
-        let (budget, began) = (cost.budget(true), Instant::now());
+        // A rerun already shows an estimate, so the page stays responsive while it catches up.
+        let is_rerun = simulation.catches_up_to == Some(goal);
+        let (budget, began) = (cost.budget(!is_rerun).max(RERUN_SECS), Instant::now());
         while simulation.playback.goal.is_some() && began.elapsed().as_secs_f64() < budget {
             if simulation.time.approach(goal, None) {
                 simulation.playback.goal = None;
