@@ -19,6 +19,7 @@ use crate::intents::{IntentMessage, Routed};
 use crate::labs::Labs;
 use crate::modes::{Lesson, Presenting, SwitchState};
 use crate::panels::Page;
+use crate::situation::Observed;
 
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
@@ -165,7 +166,7 @@ fn end_talk(mut presenter: ResMut<Presenter>, mut simulation: ResMut<Simulation>
 /// Clickers send Page Down and Page Up, or arrow keys.
 fn read_clicker(
     mut keyboard: MessageReader<KeyboardInput>,
-    (page, labs): (Res<Page>, Res<Labs>),
+    (page, labs, observed): (Res<Page>, Res<Labs>, Res<Observed>),
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
@@ -183,6 +184,9 @@ fn read_clicker(
         let intent = match (labs.view(), is_forward) {
             (Some(lab), true) => next_in_lab(lab),
             (Some(_), false) => Some(Intent::Lab(LabIntent::Back)),
+            (None, _) if let Some(clicker) = &observed.scene.clicker => {
+                Some(if is_forward { &clicker.next } else { &clicker.back }.clone())
+            }
             (None, true) => Some(Intent::Present(PresentIntent::Next)),
             (None, false) => Some(Intent::Present(PresentIntent::Back)),
         };

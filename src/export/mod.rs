@@ -7,6 +7,7 @@ use bevy_window::Window;
 use switchyard_actions::intent::{ExportIntent, File};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
+use switchyard_panels::Theme;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
 
@@ -22,6 +23,8 @@ use crate::modes::Lesson;
 use crate::panels::Drawing;
 use crate::redraw::is_awake;
 use crate::render::Painting;
+use crate::situation::Observed;
+use crate::theme::Look;
 
 #[derive(Resource, Default)]
 struct Dialog {
@@ -51,21 +54,24 @@ fn carry_out(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
     (baseline, browser, lesson): (Res<Baseline>, Res<Browser>, Res<State<Lesson>>),
+    (observed, look): (Res<Observed>, Res<Look>),
     mut intents: MessageReader<Routed<ExportIntent>>,
     mut notices: MessageWriter<Notice>,
 ) {
     let (dialog, world) = (dialog.into_inner(), simulation.world());
     let shown =
         (simulation.run, simulation.time().history().current(), world.now(), world.interventions().len());
+    let export = |simulation: &Simulation| {
+        Export::of(&simulation.source, simulation.world()).with_slide(&observed.scene, look.0 == Theme::Dark)
+    };
     // Keys and the host page can change the run behind the dialog.
     if dialog.export.is_some() && dialog.made_of != shown && !simulation.playback.playing {
-        (dialog.export, dialog.made_of) = (Some(Export::of(&simulation.source, world)), shown);
+        (dialog.export, dialog.made_of) = (Some(export(&simulation)), shown);
     }
     for Routed(intent) in intents.read() {
         match (intent, &dialog.export) {
             (ExportIntent::Open, None) => {
-                (dialog.export, dialog.made_of) =
-                    (Some(Export::of(&simulation.source, simulation.world())), shown);
+                (dialog.export, dialog.made_of) = (Some(export(&simulation)), shown);
                 dialog.was_playing = std::mem::take(&mut simulation.playback.playing);
             }
             (ExportIntent::Close, Some(_)) => {
@@ -92,7 +98,7 @@ fn carry_out(
                 match (file, export.bytes(file, baseline.view())) {
                     (_, Err(why)) => drop(notices.write(Notice(format!("Can't export {name}: {why}.")))),
                     (File::Scene, _) => dialog.picture = Some(name),
-                    (File::ChartsPng, Ok(svg)) => {
+                    (File::ChartsPng | File::SlidePng, Ok(svg)) => {
                         browser
                             .run(Command::SaveSvgAsPng { name: &name, svg: &String::from_utf8_lossy(&svg) });
                     }

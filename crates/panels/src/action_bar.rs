@@ -14,7 +14,7 @@ use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
-use crate::scene_layout::controls_ui;
+use crate::scene_layout::{controls_ui, menu_button_ui};
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
 
@@ -94,6 +94,9 @@ pub(crate) fn action_bar_ui(
     match &view.lab {
         _ if is_embed => output.enlarge = enlarge_ui(ui, end, around.full_screen),
         Some(lab) => exit_ui(ui, lab, end),
+        None if is_desktop && let Some(menu) = &view.scene.size => {
+            menu_button_ui(ui, menu, Look::Quiet, end.with_min_x(end.right() - 104.0), out);
+        }
         None if is_desktop => {
             let control = Control::new("Cluster", Look::Quiet).label(&view.bar.cluster).with_menu();
             let rect =

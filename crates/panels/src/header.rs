@@ -162,6 +162,9 @@ fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
         item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""),
     ];
     items.extend(menu_sliders(&view.scene.controls).filter(|_| view.lab.is_none()).map(choice_buttons));
+    items.extend(
+        view.scene.size.iter().flat_map(|menu| &menu.items).map(|(label, intent)| item(label, intent, "")),
+    );
     items.extend(baseline_items(view).iter().map(|(label, intent, about)| item(label, intent, about)));
     items.extend((!view.tape.live).then(|| item("Return to the present", &Intent::GoLive, "")));
     for (branch, name) in view.tape.branches.iter().enumerate() {

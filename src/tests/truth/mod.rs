@@ -79,6 +79,7 @@ impl Visit {
             SceneControl::Button(_) | SceneControl::Switch { .. } if scene.name.is_none() => None,
             SceneControl::Button(button) => Some(vec![button.intent]),
             SceneControl::Switch { switch, .. } => Some(vec![switch.intent]),
+            SceneControl::Menu(menu) => Some(menu.items.into_iter().map(|(_, intent)| intent).collect()),
             SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
                 Some((0..choice.options.len()).filter_map(|index| choice.pick(index)).collect())
             }

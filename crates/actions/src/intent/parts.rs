@@ -224,6 +224,8 @@ pub enum File {
     Metrics,
     ChartsSvg,
     ChartsPng,
+    SlideSvg,
+    SlidePng,
     Scene,
     Scenario,
     Jobs,
@@ -234,8 +236,8 @@ impl File {
     pub const fn format(self) -> (&'static str, &'static str) {
         match self {
             File::Starts | File::Metrics => ("CSV", "text/csv"),
-            File::ChartsSvg => ("SVG", "image/svg+xml"),
-            File::ChartsPng | File::Scene => ("PNG", "image/png"),
+            File::ChartsSvg | File::SlideSvg => ("SVG", "image/svg+xml"),
+            File::ChartsPng | File::SlidePng | File::Scene => ("PNG", "image/png"),
             File::Scenario | File::Jobs => ("JSON", "application/json"),
         }
     }

@@ -3,7 +3,7 @@
 use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
 use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl};
 
-use super::inputs::{segments_ui, slider_ui, stepper_ui, switch_ui};
+use super::inputs::{menu_button_ui, segments_ui, slider_ui, stepper_ui, switch_ui};
 use crate::control::{Control, Look, take_bottom, take_left, take_top};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
@@ -50,6 +50,7 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
         SceneControl::Slider(_) => Rangef::new(100.0, 210.0),
         SceneControl::Stepper(_) => Rangef::new(120.0, 180.0),
         SceneControl::Segments(_) => Rangef::new(160.0, 340.0),
+        SceneControl::Menu(_) => Rangef::new(84.0, 116.0),
     }
 }
 
@@ -69,6 +70,7 @@ fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, stretches: bool, out:
             SceneControl::Slider(choice) => slider_ui(ui, choice, cell, out),
             SceneControl::Stepper(choice) => stepper_ui(ui, choice, cell, true, out),
             SceneControl::Segments(choice) => segments_ui(ui, choice, cell, out),
+            SceneControl::Menu(menu) => menu_button_ui(ui, menu, Look::Raised, cell, out),
         }
     }
 }
@@ -79,6 +81,7 @@ const fn full_button(button: &Button, look: Look) -> Control<'static> {
         ButtonIcon::Crown => Icon::Crown,
         ButtonIcon::Partition => Icon::Partition,
         ButtonIcon::Plus => Icon::Plus,
+        ButtonIcon::Next => Icon::Step,
     }))
 }
 

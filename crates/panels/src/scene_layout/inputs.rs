@@ -1,14 +1,15 @@
-//! The switch, the slider, the stepper and the segmented control.
+//! The switch, the slider, the stepper, the segmented control and the menu.
 
 use egui::{
     Align, Align2, Key, Rect, Response, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::switch::SwitchView;
-use switchyard_view::scenes::Choice;
+use switchyard_view::scenes::{Choice, Menu};
 
 use crate::access::{self, Accessible};
 use crate::control::{
-    Control, Look, paint_frame, paint_text, take_left, take_right, take_top, text_width, wrapped,
+    Control, Look, menu, menu_item, paint_frame, paint_text, take_left, take_right, take_top, text_width,
+    wrapped,
 };
 use crate::focus::slider_key;
 use crate::marks::Icon;
@@ -160,6 +161,13 @@ pub(super) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bo
     }
     let size = if text_width(ui, choice.value(), medium_font(15.0)) <= rect.width() { 15.0 } else { 12.0 };
     paint_text(ui, rect, Align2::CENTER_CENTER, choice.value(), medium_font(size), colors.text);
+}
+
+pub(crate) fn menu_button_ui(ui: &Ui, view: &Menu, look: Look, rect: Rect, out: &mut Outbox) {
+    let button = Control::new(&view.label, look).with_menu().show(ui, ui.id().with(view.about), rect);
+    menu(&button.explained(view.about), |ui| {
+        view.items.iter().map(|(label, intent)| menu_item(ui, label, intent.clone(), out)).collect()
+    });
 }
 
 pub(super) fn segments_ui(ui: &Ui, choice: &Choice, mut rect: Rect, out: &mut Outbox) {

@@ -6,6 +6,7 @@ mod tables;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::File;
 use switchyard_actions::words::{clock, day};
+use switchyard_drawing::svg;
 use switchyard_engine::Error;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_format::{quoted, seconds};
@@ -13,6 +14,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Scenario, WorkloadSource, World};
 
 use crate::charts::ChartsView;
+use crate::scenes::SceneView;
 
 /// Maximum characters of a scenario's name in titles and file names.
 const NAME_LETTERS: usize = 40;
@@ -31,6 +33,8 @@ pub struct Export {
     source: RunSource,
     world: World,
     pub digest: String,
+    /// The scene's picture for a slide, as SVG.
+    slide: Option<String>,
 }
 
 impl Export {
@@ -38,7 +42,24 @@ impl Export {
         // Finish all events at the current time, as `--until` does. A step may have stopped between them.
         let mut world = world.clone();
         world.run_until(world.now(), u64::MAX);
-        Export { source: source.clone(), digest: world.digest().to_string(), world }
+        Export { source: source.clone(), digest: world.digest().to_string(), world, slide: None }
+    }
+
+    /// Adds the scene's picture for a slide, if it has one.
+    pub fn with_slide(self, scene: &SceneView, is_dark: bool) -> Self {
+        let slide = scene.slide.as_ref().map(|chart| {
+            let mut canvas = svg::canvas(1_280.0, 720.0);
+            let page = canvas.bounds;
+            (canvas.bounds, canvas.font) = (page.inset(32.0, 24.0), 20.0);
+            chart.draw(&mut canvas);
+            canvas.bounds = page;
+            svg::picture(
+                &chart.description(),
+                canvas,
+                if is_dark { svg::Theme::Dark } else { svg::Theme::Light },
+            )
+        });
+        Export { slide, ..self }
     }
 
     /// A title with the scenario name, seed and time reached.
@@ -62,6 +83,12 @@ impl Export {
             row("Scene", "A screenshot, with the caption and the metrics.", &[File::Scene]),
             row("Scenario", scenario, &[File::Scenario]),
         ];
+        if self.slide.is_some() {
+            rows.insert(
+                0,
+                row("Slide", "The diagram alone, in the page's theme.", &[File::SlideSvg, File::SlidePng]),
+            );
+        }
         if self.world.has_hidden_faults() {
             rows.pop();
             return rows;
@@ -102,6 +129,8 @@ impl Export {
             File::Metrics => "-metrics.csv",
             File::ChartsSvg => "-charts.svg",
             File::ChartsPng => "-charts.png",
+            File::SlideSvg => "-slide.svg",
+            File::SlidePng => "-slide.png",
             File::Scene => "-scene.png",
             File::Scenario => ".json",
             File::Jobs => "-jobs.json",
@@ -126,6 +155,7 @@ impl Export {
                 let both = baseline.map(|baseline| ChartsView::with_baseline(world, baseline));
                 charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
             }
+            File::SlideSvg | File::SlidePng => self.slide.clone().ok_or("this scene has no diagram")?.into(),
             File::Scene => Vec::new(),
             File::Scenario if world.has_hidden_faults() => {
                 return Err("the scenario would reveal the answer; identify the root cause first".to_owned());

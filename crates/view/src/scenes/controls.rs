@@ -16,6 +16,22 @@ pub enum SceneControl {
     Stepper(Choice),
     /// Shows all options side by side.
     Segments(Choice),
+    Menu(Menu),
+}
+
+/// A button that opens a list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Menu {
+    pub label: String,
+    pub about: &'static str,
+    pub items: Vec<(String, Intent)>,
+}
+
+/// What the buttons of a presenter's clicker do.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Clicker {
+    pub back: Intent,
+    pub next: Intent,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -35,6 +51,7 @@ pub enum ButtonIcon {
     Crown,
     Partition,
     Plus,
+    Next,
 }
 
 impl Button {

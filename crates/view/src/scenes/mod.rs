@@ -25,7 +25,7 @@ use switchyard_model::{NodeId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
 
-pub use self::controls::{Button, ButtonIcon, Choice, SceneControl};
+pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl};
 use crate::captions::{Caption, LabLink};
 use crate::cost::Cost;
 use crate::job_colors::JobColours;
@@ -41,6 +41,12 @@ pub struct SceneView {
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
     pub controls: Vec<SceneControl>,
+    /// Replaces the cluster's name at the end of the bar. A small page lists its items in the header's menu.
+    pub size: Option<Menu>,
+    /// Without this, a clicker goes through the demonstrations.
+    pub clicker: Option<Clicker>,
+    /// What Export offers as a picture for a slide.
+    pub slide: Option<Arc<dyn StripChart>>,
     /// Whether the queue and the control plane appear only when they are the subject.
     pub hides_scheduler: bool,
     /// The nodes that get a numbered pin in a hall, from 1 on.

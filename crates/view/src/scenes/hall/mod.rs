@@ -163,6 +163,7 @@ impl SceneModel for Hall {
             }),
             hides_scheduler: true,
             numbered_nodes,
+            ..SceneView::default()
         }
     }
 }
