@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use rand::Rng;
 
+use crate::decision::DecisionReason;
 use crate::message::{Body, PeerId, Term};
 use crate::quorum::Outcome;
 use crate::raw_node::{RawNode, RoleState};
@@ -129,8 +130,8 @@ impl<R: Rng> RawNode<R> {
         };
         match self.outcome(tally) {
             Outcome::Won => self.become_leader(),
-            Outcome::Lost => self.become_follower(),
-            Outcome::Pending => {}
+            Outcome::Lost if !self.is_basic => self.step_down(DecisionReason::LostElection),
+            Outcome::Lost | Outcome::Pending => {}
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use rand::Rng;
 
+use crate::decision::{DecisionKind, DecisionReason};
 use crate::error::StepError;
 use crate::message::{AppendOutcome, Body, Entry, Index, PeerId, Term};
 use crate::raw_node::{LeaderStickiness, RawNode, RoleState};
@@ -14,7 +15,8 @@ impl<R: Rng> RawNode<R> {
     /// Follows the sender of a leader's message, adopting its term if that is higher. Returns false if the
     /// sender's term is stale.
     pub(crate) fn accept_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {
-        if term < self.term_and_vote.term {
+        if let Some(reason) = self.stale_term(term) {
+            self.decide(DecisionKind::RejectedAppend { leader: from }, reason);
             return Ok(false);
         }
         self.advance_term(term);
@@ -22,7 +24,7 @@ impl<R: Rng> RawNode<R> {
             return Err(StepError::SecondLeader { from, leader, term });
         }
         if !matches!(self.role, RoleState::Follower { .. }) {
-            self.become_follower();
+            self.step_down(DecisionReason::TermHasLeader(from));
         }
         self.leader = Some(from);
         self.timer.elapsed = 0;
@@ -41,6 +43,11 @@ impl<R: Rng> RawNode<R> {
         round: u64,
     ) -> Result<(), StepError> {
         if !self.log.agrees_at(prev_index, prev_term) {
+            let reason = match self.log.term_at(prev_index) {
+                Some(ours) => DecisionReason::ConflictingEntry { index: prev_index, ours, theirs: prev_term },
+                None => DecisionReason::MissingEntry(prev_index),
+            };
+            self.decide(DecisionKind::RejectedAppend { leader: from }, reason);
             let at_most = prev_index.min(self.log.last_index());
             let hint_index = self.log.agreement_hint(at_most, prev_term);
             let hint_term = self.log.term_at(hint_index).unwrap_or(0);
@@ -58,7 +65,7 @@ impl<R: Rng> RawNode<R> {
             index: conflict.index,
         })?;
         if let RoleState::Follower { verified } = &mut self.role {
-            *verified = agreed.max(*verified);
+            *verified = if self.is_basic { agreed } else { agreed.max(*verified) };
         }
         self.commit_verified(commit);
         let index = if self.enforces(Rule::ExactAcks) { agreed } else { self.log.last_index() };
@@ -98,9 +105,20 @@ impl<R: Rng> RawNode<R> {
         })
     }
 
-    /// Whether a candidate's log is up to date enough to get this replica's vote.
-    fn may_follow(&self, last_term: Term, last_index: Index) -> bool {
-        self.log.is_covered_by(last_term, last_index) || !self.enforces(Rule::UpToDateVotes)
+    fn stale_term(&self, theirs: Term) -> Option<DecisionReason> {
+        (theirs < self.term()).then(|| DecisionReason::StaleTerm { ours: self.term(), theirs })
+    }
+
+    fn recent_leader(&self, candidate: PeerId) -> Option<DecisionReason> {
+        let leader = self.leader.or(self.stickiness.and_then(|stickiness| stickiness.to));
+        self.is_sticky_against(candidate).then_some(DecisionReason::LeaderIsRecent(leader))
+    }
+
+    /// The reason to refuse a candidate whose log ends with this entry, unless that is up to date.
+    fn newer_log(&self, last_term: Term, last_index: Index) -> Option<DecisionReason> {
+        let is_newer = !self.log.is_covered_by(last_term, last_index) && self.enforces(Rule::UpToDateVotes);
+        let ours = (self.log.last_term(), self.log.last_index());
+        is_newer.then_some(DecisionReason::LogIsNewer { ours, theirs: (last_term, last_index) })
     }
 
     /// Replies whether it would grant a vote in the term after `term`, without changing its term or vote.
@@ -108,10 +126,15 @@ impl<R: Rng> RawNode<R> {
         let Some(campaign_term) = term.checked_add(1) else {
             return;
         };
-        let granted = term >= self.term_and_vote.term
-            && !self.is_sticky_against(from)
-            && self.may_follow(last_term, last_index);
-        self.send(from, Body::PreVoteReply { granted, campaign_term });
+        let refusal =
+            self.stale_term(term).or(self.recent_leader(from)).or(self.newer_log(last_term, last_index));
+        if let Some(reason) = refusal {
+            self.decide(
+                DecisionKind::RefusedVote { candidate: from, term: campaign_term, is_pre_vote: true },
+                reason,
+            );
+        }
+        self.send(from, Body::PreVoteReply { granted: refusal.is_none(), campaign_term });
     }
 
     /// Grants at most one vote per term. Adopts a higher term first, unless leader stickiness applies.
@@ -123,22 +146,23 @@ impl<R: Rng> RawNode<R> {
         last_index: Index,
         transfer: bool,
     ) {
-        let is_sticky = !transfer && self.is_sticky_against(from);
-        if term > self.term_and_vote.term && !is_sticky {
+        let recent_leader = self.recent_leader(from).filter(|_| !transfer);
+        if recent_leader.is_none() {
             self.advance_term(term);
         }
-        let is_free = match self.term_and_vote.vote {
-            Some(vote) => vote == from,
-            None => self.leader.is_none() || !self.enforces(Rule::OneVotePerTerm),
+        let taken = match self.term_and_vote.vote {
+            Some(vote) => (vote != from).then_some(DecisionReason::AlreadyVoted(vote)),
+            None if self.is_basic || !self.enforces(Rule::OneVotePerTerm) => None,
+            None => self.leader.map(DecisionReason::TermHasLeader),
         };
-        let granted = term == self.term_and_vote.term
-            && is_free
-            && !is_sticky
-            && self.may_follow(last_term, last_index);
-        if granted {
+        let refusal =
+            self.stale_term(term).or(recent_leader).or(taken).or(self.newer_log(last_term, last_index));
+        if let Some(reason) = refusal {
+            self.decide(DecisionKind::RefusedVote { candidate: from, term, is_pre_vote: false }, reason);
+        } else {
             self.term_and_vote.vote = Some(from);
             self.timer.elapsed = 0;
         }
-        self.send(from, Body::VoteReply { granted, campaign_term: term });
+        self.send(from, Body::VoteReply { granted: refusal.is_none(), campaign_term: term });
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use rand::Rng;
 
+use crate::decision::DecisionReason;
 use crate::error::StepError;
 use crate::message::{AppendOutcome, Body, Entry, Index, Payload, PeerId};
 use crate::progress::Progress;
@@ -51,13 +52,18 @@ impl<R: Rng> RawNode<R> {
         self.leader = Some(self.config.id);
         self.timer.elapsed = 0;
         // Entries of earlier terms are committed only by an entry of this one.
-        self.append_own(Payload::Nothing);
+        if !self.is_basic {
+            self.append_own(Payload::Nothing);
+        }
     }
 
     /// Appends an entry of this leader's term.
     pub(crate) fn append_own(&mut self, payload: Payload) -> Index {
         let index = self.log.last_index() + 1;
         self.log.push(Entry { term: self.term_and_vote.term, index, payload });
+        if self.is_basic {
+            self.append_to_all();
+        }
         index
     }
 
@@ -67,11 +73,11 @@ impl<R: Rng> RawNode<R> {
         };
         let silence = self.quorum_silence(leader_state);
         if self.enforces(Rule::CheckQuorum) && silence >= u64::from(self.config.election_ticks) {
-            self.become_follower();
+            self.step_down(DecisionReason::LostQuorum);
             return;
         }
         if self.is_write_stuck() {
-            self.become_follower();
+            self.step_down(DecisionReason::DiskStalled);
             return;
         }
         self.watch_transfer();
@@ -101,6 +107,9 @@ impl<R: Rng> RawNode<R> {
     }
 
     pub(crate) fn send_heartbeats(&mut self) {
+        if self.is_basic {
+            return self.append_to_all();
+        }
         let RoleState::Leader(leader_state) = &self.role else {
             return;
         };
@@ -199,7 +208,7 @@ impl<R: Rng> RawNode<R> {
         outcome: AppendOutcome,
         round: u64,
     ) -> Result<(), StepError> {
-        let kind = "append reply";
+        let (kind, is_basic) = ("append reply", self.is_basic);
         match outcome {
             AppendOutcome::Accepted { index } => {
                 if matches!(self.role, RoleState::Leader(_)) && index > self.log.last_index() {
@@ -207,13 +216,17 @@ impl<R: Rng> RawNode<R> {
                 }
                 let first = self.log.first_index();
                 if let Some(progress) = self.note_answer(from, round, kind)? {
-                    progress.on_accepted(index, first);
+                    if is_basic {
+                        progress.on_basic_accepted(index);
+                    } else {
+                        progress.on_accepted(index, first);
+                    }
                     self.advance_commit();
                     self.hand_over();
                 }
             }
             AppendOutcome::Rejected { prev_index, hint_index, hint_term } => {
-                let hint = self.log.agreement_hint(hint_index, hint_term);
+                let hint = if is_basic { prev_index } else { self.log.agreement_hint(hint_index, hint_term) };
                 let believes_all = !self.enforces(Rule::IgnoreOldRejections);
                 if let Some(progress) = self.note_answer(from, round, kind)? {
                     if believes_all {

@@ -105,6 +105,7 @@
 //! To remove a replica, keep it running until the change is committed.
 
 mod config;
+mod decision;
 mod deprecated;
 mod entries;
 mod error;
@@ -113,6 +114,7 @@ mod raw_node;
 mod ready;
 mod status;
 
+mod basic;
 mod candidate;
 mod follower;
 mod leader;
@@ -133,6 +135,7 @@ mod quorum;
 mod unstable;
 
 pub use config::{Config, ConfigError};
+pub use decision::{Decision, DecisionKind, DecisionReason};
 pub use deprecated::*;
 pub use error::{ChangeError, CompactError, NewError, ProposeError, ReadError, StepError, TransferError};
 pub use log::Log;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use rand::Rng;
 
+use crate::decision::DecisionReason;
 use crate::error::ChangeError;
 use crate::membership::{MemberChange, Membership};
 use crate::message::{Index, Payload, PeerId, Term};
@@ -87,7 +88,7 @@ impl<R: Rng> RawNode<R> {
         }
         if !stays {
             self.hand_over();
-            self.become_follower();
+            self.step_down(DecisionReason::Removed);
         } else if let RoleState::Leader(leader_state) = &mut self.role {
             leader_state.progress.retain(|peer, _| remaining.binary_search(peer).is_ok());
             leader_state.is_settled = true;

@@ -28,6 +28,8 @@ pub(crate) struct Progress {
     pub(crate) snapshot_sent: u64,
     /// In `Probe`, whether an append is in flight. A heartbeat reply clears it, in case the append was lost.
     pub(crate) waiting: bool,
+    /// In `Probe`, the last entry of the latest append, or 0 if it had none.
+    pub(crate) last_probed: Index,
     pub(crate) inflight: Inflight,
     /// Whether to send an append even without entries, to learn the follower's position.
     pub(crate) nudge: bool,
@@ -46,6 +48,7 @@ impl Progress {
             pace: ProgressState::Probe,
             snapshot_sent: 0,
             waiting: false,
+            last_probed: 0,
             inflight: Inflight::default(),
             nudge: true,
             commit_sent: 0,
@@ -70,7 +73,7 @@ impl Progress {
         self.nudge = false;
         self.commit_sent = self.commit_sent.max(commit);
         match self.pace {
-            ProgressState::Probe => self.waiting = true,
+            ProgressState::Probe => (self.waiting, self.last_probed) = (true, last.unwrap_or(0)),
             ProgressState::Replicate => {
                 if let Some(last) = last {
                     self.next = last + 1;

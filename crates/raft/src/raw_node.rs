@@ -8,6 +8,7 @@ use rand::{Rng, RngExt};
 
 use crate::candidate::Tally;
 use crate::config::Config;
+use crate::decision::{Decision, DecisionReason};
 use crate::error::{CompactError, NewError, ProposeError, StepError};
 use crate::follower::NO_ROUND;
 use crate::leader::LeaderState;
@@ -64,6 +65,10 @@ pub struct RawNode<R> {
     pub(crate) timer: ElectionTimer,
     pub(crate) stickiness: Option<LeaderStickiness>,
     pub(crate) reads: Reads,
+    /// See [`RawNode::use_basic_protocol`].
+    pub(crate) is_basic: bool,
+    /// `None` unless the driver has asked for them.
+    pub(crate) decisions: Option<Vec<Decision>>,
     /// Messages that are true already, whatever happens to the disk.
     send_now: Vec<Message>,
     /// Messages that leave with the next write, once that is durable.
@@ -98,6 +103,8 @@ impl<R: Rng> RawNode<R> {
             timer: ElectionTimer { elapsed: 0, timeout: 0 },
             stickiness,
             reads: Reads::default(),
+            is_basic: false,
+            decisions: None,
             send_now: Vec::new(),
             send_after_write: Vec::new(),
         };
@@ -378,10 +385,10 @@ impl<R: Rng> RawNode<R> {
     /// Moves on to a higher term, as a follower without a leader. Lower and equal terms change nothing.
     pub(crate) fn advance_term(&mut self, term: Term) {
         if term > self.term_and_vote.term {
+            self.step_down(DecisionReason::HigherTerm(term));
             self.term_and_vote = TermAndVote { term, vote: None };
             // What waits for the disk was said in the old term and may be overtaken before it is written; it counts as lost.
             self.send_after_write.clear();
-            self.become_follower();
         }
     }
 
@@ -392,7 +399,9 @@ impl<R: Rng> RawNode<R> {
         }
         self.leader = None;
         self.role = RoleState::Follower { verified: 0 };
-        self.restart_timer();
+        if !self.is_basic {
+            self.restart_timer();
+        }
     }
 
     pub(crate) fn restart_timer(&mut self) {

@@ -37,6 +37,7 @@ mod command;
 mod compat;
 mod context;
 mod control;
+mod decisions;
 mod deprecated;
 mod disk;
 mod draws;
@@ -72,7 +73,7 @@ mod world;
 pub use accounting::Accounting;
 pub use agent::{Agent, RunningPart};
 pub use attempts::{Attempt, Attempts, PendingQueue};
-pub use check::{Invariant, Violation};
+pub use check::{Invariant, RaftChecker, Violation};
 pub use client::{Login, ReadConsistency};
 pub use cluster_state::{
     AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Eviction, Evidence, HostAssignment,
@@ -83,6 +84,7 @@ pub use command::{Command, CommandError, Intervention};
 pub use compat::HardwareSettings;
 pub use context::Loss;
 pub use control::{LeaderController, Overwrite, Replica};
+pub use decisions::DecisionRecord;
 pub use deprecated::*;
 pub use disk::{Damage, Disk, DiskFault, DiskRule, WriteError};
 pub use draws::{Split, swizzle};

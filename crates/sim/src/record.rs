@@ -12,6 +12,7 @@ use crate::attempts::{Attempts, PendingQueue};
 use crate::cluster_state::{
     Applied, Cause, ClusterState, Entry, NodeReason, NodeState, Op, Order, replica_of,
 };
+use crate::decisions::DecisionLog;
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::queue_log::QueueLog;
@@ -88,6 +89,7 @@ pub struct OvertakenJob {
 pub(crate) struct Recorder {
     pub(crate) events: Vector<Record>,
     pub(crate) dropped: u64,
+    pub(crate) decisions: DecisionLog,
     pub(crate) landmarks: Vector<Record>,
     pub(crate) samples: Vector<Sample>,
     /// What stalled jobs held, at each sample where that changed.
@@ -113,6 +115,7 @@ impl Recorder {
         Recorder {
             events: Vector::new(),
             dropped: 0,
+            decisions: DecisionLog::default(),
             landmarks: Vector::new(),
             samples: Vector::new(),
             stuck: OrdMap::new(),
@@ -131,7 +134,14 @@ impl Recorder {
         }
     }
 
+    pub(crate) fn decided(&mut self, at: SimTime, decision: switchyard_raft::Decision) {
+        self.decisions.push(at, self.dropped + self.events.len() as u64, decision);
+    }
+
     pub(crate) fn tell(&mut self, at: SimTime, event: Event) {
+        if let Event::Intervened(_) = event {
+            self.decisions.since_intervention = 0;
+        }
         if event.is_landmark() {
             if self.landmarks.len() == EVENTS_KEPT {
                 self.landmarks.pop_front();

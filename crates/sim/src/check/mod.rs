@@ -12,6 +12,7 @@ mod ledger;
 mod machines;
 mod quotas;
 mod site;
+mod standalone;
 
 use std::sync::Arc;
 
@@ -30,6 +31,7 @@ pub use self::invariant::Invariant;
 use self::ledger::{Ledger, reservation_is_kept};
 use self::machines::Machines;
 use self::quotas::{QuotaLedger, check_shared_gpus};
+pub use self::standalone::RaftChecker;
 use crate::cluster_state::{Applied, ClusterState, Entry as Line, Reply, replica_of};
 use crate::disk::{Damage, Mark};
 use crate::endpoint::Endpoint;

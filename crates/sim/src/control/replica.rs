@@ -153,7 +153,8 @@ impl Replica {
         };
         // The timing and the log were validated, so a failure here is a bug in the core. The replica then
         // stays visibly down.
-        let Ok(node) = RawNode::new(config, restored, timers) else { return };
+        let Ok(mut node) = RawNode::new(config, restored, timers) else { return };
+        node.record_decisions();
         let cluster_state = ClusterState::clone(&context.initial_state);
         self.process = Some(Process { node, cluster_state, applied: 0, applied_term: 0, controller: None });
         // Clocks of different hosts are not in step.
@@ -323,6 +324,9 @@ impl Replica {
     fn carry_out(&mut self, context: &mut SimContext) {
         loop {
             let Some(process) = self.process.as_mut() else { return };
+            for decision in process.node.take_decisions() {
+                context.recorder.decided(context.now.max(context.began), decision);
+            }
             Self::follow_role(self.id, self.epoch, process, context);
             if !process.node.has_ready() {
                 return;

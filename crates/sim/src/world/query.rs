@@ -255,6 +255,12 @@ impl World {
         &self.context.recorder.landmarks
     }
 
+    /// The latest 1,000 refused votes, rejected appends and step-downs, oldest first. One that keeps repeating is listed once
+    /// after each intervention.
+    pub fn decisions(&self) -> impl DoubleEndedIterator<Item = &crate::DecisionRecord> {
+        self.context.recorder.decisions.records.iter()
+    }
+
     /// The number of events that were dropped from the event log.
     pub const fn events_dropped(&self) -> u64 {
         self.context.recorder.dropped

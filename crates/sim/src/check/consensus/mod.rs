@@ -4,6 +4,8 @@
 //! It observes writes, messages and commits, and rebuilds each log from the writes instead of trusting the
 //! replica. Each event costs a few comparisons, regardless of log length.
 
+mod commits;
+
 use std::collections::{BTreeMap, VecDeque};
 
 use rand::Rng;
@@ -13,6 +15,7 @@ use switchyard_raft::{
     Role, Term,
 };
 
+use self::commits::Commits;
 use super::Findings;
 use super::chain::{Branch, Chain, Link, base, chain};
 use super::groups::Groups;
@@ -61,6 +64,7 @@ pub(super) struct Consensus {
     votes: BTreeMap<(Term, PeerId), PeerId>,
     groups: Groups,
     chosen: Chain,
+    commits: Commits,
     /// The first link that was written with this term at this index, above the chosen log.
     written: BTreeMap<(Index, Term), Link>,
     /// The digest of the state at each index where a snapshot was taken.
@@ -95,6 +99,10 @@ impl Consensus {
         if let Some(seen) = self.replicas.get_mut(replica.index()) {
             *seen = Seen::default();
         }
+    }
+
+    pub(super) fn committed(&self) -> Index {
+        self.chosen.last()
     }
 
     /// The highest term that had a leader.
@@ -197,7 +205,7 @@ impl Consensus {
     /// Records and checks a write that a replica hands to its disk.
     pub(super) fn writes(&mut self, replica: ReplicaId, persist: &Persist, findings: &mut Findings) {
         self.groups.note(persist.snapshot.as_ref(), &persist.entries);
-        let Consensus { replicas, chosen, written, .. } = self;
+        let Consensus { replicas, chosen, written, commits, .. } = self;
         let Some(seen) = replicas.get_mut(replica.index()) else { return };
         let letter = replica.letter();
         let hard = persist.hard_state;
@@ -240,7 +248,7 @@ impl Consensus {
                     });
                 }
             }
-            if !seen.written.replace(first, &links, chosen) {
+            if !seen.written.replace(first, &links, chosen) && first <= commits.by_term(hard.term) {
                 findings.broken(Invariant::CommittedStays, || {
                     format!("{letter} overwrites the committed entry {first}")
                 });
@@ -306,72 +314,6 @@ impl Consensus {
 
     pub(super) fn link(&self, replica: ReplicaId, index: Index) -> Option<Link> {
         self.replicas.get(replica.index())?.written.at(index, &self.chosen)
-    }
-
-    fn leader_commits(&mut self, leader: ReplicaId, term: Term, commit: Index, findings: &mut Findings) {
-        let letter = leader.letter();
-        let Some(link) = self.link(leader, commit) else {
-            return findings.broken(Invariant::CommitRule, || {
-                format!("{letter} commits entry {commit}, which it has not written")
-            });
-        };
-        let holds = |peer: PeerId| {
-            let seen = self.replicas.get(replica_of(peer).index()).filter(|seen| seen.peer == peer);
-            seen.is_some_and(|seen| seen.durable.at(commit, &self.chosen) == Some(link))
-        };
-        let group = self.group_of(leader);
-        if link.term != term {
-            findings.broken(Invariant::CommitRule, || {
-                format!("leader {letter} of term {term} commits entry {commit} of term {}", link.term)
-            });
-        } else if !group.has_quorum(holds) {
-            findings.broken(Invariant::CommitRule, || {
-                let (on, of) = (group.voters.iter().filter(|peer| holds(**peer)).count(), group.voters.len());
-                format!("leader {letter} commits entry {commit}, which is on {on} of {of} disks")
-            });
-        }
-        let common = commit.min(self.chosen.last());
-        if self.link(leader, common) != self.chosen.at(common) {
-            return findings.broken(Invariant::CommittedStays, || {
-                format!(
-                    "leader {letter} commits an entry at index {common} that differs from the one already committed"
-                )
-            });
-        }
-        if commit == common {
-            return;
-        }
-        for index in common + 1..=commit {
-            if let Some(link) = self.link(leader, index) {
-                self.chosen.push(link);
-            }
-        }
-        while self.written.first_key_value().is_some_and(|((index, _), _)| *index <= commit) {
-            self.written.pop_first();
-        }
-        for seen in &mut self.replicas {
-            seen.written.grow_together(&self.chosen);
-            seen.durable.grow_together(&self.chosen);
-        }
-        // It may have been committed by a leader that is deposed already and doesn't know.
-        let later = self.leaders.range(term + 1..).map(|(term, replica)| (*term, *replica));
-        for (term, replica) in later.collect::<Vec<_>>() {
-            if self.leads(replica) == Some(term) {
-                self.must_be_complete(replica, term, findings);
-            }
-        }
-    }
-
-    fn must_be_complete(&self, leader: ReplicaId, term: Term, findings: &mut Findings) {
-        let last = self.chosen.last();
-        if self.link(leader, last) != self.chosen.at(last) {
-            findings.broken(Invariant::LeaderCompleteness, || {
-                format!(
-                    "leader {} of term {term} is missing a committed entry at or before index {last}",
-                    leader.letter()
-                )
-            });
-        }
     }
 
     fn votes(&mut self, term: Term, voter: PeerId, candidate: PeerId, findings: &mut Findings) {
