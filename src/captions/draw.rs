@@ -5,16 +5,14 @@ use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
     Annotations, GapPlace, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations,
-    paint_callouts, paint_inscriptions, paint_labels, paint_node_ties, paint_roles,
+    paint_callouts, paint_inscriptions, paint_labels, paint_node_ties,
 };
 use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;
 use switchyard_view::layout::labels::{Label, LabelKind, labels, overview_labels, state_labels};
-use switchyard_view::layout::measures::REPLICA;
 use switchyard_view::layout::pick::Bounds;
-use switchyard_view::scene_state::{Replica, Role};
 
 use super::Captions;
 use super::explain::Explanation;
@@ -32,8 +30,6 @@ use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
 const ROOMY: f32 = 260.0;
-/// The width of the scene that each replica needs for its large label in Present.
-const ROLE_WIDTH: f32 = 170.0;
 
 /// More of the reserved nodes than this aren't named in the scene.
 const MOST_TIES: usize = 16;
@@ -66,7 +62,7 @@ fn draw(
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
-    let Some(free) = free.0 else { return Ok(()) };
+    let Some(free) = free.0.filter(|_| simulation.raft.is_none()) else { return Ok(()) };
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
     if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
@@ -79,15 +75,6 @@ fn draw(
     let scenery = if focus.notes.is_empty() { Vec::new() } else { scenery_bounds(&scene.0) };
     let (is_election, in_lab) =
         (matches!(focus.shot, Shot::ControlPlane | Shot::Logs), labs.view().is_some());
-    // The large role labels of Present can't move, so they come first and the notes keep off them.
-    let has_roles = page.0.projector
-        && focus.shot == Shot::ControlPlane
-        && free.width() >= ROLE_WIDTH * scene.0.replicas.len() as f32;
-    let role_labels = if has_roles {
-        paint_roles(&painter.with_clip_rect(free), &roles(&scene, &sight))
-    } else {
-        Vec::new()
-    };
     paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
     let mut pins = if is_election { Vec::new() } else { hall.draw(&painter, free, &scene.0, &sight) };
     let ties = drawn.gap.iter().take(MOST_TIES).filter_map(|place| {
@@ -95,7 +82,7 @@ fn draw(
     });
     pins.extend(paint_node_ties(&painter, &ties.collect::<Vec<_>>()));
     let annotations = Annotations {
-        labels: role_labels.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect(),
+        labels: pins.iter().map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect(),
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: subjects.0.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
@@ -158,11 +145,7 @@ fn draw(
         .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
         .collect();
     let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
-    drawn.labels = if has_roles {
-        role_labels
-    } else {
-        paint_labels(&painter, space, &labels, UiColours::of_context(ctx))
-    };
+    drawn.labels = paint_labels(&painter, space, &labels, UiColours::of_context(ctx));
     drawn.labels.extend(pins);
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag, (free, &obstacles));
@@ -188,18 +171,6 @@ fn explain_hardware(
     paint_callouts(painter, (free, &obstacles), &callouts, &mut drawn.notes);
     obstacles.extend(drawn.notes.iter().map(|(_, rect)| *rect));
     obstacles
-}
-
-/// Each replica's role, and a point below it.
-fn roles(scene: &CurrentScene, sight: &Sight) -> Vec<(egui::Pos2, char, Role)> {
-    let role = |replica: &Replica| {
-        Some((
-            sight.on_page(replica.pose.world(Vec3::new(0.0, -0.25, REPLICA.z / 2.0)))?,
-            replica.id.letter(),
-            replica.role,
-        ))
-    };
-    scene.0.replicas.iter().filter_map(role).collect()
 }
 
 /// The rectangle around a box, as the camera sees it.

@@ -174,7 +174,10 @@ fn narrate(
 
     let captions = &mut *captions;
     let has_touch = window.width() < MIDDLE || browser.has_touch();
-    let headline = headline(world, controls, has_touch);
+    let headline = match simulation.raft {
+        Some(_) => Caption::new(Topic::Headline, "Raft by hand", ""),
+        None => headline(world, controls, has_touch),
+    };
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
     let is_selected = browser.is_caption_selected();
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
-use switchyard_actions::intent::{ImportIntent, Intent, JobIntent};
+use switchyard_actions::intent::{ImportIntent, Intent, JobIntent, RaftIntent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
 use switchyard_actions::selection;
@@ -38,6 +38,21 @@ pub(super) fn decide(
     let mut open_node = page.0.open_node;
     for DriverMessage(intent) in intents.read() {
         if *intent == Intent::SameStartAgain && opener.restart_figure() {
+            continue;
+        }
+        if let Some(result) = super::raft_by_hand::carry_out(intent, &mut simulation) {
+            notices.write_batch(result.err().map(Notice));
+            continue;
+        }
+        if let Intent::Raft(intent) = intent {
+            if let RaftIntent::Example(name) = intent {
+                notices.write_batch(
+                    opener
+                        .open(&format!("v=1&scene=raft&example={name}"))
+                        .err()
+                        .map(|refusal| Notice(refusal.message)),
+                );
+            }
             continue;
         }
         // A lab decides how far its run goes.

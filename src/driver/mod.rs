@@ -9,6 +9,7 @@ mod intake;
 mod memory;
 mod new_run;
 mod playback;
+mod raft_by_hand;
 mod reading;
 mod retake;
 mod scene_update;
@@ -24,9 +25,11 @@ pub(crate) use playback::Playback;
 pub(crate) use retake::Retake;
 pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::raft_by_hand::Session;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
@@ -68,6 +71,8 @@ pub(crate) struct Simulation {
     pub(crate) run: u64,
     /// What the run was made from.
     pub(crate) source: RunSource,
+    /// Raft by hand, behind which the world stands still.
+    pub(crate) raft: Option<Session>,
     /// Whether the source is a dropped scenario file.
     pub(crate) is_scenario_file: bool,
     /// Whether a service's demand comes from a file that was dropped.
@@ -113,6 +118,7 @@ impl Simulation {
             is_linked: false,
             intake: default(),
             run: 0,
+            raft: None,
             is_scenario_file: false,
             late_start: None,
             catches_up_to: None,
@@ -165,6 +171,11 @@ impl Simulation {
         self.playback.slow_down_with_pre_votes(self.time.world());
     }
 
+    /// The scene that the run belongs to, while Details shows this view.
+    pub(crate) fn scene(&self, tab: Option<Tab>) -> Option<Scene> {
+        if self.raft.is_some() { Some(Scene::Raft) } else { Scene::of(&self.source, tab) }
+    }
+
     pub(crate) const fn time(&self) -> &Timeline {
         &self.time
     }
@@ -200,7 +211,8 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(
         Update,
         (
-            playback::advance.run_if(in_state(LinkState::Idle)),
+            playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(raft_by_hand::is_open)),
+            raft_by_hand::play,
             check_cost::measure,
             scene_update::update_scene,
         )

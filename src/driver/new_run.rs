@@ -111,6 +111,8 @@ impl Simulation {
         let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
         let mut next = Simulation::of(opening.source, opening.time);
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
+        next.raft =
+            opening.link.raft.and_then(|script| switchyard_actions::raft_by_hand::Session::new(script).ok());
         // Restart returns to the moment at which a scene asks its question.
         let question =
             Scene::of(&next.source, None).and_then(|scene| Link::read(&scene.link()).ok()?.moment.at);

@@ -15,7 +15,7 @@ use switchyard_actions::thing::Thing;
 use crate::app::AppSystems;
 use crate::baseline::BaselineMessage;
 use crate::captions::TourMessage;
-use crate::driver::DriverMessage;
+use crate::driver::{DriverMessage, Simulation};
 use crate::labs::LabMessage;
 use crate::link::Share;
 use crate::modes::{Lesson, Presenting};
@@ -56,9 +56,24 @@ fn route_all(world: &mut World) {
     let intents: Vec<_> = world.resource_mut::<Messages<IntentMessage>>().drain().collect();
     for IntentMessage(intent) in intents {
         let intent = crate::follow::intercept(world, intent);
+        if points_at_cluster(&intent) && world.resource::<Simulation>().raft.is_some() {
+            continue;
+        }
         reactions::notify(world, &intent);
         route(world, intent);
     }
+}
+
+/// These would open something over a cluster that Raft by hand covers.
+const fn points_at_cluster(intent: &Intent) -> bool {
+    matches!(
+        intent,
+        Intent::OpenMenu
+            | Intent::TakePen(Some(_))
+            | Intent::ExplainNext
+            | Intent::OpenNode(Some(_))
+            | Intent::Present(PresentIntent::Start(_) | PresentIntent::Next)
+    )
 }
 
 fn send(world: &mut World, message: impl Message) {
@@ -158,6 +173,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::SwitchBranch(_)
         | Intent::BoundHistory { .. }
         | Intent::Undo
+        | Intent::Raft(_)
         | Intent::SwapBaseline
         | Intent::KillNode
         | Intent::KillLeader

@@ -8,6 +8,7 @@ use switchyard_actions::thing::Thing;
 use super::send;
 use crate::baseline::BaselineMessage;
 use crate::captions::{Captions, TourMessage};
+use crate::driver::Simulation;
 use crate::labs::{LabMessage, Labs};
 use crate::panels::PageMessage;
 
@@ -72,7 +73,7 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
     if requests_play(intent, world.resource()) {
         send(world, PlayRequested);
     }
-    if moves_on(intent) {
+    if moves_on(intent) || world.resource::<Simulation>().raft.is_some() {
         send(world, MovedOn);
     }
     if matches!(intent, Intent::Home | Intent::TakePen(Some(_))) {

@@ -160,6 +160,7 @@ pub(super) fn follow(
             lanes: Some(page.0.lanes),
             events: Some(page.0.filter),
         };
+        link.raft = simulation.raft.as_ref().map(|session| session.script().clone());
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
     }

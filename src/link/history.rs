@@ -93,7 +93,7 @@ pub(super) fn follow(
     let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
     let title = match place {
         Place::Lesson(_) if is_dropped && *lesson == Lesson::Lab => "Your lab".to_owned(),
-        _ => place.title(Scene::of(&simulation.source, page.0.open_tab())),
+        _ => place.title(simulation.scene(page.0.open_tab())),
     };
     address::move_to(&browser, place, given, adds_entry);
     browser.run(Command::SetTitle(&title));

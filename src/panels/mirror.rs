@@ -12,6 +12,7 @@ use switchyard_view::backfill_gap::BackfillGap;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::diagram::DiagramView;
+use switchyard_view::diagram::replicas::ReplicasView;
 use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
@@ -30,6 +31,7 @@ use crate::browser::Browser;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
 use crate::labs::Labs;
+use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::situation::{EVERY, Observed};
 
@@ -57,7 +59,7 @@ pub(super) fn refresh(
     page: Res<Page>,
     terminal: Res<Terminal>,
     selected: Res<Selected>,
-    (time, browser): (Res<Time<Real>>, Res<Browser>),
+    (time, browser, presenter): (Res<Time<Real>>, Res<Browser>, Res<Presenter>),
     (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
     (now_tab, observed, outlook): (Res<crate::now::Now>, Res<Observed>, NonSend<DayOutlook>),
@@ -65,7 +67,7 @@ pub(super) fn refresh(
 ) {
     let Observed { situation: Some(situation), story, scene: scene_view } = &*observed else { return };
     let world = simulation.world();
-    let open = page.0.open_tab();
+    let open = page.0.open_tab().filter(|_| scene_view.raft.is_none());
     let now = Made {
         forecast_steps: forecast.0,
         page: page.0,
@@ -152,7 +154,7 @@ pub(super) fn refresh(
                     );
                     if let TabView::Events(events) = &mut view {
                         for line in &mut events.lines {
-                            if let switchyard_sim::Event::Intervened(command) = &line.event {
+                            if let Some(switchyard_sim::Event::Intervened(command)) = &line.event {
                                 let planned = &simulation.source.scenario.interventions;
                                 line.words = attributed(simulation.world(), planned, line.secs, command);
                             }
@@ -183,6 +185,9 @@ pub(super) fn refresh(
             switchyard_actions::words::day(world.now())
         ));
     }
+    if let Some(raft) = &scene_view.raft {
+        (view.bar.clock, view.tape) = (format!("Step {}", raft.step), raft.tape.clone());
+    }
     view.bar.can_check = simulation.source.has_recorded_waits();
     view.baseline_progress = baseline.progress();
     view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
@@ -191,6 +196,9 @@ pub(super) fn refresh(
     }
     view.diagram =
         labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
+    if let Some(slide) = presenter.caption(world.now()) {
+        view.diagram = ReplicasView::of_slide(world, &slide.focus).map(DiagramView::Replicas);
+    }
     if let Some(TabView::Compare(compare)) = &mut view.tab {
         *compare = comparison.view();
     }

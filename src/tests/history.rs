@@ -56,6 +56,6 @@ fn every_scene_is_recognized_once_it_is_open() {
     for scene in Scene::ALL {
         assert_eq!(switchyard_open_link(&format!("{}&t=0&paused=1", scene.link())), None);
         settle(&mut app);
-        assert_eq!(Scene::of(&app.simulation().source, app.page().open_tab()), Some(scene));
+        assert_eq!(app.simulation().scene(app.page().open_tab()), Some(scene));
     }
 }

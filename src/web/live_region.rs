@@ -92,6 +92,11 @@ fn answer(confirmation: Confirmation, simulation: &Simulation, page: &Page) -> O
     let switch = |name, on| format!("{name} {}.", if on { "on" } else { "off" });
     Some(match confirmation {
         Confirmation::PlayPause if playback.playing => "Playing.".to_owned(),
+        Confirmation::PlayPause | Confirmation::Restart | Confirmation::Undo
+            if let Some(session) = &simulation.raft =>
+        {
+            format!("Paused at step {}.", session.script().position)
+        }
         Confirmation::PlayPause => format!("Paused at {}.", clock(world.now())),
         Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed)),
         Confirmation::Restart => "Restarted with the same jobs.".to_owned(),

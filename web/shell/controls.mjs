@@ -29,7 +29,7 @@ export function watchControls() {
   // The app hears these on the document, and applies them to its own fields.
   for (const kind of ['copy', 'cut', 'paste']) {
     element('stage').addEventListener(kind, (event) => {
-      if (document.activeElement?.matches('.text input') || hasSelection()) event.stopPropagation();
+      if (document.activeElement?.matches('.text :is(input, textarea)') || hasSelection()) event.stopPropagation();
       else if (kind !== 'copy') event.preventDefault();
     });
   }
@@ -46,7 +46,7 @@ function forwardKey(event) {
   if (!(target instanceof HTMLElement) || event.isComposing || ['Unidentified', 'Process', 'Dead'].includes(key)) return;
   const [isDown, isCommand] = [type === 'keydown', ctrlKey || metaKey];
   if (isDown && !isCommand && key !== 'Shift') clearSelection();
-  const isNative = target.matches('.text input') || (target.matches('.text :is(button, a)') && (key === 'Enter' || key === ' '))
+  const isNative = target.matches('.text :is(input, textarea)') || (target.matches('.text :is(button, a)') && (key === 'Enter' || key === ' '))
     || (isCommand && key === 'a' && !target.matches('input'));
   // The app still gets the release, because it may have had the press before the focus moved.
   if (isNative && isDown) return;

@@ -73,7 +73,7 @@ function isAppTab({ target, shiftKey }, last) {
   const completes = target instanceof HTMLInputElement && target.hasAttribute('aria-autocomplete');
   // A frame must not trap the focus, so a second Tab moves on.
   if (options.framed) return completes && last.length === 1;
-  const wasForApp = last.length === 1 && !target.matches(last === ' ' ? '.text *' : '.text input');
+  const wasForApp = last.length === 1 && !target.matches(last === ' ' ? '.text *' : '.text :is(input, textarea)');
   return (completes && target.value !== '') || (wasForApp && updatesDue > 0);
 }
 

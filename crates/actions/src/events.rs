@@ -1,7 +1,9 @@
 //! The event log, as plain sentences.
 
+pub mod decisions;
 pub mod evictions;
 mod gpus;
+mod lines;
 #[cfg(test)]
 mod tests;
 
@@ -10,7 +12,7 @@ use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{
-    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Preemptor, Record, World,
+    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Preemptor, World,
 };
 
 use self::evictions::evicted;
@@ -21,7 +23,9 @@ use crate::inference::is_scaled_down;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{clock, clock_millis, counted, counted_are, node_name, term_name};
+use crate::words::{clock, counted, counted_are, node_name, term_name};
+
+pub use self::lines::{EventLine, EventsView};
 
 /// Which events are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,60 +98,6 @@ impl EventFilter {
                     | Event::JobRequeued { .. }
             ),
         }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct EventLine {
-    /// The formatted time, with milliseconds.
-    pub at: String,
-    /// The time in seconds since the start.
-    pub secs: f64,
-    pub mark: Mark,
-    /// What happened.
-    pub words: String,
-    pub event: Event,
-    pub thing: Option<Thing>,
-}
-
-/// The last events, newest first.
-#[derive(Clone, Debug, PartialEq)]
-pub struct EventsView {
-    /// What is shown.
-    pub filter: EventFilter,
-    pub lines: Vec<EventLine>,
-    /// Text that says how many earlier events are omitted. Empty if none are.
-    pub earlier: String,
-}
-
-/// Maximum number of lines shown.
-const SHOWN: usize = 400;
-
-impl EventsView {
-    pub fn of(world: &World, filter: EventFilter) -> Self {
-        let mut shown = world.events().iter().rev().filter(|record| filter.shows(&record.event));
-        let lines = shown.by_ref().take(SHOWN).map(|record| line(world, record)).collect();
-        let earlier = shown.count() as u64 + world.events_dropped();
-        EventsView {
-            filter,
-            lines,
-            earlier: if earlier > 0 {
-                format!("{} not shown", counted(earlier, "earlier event"))
-            } else {
-                String::new()
-            },
-        }
-    }
-}
-
-fn line(world: &World, record: &Record) -> EventLine {
-    EventLine {
-        at: clock_millis(record.at),
-        secs: record.at.as_secs_f64(),
-        mark: mark(world, &record.event),
-        words: sentence(world, &record.event),
-        event: record.event.clone(),
-        thing: about(world, &record.event),
     }
 }
 
@@ -269,7 +219,10 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
             format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
         }
         Event::LeaderStoodDown { replica, term } => {
-            format!("Replica {} stepped down as leader of term {term}.", replica.letter())
+            let why = decisions::step_down(world, *term).map(decisions::reason).unwrap_or_default();
+            format!("Replica {} stepped down as leader of term {term}. {why}", replica.letter())
+                .trim_end()
+                .to_owned()
         }
         Event::Regrouped { voters, learners } => {
             let names = |replicas: &[ReplicaId]| {

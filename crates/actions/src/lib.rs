@@ -27,6 +27,7 @@ pub mod pace;
 pub mod policy;
 pub mod queue;
 pub mod quorum;
+pub mod raft_by_hand;
 pub mod requests;
 pub mod resolve;
 pub mod scenes;

@@ -14,14 +14,22 @@ pub enum Scene {
     Cluster,
     Llama3,
     Inference,
+    Raft,
     Quotas,
     Nvl72,
     Scheduler,
 }
 
 impl Scene {
-    pub const ALL: [Scene; 6] =
-        [Self::Cluster, Self::Llama3, Self::Inference, Self::Quotas, Self::Nvl72, Self::Scheduler];
+    pub const ALL: [Scene; 7] = [
+        Self::Cluster,
+        Self::Llama3,
+        Self::Inference,
+        Self::Raft,
+        Self::Quotas,
+        Self::Nvl72,
+        Self::Scheduler,
+    ];
 
     /// The scene that this run belongs to, if there is one.
     pub fn of(source: &RunSource, tab: Option<Tab>) -> Option<Scene> {
@@ -61,6 +69,7 @@ impl Scene {
             Scene::Cluster => "cluster",
             Scene::Llama3 => "llama3",
             Scene::Inference => "inference",
+            Scene::Raft => "raft",
             Scene::Quotas => "quotas",
             Scene::Nvl72 => "nvl72",
             Scene::Scheduler => "scheduler",
@@ -72,6 +81,7 @@ impl Scene {
             Scene::Cluster => "A small cluster",
             Scene::Llama3 => "Llama 3's 16,384 GPUs",
             Scene::Inference => "Inference beside training",
+            Scene::Raft => "Raft by hand",
             Scene::Quotas => "Kubernetes quotas",
             Scene::Nvl72 => "NVL72 racks",
             Scene::Scheduler => "Write a scheduler",
@@ -83,6 +93,7 @@ impl Scene {
             Scene::Cluster => "Break 32 nodes and watch them recover.",
             Scene::Llama3 => "See one failed node stop a giant training job.",
             Scene::Inference => "Demand surges every morning. Can you keep up?",
+            Scene::Raft => "Deliver, drop or delay every message yourself.",
             Scene::Quotas => "Lend idle GPUs to another team, then take them back.",
             Scene::Nvl72 => "Wait for one fast rack, or start now on two?",
             Scene::Scheduler => "Change one line of code and try to beat Slurm.",
@@ -96,7 +107,7 @@ impl Scene {
             Scene::Llama3 => ClusterPlan::llama3(),
             Scene::Inference => ClusterPlan::inference(),
             Scene::Quotas => ClusterPlan::quotas(),
-            Scene::Nvl72 => return None,
+            Scene::Raft | Scene::Nvl72 => return None,
         })
     }
 
@@ -106,6 +117,7 @@ impl Scene {
             Scene::Cluster | Scene::Quotas | Scene::Nvl72 => "",
             Scene::Llama3 => "speed=600",
             Scene::Inference => "t=5h&speed=600",
+            Scene::Raft => "speed=1&paused=1",
             Scene::Scheduler => "tab=script",
         }
     }

@@ -25,7 +25,7 @@ pub enum Color {
     Account(u8),
     /// Text on an account's color.
     OnAccount(u8),
-    /// A Raft term's color in the scene.
+    /// A Raft term's color. The colors repeat after [`Color::TERMS`].
     Term(u64),
     /// Text on a term's color.
     OnTerm,
@@ -46,6 +46,8 @@ const SERIES: [(&str, Themed); Color::SERIES] = [
 impl Color {
     /// The number of different series colors.
     pub const SERIES: usize = 8;
+    /// The number of different term colors.
+    pub const TERMS: u64 = palette::TERMS.len() as u64;
 
     /// The roles that the `<switch-yard>` element has CSS variables for. A figure can't use any others.
     pub const IN_FIGURES: [Color; 11] = [
@@ -97,12 +99,13 @@ impl Color {
         }
     }
 
-    /// The name and the values. Outside the page, accounts and terms use the series colors.
+    /// The name and the values. Outside the page, accounts use the series colors.
     const fn css(self) -> (&'static str, Themed) {
         match self {
             Color::Ink => ("ink", palette::INK),
             Color::Muted => ("muted", palette::MUTED),
-            Color::Surface | Color::OnAccount(_) | Color::OnTerm => ("surface", palette::SURFACE),
+            Color::Surface | Color::OnAccount(_) => ("surface", palette::SURFACE),
+            Color::OnTerm => ("on-term", palette::ON_TERM),
             Color::Yours => ("yours", palette::YOURS),
             Color::Running => ("running", palette::RUNNING),
             Color::Reserved => ("reserved", palette::RESERVED),
@@ -115,7 +118,10 @@ impl Color {
             Color::Warning => SERIES[1],
             Color::Series(index) => SERIES[index % Color::SERIES],
             Color::Account(number) => SERIES[number as usize % Color::SERIES],
-            Color::Term(term) => SERIES[term as usize % Color::SERIES],
+            Color::Term(term) => {
+                let index = (term.saturating_sub(1) % Color::TERMS) as usize;
+                (["t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8", "t9"][index], palette::TERMS[index])
+            }
         }
     }
 }

@@ -52,6 +52,21 @@ pub const RUNNING: Themed = themed(0x35_67C2, 0x4F_A3F0);
 pub const RESERVED: Themed = themed(0x7A_3FC4, 0xB3_9BF5);
 pub const BACKFILLED: Themed = themed(0x17_785F, 0x3D_B89A);
 
+/// Raft's terms, from term 1 on. Each can be seen as an outline, and behind [`ON_TERM`].
+pub const TERMS: [Themed; 10] = [
+    themed(0x8E_9CB8, 0xAE_B9CE),
+    themed(0xCD_B26E, 0xF6_EBCF),
+    themed(0xAE_84DB, 0xC4_A3E3),
+    themed(0x3F_B5A3, 0x63_D3C1),
+    themed(0xE8_8D3C, 0xF5_A962),
+    themed(0x55_A0F0, 0x6F_B4F7),
+    themed(0xE5_7CB2, 0xF2_9BC7),
+    themed(0x93_B336, 0xC1_D66E),
+    themed(0xB5_8A75, 0xBF_9580),
+    themed(0x8C_8CF5, 0x8F_8FFA),
+];
+pub const ON_TERM: Themed = themed(0x10_151D, 0x10_151D);
+
 /// Jobs are seen against dark racks, so both themes use the same colors.
 pub const ACCOUNTS: [u32; 8] =
     [0x42_9CEC, 0x8A_DAEF, 0x2C_9079, 0x81_60DC, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE5_67AD];

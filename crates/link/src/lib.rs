@@ -17,6 +17,7 @@ mod parts;
 #[cfg(test)]
 mod plan_tests;
 mod presentation;
+mod raft;
 mod read;
 mod share;
 #[cfg(test)]
@@ -38,6 +39,7 @@ use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::camera::View;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{Colouring, FullPage, Intent, LaneOf, Tab};
+use switchyard_actions::raft_by_hand::Script;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
@@ -74,6 +76,8 @@ pub struct Link {
     /// A link to a page says nothing else, and leaves the run behind the page alone.
     pub page: Option<FullPage>,
     pub present: Option<Presentation>,
+    /// Raft by hand. The cluster is then only its backdrop, so the link has no keys for that.
+    pub raft: Option<Script>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -247,14 +247,25 @@ impl Link {
             return Ok(Link { page: Some(page), ..Link::default() });
         }
         // A scene stands for its keys, which the link's own keys override.
-        if let Some(scene) =
-            keys.get::<Scene>("scene", "cluster, llama3, inference, quotas, nvl72 or scheduler", value_of)?
-        {
+        if let Some(scene) = keys.get::<Scene>(
+            "scene",
+            "cluster, llama3, inference, raft, quotas, nvl72 or scheduler",
+            value_of,
+        )? {
             let settings = scene.plan().map(|plan| plan.entries().collect()).unwrap_or_default();
             keys.pairs = [settings, pairs(scene.display_keys()), keys.pairs].concat();
         }
         let present =
             keys.get("present", "menu, election, partition, node-failure or backfill", Presentation::read)?;
+        if keys.text("scene") == Some(Scene::Raft.name()) {
+            return Ok(Link {
+                raft: Some(super::raft::read(&|key| keys.text(key))?),
+                speed: keys.get("speed", "a number", number)?.map(pace::clamp),
+                paused: keys.flag("paused")?,
+                present: present.map(|_| Presentation::Menu),
+                ..Link::default()
+            });
+        }
         let ticket = keys
             .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
         if let Some(ticket) = ticket {
@@ -298,6 +309,7 @@ impl Link {
             compared: keys.compared()?,
             what_if: keys.question()?,
             page: None,
+            raft: None,
             present,
         };
         if !keys.is_known.get() && !keys.pairs.is_empty() {

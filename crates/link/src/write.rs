@@ -105,6 +105,10 @@ impl Parts {
 
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
+        if let Some(script) = &link.raft {
+            super::raft::write(script).into_iter().for_each(|(key, value)| parts.put(key, value));
+            return parts;
+        }
         parts.base(&origin.base);
         parts.put("trace_queues", origin.queues.map(|checksum| format!("{checksum:08x}")));
         parts.put("trace_clock", origin.clock.map(|(time, offset)| format!("{time},{offset}")));

@@ -85,7 +85,7 @@ pub(crate) fn action_bar_ui(
     match &view.lab {
         Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback),
         _ if view.shows_attempts() => {}
-        _ => playback_ui(ui, &view.bar, playback, has_speed, status, out),
+        _ => playback_ui(ui, &view.bar, view.tape.counts_steps, playback, has_speed, status, out),
     }
     let mut output = BarOutput {
         timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
@@ -114,6 +114,7 @@ pub(crate) fn action_bar_ui(
 fn playback_ui(
     ui: &mut Ui,
     view: &ActionBarView,
+    counts_steps: bool,
     mut row: Rect,
     has_speed: bool,
     status: Option<String>,
@@ -128,7 +129,7 @@ fn playback_ui(
         name,
         out,
     );
-    let about = "Restart with the same jobs, without your changes";
+    let about = if counts_steps { "Start over" } else { "Restart with the same jobs, without your changes" };
     Control::icon_only("Restart", Icon::Again, Look::Quiet).sends(
         ui,
         take_left(&mut row, side),
@@ -143,6 +144,7 @@ fn playback_ui(
         let speed = pace::words(view.pace.speed);
         let about = match &view.actual_speed {
             Some(actual) => format!("Simulated seconds per second. Actual speed on this computer: {actual}"),
+            None if counts_steps => "How fast the steps play".to_owned(),
             None => "Simulated seconds per second".to_owned(),
         };
         let button = Control::new("Speed", Look::Quiet).label(&speed).with_menu();
@@ -159,6 +161,10 @@ fn playback_ui(
         let day =
             wrapped(ui, day, FontId::proportional(12.0), colors.muted, vec2(row.width(), 16.0), Align::Min);
         ui.painter().galley(at + vec2(0.0, 8.0), day, colors.muted);
+    }
+    if counts_steps {
+        ui.interact(row, ui.id().with("clock"), Sense::hover()).reads(|| view.clock.clone());
+        return;
     }
     let time = || {
         format!("Time {}{}", view.clock, view.day.as_ref().map(|day| format!(", {day}")).unwrap_or_default())

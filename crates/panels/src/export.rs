@@ -20,17 +20,22 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, has_clip: b
         row("Clip", about_clip).with(has_clip.then(|| button("Create", "Create a clip", ExportIntent::Clip))),
         text("hr", ""),
     ];
+    if export.is_slide_only {
+        parts.clear();
+    }
     for Row { title, about, files } in export.rows(has_baseline) {
         parts.push(row(title, about).with(files.iter().map(|&file| {
             button(file.format().0, &format!("{title} as {}", file.format().0), ExportIntent::Save(file))
         })));
     }
     let about = format!("Reproduces this run from the exported scenario (digest {}).", export.digest);
-    parts.extend([
-        text("hr", ""),
-        row("Command line", &about).with([button("Copy", "Copy the command", ExportIntent::CopyCommand)]),
-        text("code", export.command()),
-    ]);
+    if !export.is_slide_only {
+        parts.extend([
+            text("hr", ""),
+            row("Command line", &about).with([button("Copy", "Copy the command", ExportIntent::CopyCommand)]),
+            text("code", export.command()),
+        ]);
+    }
     Dialog::new("export", "Export", Intent::Export(ExportIntent::Close))
         .show(ctx, vec![group("div.scroller", parts)]);
 }

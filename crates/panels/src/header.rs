@@ -78,7 +78,7 @@ pub(crate) fn header_ui(ui: &Ui, view: &PageView, kind: LayoutKind, out: &mut Ou
     if let Some(width) = details_width {
         let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
         parts.push(button("Learn", LEARN).sends(&learn).set("title", about));
-        let is_open = view.tab.is_some() && !view.shows_attempts();
+        let is_open = view.state.open_tab().is_some() && !view.shows_attempts();
         // The view that was open last is the script's, which would hide the scene.
         let intent = if view.shows_attempts() || view.state.is_following && !is_open {
             Intent::OpenTab(Tab::Queue)
@@ -137,6 +137,10 @@ fn main_items(view: &PageView) -> Vec<Element> {
         ),
         item("Your files", &Intent::Import(ImportIntent::Show), "The files that you have opened"),
     ];
+    if view.scene.raft.is_some() {
+        // There is no node to look into.
+        items.remove(0);
+    }
     if view.bar.can_check {
         let about = "Compare the replay's waits with those that your trace recorded";
         items.push(item("Replay check", &Intent::ShowReplayCheck(true), about));
@@ -156,15 +160,15 @@ fn main_items(view: &PageView) -> Vec<Element> {
 
 /// What a desktop has in the action bar, on the timeline and in the corners of the scene.
 fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
-    let mut items = vec![
-        text("hr", ""),
-        speed_slider(ctx, &view.bar, out),
-        item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""),
-    ];
-    items.extend(menu_sliders(&view.scene.controls).filter(|_| view.lab.is_none()).map(choice_buttons));
+    let mut items = vec![text("hr", ""), speed_slider(ctx, &view.bar, out)];
     items.extend(
         view.scene.size.iter().flat_map(|menu| &menu.items).map(|(label, intent)| item(label, intent, "")),
     );
+    if view.scene.raft.is_some() {
+        return items;
+    }
+    items.push(item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""));
+    items.extend(menu_sliders(&view.scene.controls).filter(|_| view.lab.is_none()).map(choice_buttons));
     items.extend(baseline_items(view).iter().map(|(label, intent, about)| item(label, intent, about)));
     items.extend((!view.tape.live).then(|| item("Return to the present", &Intent::GoLive, "")));
     for (branch, name) in view.tape.branches.iter().enumerate() {

@@ -116,8 +116,12 @@ fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize) -> (Vec<Rect>, 
 }
 
 pub(crate) fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect) {
+    html::show(ui, "lab link", rect, lab_link(lab));
+}
+
+pub(crate) fn lab_link(lab: LabLink) -> html::Element {
     let link = text("a", format!("Lab: {}", lab.title)).lab_link(lab.name);
-    html::show(ui, "lab link", rect, group("div.lab-link", [text("p.muted", lab.question), link]));
+    group("div.lab-link", [text("p.muted", lab.question), link])
 }
 
 /// The dashes that stand for the baseline, ending at `right`.

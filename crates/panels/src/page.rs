@@ -183,7 +183,7 @@ impl PageUi {
                 }),
             quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
             investigation: investigation.is_some(),
-            focused: lab.is_some_and(|lab| lab.is_focused),
+            focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.raft.is_some(),
             details: view.tab.is_some(),
             details_width: self.details_width,
             attempts: view.shows_attempts(),
@@ -214,6 +214,15 @@ impl PageUi {
             area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| {
                 is_animated = diagram_ui(ui, diagram, out);
             });
+        }
+        if let Some(raft) = &view.scene.raft {
+            crate::raft_by_hand::stage_area(
+                ctx,
+                raft,
+                free,
+                view.state.open_tab().is_some(),
+                controls != Controls::None,
+            );
         }
         if let Some((board, place)) = board.zip(layout.diagram) {
             area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| board_ui(ui, board));

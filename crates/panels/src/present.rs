@@ -1,12 +1,9 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use egui::{
-    Align2, Color32, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2,
-};
-use switchyard_actions::intent::{Intent, PresentIntent};
+use egui::{Align2, Color32, Context, Frame, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2};
+use switchyard_actions::intent::{Intent, PresentIntent, RaftIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
-use switchyard_view::scene_state::Role;
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
@@ -43,6 +40,20 @@ impl PageUi {
         area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow));
         if let PresentView::Slides { figure: Some(figure), .. } = bar {
             area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure));
+        }
+        if let Some(diagram) = &view.diagram {
+            area(ctx, "diagram", free, Frame::new().fill(UiColours::of_context(ctx).backdrop), |ui| {
+                _ = crate::lab::diagram_ui(ui, diagram, out);
+            });
+        }
+        if let Some(raft) = &view.scene.raft {
+            crate::raft_by_hand::stage_area(
+                ctx,
+                raft,
+                free.with_min_y(free.top() + 6.0),
+                view.state.open_tab().is_some(),
+                true,
+            );
         }
         area(ctx, "actions", bottom, frame, |ui| {
             let room = bottom
@@ -110,32 +121,39 @@ pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
 
 fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool) {
     let band = ui.max_rect();
-    let (middle, side) = if is_narrow { (band.top() + 24.0, 12.0) } else { (band.center().y, 80.0) };
+    let (middle, side) = if is_narrow {
+        (band.top() + 24.0, 12.0)
+    } else {
+        (band.center().y, if caption.topic == Topic::RaftStep { 140.0 } else { 80.0 })
+    };
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
     let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
     let sentence = if caption.title.is_empty() { &caption.body } else { &caption.title };
     let slide = group(
         if is_narrow { "div.slide.narrow" } else { "div.slide" },
         [text("p.muted", subject), text("h2", sentence)],
-    );
+    )
+    .with((caption.topic == Topic::RaftStep).then(|| text("p.muted", &caption.body)));
     html::show(ui, "caption", band.shrink2(vec2(side, 4.0)), slide);
     let row = Rect::from_x_y_ranges(band.left() + 24.0..=band.right() - 8.0, middle - 22.0..=middle + 22.0);
+    let can_undo = caption.topic == Topic::RaftStep && !caption.offers.is_empty();
+    let undo = can_undo.then(|| text("button.quiet", "Undo").sends(&Intent::Undo).repeats());
     let exit = text("button.quiet", "Exit").sends(&Intent::ToggleProjector);
-    html::show(ui, "header", row, group("div.masthead", [group("div", [logo()]), exit]));
+    html::show(ui, "header", row, group("div.masthead", [group("div", [logo()])]).with(undo).with([exit]));
 }
 
 fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {
-    let room = Rect::from_center_size(room.center(), vec2(room.width().min(960.0), room.height()));
-    let cells = grid(room, DEMONSTRATIONS.len(), if is_narrow { 3 } else { DEMONSTRATIONS.len() });
-    for (index, ((name, _), cell)) in DEMONSTRATIONS.iter().zip(cells).enumerate() {
+    let room = Rect::from_center_size(room.center(), vec2(room.width().min(1_080.0), room.height()));
+    let count = DEMONSTRATIONS.len() + 1;
+    let cells = grid(room, count, if is_narrow { 3 } else { count });
+    let demonstrations = DEMONSTRATIONS
+        .iter()
+        .zip(0..)
+        .map(|((name, _), index)| (*name, Intent::Present(PresentIntent::Start(index))));
+    let figure = ("Figure 8", Intent::Raft(RaftIntent::Example("figure-8".to_owned())));
+    for (index, ((name, intent), cell)) in demonstrations.chain([figure]).zip(cells).enumerate() {
         let look = if index == next { Look::Gold } else { Look::Raised };
-        Control::new(name, look).size((cell.width() / 8.5).min(19.0)).sends(
-            ui,
-            cell,
-            Intent::Present(PresentIntent::Start(index)),
-            "",
-            out,
-        );
+        Control::new(name, look).size((cell.width() / 8.5).min(19.0)).sends(ui, cell, intent, "", out);
     }
 }
 
@@ -176,35 +194,4 @@ fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize) {
             painter.text(at, Align2::LEFT_CENTER, name, font, ink);
         }
     }
-}
-
-/// Names each replica and its role in a box below `at`, large enough for the back row.
-pub fn paint_roles(painter: &Painter, replicas: &[(Pos2, char, Role)]) -> Vec<(String, Rect)> {
-    let colors = UiColours::of_context(painter.ctx());
-    let paint = |&(at, letter, role): &(Pos2, char, Role)| {
-        let (name, ink) = match role {
-            Role::Leader => ("leader", colors.ok),
-            Role::StaleLeader => ("old leader", colors.muted),
-            Role::Candidate => ("candidate", colors.info),
-            Role::Down => ("down", colors.bad),
-            Role::Follower => ("follower", colors.muted),
-            Role::Learner => ("learner", colors.muted),
-            Role::Spare => ("spare", colors.muted),
-        };
-        let rect = Rect::from_center_size(
-            at + vec2(0.0, 6.0),
-            vec2(painter.layout_no_wrap(name.to_owned(), medium_font(18.0), ink).size().x + 40.0, 28.0),
-        );
-        painter.rect_filled(rect, 5.0, colors.panel);
-        painter.text(
-            rect.left_center() + vec2(10.0, 0.0),
-            Align2::LEFT_CENTER,
-            letter,
-            strong_font(19.0),
-            colors.text,
-        );
-        painter.text(rect.left_center() + vec2(30.0, 0.0), Align2::LEFT_CENTER, name, medium_font(18.0), ink);
-        (format!("{letter} {name}"), rect)
-    };
-    replicas.iter().map(paint).collect()
 }

@@ -33,7 +33,8 @@ const SNAP: f32 = 8.0;
 /// Draws the timeline along the middle of `line`. If it `expands`, hovering or focusing it shows its history above it.
 pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: bool, out: &mut Outbox) {
     let memory = Id::new("timeline is expanded");
-    let is_expanded = expands && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
+    let is_expanded =
+        expands && !view.counts_steps && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
     let whole = line.with_min_y(line.top() - if is_expanded { HISTORY + BUTTONS } else { 0.0 });
     // It straddles the edge of the action bar, so it lies above its neighbors.
     area_at(
@@ -133,7 +134,7 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
 
 /// Handles keys for the focused timeline. Arrows move by 1% of the run, Home goes to the start and End goes live.
 fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
-    let step = view.reached / STEPS;
+    let step = if view.counts_steps { 1.0 / view.end_secs as f32 } else { view.reached / STEPS };
     let to = match slider_key(ui, tape) {
         Some(Key::ArrowLeft) => view.shown - step,
         Some(Key::ArrowRight) => view.shown + step,

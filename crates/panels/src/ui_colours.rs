@@ -84,7 +84,7 @@ const fn themed(is_dark: bool) -> UiColours {
         } else {
             Color32::from_rgba_premultiplied(10, 8, 5, 41)
         },
-        on_term: rgb(0x10_151D),
+        on_term: rgb(palette::ON_TERM.rgb(is_dark)),
         // Ink at 28%, so that pale swatches stand out from paper.
         swatch_edge: if is_dark {
             Color32::TRANSPARENT
@@ -138,8 +138,7 @@ impl UiColours {
     }
 
     pub fn term(&self, term: u64) -> Color32 {
-        // Ivory and slate are too pale for an outline on a white panel.
-        let colors = if self.theme == Theme::Dark { colours::TERM_COLORS } else { [0xCD_B26E, 0x8E_9CB8] };
-        rgb(colors[(term % colours::TERMS as u64) as usize])
+        let index = term.saturating_sub(1) % palette::TERMS.len() as u64;
+        rgb(palette::TERMS[index as usize].rgb(self.theme == Theme::Dark))
     }
 }

@@ -41,6 +41,8 @@ pub struct TapeMark {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TapeView {
+    /// Whether each second stands for a step, as in Raft by hand.
+    pub counts_steps: bool,
     /// The time at the left end, in simulated seconds.
     pub begin_secs: f64,
     /// The time at the right end, in simulated seconds.
@@ -116,6 +118,9 @@ impl TapeView {
 
     /// The formatted day and time at a fraction of the timeline.
     pub fn clock_at(&self, share: f32) -> String {
+        if self.counts_steps {
+            return format!("Step {:.0}", self.secs_at(share));
+        }
         let at = SimTime::from_micros((self.secs_at(share) * 1e6) as u64);
         format!("day {}, {}", day(at), clock(at))
     }

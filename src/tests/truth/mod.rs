@@ -146,8 +146,9 @@ impl Visit {
 
 fn play(seed: u64) {
     let mut random = stream(seed, "sequence");
-    // The hall takes far longer to simulate, so it comes up less often.
-    let small: Vec<_> = Scene::ALL.into_iter().filter(|scene| *scene != Scene::Llama3).collect();
+    // The hall takes far longer to simulate, so it comes up less often. Raft by hand has no cluster, and a random test of its own.
+    let small: Vec<_> =
+        Scene::ALL.into_iter().filter(|scene| !matches!(scene, Scene::Llama3 | Scene::Raft)).collect();
     let scene = if seed % 25 == 9 { Scene::Llama3 } else { small[seed as usize % small.len()] };
     let mut visit = Visit::open(&scene.link());
     for _ in 0..random.random_range(1..=20) {

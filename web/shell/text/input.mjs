@@ -27,7 +27,7 @@ export function watchInput() {
   // This comes first, so that `onClick` finds the focus already out of a dropdown's list.
   watchWidgets(controls);
   controls.addEventListener('click', onClick);
-  controls.addEventListener('input', ({ target }) => target instanceof HTMLInputElement && send(target, target.value));
+  controls.addEventListener('input', ({ target }) => (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && send(target, target.value));
   // As with a painted button, a click leaves the focus on the canvas, so that Space still pauses.
   controls.addEventListener('mousedown', (event) => {
     if (!closest(event, PRESSABLE)) return;
@@ -74,7 +74,7 @@ function ignoreSecondClicks() {
 
 /** @param {MouseEvent} event */
 function onClick(event) {
-  const control = closest(event, '[data-intents], [data-sets]:not(input)');
+  const control = closest(event, '[data-intents], [data-sets]:not(input, textarea)');
   // With a modifier, the browser opens a link in a new tab or window.
   if (!control || (control.matches('a') && (event.ctrlKey || event.metaKey || event.shiftKey))) return;
   event.preventDefault();

@@ -43,7 +43,7 @@ export function isCaptionSelected() {
  * @param {string} key
  */
 export function scrollText(key) {
-  if (document.activeElement?.matches('.text input')) return false;
+  if (document.activeElement?.matches('.text :is(input, textarea)')) return false;
   const dialog = topDialog()?.querySelector('.text')?.getAttribute('data-block');
   return (dialog ? [dialog] : ['terminal', 'evidence', 'worksheet', 'caption', 'verdict']).some((name) => {
     const pages = (dialog ? DOCUMENT_KEYS : PAGE_KEYS).get(key);

@@ -14,6 +14,7 @@ mod parts;
 
 use std::sync::Arc;
 
+pub use crate::raft_by_hand::RaftIntent;
 pub use crate::your_job::JobIntent;
 pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
@@ -233,6 +234,8 @@ pub enum Intent {
     Present(PresentIntent),
     /// Opens one of the tools for teachers.
     Teach(TeachIntent),
+    /// Concerns Raft by hand.
+    Raft(RaftIntent),
     Lab(LabIntent),
     Compare(CompareIntent),
     /// Concerns the Script view.

@@ -1,9 +1,10 @@
 //! Prints a run's events, one per line, worded as in the page's Events tab.
 
 use serde::Serialize;
-use switchyard_actions::events::sentence;
+use switchyard_actions::events::{decisions, sentence};
 use switchyard_actions::words::clock_millis;
 use switchyard_engine::scenario::event_kind;
+use switchyard_model::SimTime;
 use switchyard_sim::{Record, World};
 
 use crate::failure::Failure;
@@ -12,6 +13,7 @@ use crate::failure::Failure;
 pub(crate) struct EventPrinter {
     json: bool,
     printed: u64,
+    next_decision: u64,
 }
 
 #[derive(Serialize)]
@@ -23,7 +25,7 @@ struct JsonLine<'a> {
 
 impl EventPrinter {
     pub(crate) const fn new(json: bool) -> Self {
-        EventPrinter { json, printed: 0 }
+        EventPrinter { json, printed: 0, next_decision: 0 }
     }
 
     /// Prints what happened since the last call.
@@ -36,17 +38,29 @@ impl EventPrinter {
             ));
             self.printed = dropped;
         }
-        while let Some(Record { at, event }) = world.events().get((self.printed - dropped) as usize) {
-            let text = sentence(world, event);
-            let line = if self.json {
-                let line = JsonLine { at_s: at.as_secs_f64(), kind: event_kind(event), text: &text };
-                serde_json::to_string(&line).map_err(std::io::Error::from)?
+        let first = self.next_decision;
+        let mut decided = decisions::listed(world).skip_while(|record| record.number < first).peekable();
+        loop {
+            if let Some(record) = decided.next_if(|record| record.events_before <= self.printed) {
+                let text = format!("Replica {}", decisions::sentence(&record.decision));
+                self.print(record.at, decisions::kind(&record.decision), &text)?;
+                self.next_decision = record.number + 1;
+            } else if let Some(Record { at, event }) = world.events().get((self.printed - dropped) as usize) {
+                self.print(*at, event_kind(event), &sentence(world, event))?;
+                self.printed += 1;
             } else {
-                format!("{}  {text}", clock_millis(*at))
-            };
-            super::result(&line)?;
-            self.printed += 1;
+                return Ok(());
+            }
         }
-        Ok(())
+    }
+
+    fn print(&self, at: SimTime, kind: &'static str, text: &str) -> Result<(), Failure> {
+        let line = if self.json {
+            serde_json::to_string(&JsonLine { at_s: at.as_secs_f64(), kind, text })
+                .map_err(std::io::Error::from)?
+        } else {
+            format!("{}  {text}", clock_millis(at))
+        };
+        super::result(&line)
     }
 }

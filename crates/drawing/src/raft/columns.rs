@@ -94,8 +94,8 @@ impl Diagram {
 
 impl Layout {
     fn new(canvas: &Canvas, diagram: &Diagram) -> Layout {
-        let (bounds, is_narrow, has_log) = (canvas.bounds, canvas.is_narrow(), diagram.log_length() > 0);
-        let indexes = if has_log && !is_narrow { INDEXES } else { 0.0 };
+        let (bounds, is_narrow) = (canvas.bounds, canvas.is_narrow());
+        let indexes = if is_narrow { 0.0 } else { INDEXES };
         let (count, aisle) = (diagram.replicas.len().max(1) as f64, if is_narrow { 10.0 } else { 40.0 });
         let free = bounds.width - indexes - aisle * diagram.groups.len().saturating_sub(1) as f64;
         let column = (free / count).min(13.0 * canvas.font);
@@ -109,10 +109,9 @@ impl Layout {
             xs.push(x + column / 2.0);
             x += column;
         }
-        let above_log = bounds.height * if has_log { 1.0 - LOG_SHARE } else { 1.0 };
-        // The role has one line, the note another on a phone, and the votes two more.
-        let lines =
-            1 + u8::from(is_narrow && above_log >= 100.0) + 2 * u8::from(!has_log && above_log >= 170.0);
+        let above_log = bounds.height * (1.0 - LOG_SHARE);
+        // The role has one line, and the note another on a phone.
+        let lines = 1 + u8::from(is_narrow && above_log >= 100.0);
         let above_text = above_log - f64::from(lines) * (canvas.font + 3.0) - 12.0;
         let radius = (0.34 * column).min(0.23 * above_text).clamp(9.0, 54.0);
         let log = Rect::between(left, bounds.top + above_log, x, bounds.bottom());
@@ -130,26 +129,11 @@ impl Layout {
             |row: f64| Label::middle(x, y(row)).size(size).shrinking().within(room).tag(replica.role.tag());
         let (key, role) = (replica.key("role"), line(0.0).bold(name, color));
         let with_note = role.clone().plain(&format!(", {}", replica.note), Color::Muted);
-        let mut row = 1.0;
         if canvas.is_narrow() || replica.note.is_empty() || canvas.label(&key, with_note).is_none() {
             let short = if replica.role == Role::StaleLeader { "Leader" } else { name };
             canvas.first_label(&key, vec![role, line(0.0).plain(short, color)]);
             canvas.label(&replica.key("note"), line(1.0).plain(&replica.note, Color::Muted));
-            row = 2.0;
         }
-        let Some(votes) = replica.votes.as_ref().filter(|_| y(row + 0.5) <= room.bottom()) else { return };
-        for vote in 0..votes.needed {
-            let left = x + size * (vote as f64 - votes.needed as f64 / 2.0);
-            let rect = Rect::new(left, y(row) - size / 2.0, size, size).inset(2.0, 2.0);
-            let opacity = if vote < votes.received { 1.0 } else { 0.0 };
-            canvas
-                .rect(&replica.key(&format!("vote{vote}")), rect, 2.0)
-                .fill(color, opacity)
-                .stroke(color, 1.5, 1.0);
-        }
-        let texts = [&votes.text, &format!("{} of {}", votes.received, votes.needed)];
-        canvas
-            .first_label(&replica.key("votes"), texts.map(|text| line(row + 1.0).plain(text, color)).into());
     }
 
     fn draw_message(&self, canvas: &mut Canvas, key: &str, message: &Message) {

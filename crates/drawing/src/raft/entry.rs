@@ -19,6 +19,8 @@ pub enum Safety {
 pub struct Entry {
     /// Usually its term's color.
     pub color: Color,
+    /// Its term, as a large number in front of its label.
+    pub term: Option<u64>,
     /// Whether it is the reader's job, which stands out.
     pub is_yours: bool,
     /// Without this, the entry is grayed out.
@@ -34,10 +36,11 @@ pub struct Entry {
 impl Entry {
     /// An entry without details.
     pub const fn new(color: Color, safety: Option<Safety>, texts: Vec<String>) -> Entry {
-        Entry { color, is_yours: false, safety, texts, details: Vec::new(), replaces: None }
+        Entry { color, term: None, is_yours: false, safety, texts, details: Vec::new(), replaces: None }
     }
 
-    pub(crate) fn draw(&self, canvas: &mut Canvas, key: &str, mut rect: Rect) {
+    /// Draws it into `rect`.
+    pub fn draw(&self, canvas: &mut Canvas, key: &str, mut rect: Rect) {
         if let Some(text) = &self.replaces {
             let (key, old) =
                 (format!("{key}.old"), Rect::new(rect.left, rect.top, 0.34 * rect.width, rect.height));
@@ -49,11 +52,17 @@ impl Entry {
             canvas.label(&format!("{key}.text"), label.plain(text, Color::Failed));
             rect = Rect::between(old.right() + 3.0, rect.top, rect.right(), rect.bottom());
         }
-        let (color, is_yours) = (self.color, self.is_yours);
+        let (color, is_yours, is_term) = (self.color, self.is_yours, matches!(self.color, Color::Term(_)));
         let state = if self.safety == Some(Safety::Committed) { "committed" } else { "uncommitted" };
         let tags = format!("{} {state}", if is_yours { "yours" } else { "entry" });
         let shape = canvas.rect(key, rect, 3.0).tag(&tags);
         let (fill, opacity, ink) = match self.safety {
+            None if is_term => (color, 0.3, Color::Ink),
+            Some(Safety::Committed) if is_term => (color, 1.0, Color::OnTerm),
+            Some(Safety::Durable) if is_term => {
+                shape.stroke(color, (rect.height.min(rect.width) / 15.0).clamp(1.5, 3.0), 1.0);
+                (color, 0.1, Color::Ink)
+            }
             None => (Color::Muted, 0.12, Color::Muted),
             Some(Safety::Committed) if is_yours => (color, 1.0, color.contrasting()),
             Some(Safety::Committed) => (color, 0.4, Color::Ink),
@@ -69,6 +78,11 @@ impl Entry {
             }
         };
         shape.fill(fill, opacity);
+        if let Some(term) = self.term {
+            let width = if self.texts.is_empty() { rect.width } else { rect.height.min(rect.width / 3.0) };
+            draw_term(canvas, term, Rect { width, ..rect }, ink);
+            rect = Rect::between(rect.left + width, rect.top, rect.right(), rect.bottom());
+        }
 
         let size = if rect.height >= 40.0 { canvas.font } else { SMALL_TEXT };
         let lines = self.lines(canvas, rect, size);
@@ -102,6 +116,16 @@ impl Entry {
         }
         lines
     }
+}
+
+fn draw_term(canvas: &mut Canvas, term: u64, rect: Rect, ink: Color) {
+    let (mut at, mut height) = (rect.center(), rect.height);
+    if rect.height >= 36.0 && rect.width >= 33.0 {
+        canvas.label("word", Label::middle(at.x, rect.top + 0.23 * height).plain("term", ink));
+        (at.y, height) = (at.y + 0.19 * height, 0.72 * height);
+    }
+    let size = libm::floor(0.7 * height.min(rect.width)).max(SMALL_TEXT);
+    canvas.label("term", Label::middle(at.x, at.y).size(size).shrinking().bold(&term.to_string(), ink));
 }
 
 #[cfg(test)]

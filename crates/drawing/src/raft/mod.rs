@@ -1,4 +1,4 @@
-//! The Raft diagram: replicas and their logs, either side by side or in rows that line up by log index.
+//! The Raft diagram: replicas and their logs, in rows that line up by log index, or side by side in an article's figure.
 
 mod columns;
 mod entry;
@@ -8,8 +8,8 @@ mod rows;
 use std::ops::Range;
 
 pub use entry::{Entry, Safety};
-pub use replica::{Replica, Role, Votes};
-pub use rows::Grid;
+pub use replica::{Replica, Role};
+pub use rows::{Grid, draw_route};
 
 /// The state of a Raft cluster. Draw it with [`Diagram::draw_columns`] or [`Diagram::draw_rows`].
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,9 +18,9 @@ pub struct Diagram {
     pub replicas: Vec<Replica>,
     /// The log index at which each replica's `log` starts.
     pub first_index: u64,
-    /// The sides of a network partition. Only columns show them.
+    /// The sides of a network partition.
     pub groups: Vec<Group>,
-    /// The messages in flight. Only columns show them.
+    /// The messages in flight.
     pub messages: Vec<Message>,
 }
 

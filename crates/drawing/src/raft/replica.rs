@@ -35,16 +35,6 @@ impl Role {
     }
 }
 
-/// How far a candidate's election has come.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
-pub struct Votes {
-    pub received: usize,
-    pub needed: usize,
-    /// For example, "2 of 3 pre-votes".
-    pub text: String,
-}
-
 /// One replica and the visible part of its log.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs, reason = "the names say it")]
@@ -56,7 +46,8 @@ pub struct Replica {
     pub note: String,
     /// What is left of its election timeout, from 0 to 1.
     pub timer: Option<f64>,
-    pub votes: Option<Votes>,
+    /// What is special about it right now, such as its votes. Only rows show it.
+    pub remark: Option<(String, Color)>,
     /// `None` where it has no entry.
     pub log: Vec<Option<Entry>>,
 }
@@ -64,7 +55,7 @@ pub struct Replica {
 impl Replica {
     /// A replica with nothing but its role.
     pub const fn new(letter: char, role: Role, role_name: &'static str) -> Replica {
-        Replica { letter, role, role_name, note: String::new(), timer: None, votes: None, log: Vec::new() }
+        Replica { letter, role, role_name, note: String::new(), timer: None, remark: None, log: Vec::new() }
     }
 
     pub(super) fn key(&self, part: &str) -> String {
@@ -101,6 +92,24 @@ impl Replica {
                 .stroke(Color::Ink, width, 1.0)
                 .tag("follower timer");
         }
+    }
+
+    /// Draws its letter on the front of its server.
+    pub(super) fn draw_badge(&self, canvas: &mut Canvas, at: Point, radius: f64) {
+        let (color, width) = (self.role.color(), (radius / 6.5).max(1.75));
+        let ring = canvas.circle(&self.key("ring"), at, radius);
+        match self.role {
+            Role::Leader => ring.fill(Color::Now, 1.0),
+            Role::StaleLeader => ring.stroke(Color::Now, width, 1.0),
+            Role::Down => ring.stroke(color, 1.75, 1.0),
+            Role::Candidate | Role::Follower => ring.stroke(Color::Muted, width, 0.25),
+        };
+        if let Some(left) = self.timer.filter(|left| *left > 0.002) {
+            canvas.line(&self.key("timer"), &at.arc(radius, left)).stroke(color, width, 1.0);
+        }
+        let letter = Label::middle(at.x, at.y).size(libm::round(1.05 * radius).max(SMALL_TEXT));
+        let ink = if self.role == Role::Leader { Color::OnTerm } else { color };
+        canvas.label(&self.key("letter"), letter.bold(&self.letter.to_string(), ink));
     }
 
     /// Draws a leader's crown or a dead replica's cross, centered on `at`.

@@ -32,7 +32,10 @@ pub(super) fn scenes(ctx: &Context, current: Option<Scene>, behind: &PageView) -
     // A lab's text depends on its scheduler.
     let scheduler = group(
         "div",
-        behind.lab.is_none().then(|| scheduler_menu(ctx, &behind.bar.policy)).into_iter().flatten(),
+        (behind.lab.is_none() && behind.scene.raft.is_none())
+            .then(|| scheduler_menu(ctx, &behind.bar.policy))
+            .into_iter()
+            .flatten(),
     );
     let others = [
         text("p.muted", "New to scheduling?"),

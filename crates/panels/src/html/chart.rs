@@ -26,10 +26,16 @@ pub(crate) fn svg(ctx: &Context, canvas: Canvas) -> Element {
 
 /// An invisible area of a chart that has a tooltip.
 pub(crate) fn hotspot(rect: Rect, tooltip: &str) -> Element {
-    let edges =
-        [("--left", rect.left), ("--top", rect.top), ("--width", rect.width), ("--height", rect.height)];
-    let area = text("span.hotspot", "").set("title", tooltip).set("aria-hidden", true);
-    edges.into_iter().fold(area, |area, (name, length)| area.set(name, format!("{length:.1}px")))
+    text("span.hotspot", "").set("title", tooltip).set("aria-hidden", true).placed(rect)
+}
+
+impl Element {
+    /// Gives a hotspot its place in a chart.
+    pub(crate) fn placed(self, rect: Rect) -> Self {
+        let edges =
+            [("--left", rect.left), ("--top", rect.top), ("--width", rect.width), ("--height", rect.height)];
+        edges.into_iter().fold(self, |area, (name, length)| area.set(name, format!("{length:.1}px")))
+    }
 }
 
 fn element(shape: &Shape, theme: Theme) -> Element {

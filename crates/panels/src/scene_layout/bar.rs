@@ -44,6 +44,9 @@ pub(crate) fn controls_ui(ui: &Ui, controls: &[SceneControl], mut room: Rect, ou
 /// The least width that a control needs, and the width that it prefers. Neither depends on its value.
 fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
     match control {
+        // These change their labels, which must not move the other controls.
+        SceneControl::Button(Button { icon: ButtonIcon::Next, .. }) => Rangef::new(84.0, 144.0),
+        SceneControl::Button(Button { icon: ButtonIcon::Partition, .. }) => Rangef::new(72.0, 190.0),
         SceneControl::Button(button) => Rangef::new(72.0, full_button(button, Look::Gold).width(ui) + 8.0),
         SceneControl::Switch { .. } => Rangef::new(80.0, 124.0),
         SceneControl::Slider(choice) if choice.is_main => Rangef::new(170.0, 480.0),

@@ -37,6 +37,8 @@ pub enum Topic {
     /// The network has healed, and the leader is about to replace a stranded log entry.
     Healing,
     Replaced,
+    /// A step of Raft by hand.
+    RaftStep,
     /// A node is dead or cut off, and the leader is waiting for its lease to expire.
     Waiting,
     Requeued,

@@ -1,6 +1,7 @@
 //! Puts the leading fact of a [`Situation`] into words, and adds the buttons that go with it.
 
 use switchyard_actions::commands::{attributed, describe_command};
+use switchyard_actions::events::decisions;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted};
@@ -127,8 +128,14 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
             let lost = losses::gpu_hours(world, now.damage.hours_by(world.now()));
             done(format!("That doesn't bring back the {lost} that {jobs} lost."))?
         }
-        Fact::Done => done(status(world, now))?,
+        Fact::Done => done(refusal(world, now).unwrap_or_else(|| status(world, now)))?,
     })
+}
+
+/// Why an election that the visitor triggered met with a refusal.
+fn refusal(world: &World, now: &Situation) -> Option<String> {
+    let Intervention { at, command: Command::Campaign(_) } = now.action.last()? else { return None };
+    world.decisions().find(|record| record.at >= *at).map(|record| decisions::sentence(&record.decision))
 }
 
 /// Even while the caption is about a missing leader, the scene shows what the visitor did last.

@@ -82,11 +82,12 @@ impl LogView {
             let short = entry.label.split(' ').next().unwrap_or_default();
             Entry {
                 color: Color::Term(entry.term),
+                term: Some(entry.term),
                 is_yours: entry.is_job,
                 replaces: None,
                 safety: Some(entry.safety),
                 texts: vec![entry.label.to_owned(), short.to_owned()],
-                details: vec![format!("term {}", entry.term), entry.safety_name().to_owned()],
+                details: vec![entry.safety_name().to_owned()],
             }
         };
         let replica = |row: &LogRow| Replica {

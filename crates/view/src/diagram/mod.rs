@@ -28,7 +28,6 @@ use crate::queues::QueuesView;
 pub enum DiagramView {
     Gap(gap::GapView),
     Gpus(gpus::GpusView),
-    Log(log::LogView),
     /// `None` while no leader is running Kueue, Volcano or KAI.
     Queues(Option<QueuesView>),
     Replicas(replicas::ReplicasView),
@@ -60,7 +59,7 @@ impl DiagramView {
         Some(match diagram {
             Diagram::Gap(gap) => Self::Gap(gap::GapView::of(gap, world, accounts)),
             Diagram::Gpus(definitions) => Self::Gpus(gpus::GpusView::of(definitions, world, accounts)),
-            Diagram::Log => Self::Log(log::LogView::of(world)),
+            Diagram::Log => Self::Replicas(replicas::ReplicasView::of(world, true)),
             Diagram::Queues => Self::Queues(QueuesView::of(world, accounts)),
             Diagram::Replicas { log } => Self::Replicas(replicas::ReplicasView::of(world, *log)),
             Diagram::Shares => Self::Shares(shares::SharesView::of(world, accounts)),
@@ -84,7 +83,7 @@ impl DiagramView {
 
     /// Whether it takes the whole width of the page, without a small scene and the metrics beside it.
     pub const fn is_wide(&self) -> bool {
-        !matches!(self, Self::Gap(_) | Self::Gpus(_) | Self::Log(_))
+        !matches!(self, Self::Gap(_) | Self::Gpus(_))
     }
 
     /// Whether it is about jobs that the visitor has just seen, so that their racks stay in view above it.
@@ -101,7 +100,6 @@ impl DiagramView {
         match self {
             Self::Gap(view) => view.description(),
             Self::Gpus(view) => view.description(),
-            Self::Log(view) => view.description(),
             Self::Queues(_) => "Queues and quotas".to_owned(),
             Self::Replicas(view) => view.description(),
             Self::Shares(view) => view.description(),

@@ -1,14 +1,17 @@
-//! The replicas in a row: their roles, timers and votes, the messages between them, and where the network is partitioned.
+//! The replicas: their roles, timers and votes, the messages between them, and where the network is partitioned.
 
 use switchyard_actions::quorum::are_connected;
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
-use switchyard_drawing::raft::{self, Content, Diagram, Group, Message, Votes};
+use switchyard_drawing::Color;
+use switchyard_drawing::raft::{self, Content, Diagram, Group, Message};
 use switchyard_lessons::lab::votes;
 use switchyard_model::SharedSort;
 use switchyard_raft::Role;
 use switchyard_sim::{Endpoint, MessageKind, Replica, World};
 
 use super::log::LogView;
+use crate::captions::{Anchor, Focus, Shot, Tone};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplicasView {
@@ -39,13 +42,10 @@ impl ReplicasView {
                 letter: replica.id().letter(),
                 role,
                 role_name,
-                note: status.as_ref().map(|status| format!("term {}", status.term)).unwrap_or_default(),
+                note: status.as_ref().map(|status| format!("Term {}", status.term)).unwrap_or_default(),
                 timer: status.as_ref().and_then(crate::raft::timer).map(f64::from),
-                votes: tally.map(|(received, what)| Votes {
-                    received,
-                    needed,
-                    text: format!("{received} of {needed} {what}"),
-                }),
+                remark: tally
+                    .map(|(received, what)| (format!("{received} of {needed} {what}"), Color::Baseline)),
                 log: logs.replicas.get(replica.id().index()).map(|row| row.log.clone()).unwrap_or_default(),
             }
         };
@@ -96,13 +96,29 @@ impl ReplicasView {
         }
     }
 
+    /// The diagram for a demonstration's slide about the control plane, with the slide's notes on its replicas.
+    pub fn of_slide(world: &World, focus: &Focus) -> Option<Self> {
+        if !matches!(focus.shot, Shot::ControlPlane | Shot::Logs) {
+            return None;
+        }
+        let mut view = Self::of(world, focus.shot == Shot::Logs);
+        for note in focus.notes.iter().filter(|note| note.votes.is_none()) {
+            if let Anchor::Thing(Thing::Replica(id)) = note.anchor
+                && let Some(replica) = view.diagram.replicas.get_mut(id.index())
+            {
+                replica.remark =
+                    Some((note.text.clone(), if note.tone == Tone::Good { Color::Good } else { Color::Ink }));
+            }
+        }
+        Some(view)
+    }
+
     /// For screen readers.
     pub fn description(&self) -> String {
         let mut text = String::new();
         for group in &self.diagram.groups {
             for replica in &self.diagram.replicas[group.replicas.clone()] {
-                let tally =
-                    replica.votes.as_ref().map(|votes| format!(", {}", votes.text)).unwrap_or_default();
+                let tally = replica.remark.as_ref().map(|(text, _)| format!(", {text}")).unwrap_or_default();
                 text += &format!("{}: {}{tally}. ", replica.letter, replica.role_name);
             }
             text += &format!("{}. ", group.text);

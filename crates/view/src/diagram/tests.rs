@@ -44,8 +44,10 @@ fn each_definition_marks_its_share_of_the_free_gpus() {
 #[test]
 fn the_log_shows_the_job_on_four_disks_and_then_on_one() {
     let terms_at_the_job = |page: &Page| {
-        let DiagramView::Log(view) = diagram(page) else { panic!() };
-        view.rows
+        let DiagramView::Replicas(view) = diagram(page) else { panic!() };
+        view.log
+            .unwrap()
+            .rows
             .iter()
             .map(|row| row.entries[1].map(|entry| (entry.term, entry.is_job)).unwrap())
             .collect::<Vec<_>>()

@@ -35,6 +35,8 @@ pub struct Export {
     pub digest: String,
     /// The scene's picture for a slide, as SVG.
     slide: Option<String>,
+    /// Whether the cluster is only a backdrop, so that nothing else is worth saving.
+    pub is_slide_only: bool,
 }
 
 impl Export {
@@ -42,7 +44,13 @@ impl Export {
         // Finish all events at the current time, as `--until` does. A step may have stopped between them.
         let mut world = world.clone();
         world.run_until(world.now(), u64::MAX);
-        Export { source: source.clone(), digest: world.digest().to_string(), world, slide: None }
+        Export {
+            source: source.clone(),
+            digest: world.digest().to_string(),
+            world,
+            slide: None,
+            is_slide_only: false,
+        }
     }
 
     /// Adds the scene's picture for a slide, if it has one.
@@ -59,7 +67,7 @@ impl Export {
                 if is_dark { svg::Theme::Dark } else { svg::Theme::Light },
             )
         });
-        Export { slide, ..self }
+        Export { slide, is_slide_only: scene.raft.is_some(), ..self }
     }
 
     /// A title with the scenario name, seed and time reached.
@@ -88,6 +96,9 @@ impl Export {
                 0,
                 row("Slide", "The diagram alone, in the page's theme.", &[File::SlideSvg, File::SlidePng]),
             );
+        }
+        if self.is_slide_only {
+            rows.truncate(1);
         }
         if self.world.has_hidden_faults() {
             rows.pop();
@@ -135,6 +146,9 @@ impl Export {
             File::Scenario => ".json",
             File::Jobs => "-jobs.json",
         };
+        if self.is_slide_only {
+            return format!("raft{ending}");
+        }
         words.chain(self.digest.get(..6)).collect::<Vec<_>>().join("-") + ending
     }
 

@@ -4,11 +4,11 @@ use switchyard_actions::quorum::Quorum;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, listed};
 use switchyard_model::{ReplicaId, SimDuration};
-use switchyard_raft::Role;
+use switchyard_raft::{DecisionKind, DecisionReason, Role};
 use switchyard_sim::{Command, Replica, World, replica_of};
 
 use super::{Ahead, Slide, heal};
-use crate::captions::{Focus, Note, Tone, control_plane, tally};
+use crate::captions::{Focus, Note, Shot, Tone, control_plane, tally};
 use crate::situation::{ControlPlane, majority, status_of};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
@@ -24,7 +24,10 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
     let (letter, (needed, voters)) = (winner.letter(), majority(world));
     let ControlPlane { deciders: side, cut_off, .. } = ControlPlane::of(world);
     let apart: Vec<String> = cut_off.iter().map(|id| id.letter().to_string()).collect();
-    let slide = |world: &World, phase, sentence, focus| {
+    let slide = |world: &World, phase, sentence, mut focus: Focus| {
+        if !apart.is_empty() {
+            focus.shot = Shot::Logs;
+        }
         let term = side.iter().filter_map(|id| Some(status_of(world, *id)?.term)).max();
         let subject = if apart.is_empty() { "Raft leader election" } else { "Network partition" };
         let subject = format!("{subject}, term {}", term.unwrap_or_default());
@@ -55,8 +58,18 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
             slides.push(slide(world, "Timers", sentence, control_plane(world, notes)));
         }
     }
+    let mut is_loss_told = !apart.is_empty();
     while Quorum::of(ahead.next_instant()?) == Quorum::Electing {
         let world = &ahead.world;
+        let phase = slides.last()?.phase;
+        slides.extend(surprise(world, winner, &mut is_loss_told).map(|(sentence, notes)| {
+            slide(
+                world,
+                if apart.is_empty() { "Pre-vote" } else { phase },
+                sentence,
+                control_plane(world, notes),
+            )
+        }));
         let status = status_of(world, winner)?;
         let votes = 1 + status.granted.iter().filter(|peer| replica_of(**peer) != winner).count();
         if last.replace((status.role, status.term, votes)) == Some((status.role, status.term, votes)) {
@@ -104,6 +117,37 @@ pub(super) fn slides(world: &World, heals: bool) -> Option<Vec<Slide>> {
         }
     }
     Some(slides)
+}
+
+/// A decision of this instant that would puzzle the audience: the old leader steps down, or the first to time out is refused.
+fn surprise(world: &World, winner: ReplicaId, is_loss_told: &mut bool) -> Option<(String, Vec<Note>)> {
+    let decision = world.decisions().next_back().filter(|record| record.at == world.now())?.decision;
+    let by = replica_of(decision.by);
+    let (sentence, note) = match (decision.kind, decision.reason) {
+        (_, DecisionReason::LostQuorum) => {
+            (format!("Without replies from a majority, leader {} steps down.", by.letter()), "Stepped down")
+        }
+        (DecisionKind::RefusedVote { candidate, .. }, reason)
+            if !*is_loss_told && status_of(world, winner)?.role == Role::Follower =>
+        {
+            let (why, note) = match reason {
+                DecisionReason::LeaderIsRecent(_) => ("too early", "Says no: heard the leader recently"),
+                DecisionReason::LogIsNewer { .. } => ("its log is behind", "Says no: has a newer log"),
+                _ => return None,
+            };
+            *is_loss_told = true;
+            (
+                format!(
+                    "Replica {} times out first, but {why}, so {} refuses it.",
+                    replica_of(candidate).letter(),
+                    by.letter()
+                ),
+                note,
+            )
+        }
+        _ => return None,
+    };
+    Some((sentence, vec![Note::at(Thing::Replica(by), Tone::Plain, note)]))
 }
 
 /// The first replica to time out doesn't always win, so those that tried before `winner` are labeled too.

@@ -12,6 +12,7 @@ mod inference;
 mod nvl72;
 mod own_caption;
 mod quotas;
+pub mod raft;
 mod your_job;
 
 use std::sync::Arc;
@@ -38,6 +39,8 @@ pub struct SceneView {
     pub name: Option<&'static str>,
     /// Replaces the caption that the situation would have. Its focus directs the camera.
     pub caption: Option<Caption>,
+    /// Takes the place of the cluster and its metrics.
+    pub raft: Option<Arc<raft::RaftStage>>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
     pub controls: Vec<SceneControl>,

@@ -48,7 +48,6 @@ fn draw(pen: &Pen<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool
     match view {
         DiagramView::Gap(view) => gap::gap_ui(pen, rect, view, out),
         DiagramView::Gpus(view) => gpus::gpus_ui(pen.ui, rect, view),
-        DiagramView::Log(view) => raft::log_ui(pen, rect, view),
         DiagramView::Queues(_) => _ = pen.note(rect, Align2::CENTER_CENTER, "There are no queues to show."),
         DiagramView::Replicas(view) => raft::replicas_ui(pen, rect, view),
         DiagramView::Shares(view) => shares::shares_ui(pen, rect, view),

@@ -1,0 +1,330 @@
+//! Drives the replicas. Writes are durable at once, and a message stays in the network until it is delivered or dropped.
+//!
+//! Links replay their moves here, so the timers and the order of messages are part of the link format.
+
+use switchyard_model::{Stream, stream};
+use switchyard_raft::{
+    Config, Decision, Entry, HardState, Index, Message, Payload, PeerId, RawNode, Restored, Role, Rule,
+    Rules, StepError, Term,
+};
+use switchyard_sim::RaftChecker;
+
+use super::logs::{Logs, MOST_ENTRIES};
+use super::moves::{Move, Slot};
+use crate::events::decisions::letter;
+
+/// A tick is a millisecond, so timeouts take the paper's 150 to 300 ms.
+const ELECTION_TICKS: u32 = 150;
+const HEARTBEAT_TICKS: u32 = 75;
+const MOST_IN_FLIGHT: usize = 60;
+const JOB: &[u8] = b"job";
+
+#[derive(Clone, Debug)]
+pub struct Member {
+    /// `None` while it is down.
+    pub node: Option<RawNode<Stream>>,
+    pub disk: Restored,
+    /// The replicas that it can't reach, as a bit set.
+    cuts: u8,
+    starts: u32,
+}
+
+impl Member {
+    pub fn role(&self) -> Option<Role> {
+        self.node.as_ref().map(RawNode::role)
+    }
+
+    pub const fn term(&self) -> Term {
+        self.disk.hard_state.term
+    }
+
+    pub fn commit(&self) -> Index {
+        self.node.as_ref().map_or(0, |node| node.log().commit())
+    }
+
+    /// The terms of its log's entries.
+    pub fn terms(&self) -> Vec<Term> {
+        self.disk.entries.iter().map(|entry| entry.term).collect()
+    }
+
+    /// How many entries its log shares with another.
+    pub fn shared_with(&self, other: &Member) -> usize {
+        self.disk.entries.iter().zip(&other.disk.entries).take_while(|(a, b)| a.term == b.term).count()
+    }
+
+    /// What is left of its election timer, as a fraction of the longest timeout.
+    pub fn timer(&self) -> Option<f64> {
+        let status = self.node.as_ref().filter(|node| node.role() != Role::Leader)?.status();
+        Some(
+            f64::from(status.election_timeout.saturating_sub(status.election_elapsed))
+                / f64::from(2 * ELECTION_TICKS),
+        )
+    }
+}
+
+/// What a move led to, apart from the new state.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Report {
+    pub(super) decisions: Vec<Decision>,
+    pub(super) error: Option<StepError>,
+    /// The replica whose timer fired.
+    pub(super) fired: PeerId,
+    /// The replicas that messages couldn't reach, as a bit set.
+    pub(super) unreached: u8,
+}
+
+#[derive(Clone, Debug)]
+pub struct Group {
+    pub members: Vec<Member>,
+    /// Oldest first.
+    pub in_flight: Vec<Message>,
+    pub checker: RaftChecker,
+    broken: Rules,
+    pub(super) report: Report,
+}
+
+impl Group {
+    /// Every replica starts in the highest term of any log, so that no term can be used twice.
+    pub fn new(logs: &Logs) -> Self {
+        let term = logs.rows().iter().flatten().copied().max().unwrap_or(0);
+        let member = |terms: &Vec<Term>| {
+            let entries = terms.iter().zip(1..).map(|(&term, index)| Entry {
+                term,
+                index,
+                payload: Payload::Command(JOB.into()),
+            });
+            let disk = Restored {
+                hard_state: HardState { term, vote: None, commit: 0 },
+                snapshot: None,
+                entries: entries.collect(),
+            };
+            Member { node: None, disk, cuts: 0, starts: 0 }
+        };
+        let mut group = Group {
+            members: logs.rows().iter().map(member).collect(),
+            in_flight: Vec::new(),
+            checker: RaftChecker::new(logs.rows().len() as u32),
+            broken: Rules::NONE.with(Rule::PreVote).with(Rule::LeaderStickiness).with(Rule::CheckQuorum),
+            report: Report::default(),
+        };
+        group.peers().for_each(|peer| group.start(peer));
+        group
+    }
+
+    pub const fn peers(&self) -> std::ops::Range<PeerId> {
+        0..self.members.len() as PeerId
+    }
+
+    pub fn member(&self, peer: PeerId) -> &Member {
+        &self.members[peer as usize]
+    }
+
+    pub const fn majority(&self) -> usize {
+        self.members.len() / 2 + 1
+    }
+
+    /// The running leader with the latest term.
+    pub fn leader(&self) -> Option<PeerId> {
+        self.peers()
+            .filter(|peer| self.member(*peer).role() == Some(Role::Leader))
+            .max_by_key(|peer| self.member(*peer).term())
+    }
+
+    pub const fn enforces(&self, rule: Rule) -> bool {
+        !self.broken.contains(rule)
+    }
+
+    pub fn is_cut(&self, one: PeerId, other: PeerId) -> bool {
+        self.member(one).cuts >> other & 1 == 1
+    }
+
+    pub fn has_cuts(&self) -> bool {
+        self.members.iter().any(|member| member.cuts != 0)
+    }
+
+    pub(super) fn can_deliver(&self, message: &Message) -> bool {
+        self.member(message.to).node.is_some() && !self.is_cut(message.from, message.to)
+    }
+
+    /// The name of the message at this position.
+    pub fn slot(&self, position: usize) -> Option<Slot> {
+        let Message { from, to, .. } = *self.in_flight.get(position)?;
+        let older =
+            self.in_flight[..position].iter().filter(|other| (other.from, other.to) == (from, to)).count();
+        Some(Slot { from, to, older })
+    }
+
+    pub(super) fn position(&self, slot: Slot) -> Result<usize, String> {
+        (0..self.in_flight.len())
+            .find(|position| self.slot(*position) == Some(slot))
+            .ok_or_else(|| "That message isn't in flight.".to_owned())
+    }
+
+    /// The group after a move.
+    ///
+    /// # Errors
+    /// A sentence that says why the move isn't possible.
+    pub fn after(&self, step: Move) -> Result<Group, String> {
+        let mut next = Group { report: Report::default(), ..self.clone() };
+        next.apply(step)?;
+        if next.in_flight.len() > MOST_IN_FLIGHT.max(self.in_flight.len())
+            && !matches!(step, Move::Deliver(_))
+        {
+            return Err(format!(
+                "At most {MOST_IN_FLIGHT} messages can be in flight. Deliver or drop some first."
+            ));
+        }
+        Ok(next)
+    }
+
+    fn apply(&mut self, step: Move) -> Result<(), String> {
+        match step {
+            Move::TimeOut(peer) => {
+                let node = self.running(peer)?;
+                node.campaign();
+                while node.role() == Role::Leader && !node.has_ready() {
+                    node.tick();
+                }
+                self.report.fired = peer;
+                self.carry_out(peer);
+            }
+            Move::Kill(peer) => {
+                self.running(peer)?;
+                self.members[peer as usize].node = None;
+                self.checker.stopped(peer);
+            }
+            Move::Restart(peer) if self.member(peer).node.is_some() => {
+                return Err(format!("{} is already running.", letter(peer)));
+            }
+            Move::Restart(peer) => self.start(peer),
+            Move::Request(peer) => {
+                if self
+                    .running(peer)?
+                    .propose(JOB.into())
+                    .is_ok_and(|(_, index)| index > MOST_ENTRIES as Index)
+                {
+                    return Err(format!("A log can have at most {MOST_ENTRIES} entries here."));
+                }
+                self.carry_out(peer);
+            }
+            Move::Deliver(slot) => self.deliver(self.position(slot)?),
+            Move::Drop(slot) => drop(self.in_flight.remove(self.position(slot)?)),
+            Move::Duplicate(slot) => self.in_flight.push(self.in_flight[self.position(slot)?].clone()),
+            Move::DeliverAll => {
+                // This ends, because no timer fires, and each retry lowers a next index.
+                while !self.in_flight.is_empty() {
+                    self.deliver(0);
+                }
+            }
+            Move::DropAll => self.in_flight.clear(),
+            Move::Wait => self.wait()?,
+            Move::Cut(one, other) | Move::Join(one, other) => {
+                let is_cut = u8::from(matches!(step, Move::Cut(..)));
+                for (from, to) in [(one, other), (other, one)] {
+                    let cuts = &mut self.members[from as usize].cuts;
+                    *cuts = *cuts & !(1 << to) | is_cut << to;
+                }
+            }
+            Move::Partition(side) => {
+                let rest = !side & ((1 << self.members.len()) - 1);
+                for (peer, member) in self.members.iter_mut().enumerate() {
+                    member.cuts |= if side >> peer & 1 == 1 { rest } else { side };
+                }
+            }
+            Move::Heal => self.members.iter_mut().for_each(|member| member.cuts = 0),
+            Move::Set(switch, is_on) => {
+                // Pre-vote only protects a leader if its followers stick to it.
+                let is_switched = |rule| {
+                    rule == switch.rule || (rule, switch.rule) == (Rule::LeaderStickiness, Rule::PreVote)
+                };
+                self.broken = Rule::ALL
+                    .into_iter()
+                    .filter(|rule| if is_switched(*rule) { !is_on } else { !self.enforces(*rule) })
+                    .collect();
+                self.members
+                    .iter_mut()
+                    .flat_map(|member| &mut member.node)
+                    .for_each(|node| node.set_broken(self.broken));
+            }
+        }
+        Ok(())
+    }
+
+    fn running(&mut self, peer: PeerId) -> Result<&mut RawNode<Stream>, String> {
+        self.members[peer as usize].node.as_mut().ok_or_else(|| format!("{} is down.", letter(peer)))
+    }
+
+    fn start(&mut self, peer: PeerId) {
+        let config = Config {
+            election_ticks: ELECTION_TICKS,
+            heartbeat_ticks: HEARTBEAT_TICKS,
+            broken: self.broken,
+            ..Config::new(peer, self.peers().collect())
+        };
+        let member = &mut self.members[peer as usize];
+        member.starts += 1;
+        self.checker.started(peer, &member.disk);
+        let timers = stream(0, &format!("timers {} {}", letter(peer), member.starts));
+        let Ok(mut node) = RawNode::new(config, member.disk.clone(), timers) else {
+            return debug_assert!(false, "the logs were validated");
+        };
+        node.use_basic_protocol();
+        node.record_decisions();
+        member.node = Some(node);
+    }
+
+    fn deliver(&mut self, position: usize) {
+        let message = self.in_flight.remove(position);
+        let to = message.to;
+        if self.can_deliver(&message)
+            && let Ok(node) = self.running(to)
+        {
+            self.report.error = node.step(message).err().or(self.report.error.take());
+            self.carry_out(to);
+        }
+    }
+
+    /// Stops at the first timer, even if another is due in the same tick, so that a move has one effect.
+    fn wait(&mut self) -> Result<(), String> {
+        for _ in 0..2 * ELECTION_TICKS {
+            for peer in self.peers() {
+                let Some(node) = &mut self.members[peer as usize].node else { continue };
+                let role = node.role();
+                node.tick();
+                if node.has_ready() || node.role() != role {
+                    self.report.fired = peer;
+                    self.carry_out(peer);
+                    return Ok(());
+                }
+            }
+        }
+        Err("Every replica is down. Select one and restart it.".to_owned())
+    }
+
+    fn carry_out(&mut self, peer: PeerId) {
+        let Member { node: Some(node), disk, .. } = &mut self.members[peer as usize] else { return };
+        let mut sent = Vec::new();
+        loop {
+            let ready = node.ready();
+            self.checker.observe(node, &ready);
+            sent.extend(ready.messages);
+            let Some(write) = ready.persist else { break };
+            // The commit index is volatile in the paper.
+            disk.hard_state = HardState { commit: 0, ..write.hard_state };
+            if let Some(first) = write.entries.first() {
+                disk.entries.truncate(first.index as usize - 1);
+            }
+            disk.entries.extend(write.entries);
+            sent.extend(write.messages);
+            node.on_persisted(write.mark);
+        }
+        self.report.decisions.extend(node.take_decisions());
+        for message in sent {
+            if self.can_deliver(&message) {
+                self.in_flight.push(message);
+            } else {
+                self.report.unreached |= 1 << message.to;
+            }
+        }
+    }
+}

@@ -1,0 +1,232 @@
+//! Raft by hand: the diagram, the selection's card, and the column beside them. `web/raft.css` lays them out.
+
+use egui::{Context, Frame, Rect, Ui, vec2};
+use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::raft_by_hand::{Logs, Move, Selection};
+use switchyard_actions::words::capitalised;
+use switchyard_view::scenes::StripChart;
+use switchyard_view::scenes::raft::{Card, RaftStage, Target};
+
+use crate::drawing;
+use crate::html::{self, Dialog, Element, group, text};
+use crate::page::area;
+use crate::ui_colours::UiColours;
+
+/// Narrower than this, the messages are listed below the logs.
+const NARROW: f32 = 640.0;
+/// From this width on, the leading number has a column.
+const WIDE: f32 = 1_000.0;
+const LOGS: &str = "Logs";
+
+/// `has_history` lists the steps so far, which is what Details means in this scene.
+pub(crate) fn stage_area(
+    ctx: &Context,
+    stage: &RaftStage,
+    room: Rect,
+    has_history: bool,
+    is_interactive: bool,
+) {
+    let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.93);
+    area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
+        let (is_narrow, is_wide) = (room.width() < NARROW, room.width() >= WIDE && room.height() >= 400.0);
+        let mut parts = vec![html::chart(ctx, "replicas", &|canvas| {
+            diagram(ui, stage, canvas.bounds.into(), is_narrow, is_interactive)
+        })];
+        if is_interactive {
+            parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
+            parts.extend(is_narrow.then(|| {
+                group(
+                    "div.traffic",
+                    (0..stage.group.in_flight.len()).map(|position| message_button(stage, position)),
+                )
+                .with(bulk_buttons(stage))
+            }));
+        }
+        parts.extend(if has_history {
+            Some(history(stage))
+        } else {
+            (is_wide || is_narrow && is_interactive).then(|| column(stage, is_interactive))
+        });
+        let content = group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
+            .set("--replicas", stage.group.members.len());
+        // The timeline reaches into the bottom of the room.
+        html::show(ui, "raft", room.with_max_y(room.bottom() - 9.0), content);
+    });
+    if let Some(initial) = &stage.editor {
+        editor_ui(ctx, initial);
+    }
+}
+
+fn diagram(ui: &Ui, stage: &RaftStage, room: Rect, is_narrow: bool, is_interactive: bool) -> Vec<Element> {
+    let tallest = 120.0 * stage.group.members.len() as f32;
+    let mut canvas =
+        drawing::canvas(ui, Rect::from_center_size(room.center(), room.size().min(vec2(1_500.0, tallest))));
+    let places = stage.draw_diagram(&mut canvas, if is_narrow { 0.0 } else { 0.38 });
+    let mut parts = vec![group("div", [html::svg(ui.ctx(), canvas)]).described(&stage.description())];
+    if !is_interactive {
+        return parts;
+    }
+    parts.extend(
+        [places.replicas, places.messages].map(|targets| group("div", targets.into_iter().map(target))),
+    );
+    if !is_narrow {
+        let more = (!places.hidden.is_empty()).then(|| {
+            let button = text("button", format!("{} more", places.hidden.len()));
+            html::dropdown(ui.ctx(), "messages", button, &|| {
+                places.hidden.iter().map(|position| message_button(stage, *position)).collect()
+            })
+        });
+        parts.push(group("div.traffic", more).with(bulk_buttons(stage)));
+    }
+    parts
+}
+
+fn target(Target { rect, name, is_selected, intent }: Target) -> Element {
+    text("button.hotspot", "")
+        .placed(rect)
+        .set("aria-label", name)
+        .set("aria-pressed", is_selected)
+        .sends(&Intent::Raft(intent))
+}
+
+fn message_button(stage: &RaftStage, position: usize) -> Element {
+    let (name, way) = stage.message_label(position);
+    text("button", format!("{name}, {way}"))
+        .set("aria-pressed", stage.selection == Some(Selection::Message(position)))
+        .sends(&Intent::Raft(RaftIntent::SelectMessage(position)))
+}
+
+fn move_button((label, step): (&str, Option<Move>)) -> Element {
+    match step {
+        Some(step @ Move::Deliver(_)) => text("button.main", label).sends(&step.intent()),
+        Some(step) => text("button", label).sends(&step.intent()),
+        None => text("button", label).set("aria-disabled", true),
+    }
+}
+
+fn bulk_buttons(stage: &RaftStage) -> [Element; 2] {
+    let button = |label, step, about| {
+        move_button((label, (!stage.group.in_flight.is_empty()).then_some(step)))
+            .set("title", about)
+            .set("data-key", label)
+    };
+    [
+        button("Deliver all", Move::DeliverAll, "Deliver every message, and the replies too"),
+        button("Drop all", Move::DropAll, "Lose every message that is in flight"),
+    ]
+}
+
+fn hint() -> Element {
+    group(
+        "div.selection",
+        [text(
+            "p.muted",
+            "Select a replica to time it out, kill it or send it a job. Select a message to see what it will do.",
+        )],
+    )
+}
+
+fn selection(ui: &Ui, card: Card) -> Element {
+    let field = |name, value| group("div", [text("dt", name), value]);
+    let fields = card
+        .fields
+        .into_iter()
+        .map(|(name, value, is_compared)| field(name, text("dd", value)).set("data-compared", is_compared));
+    let entries = card.entries.map(|entries| {
+        let terms = entries.iter().map(|(term, color)| {
+            text("span", term.to_string()).set("--term", drawing::color(ui, *color).to_hex())
+        });
+        field("entries[]", if entries.is_empty() { text("dd", "empty") } else { group("dd.terms", terms) })
+    });
+    let links = card.links.iter().map(|(letter, is_cut, step)| {
+        text("button", *letter)
+            .set("aria-label", format!("Cut the link to {letter}"))
+            .set("aria-pressed", is_cut)
+            .sends(&step.intent())
+    });
+    let links = (!card.links.is_empty()).then(|| field("Cut the link to", group("dd.links", links)));
+    let heading = group("div", [text("h3", &card.title), text("p.muted", card.subtitle)]);
+    let parts = [
+        heading,
+        group("dl", fields).with(entries).with(links),
+        group("div.moves", card.buttons.into_iter().map(move_button)),
+    ];
+    group("div.selection", parts).set("role", "group").set("aria-label", "Selection")
+}
+
+fn column(stage: &RaftStage, has_link: bool) -> Element {
+    let note = match stage.group.worst_violation() {
+        Some(violation) => text("p.violation", format!("{}.", violation.invariant.violation()))
+            .set("title", capitalised(&violation.seen)),
+        None => text("p.muted", stage.next_commit()),
+    };
+    let lead = group(
+        "div.committed",
+        [text("h3", "Committed entries"), text("b", stage.group.checker.committed().to_string()), note],
+    );
+    let table = stage.leader_table().map(|(leader, rows)| {
+        let headings = ["to", "nextIndex", "matchIndex"].map(str::to_owned);
+        group(
+            "div.known",
+            [
+                text("h3", format!("What leader {leader} knows")),
+                html::table(&headings, rows.iter().map(|row| html::table_row(row)).collect()),
+            ],
+        )
+    });
+    let key = group(
+        "ul",
+        [
+            text("li.filled", "Known to be committed"),
+            text("li", "Only stored so far"),
+            text("li.erased", "Will be erased"),
+        ],
+    );
+    group("div.column", [lead])
+        .with(table)
+        .with([key])
+        .with(has_link.then(|| crate::metrics::lab_link(RaftStage::LAB)))
+}
+
+fn history(stage: &RaftStage) -> Element {
+    let steps = stage.history.iter().zip((1..=stage.step).rev()).map(|(outcome, step)| {
+        let body = (outcome.decisions.is_empty() || outcome.is_violation).then_some(&outcome.body);
+        let title = text("button.link", format!("{step}. {}", outcome.title))
+            .sends(&Intent::Seek { secs: step as f64 });
+        group("div", [title])
+            .with(body.into_iter().chain(&outcome.decisions).map(|line| text("p.muted", line)))
+    });
+    group(
+        "div.column.history.scroller",
+        [text("h3", if stage.history.is_empty() { "No steps yet" } else { "Steps, newest first" })],
+    )
+    .with(steps)
+}
+
+fn editor_ui(ctx: &Context, initial: &str) {
+    let typed = html::value(ctx, LOGS).unwrap_or_else(|| initial.to_owned());
+    let (problem, start) = (Logs::read(&typed).err(), text("button.gold", "Start"));
+    let start = if problem.is_some() {
+        start.set("aria-disabled", true)
+    } else {
+        start.sends(&Intent::Raft(RaftIntent::Start(typed)))
+    };
+    let parts = vec![
+        text(
+            "p.muted",
+            "One line for each of 3 to 7 replicas, with the term of each entry, as in “A: 1 1 2”. All start as followers in the highest term.",
+        ),
+        text("textarea", initial)
+            .set("aria-label", LOGS)
+            .set("data-sets", LOGS)
+            .set("rows", 7)
+            .set("spellcheck", false),
+        text("p.error", problem.unwrap_or_default()).set("role", "status"),
+        start,
+    ];
+    Dialog {
+        has_light_dismiss: false,
+        ..Dialog::new("logs", "Type your own logs", Intent::Raft(RaftIntent::EditLogs(false)))
+    }
+    .show(ctx, parts);
+}

@@ -1,0 +1,145 @@
+//! Raft by hand. Its diagram covers the cluster, which stands still behind it.
+
+mod card;
+mod controls;
+mod diagram;
+mod routes;
+
+use std::sync::Arc;
+
+use switchyard_actions::events::decisions::letter;
+use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::mark::Mark;
+use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, Selection, Session};
+use switchyard_actions::words::counted;
+use switchyard_raft::Rule;
+
+pub use self::card::Card;
+pub use self::diagram::{Places, Target};
+use super::{Clicker, SceneView};
+use crate::captions::{Caption, LabLink, Offer, Topic};
+use crate::tape::{TapeMark, TapeView};
+
+/// How many of the latest steps Details lists.
+const LISTED_STEPS: usize = 60;
+
+/// The replicas at one step.
+#[derive(Debug)]
+pub struct RaftStage {
+    pub group: Group,
+    pub selection: Option<Selection>,
+    /// The group after the selected message.
+    preview: Option<Group>,
+    pub step: usize,
+    /// The latest steps, newest first.
+    pub history: Vec<Outcome>,
+    pub tape: TapeView,
+    /// The text that the dialog for typing logs starts with, while that is open.
+    pub editor: Option<String>,
+}
+
+pub fn view(session: &Session) -> SceneView {
+    let (group, (preview, predicted)) = (session.group(), session.preview().unzip());
+    let stage = Arc::new(RaftStage {
+        group: group.clone(),
+        selection: session.selection,
+        preview,
+        step: session.script().position,
+        history: session.outcomes().iter().rev().take(LISTED_STEPS).cloned().collect(),
+        tape: tape(session),
+        editor: session
+            .is_editing
+            .then(|| Logs::typed(&group.members.iter().map(Member::terms).collect::<Vec<_>>())),
+    });
+    SceneView {
+        name: Some("Raft by hand"),
+        caption: Some(caption(session, predicted.as_ref())),
+        controls: controls::controls(session),
+        size: Some(controls::size(group)),
+        clicker: Some(Clicker { back: Intent::Raft(RaftIntent::Back), next: Intent::Raft(RaftIntent::Next) }),
+        slide: Some(stage.clone()),
+        raft: Some(stage),
+        hides_scheduler: true,
+        ..SceneView::default()
+    }
+}
+
+fn caption(session: &Session, predicted: Option<&Outcome>) -> Caption {
+    let mut caption = match (predicted, session.chapter(), session.outcomes().last()) {
+        (None, Some(chapter), _) => Caption::new(Topic::RaftStep, chapter.title, chapter.body),
+        (Some(outcome), ..) | (.., Some(outcome)) => Caption {
+            goal_met: outcome.is_violation.then_some(false),
+            ..Caption::new(Topic::RaftStep, &outcome.title, &outcome.body)
+        },
+        _ => Caption::new(
+            Topic::RaftStep,
+            "There is no leader yet. Who should time out first?",
+            "Nothing happens until you make it happen. Each ring is an election timer.",
+        ),
+    };
+    caption.offers.extend(session.can_undo().then(|| Offer::new("Undo", Intent::Undo)));
+    caption
+}
+
+fn tape(session: &Session) -> TapeView {
+    let script = session.script();
+    let end = (script.moves.len() + 1).next_multiple_of(50) as f32;
+    let marks =
+        script.moves.iter().zip(session.outcomes()).zip(1..).filter_map(|((step, outcome), number)| {
+            let mark = match step {
+                _ if outcome.is_violation => Mark::Broken,
+                Move::Kill(_) => Mark::Cross,
+                _ => return None,
+            };
+            Some(TapeMark { at: number as f32 / end, mark, words: outcome.title.clone() })
+        });
+    TapeView {
+        counts_steps: true,
+        end_secs: end.into(),
+        reached: script.moves.len() as f32 / end,
+        shown: script.position as f32 / end,
+        live: script.position == script.moves.len(),
+        marks: marks.collect(),
+        ..TapeView::default()
+    }
+}
+
+impl RaftStage {
+    pub const LAB: LabLink = LabLink {
+        name: "minority",
+        title: "A leader in the minority",
+        question: "Why does it take a majority?",
+    };
+
+    /// What the next entry is waiting for.
+    pub fn next_commit(&self) -> String {
+        let (group, committed) = (&self.group, self.group.checker.committed() as usize);
+        let Some(id) = group.leader() else { return "Only a leader can commit entries.".to_owned() };
+        let leader = group.member(id);
+        let Some(entry) = leader.disk.entries.get(committed) else {
+            return format!("Send a job to {} to add one.", letter(id));
+        };
+        let copies = group.members.iter().filter(|member| member.shared_with(leader) > committed).count();
+        let obstacle = if entry.term < leader.term() && group.enforces(Rule::OwnTermCommits) {
+            format!(
+                "It is from term {}, so it waits for an entry of term {} to commit.",
+                entry.term,
+                leader.term()
+            )
+        } else if copies < group.majority() {
+            format!("It needs {} of the {}.", group.majority(), group.members.len())
+        } else {
+            format!("{} is waiting for replies.", letter(id))
+        };
+        format!("Entry {} is on {}. {obstacle}", entry.index, counted(copies as u64, "replica"))
+    }
+
+    /// The leader's letter, and each follower's letter, next index and match index.
+    pub fn leader_table(&self) -> Option<(char, Vec<[String; 3]>)> {
+        let status = self.group.member(self.group.leader()?).node.as_ref()?.status();
+        let rows = status.peers.iter().map(|peer| {
+            [letter(peer.id).to_string(), peer.next_index.to_string(), peer.match_index.to_string()]
+        });
+        Some((letter(status.id), rows.collect()))
+    }
+}
