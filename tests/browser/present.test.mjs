@@ -48,7 +48,7 @@ test('Present enlarges the page, and a clicker goes through an election in both 
 test("the lesson plans' links open what they name, and the partition heals", async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
   await visited.untilCaption(/Leader D is cut off/);
-  for (const caption of [/votes for itself/, /2 votes/, /new leader/, /D and E can't commit/, /logs differ/]) await turn(visited, 'PageDown', caption);
+  for (const caption of [/D steps down/, /votes for itself/, /2 votes/, /new leader/, /D and E can't commit/, /logs differ/]) await turn(visited, 'PageDown', caption);
   await turn(visited, 'PageUp', /can't commit/);
   await turn(visited, 'PageDown', /logs differ/);
   await turn(visited, 'PageDown', /D and E follow ., whose log replaces their uncommitted entry/);

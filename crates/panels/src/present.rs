@@ -47,7 +47,7 @@ impl PageUi {
             });
         }
         if let Some(raft) = &view.scene.raft {
-            crate::raft_by_hand::stage_area(
+            free = crate::raft_by_hand::stage_area(
                 ctx,
                 raft,
                 free.with_min_y(free.top() + 6.0),

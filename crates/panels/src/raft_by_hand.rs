@@ -18,15 +18,16 @@ const NARROW: f32 = 640.0;
 const WIDE: f32 = 1_000.0;
 const LOGS: &str = "Logs";
 
-/// `has_history` lists the steps so far, which is what Details means in this scene.
+/// `has_history` lists the steps so far, which is what Details means in this scene. Returns the room for the cluster
+/// behind the diagram, which keeps clear of the column's text.
 pub(crate) fn stage_area(
     ctx: &Context,
     stage: &RaftStage,
     room: Rect,
     has_history: bool,
     is_interactive: bool,
-) {
-    let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.93);
+) -> Rect {
+    let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.95);
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
         let (is_narrow, is_wide) = (room.width() < NARROW, room.width() >= WIDE && room.height() >= 400.0);
         let mut parts = vec![html::chart(ctx, "replicas", &|canvas| {
@@ -55,6 +56,7 @@ pub(crate) fn stage_area(
     if let Some(initial) = &stage.editor {
         editor_ui(ctx, initial);
     }
+    room.with_max_x(room.left() + 0.78 * room.width())
 }
 
 fn diagram(ui: &Ui, stage: &RaftStage, room: Rect, is_narrow: bool, is_interactive: bool) -> Vec<Element> {

@@ -90,6 +90,10 @@ impl Session {
     /// The moves up to the end of the next chapter, unless the visitor has left the example.
     fn next_chapter(&self) -> Option<Vec<Move>> {
         let Script { moves: all, position, .. } = &self.script;
+        // A move by hand may happen to be the example's next one.
+        if *position == all.len() && self.chapter().is_none() {
+            return None;
+        }
         let mut chapters = self.script.chapters().into_iter().map(|(moves, _)| moves);
         chapters.find(|moves| moves.len() > *position && (moves.starts_with(all) || all.starts_with(moves)))
     }

@@ -76,6 +76,16 @@ fn a_split_vote_is_settled_in_the_next_term() {
 }
 
 #[test]
+fn timers_fire_in_the_order_that_stored_links_rely_on() {
+    let session =
+        fresh("wait drop wait drop kill:A restart:A wait drop wait drop wait drop wait deliver wait");
+    assert_eq!(
+        session.outcomes().iter().map(|outcome| &outcome.title[..1]).step_by(2).collect::<String>(),
+        "TODO"
+    );
+}
+
+#[test]
 fn a_preview_names_the_entries_that_an_old_leader_loses() {
     let mut session = play(example("old-leader"), "next next");
     assert_eq!(state(&session), ("111233 111233 11123 1112 1112222".into(), Some(0), 5, None));

@@ -175,7 +175,10 @@ impl Change<'_> {
                 format!("{name} times out, and asks whether it could win"),
                 "A pre-vote changes no replica's term.".to_owned(),
             ),
-            _ => (format!("{name} times out and starts term {}", member.term()), self.tally(peer)),
+            _ => (
+                format!("{name} times out and starts term {}", member.term()),
+                format!("It votes for itself, and needs {} more.", self.after.majority() - 1),
+            ),
         }
     }
 

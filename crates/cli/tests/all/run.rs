@@ -143,6 +143,20 @@ fn events_are_complete_beyond_what_the_world_keeps_and_change_nothing() {
     assert!(said.err.contains(&run(&[]).out), "{}", said.err);
 }
 
+#[test]
+fn events_say_why_a_stale_candidate_gets_no_vote() {
+    let interventions = r#"{"at": "5 s", "do": {"crash_replica": "C"}}, {"at": "12 s", "do": {"crash_replica": "A"}},
+        {"at": "12 s", "do": {"hold": {"on": "B > C", "only": "vote_request"}}}, {"at": "13 s", "do": {"restart_replica": "C"}}"#;
+    let said = led_by_a(
+        "stale",
+        &format!(r#""replicas": 3, {ONE_JOB}"#),
+        interventions,
+        &["--events", "--until", "40"],
+    );
+    let refusal = "Replica B refused C its pre-vote for term 2. C's log is behind";
+    assert_eq!(said.out.matches(refusal).count(), 1, "{}", said.out);
+}
+
 const ONE_JOB: &str =
     r#""workload": {"jobs": [{"at": "10 s", "nodes": 1, "runs": "5 min", "limit": "5 min"}]}"#;
 

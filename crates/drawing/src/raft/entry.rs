@@ -57,7 +57,7 @@ impl Entry {
         let tags = format!("{} {state}", if is_yours { "yours" } else { "entry" });
         let shape = canvas.rect(key, rect, 3.0).tag(&tags);
         let (fill, opacity, ink) = match self.safety {
-            None if is_term => (color, 0.3, Color::Ink),
+            None if is_term => (color, 0.22, Color::Muted),
             Some(Safety::Committed) if is_term => (color, 1.0, Color::OnTerm),
             Some(Safety::Durable) if is_term => {
                 shape.stroke(color, (rect.height.min(rect.width) / 15.0).clamp(1.5, 3.0), 1.0);
@@ -79,11 +79,19 @@ impl Entry {
         };
         shape.fill(fill, opacity);
         if let Some(term) = self.term {
-            let width = if self.texts.is_empty() { rect.width } else { rect.height.min(rect.width / 3.0) };
-            draw_term(canvas, term, Rect { width, ..rect }, ink);
-            rect = Rect::between(rect.left + width, rect.top, rect.right(), rect.bottom());
+            let whole = rect;
+            let place = if self.texts.is_empty() {
+                whole
+            } else if whole.width < 90.0 && whole.height >= 32.0 {
+                rect = Rect::between(whole.left, whole.center().y, whole.right(), whole.bottom());
+                Rect { height: whole.height / 2.0, ..whole }
+            } else {
+                let width = whole.height.min(whole.width / 3.0);
+                rect = Rect::between(whole.left + width, whole.top, whole.right(), whole.bottom());
+                Rect { width, ..whole }
+            };
+            draw_term(canvas, term, place, ink);
         }
-
         let size = if rect.height >= 40.0 { canvas.font } else { SMALL_TEXT };
         let lines = self.lines(canvas, rect, size);
         let top = rect.center().y - (size + 2.0) * (lines.len() as f64 - 1.0) / 2.0;
@@ -107,7 +115,7 @@ impl Entry {
         let Some((text, detail)) = self.texts.first().zip(self.details.first()) else { return lines };
         let (room, joined) = ((rect.height / (size + 2.0)) as usize, self.details.join(", "));
         if room < 2 {
-            let alone = (!self.is_yours).then(|| detail.clone());
+            let alone = (!self.is_yours && self.term.is_none()).then(|| detail.clone());
             lines[0].splice(..0, [format!("{text}, {detail}")].into_iter().chain(alone));
         } else if canvas.text_width(&joined, size, false) + 4.0 <= rect.width {
             lines.push(vec![joined]);

@@ -181,11 +181,11 @@ fn draw_name(canvas: &mut Canvas, replica: &Replica, room: Rect) {
 /// A remark takes the place of the log if there is none, and is otherwise a tag on the server's upper edge.
 fn draw_remark(canvas: &mut Canvas, replica: &Replica, grid: &Grid, row: usize) {
     let Some((text, color)) = &replica.remark else { return };
-    let (face, left) = (grid.face(row), grid.first_cell.left + 8.0);
+    let (face, top, left) = (grid.face(row), grid.cell(row, 0).top, grid.first_cell.left + 8.0);
     let label = if replica.log.is_empty() {
         Label::start(left, face.center().y).size((0.36 * face.height).clamp(SMALL_TEXT, 22.0))
     } else {
-        Label::start(left, face.top.midpoint(grid.cell(row, 0).top))
+        Label::start(left, face.top.midpoint(top).max(top + 4.5))
             .size((0.23 * face.height).clamp(SMALL_TEXT, 16.0))
     };
     if let Some(bounds) = canvas.label(&replica.key("remark"), label.shrinking().nudged().bold(text, *color))

@@ -23,9 +23,12 @@ pub struct ReplicasView {
 
 impl ReplicasView {
     pub(super) fn of(world: &World, has_log: bool) -> Self {
+        Self::with_log(world, has_log.then(|| LogView::of(world, false)))
+    }
+
+    fn with_log(world: &World, log: Option<LogView>) -> Self {
         let (all, voters) = (world.replicas(), world.voters().count());
         let needed = voters / 2 + 1;
-        let log = has_log.then(|| LogView::of(world));
         let logs = log.as_ref().map(LogView::diagram).unwrap_or_default();
         let replica = |replica: &Replica| {
             let status = replica.raft().map(switchyard_raft::RawNode::status);
@@ -101,7 +104,7 @@ impl ReplicasView {
         if !matches!(focus.shot, Shot::ControlPlane | Shot::Logs) {
             return None;
         }
-        let mut view = Self::of(world, focus.shot == Shot::Logs);
+        let mut view = Self::with_log(world, (focus.shot == Shot::Logs).then(|| LogView::of(world, true)));
         for note in focus.notes.iter().filter(|note| note.votes.is_none()) {
             if let Anchor::Thing(Thing::Replica(id)) = note.anchor
                 && let Some(replica) = view.diagram.replicas.get_mut(id.index())

@@ -1,0 +1,57 @@
+// Raft by hand, used as a lecturer would.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+test('typed logs, a previewed refusal, Undo, a link and a slide', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=raft' });
+  const { page } = visited;
+  await visited.press('Examples');
+  await visited.press('Type your own logs');
+  await page.getByRole('textbox').fill('1 1 3\n1 2 3\n1');
+  await page.getByText('This breaks Log Matching').waitFor();
+  await page.getByRole('textbox').fill('');
+  await page.keyboard.type('a 1 1 1\nb 1 2\nc 1');
+  await page.locator('[data-intents*="c 1"]').click();
+
+  await visited.press('Replica A');
+  await visited.press('Time out');
+  await page.getByRole('button', { name: 'RequestVote, A to B' }).press('Enter');
+  await visited.untilCaption(/B will refuse to vote for A/);
+  await visited.press('Deliver');
+  await visited.untilCaption(/B refuses to vote for A/);
+  await visited.press('Drop all');
+  await visited.untilCaption(/is lost/);
+  await visited.key('u');
+  await visited.untilCaption(/B refuses/);
+  await visited.press('Deliver all');
+  await page.waitForURL(/scene=raft&logs=1.1.1,1.2,1&moves=timeout:A,deliver:AB,deliver$/);
+  await page.reload();
+  await visited.ready();
+  await page.getByRole('img', { name: /A: Leader, term 3.* B: Follower, term 3, log 1 1 1/ }).waitFor();
+
+  await visited.act({ export: 'open' });
+  const [file] = await Promise.all([page.waitForEvent('download'), visited.press('Slide as SVG')]);
+  assert.match(await readFile(await file.path(), 'utf8'), />Leader</);
+  assertNoErrors(visited);
+});
+
+test('a clicker goes through Figure 8 in both directions, and Play finishes it', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster&paused=1&present=menu' });
+  await visited.press('Figure 8');
+  await visited.untilCaption(/\(a\)/);
+  for (const [key, panel] of [['PageDown', 'b'], ['PageDown', 'c'], ['PageUp', 'b']]) {
+    await visited.key(key);
+    await visited.untilCaption(new RegExp(`\\(${panel}\\)`));
+  }
+  await visited.act({ set_speed: 30 });
+  await visited.act('play');
+  await visited.untilCaption(/\(d\)/);
+  await visited.until('it pauses at the end', (state) => !state.playing);
+  assertNoErrors(visited);
+});
