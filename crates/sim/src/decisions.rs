@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::SimTime;
-use switchyard_raft::Decision;
+use switchyard_model::{SimTime, Stream};
+use switchyard_raft::{Decision, DecisionReason, RawNode};
 
 const KEPT: usize = 1_000;
 /// How many of the latest decisions a new one is compared with.
@@ -22,6 +22,12 @@ pub struct DecisionRecord {
     pub events_before: u64,
     /// What it decided, and why.
     pub decision: Decision,
+}
+
+/// Whether a follower only found a gap among its leader's own entries. Pipelined appends overtake each other in every
+/// healthy run, so those rejections would bury the other events.
+pub(crate) fn is_routine(decision: &Decision, node: &RawNode<Stream>) -> bool {
+    matches!(decision.reason, DecisionReason::MissingEntry(_)) && node.log().last_term() == node.term()
 }
 
 #[derive(Clone, Debug, Default)]

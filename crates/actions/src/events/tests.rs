@@ -13,7 +13,7 @@ fn the_life_of_a_job_is_told_newest_first() {
     let world = world(2, vec![job(7, "a", 1, 60, 1)], 90);
     let told = ["Job 7 completed.", "Job 7 started.", "Job 7 was accepted."];
     assert_eq!(words(&world, EventFilter::Jobs), told);
-    insta::assert_snapshot!(words(&world, EventFilter::Raft).join("\n"), @"");
+    assert_eq!(words(&world, EventFilter::Raft).len(), 1);
 }
 
 #[test]

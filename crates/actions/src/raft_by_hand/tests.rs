@@ -81,7 +81,7 @@ fn timers_fire_in_the_order_that_stored_links_rely_on() {
         fresh("wait drop wait drop kill:A restart:A wait drop wait drop wait drop wait deliver wait");
     assert_eq!(
         session.outcomes().iter().map(|outcome| &outcome.title[..1]).step_by(2).collect::<String>(),
-        "TODO"
+        "CAABEDAA"
     );
 }
 

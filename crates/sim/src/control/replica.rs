@@ -8,6 +8,7 @@ use super::Overwrite;
 use super::controller::LeaderController;
 use crate::cluster_state::{ClusterState, Entry, peer_id, replica_of};
 use crate::context::{ScheduledEvent, SimContext};
+use crate::decisions::is_routine;
 use crate::disk::{Acknowledgement, Disk, DiskFault, DiskRule, WriteError};
 use crate::endpoint::Endpoint;
 use crate::event::Event;
@@ -325,7 +326,9 @@ impl Replica {
         loop {
             let Some(process) = self.process.as_mut() else { return };
             for decision in process.node.take_decisions() {
-                context.recorder.decided(context.now.max(context.began), decision);
+                if !is_routine(&decision, &process.node) {
+                    context.recorder.decided(context.now.max(context.began), decision);
+                }
             }
             Self::follow_role(self.id, self.epoch, process, context);
             if !process.node.has_ready() {

@@ -256,7 +256,7 @@ impl World {
     }
 
     /// The latest 1,000 refused votes, rejected appends and step-downs, oldest first. One that keeps repeating is listed once
-    /// after each intervention.
+    /// after each intervention, and routine gaps among the current leader's own entries aren't listed.
     pub fn decisions(&self) -> impl DoubleEndedIterator<Item = &crate::DecisionRecord> {
         self.context.recorder.decisions.records.iter()
     }
