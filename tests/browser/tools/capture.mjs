@@ -109,10 +109,16 @@ const PICTURES = {
     await visited.key('z');
     await visited.press('Leader election');
     await visited.untilCaption(/is down/);
-    for (const caption of [/timer is random/, /times out/, /votes for itself/]) {
+    for (const caption of [/timer is random/, /times out first/, /asks the others/, /votes for itself/]) {
       await visited.key('PageDown');
       await visited.untilCaption(caption);
     }
+  },
+  'raft-by-hand.webp': async (visited) => {
+    await visited.act({ raft: { example: 'old-leader' } });
+    await visited.untilCaption(/cut off/);
+    for (const raft of ['next', 'next', { select_message: 1 }]) await visited.act({ raft });
+    await visited.untilCaption(/will erase/);
   },
   'scheduler.webp': async (visited) => {
     await visited.act({ open_tab: 'script' });
