@@ -7,12 +7,21 @@ use switchyard_model::JobId;
 use switchyard_sim::JobState;
 
 use super::Scene;
+use super::teams::Teams;
 use crate::description::Series;
 use crate::frame::{Frame, Sentence};
 use crate::outlook::{Outcome, attempts};
 
 /// Draws the title and the line for the present, and leaves room for the values: beside the plot, or on a phone below it.
-pub(super) fn frame(scene: &Scene<'_>, canvas: &mut Canvas, title: &str, y: Axis, legend_rows: f64) -> Plot {
+/// The lowest `footer` pixels stay empty.
+pub(super) fn frame(
+    scene: &Scene<'_>,
+    canvas: &mut Canvas,
+    title: &str,
+    y: Axis,
+    legend_rows: f64,
+    footer: f64,
+) -> Plot {
     let bounds = canvas.bounds;
     let (right, bottom) = if canvas.is_narrow() {
         (8.0, 19.0 * legend_rows + 4.0)
@@ -20,7 +29,7 @@ pub(super) fn frame(scene: &Scene<'_>, canvas: &mut Canvas, title: &str, y: Axis
         // A value and its name take about as much room as 19 digits.
         (19.0 * canvas.text_width("0", canvas.font, false), 0.0)
     };
-    let inner = Rect::between(0.0, 42.0, bounds.width - right, bounds.height - bottom);
+    let inner = Rect::between(0.0, 42.0, bounds.width - right, bounds.height - bottom - footer);
     let plot = Plot::fit(canvas, inner, scene.window.axis(if canvas.is_narrow() { 4 } else { 7 }), y);
     canvas.label("title", Label::start(0.0, 8.0).size(canvas.font).bold(title, Color::Muted));
     scene.now_label(canvas, &plot);
@@ -87,7 +96,9 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
         Series::Utilization => ("GPU utilization", Axis::percent(), Color::Backfilled, "in use"),
         _ => ("Pending jobs", Axis::from_zero(most, 1.0, &text), Color::Backfilled, "pending"),
     };
-    let plot = frame(scene, canvas, title, y, 1.0);
+    let teams = (series == Series::Position).then(|| Teams::of(scene, canvas)).flatten();
+    let plot = frame(scene, canvas, title, y, 1.0, if teams.is_some() { Teams::HEIGHT } else { 0.0 });
+    let usage = teams.map(|teams| teams.draw(canvas)).unwrap_or_default();
     let value =
         |outcome: &Outcome| outcome.steps.iter().rev().find(|(at, _)| *at <= now).map(|(_, value)| *value);
     let (mut chart, mut marks) = (LineChart::default(), Vec::new());
@@ -124,7 +135,7 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
     };
     Frame {
         sentence,
-        alt: format!("A line chart over time. {title}: at most {}.", text(most)),
+        alt: format!("A line chart over time. {title}: at most {}.{usage}", text(most)),
         plot: Some(plot),
         ..Frame::default()
     }

@@ -9,6 +9,7 @@ mod plan;
 mod progress;
 mod raft;
 mod raft_sentence;
+mod teams;
 
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::words::{counted_are, node_name};

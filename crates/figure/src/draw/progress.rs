@@ -72,7 +72,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
     let y = Axis::from_zero(longest / unit, 1.0, &|value| {
         if value > 0.0 { format!("{value} {symbol}") } else { "0".to_owned() }
     });
-    let plot = frame(scene, canvas, "Work completed", y, 3.0);
+    let plot = frame(scene, canvas, "Work completed", y, 3.0, 0.0);
     let at = |(time, work): (SimTime, f64)| plot.point((time.as_secs_f64(), work / unit));
     let own: Vec<_> = history.line.iter().map(|(time, work)| (time.as_secs_f64(), work / unit)).collect();
     let start = scene.window.from.as_secs_f64();
@@ -159,7 +159,7 @@ fn breakdown(
         (history.lost, "lost work"),
         (history.pending, "pending"),
         (history.restarting, "restarting"),
-        (history.saving, "saving"),
+        (history.saving, "checkpointing"),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|(secs, _)| *secs >= 30.0).collect();
     let (size, pitch) = (canvas.font, 17.0);
@@ -213,6 +213,8 @@ fn sentence(scene: &Scene<'_>, history: &History, elapsed: SimDuration) -> Sente
             format!("{name} finished {work} of work in {}.", span(elapsed))
         }
         JobState::Finished(_) => format!("{name} was stopped after {}.", span(elapsed)),
+        _ if history.work < 1.0 && history.lost >= 1.0 => format!("{name} has lost all of its work so far."),
+        _ if history.work < 1.0 => format!("{name} hasn’t done any work yet."),
         _ => format!("{name} has done {work} of work in {}.", span(elapsed)),
     };
     let detail = match scene.world.reliability().filter(|settings| settings.checkpoint.is_some()) {

@@ -294,11 +294,27 @@ fn the_control_plane() {
         "<section id=\"control-plane\"",
         &[
             format!("it’s {} of the {} replicas", WORDS[voters / 2 + 1], WORDS[voters]),
+            "n1 is up".to_owned(),
             "That makes two copies".to_owned(),
             "With two of them down, the rest carry on. With three down, no new job can start".to_owned(),
             "Any two majorities".to_owned(),
         ],
     );
+}
+
+#[test]
+fn the_fair_share_figure_shows_what_each_team_has_used() {
+    // Overnight, the reader's team held 32 GPUs for 4 hours, and the others 16. Since then, 64 GPUs have run for 5 minutes.
+    let alt = frame(&mut open("moving-backward"), minute(480)).alt;
+    assert!(alt.ends_with("128 by your team, 69 by speech, 64 by robotics."), "{alt}");
+}
+
+#[test]
+fn the_checkpoint_figure_opens_without_a_zero() {
+    let mut figure = open("saving");
+    for at in (0..20).map(|tenths| SimTime::from_micros(tenths * 100_000)) {
+        assert!(!sentence(&mut figure, at).contains("0 seconds"), "at {at}");
+    }
 }
 
 #[test]
