@@ -21,6 +21,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # The version names the last commit that changed more than the docs.
+          fetch-depth: 0
       - id: pages
         uses: actions/configure-pages@v6
       - uses: actions/cache@v5
@@ -37,6 +39,10 @@ jobs:
         run: npm run test:smoke
         env:
           CHROMIUM: google-chrome
+      - name: Keep the previous build's assets for pages that are still open
+        run: node xtask/publish/keep-assets.mjs "$ADDRESS" dist
+        env:
+          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -26,7 +26,8 @@ fn checked_out_commit() -> Option<String> {
             println!("cargo::rerun-if-changed={path}");
         }
     }
-    git(&["rev-parse", "HEAD"])
+    // The version is part of the page's modules, so a commit to the docs would make every visitor download them again.
+    git(&["rev-list", "-1", "HEAD", "--", ":(top)", ":(top,exclude)docs", ":(top,exclude)*.md"])
 }
 
 fn git(arguments: &[&str]) -> Option<String> {
