@@ -79,9 +79,9 @@ export type Status = 'idle' | 'loading' | 'ready' | 'failed';
 export type Command =
   | { name: 'killLeader' | 'heal' | 'clearSelection' | 'resetCamera' }
   | { name: 'killReplica' | 'restartReplica'; replica: string }
-  | { name: 'killNode' | 'restartNode' | 'drainNode' | 'resumeNode' | 'selectNode'; node: number }
+  | { name: 'killNode' | 'restartNode' | 'drainNode' | 'resumeNode' | 'selectNode'; node: number | string }
   | { name: 'killRack' | 'restartRack'; rack: number }
-  | { name: 'partition'; replicas: string[]; nodes?: number[] }
+  | { name: 'partition'; replicas: string[]; nodes?: (number | string)[] }
   | { name: 'setBackfill' | 'setCaptions'; on: boolean }
   | { name: 'submitJob'; nodes: number; runtime: number; limit: number }
   | { name: 'setTimeLimit'; job: number; limit: number }

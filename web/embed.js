@@ -1,15 +1,15 @@
-// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. With `figure`, it draws a light figure instead.
-// `hero` and `story` each load an add-on from embed/. See embed.d.ts.
+// Defines <switch-yard>. See embed.d.ts.
 
 /** @import { Command, Methods, Problem, State, Status } from './embed.js' */
 
 (() => {
   if (!globalThis.customElements || customElements.get('switch-yard')) return;
 
-  // A phone allows about 8 WebGL contexts. Frames out of view stay only while there are few.
+  // A phone allows about 8 WebGL contexts.
   const MAX_FRAMES = 6;
   const FEW_FRAMES = 3;
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
+  const COLORS = ['running', 'reserved', 'yours', 'surface'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
   const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 'scale'];
   const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'slides', 'label', 'hero', 'hint', 'story'];
@@ -17,17 +17,19 @@
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const NEEDS_SERVER = 'A light figure needs a web server. From disk, it shows the <img> inside the element.';
   const STYLE = `
-    :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
-    @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
-    :host([controls=none]) { --height: 440px }
+    :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --sy-height: 520px }
+    @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --sy-height: 640px } }
+    :host([controls=none]) { --sy-height: 440px }
     :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
-    :host([hero]) { outline: 0 }
-    :host([figure]) div, :host([hero]) div { background: none; pointer-events: none }
+    :host([hero]), :host([story]) { outline: 0 }
+    :host([figure]) div, :host([hero]) div { pointer-events: none }
     :host([figure]) button, :host([hero]) div > button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
-    div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
-    .light { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
-    .dark { --ink: #e9eef6; --ground: #090c13; --bar: #121a28 }
+    div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink) }
+    button { background: var(--ground) }
+    :host(:not([theme])) :is(div > button, span) { background: #8881 }
+    .light > :not(figure) { --ink: #1a2230; --ground: #f6f7f9; --bar: #fff }
+    .dark > :not(figure) { --ink: #e9eef6; --ground: #090c13; --bar: #121a28 }
     img { top: 68px; height: calc(100% - 68px); object-fit: cover }
     img[src*="poster.svg?"] { opacity: .5 }
     span, p { position: absolute; inset: 0 0 auto; margin: 0; padding: 12px 16px; background: var(--bar); text-align: start; overflow-wrap: anywhere }
@@ -36,7 +38,7 @@
     b { grid-row: span 2; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
-    i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
+    i { pointer-events: none; transition: color 1ms, text-shadow 1ms; text-shadow: ${COLORS.map((name) => `0 0 var(--switchyard-${name}, red)`)}; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
   /** Container queries can't use variables, and in Safari they ignore `zoom`. @param {number} scale */
   const figureStyle = (scale) => `
     section { --scale: ${scale}; height: calc(var(--rows) * ${scale}); --rows: 370px }
@@ -53,6 +55,11 @@
   const problem = (code, message) => Object.assign(new Error(message), { code });
   /** @param {string} link */
   const fragment = (link) => link.replace(/^[^#]*#|^https?:.*/, '');
+  /** @type {(element: Element) => string} */
+  const background = (element) => {
+    const color = getComputedStyle(element).backgroundColor;
+    return /^rgba|\//.test(color) && element.parentElement ? background(element.parentElement) : color;
+  };
 
   /** @implements {Methods} */
   class SwitchYard extends HTMLElement {
@@ -81,7 +88,7 @@
     #action = add('b', this.#bar);
     #size = add('small', this.#bar, { textContent: 'Downloads about 6 MB' });
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
-    // Takes the focus after Esc. Its transition reports each change of the host's text colour.
+    // Takes the focus after Esc. Its transition reports each change of the host's colors.
     #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
     #observer = new IntersectionObserver((entries) => {
       for (const entry of entries) this.#visible = entry.isIntersecting;
@@ -108,7 +115,7 @@
     #current;
     /** @type {Status} */
     #status = 'idle';
-    /** @type {boolean | undefined} Undefined leaves it to `start`. */
+    /** @type {boolean | undefined} Overrides `start`. */
     #wanted;
     #visible = false;
     #used = 0;
@@ -168,10 +175,9 @@
       queueMicrotask(() => this.#update());
     }
 
-    /** Reads and checks the attributes. */
     #read() {
       const settings = Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name) ?? '']));
-      // Minifiers drop the value of `controls`, which is a boolean attribute on other elements.
+      // Minifiers drop the value of `controls`.
       settings.controls ||= this.dataset.controls ?? '';
       const addOn = this.hasAttribute('hero') ? 'hero' : settings.story && 'story';
       if (addOn) settings.controls ||= 'none';
@@ -202,13 +208,14 @@
       settings.site = (settings.disk ?? site.origin) + site.pathname;
       check('figure', !addOn || !settings.figure, `left out of a ${addOn}`);
       check('story', addOn !== 'hero' || !settings.story, 'left out of a hero');
-      // Browsers load no modules from disk, so a story becomes an ordinary embed there.
+      // Browsers load no modules from disk.
       settings.addOn = addOn && !(settings.disk && settings.story) ? addOn : '';
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
       settings.origin = settings.sandbox || settings.disk || origin === 'null' ? '*' : site.origin;
       settings.slides = this.matches('[slides], .reveal > .slides *') ? '1' : '';
       settings.displayScale = Math.min(Math.max(this.getBoundingClientRect().width / this.offsetWidth || 1, 1), 4).toFixed(2);
-      // Light text means a dark page.
+      settings.colors = COLORS.map((name) => `${name}:${getComputedStyle(this).getPropertyValue(`--switchyard-${name}`)};`).join('');
+      if (settings.theme === 'auto') settings.colors += `page:${background(this)}`;
       const [, red, green] = getComputedStyle(this.#exit).borderColor.split(' ');
       if (settings.theme === 'auto') settings.theme = +red + 2 * +green > 1.5 ? 'dark' : 'light';
       settings.label ||= `Switchyard: ${settings.lab ? `the ${settings.lab} lab` : 'a simulated GPU cluster'}`;
@@ -220,7 +227,7 @@
       const settings = this.#read();
       if (settings.addOn === 'hero') settings.controls = 'none';
       const { figure, addOn, width, height, theme, controls, site, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || (addOn === 'hero' ? '' : 'clamp(360px, 95svh, var(--height))') });
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || (addOn === 'hero' ? '' : 'clamp(360px, 95svh, var(--sy-height))') });
       this.#figureSheet.replaceSync(figureStyle((!invalid && +settings.scale) || 1));
       this.#section.style.height = height;
       this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
@@ -234,7 +241,6 @@
         this.#alert.hidden = true;
         if (invalid) this.#report(problem('attribute', invalid));
       }
-      // Browsers load no modules from disk.
       this.#section.hidden = Boolean(figure && settings.disk && this.querySelector('img, svg'));
       this.#still.hidden = !this.#section.hidden;
       if (invalid) return;
@@ -276,7 +282,7 @@
         if (seek) apply('seek', { t: +settings.t });
         else apply('setState', { link: this.#link });
       }
-      if (changed('theme', 'controls')) apply('setOptions', { theme, controls });
+      if (changed('theme', 'controls', 'colors')) apply('setOptions', { theme, controls, colors: settings.colors });
       if (changed('displayScale')) apply('setOptions', { displayScale: +settings.displayScale });
       const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
       if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
@@ -307,7 +313,6 @@
       return this.#requests.size ? 2 : +this.#visible;
     }
 
-    /** Gives frames to those that rank highest. */
     static #assignFrames() {
       const ranked = [...yards].filter((yard) => yard.#frame || (yard.#wanted && yard.#rank));
       ranked.sort((a, b) => b.#rank - a.#rank || b.#used - a.#used).forEach((yard, index) => {
@@ -318,16 +323,16 @@
 
     /** Always a new frame: navigating one would add to the host's history. */
     #open(page = this.#settings.site.replace(/\/$/, '/index.html')) {
-      const { site, theme, controls, sandbox, label, addOn, slides, displayScale } = this.#settings;
+      const { site, theme, controls, colors, sandbox, label, addOn, slides, displayScale } = this.#settings;
       const extras = { ...(addOn === 'hero' && { hero: '1' }), ...(slides && { slides }), ...(+displayScale > 1 && { displayScale }) };
-      const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin, ...extras })}#${this.#link}`;
-      const frame = add('iframe', this.#stage, { src, name: `switchyard#${this.#start}`, title: label, inert: addOn === 'hero', allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
+      const query = `?${new URLSearchParams({ embed: '1', theme, controls, colors, origin, ...extras })}#`;
+      const frame = add('iframe', this.#stage, { src: page + query + this.#link, name: `switchyard${query}${this.#start}`, title: label, inert: addOn === 'hero', allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
       frame.onload = async () => {
         this.#post({ type: 'hello' });
         // Many short waits, so that a busy page is not taken for a missing one.
         for (let wait = 0; wait < 50; wait++) await new Promise((resolve) => setTimeout(resolve, 100));
         if (frame !== this.#frame || this.#button.hidden) return;
-        // Dev servers need index.html in the URL, but servers with clean URLs only serve the folder.
+        // Some servers only serve the folder.
         if (page !== site) {
           frame.remove();
           return this.#open(site);
@@ -403,7 +408,6 @@
     #receive = ({ source, origin, data }) => {
       if (source !== this.#frame?.contentWindow || data?.source !== 'switchyard' || !['*', origin].includes(this.#settings.origin)) return;
       const { id, type, payload } = data;
-      // The first message shows that the frame listens.
       if (!this.#button.hidden) {
         this.#stage.inert = false;
         this.#moveFocus(this.#button, this.#frame);

@@ -19,6 +19,8 @@ interface Window {
     /** Internal: for web/shell/hero.mjs and web/shell/studio/. */
     switchyard_hero(json: string): void;
     switchyard_studio(json: string): void;
+    /** Internal: for web/shell/host-colors.mjs. */
+    switchyard_colors(isDark: boolean, panels: number[], accounts: number[], tint: number[], isTransparent: boolean): void;
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
@@ -46,6 +48,7 @@ interface Window {
     stored: typeof import('./shell/stored.mjs');
     studio: typeof import('./shell/studio/main.mjs');
     text: { show(json: string): void; isCaptionSelected(): boolean; rasterize(json: string): Uint8Array };
+    webgl: typeof import('./shell/webgl.mjs');
     workers: typeof import('./shell/workers.mjs');
   };
 }

@@ -24,7 +24,7 @@ layout(std140) uniform Paints {
     vec4 finish[MATERIALS];
     // With premultiplied alpha, like every pixel.
     vec4 background;
-    // The first component is 1 in the dark theme, and 0 in the light one.
+    // The first component is 1 in the dark theme, and 0 in the light one. The rest is the color behind a transparent canvas.
     vec4 theme;
 } paints;
 

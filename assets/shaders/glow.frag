@@ -13,5 +13,5 @@ void main() {
     alpha *= max(paints.background.a, inside.x * inside.y);
     // A little noise prevents bands in the dark gradients.
     float noise = fract(52.9829189 * fract(dot(gl_FragCoord.xy, vec2(0.06711056, 0.00583715)))) - 0.5;
-    pixel = vec4(color.rgb * alpha + noise * min(alpha, 1.0 / 255.0), alpha);
+    pixel = vec4(min(color.rgb * alpha + noise * min(alpha, 1.0 / 255.0), alpha), alpha);
 }

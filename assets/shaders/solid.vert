@@ -40,6 +40,6 @@ void paint(vec3 at, vec3 normal, int material, vec3 within, float edge) {
 
 void dim(vec3 at) {
     float amount = dimming(at);
-    color = mix(color, paints.background.rgb, amount);
+    color = mix(color, paints.background.rgb + (1.0 - paints.background.a) * paints.theme.yzw, amount);
     shading.yz *= 1.0 - amount;
 }

@@ -3,10 +3,9 @@
 use bevy::prelude::*;
 use serde::Deserialize;
 use switchyard_actions::accounts::{ADDED, INFERENCE};
-use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::palette::{ACCENT, INK, WARNING};
-use switchyard_panels::colours::{self, ACCOUNTS, TERM_COLORS, TERMS};
+use switchyard_panels::colours::{ACCOUNTS, TERM_COLORS, TERMS};
 
 /// How a surface takes light. `assets/shaders/solid.vert` has the formulas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -157,15 +156,15 @@ impl HostColors {
 /// The finish and the sRGB color of every material, in the order of [`MaterialId::index`].
 pub(crate) fn table(
     theme: Theme,
-    palette: Palette,
+    (jobs, tint): ([u32; ACCOUNTS], Vec3),
     host: Option<HostColors>,
 ) -> impl Iterator<Item = (Finish, Vec3)> {
-    let tint = host.map_or(Vec3::ONE, |host| host.tint.into());
+    let tint = host.map_or(tint, |host| host.tint.into());
     let plain = PLAIN.iter().map(move |&(finish, dark, light)| {
         let color = rgb(if theme == Theme::Dark { dark } else { light });
         (finish, if color.max_element() < 0.5 { color * tint } else { color })
     });
-    let job_colors = host.map_or(colours::jobs(palette).map(rgb), HostColors::jobs);
+    let job_colors = host.map_or(jobs.map(rgb), HostColors::jobs);
     let jobs = [Finish::Tile, Finish::Job, Finish::Flat]
         .into_iter()
         .flat_map(move |finish| job_colors.map(|color| (finish, color)));

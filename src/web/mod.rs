@@ -2,6 +2,7 @@
 
 pub(crate) mod exports;
 pub(crate) mod guest;
+pub(crate) mod host_colors;
 mod live_region;
 mod preferences;
 mod report;
@@ -28,6 +29,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_plugins((
         exports::plugin,
         guest::plugin,
+        host_colors::plugin,
         live_region::plugin,
         preferences::plugin,
         report::plugin,

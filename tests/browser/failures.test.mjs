@@ -40,6 +40,9 @@ test('without WebGL2 the page says so and starts nothing', async (t) => {
   await visited.page.waitForTimeout(500);
   assert.equal(await visited.page.evaluate(() => typeof window.wasmBindings), 'undefined');
   await visited.shot('failure-no-webgl2');
+  const [essay] = await Promise.all([visited.page.waitForEvent('popup'), visited.page.getByRole('link', { name: /^Why is my GPU job/ }).click()]);
+  await essay.getByRole('heading', { name: /^Why is my GPU job/ }).waitFor();
+  await essay.close();
   assertNoErrors(visited);
 });
 
@@ -85,7 +88,7 @@ test('the report has the message of an error whose stack lacks it, as in Firefox
   assert.match((await failure(visited)).report, /Error: app\.wasm: 404\ndownloadModule@/);
 });
 
-test('a lost context gives a page, and its button reloads', async (t) => {
+test('a context that never comes back gives a page, and its button reloads', async (t) => {
   const visited = await visitWithoutApp(t);
   await visited.page.evaluate(() => {
     document.getElementById('switchyard-canvas')?.dispatchEvent(new Event('webglcontextlost', { cancelable: true }));
@@ -95,13 +98,13 @@ test('a lost context gives a page, and its button reloads', async (t) => {
   await visited.page.waitForSelector('#loading', { state: 'visible' });
 });
 
-test('after a lost context the run goes on where it was, with what was done to it', async (t) => {
+test('after that reload the run goes on where it was, with what was done to it', async (t) => {
   const visited = await visitReady(t);
   await visited.act({ kill: { node: 5 } });
   const before = await visited.until('the node is down', (state) => state.nodes.some((node) => !node.up));
   // The page notes every other second where the run stands.
   await visited.page.waitForFunction((at) => JSON.parse(window.wasmBindings.switchyard_run() || '{"at_micros":0}').at_micros > at, before.now_micros);
-  await visited.page.evaluate(() => document.getElementById('switchyard-canvas')?.dispatchEvent(new Event('webglcontextlost')));
+  await visited.page.evaluate(() => window.switchyardShell.fail('context-lost'));
   await Promise.all([visited.page.waitForEvent('load'), visited.page.click('#reload')]);
   await visited.ready();
   const after = await visited.until('the run is back', (state) => state.now_micros > before.now_micros);

@@ -221,3 +221,18 @@ for (const name of process.env.BROWSERS?.split(',') ?? Object.keys(ENGINES)) {
     });
   });
 }
+
+test('a download goes on after the browser has stopped the worker', OPTIONS, async (t) => {
+  const { host, page, open } = await smallSite(t);
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('ServiceWorker.enable');
+  await page.addInitScript('{ const every = setInterval; window.setInterval = (run) => every(run, 500); }');
+  host.before = async (name) => {
+    if (name !== PICTURE) return;
+    host.before = () => {};
+    await devtools.send('ServiceWorker.stopAllWorkers');
+  };
+  assert.equal(await open(page, 'index.html'), 'ready');
+  const installed = String(await page.getAttribute('link[rel=manifest]', 'href'));
+  assert.equal(JSON.parse(String(readFolder(SITE).get(installed))).start_url, './index.html');
+});

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { FORMATS } from '../../web/shell/share/code.mjs';
 import { kindsFor } from '../../web/shell/share/kinds.mjs';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus } from './harness/element.mjs';
@@ -28,7 +29,7 @@ test('Share previews an embed and writes its code', async (t) => {
     await page.getByRole('button', { name: 'Copy embed code' }).click();
     await page.getByText('Embed code copied.').waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
-    assert.equal(copied, `<script src="${site}embed.js"></script>\n<switch-yard state="${STATE.replaceAll('&', '&amp;')}"></switch-yard>`);
+    assert.equal(copied, `<script src="${site}embed.js"></script>\n<switch-yard state="${STATE.replaceAll('&', '&amp;')}" style="display: block; height: clamp(360px, 95svh, 520px)"></switch-yard>`);
     assert.equal(await code('Hugo'), `{{< switchyard state="${STATE}" >}}`);
     assert.equal(await code('Frame URL'), `${site}?embed=1#${STATE}`);
   });
@@ -48,6 +49,7 @@ test('Share previews an embed and writes its code', async (t) => {
       codes.unshift(await code('HTML'));
     }
     assert.equal(await jobColor(page), 'rgb(1, 2, 3)');
+    await page.getByText(/^Readers download about 5 MB/).waitFor();
     const host = await visitHost(t, codes.join('\n'), { settings });
     const times = await host.page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].map(async (figure) => (await figure.getState()).t)));
     assert.deepEqual(times, [900, 900, 4500, 900]);
@@ -59,7 +61,7 @@ test('Share previews an embed and writes its code', async (t) => {
 
   await t.test('Reset removes the colors', async () => {
     await page.getByRole('button', { name: 'Reset colors' }).click();
-    assert.doesNotMatch(await code('HTML'), /style/);
+    assert.doesNotMatch(await code('HTML'), /--switchyard/);
     assert.notEqual(await jobColor(page), 'rgb(1, 2, 3)');
   });
 
@@ -72,6 +74,17 @@ test('Share previews an embed and writes its code', async (t) => {
     assert.deepEqual(await page.evaluate(axeFindings), []);
   });
   assertNoErrors(visited);
+});
+
+test('the code of every kind of embed has its final size before the script arrives', async (t) => {
+  const site = await siteAddress();
+  const embeds = kindsFor(STATE).map(({ attributes }) => ({ page: site, attributes, colors: {} }));
+  for (const embed of embeds) assert.match(FORMATS.React.write(embed), /display: 'block',\s+(aspectRatio|height): '/);
+  const { page } = await visitHost(t, embeds.map((embed) => FORMATS.HTML.write(embed).split('\n')[1]).join(''), { settings });
+  const boxes = () => page.locator('switch-yard').evaluateAll((all) => all.map((one) => [one.clientWidth, one.scrollHeight]));
+  const reserved = await boxes();
+  await page.addScriptTag({ url: `${site}embed.js` });
+  assert.deepEqual(await boxes(), reserved);
 });
 
 test('only the 3D cluster shows a run that needs files or is very large', () => {

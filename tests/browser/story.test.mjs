@@ -42,6 +42,18 @@ test('a story follows the reader in both directions, and names a wrong attribute
   assertNoErrors(app);
 });
 
+test('steps and commands name a node by its label, and the spelling of links still counts from 0', async (t) => {
+  const actions = ['kill n13', 'crash_node:n13', 'kill n02', 'restart n2', 'kill B', 'partition A,n05,client'];
+  const steps = actions.map((action) => `<p data-camera="queue" data-action="${action}"></p>`).join('');
+  const host = await visitHost(t, `<script src="/switchyard/embed.js"></script>${steps}<switch-yard story="body"></switch-yard>`);
+  const app = await host.embedded();
+  await app.until('the last step', (state) => state.partitions === 1 && !state.replicas[1].up);
+  await host.page.evaluate(() => document.querySelector('switch-yard')?.command({ name: 'killNode', node: 'n32' }));
+  const { nodes } = await app.until('the command', (state) => !state.nodes[31].up);
+  assert.deepEqual(nodes.filter(({ up }) => !up).map(({ name }) => name), ['n13', 'n14', 'n32']);
+  assert.deepEqual(await host.page.getByRole('alert').allInnerTexts(), []);
+});
+
 test("the essay's finale leads from an NVSwitch to the hall", async (t) => {
   const { page, errors } = await preparedTab(t, {});
   await page.goto(`${await siteAddress()}essay/`);

@@ -2,7 +2,7 @@
 
 import PLACES from './still-places.js';
 
-const TARGET = /^((rack|node):\d{1,9}|replica:[A-Z])$/;
+const TARGET = /^((rack|node):\d{1,9}|node:n0{0,5}[1-9]\d{0,5}|replica:[A-Z])$/;
 
 export class Pins {
   slot = Object.assign(document.createElement('slot'), { name: 'pin' });
@@ -29,7 +29,7 @@ export class Pins {
   }
 
   placeOnStill() {
-    this.place(this.targets.map((target) => PLACES[target]));
+    this.place(this.targets.map((target) => PLACES[target.replace(/:n(\d+)/, (_, label) => `:${label - 1}`)]));
   }
 
   /**
@@ -40,7 +40,7 @@ export class Pins {
     if (places.length !== this.targets.length) return '';
     places.forEach((place, index) => {
       const isShown = place?.every((share) => share >= 0 && share <= 1);
-      Object(this.sheet.cssRules[index]).style.cssText = place && isShown ? `--x: ${100 * place[0]}cqw; --y: ${100 * place[1]}cqh; visibility: inherit` : '';
+      Object(this.sheet.cssRules[index]).style.cssText = place && isShown ? `--sy-x: ${100 * place[0]}cqw; --sy-y: ${100 * place[1]}cqh; visibility: inherit` : '';
     });
     const missing = this.targets[places.indexOf(null)];
     return missing ? `data-target="${missing}" isn’t in this cluster. Racks and nodes are counted from 0.` : '';

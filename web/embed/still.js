@@ -1,10 +1,14 @@
 // The hero's first frame in any colors. tests/browser/tools/hero-still.mjs makes its image, which has three layers from top to
 // bottom: the scene with black jobs, how much each of the three job colors adds, and the opacity. The first two are premultiplied.
 
+import { canReadPixels } from '../figure/pixels.js';
+import { paintWithFilter } from './still-filter.js';
+
 /** @param {string} theme */
 export async function loadLayers(theme) {
   const image = Object.assign(new Image(), { crossOrigin: 'anonymous', src: new URL(`still-${theme}.webp`, import.meta.url).href });
   await image.decode();
+  if (!canReadPixels()) return image;
   const { width, height } = image;
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true });
   context?.drawImage(image, 0, 0);
@@ -13,10 +17,12 @@ export async function loadLayers(theme) {
 
 /**
  * @param {HTMLCanvasElement} canvas
- * @param {ImageData} layers
+ * @param {ImageData | HTMLImageElement} layers
  * @param {import('./colors.js').Colors} colors
  */
-export function paintStill(canvas, { data, width, height }, { jobs: [first, second, third], tint }) {
+export function paintStill(canvas, layers, { jobs, tint }) {
+  if (layers instanceof HTMLImageElement) return paintWithFilter(canvas, layers, jobs);
+  const [{ data, width, height }, [first, second, third]] = [layers, jobs];
   const still = new ImageData(width, height / 3);
   const pixels = still.data;
   for (let at = 0; at < pixels.length; at += 4) {

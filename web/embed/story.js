@@ -11,6 +11,18 @@ const READING_LINE = 0.7;
 const UNITS = { '': 1, s: 1, min: 60, h: 3600, d: 86_400 };
 
 /**
+ * An action in the syntax of links. As in a figure's events, `kill n13` names a node by its label, which counts from 1.
+ * @param {string} action
+ */
+function intervention(action) {
+  const [verb, ...names] = action.trim().split(/[\s,]+/);
+  if (!['kill', 'restart', 'partition'].includes(verb) || names.length === 0) return action;
+  const hosts = names.map((name) => (name === 'client' ? 'login' : name.replace(/^n(\d+)$/, (_, label) => `n${label - 1}`))).join('.');
+  if (verb === 'partition') return `partition:${hosts}`;
+  return `${verb === 'kill' ? 'crash' : verb}_${hosts.startsWith('n') ? 'node' : 'replica'}:${hosts}`;
+}
+
+/**
  * A step keeps the time and the camera of the one before, unless it sets its own.
  * @param {Element} story
  * @param {number} start
@@ -63,7 +75,7 @@ export default class Story {
     if (document.readyState === 'loading') return void Object.assign(settings, { start: 'click' });
     const link = new URLSearchParams(settings.state.replace(/^[^#]*#|^https?:.*/, '') || (settings.lab ? '' : 'scene=cluster'));
     this.#read(settings.story, Number(settings.t || link.get('t') || 600) || 0);
-    const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${action}` : []));
+    const actions = this.#steps.flatMap(({ t, action }) => (action ? `${t}:${intervention(action)}` : []));
     if (actions.length > 0) link.set('i', [link.get('i') ?? [], actions].flat().join());
     if (this.#steps.length > 0) link.set('t', `${this.#steps[0].t}`);
     link.set('paused', '1');
@@ -89,7 +101,7 @@ export default class Story {
     const { t: at = Number.NaN, reason: why } = problem.action ?? {};
     const step = this.#steps.find(({ t, action }) => action && Math.abs(t - at) < 1e-6);
     if (!step) return problem;
-    return { code: 'attribute', message: `data-action="${step.action}" ${why ? `was rejected: ${why}` : 'must be an action, such as crash_node:n9'}.` };
+    return { code: 'attribute', message: `data-action="${step.action}" ${why ? `was rejected: ${why}` : 'must be an action, such as kill n10'}.` };
   }
 
   remove() {
@@ -131,7 +143,7 @@ export default class Story {
       await this.#host.command({ name: 'lookAt', target: step.camera });
     } catch (error) {
       const { code, message } = Object(error);
-      if (/invalid|refused/.test(code)) this.#parts.report(`${attribute} can’t be shown. ${code === 'invalid' ? 'It must be home, or an object such as rack:2, node:9, replica:A, job:7 or nvswitch:9.0.' : message}`);
+      if (/invalid|refused/.test(code)) this.#parts.report(`${attribute} can’t be shown. ${code === 'invalid' ? 'It must be home, queue, or an object such as rack:2, node:n10, replica:A, job:7 or nvswitch:n10.0.' : message}`);
     }
     this.#isBusy = false;
     this.#follow();

@@ -1,12 +1,14 @@
 // <switch-yard figure="…">. embed.js loads this module once a page has such an element. The engine lays out every frame.
 
 import { Bar } from './bar.js';
+import { toHex } from './color.js';
 import { html } from './dom.js';
 import { Drawing } from './drawing.js';
 import { DescriptionError, describe, openFigure } from './engine.js';
 import { fontStretch, pageColors } from './host.js';
 import { shareKeys } from './keys.js';
-import { STYLE } from './style.js';
+import { readPalette } from './palette.js';
+import { JOB_ROLES, STYLE } from './style.js';
 import { Timeline } from './timeline.js';
 import { colorWords, watchWords } from './words.js';
 
@@ -66,6 +68,7 @@ export class Figure {
     link: () => `${this.#site}#${this.#engine?.link(this.#time) ?? ''}`,
   });
   #card = html('div', { class: 'card loading', role: 'group' });
+  #probe = html('div', { class: 'probe' });
   #dimming = new CSSStyleSheet();
   #observers = [
     new IntersectionObserver((entries) => { if (entries.some((entry) => entry.isIntersecting)) this.#approach(); }, { rootMargin: '100%' }),
@@ -106,7 +109,8 @@ export class Figure {
     this.#showStatus = showStatus;
     const root = section.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [style, this.#dimming];
-    root.append(html('div', { class: 'scaled' }, this.#card));
+    root.append(html('div', { class: 'scaled' }, this.#card), this.#probe);
+    this.#probe.ontransitionend = () => this.#recolor();
     shareKeys(root);
   }
 
@@ -122,12 +126,23 @@ export class Figure {
     this.#card.classList.toggle('dark', theme === 'dark');
     for (const [name, color] of Object.entries(pageColors(this.#host, theme === 'dark'))) this.#card.style.setProperty(`--${name}`, color);
     this.#card.setAttribute('aria-label', this.#host.getAttribute('label') || 'A simulated GPU cluster');
-    if (!/^(dark|light)$/.test(this.#host.getAttribute('theme') ?? '')) colorWords(theme === 'dark');
+    this.#recolor();
     const description = describe(this.#host, controls);
     if (description === this.#description) return;
     this.#close();
     this.#description = description;
     if (this.#isNear) this.#approach();
+  }
+
+  #recolor() {
+    const [{ style, classList }, prose] = [this.#card, this.#host.parentElement];
+    const isDark = classList.contains('dark');
+    for (const [role, { fill, text, on }] of Object.entries(readPalette(this.#host, isDark, this.#probe, true))) {
+      if (JOB_ROLES.includes(role)) style.setProperty(`--${role}`, `var(--switchyard-${role}, ${toHex(fill)})`);
+      style.setProperty(`--${role}-text`, toHex(text));
+      style.setProperty(`--on-${role}`, toHex(on));
+    }
+    if (prose && !/^(dark|light)$/.test(this.#host.getAttribute('theme') ?? '')) colorWords(readPalette(prose, isDark, this.#probe, false));
   }
 
   /** Frees the engine's memory. The next `update` starts over. */

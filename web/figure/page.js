@@ -1,5 +1,6 @@
 // index.html shows the figure that its fragment describes. Anyone can write that URL, so no key may load a file or add markup.
 
+import { isDark, resolve } from './color.js';
 import { html } from './dom.js';
 import { ROLES } from './style.js';
 
@@ -25,13 +26,9 @@ function findMistake(keys) {
 
 /** The theme that is readable on this background. @param {string} surface */
 function themeOn(surface) {
-  const context = html('canvas').getContext('2d');
-  if (!context) return 'auto';
-  context.fillStyle = surface;
-  context.fillRect(0, 0, 1, 1);
-  const [red, green, , alpha] = context.getImageData(0, 0, 1, 1).data;
-  if (alpha < 128) return 'auto';
-  return red + 2 * green > 1.5 * 255 ? 'light' : 'dark';
+  const color = resolve(surface, document.body);
+  if (!color) return 'auto';
+  return isDark(color) ? 'dark' : 'light';
 }
 
 function show() {

@@ -12,10 +12,17 @@ export const PALETTE = {
   leader: ['#8a5f00', '#f4c550'],
 };
 export const ROLES = [...Object.keys(PALETTE), 'ink', 'muted', 'surface'];
+export const JOB_ROLES = ['yours', 'running', 'reserved', 'backfilled'];
 
 /** @param {number} theme */
 const variables = (theme) => Object.entries(PALETTE).map(([role, values]) => `--${role}: var(--switchyard-${role}, ${values[theme]});`).join('');
 const paints = ROLES.map((role) => `.fill-${role} { fill: var(--${role}) } .stroke-${role} { stroke: var(--${role}) }`).join('\n');
+/** palette.js gives each role a shade for text, and a color for text on top of it. */
+const texts = [
+  ...ROLES.filter((role) => role !== 'surface').map((role) => `tspan.fill-${role} { fill: var(--${role}-text) }`),
+  'tspan.fill-surface { fill: var(--on-ink) }',
+  ...[...JOB_ROLES, 'failed'].map((role) => `[data-tags~="${role}"] > .fill-surface { fill: var(--on-${role}) }`),
+].join('\n');
 
 export const STYLE = `
 * { box-sizing: border-box }
@@ -30,16 +37,16 @@ export const STYLE = `
   --line: color-mix(in srgb, var(--ink) 15%, var(--surface));
   --padding: 24px;
   contain: strict; display: flex; flex-direction: column; height: 100%; border: 1px solid var(--line); border-radius: 12px;
-  color: var(--ink); background: var(--surface); text-align: left; white-space: normal;
+  color: var(--ink-text); background: var(--surface); text-align: left; white-space: normal;
   font-size: 14px; font-weight: 400; font-style: normal; line-height: 1.25; letter-spacing: normal; text-indent: 0; text-transform: none;
 }
 .dark { ${variables(1)} }
-.sentence { flex: none; display: grid; align-content: center; height: 52px; padding: 4px var(--padding) 0; overflow: hidden; font-size: 15px; color: var(--muted) }
+.sentence { flex: none; display: grid; align-content: center; height: 52px; padding: 4px var(--padding) 0; overflow: hidden; font-size: 15px; color: var(--muted-text) }
 p { margin: 0 }
 b, .bold { font-weight: 600 }
-b { color: var(--ink) }
+b { color: var(--ink-text) }
 .error { margin: auto; padding: 24px; max-width: 100%; overflow: auto; overflow-wrap: anywhere; font-size: 15px; line-height: 1.5 }
-.error b { display: block; color: var(--failed) }
+.error b { display: block; color: var(--failed-text) }
 .loading > * { visibility: hidden }
 ::slotted(*) { max-width: 100%; max-height: 100%; margin: auto; object-fit: contain }
 .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
@@ -48,6 +55,9 @@ b { color: var(--ink) }
 .stage { flex: 1; position: relative; min-height: 0; margin: 0 var(--padding) 10px }
 .stage > svg { position: absolute; width: 100%; height: 100%; overflow: visible; fill: none; stroke-linecap: round; stroke-linejoin: round }
 ${paints}
+${texts}
+/* Its transition reports each change of a color variable. */
+.probe { position: absolute; transition: text-shadow 1ms !important; text-shadow: ${ROLES.map((role) => `0 0 var(--switchyard-${role}, transparent)`)} }
 text { paint-order: stroke; white-space: pre }
 [data-tags] { transition: opacity 160ms }
 .moving .tile { transition: transform 420ms cubic-bezier(.4, 0, .2, 1), opacity 160ms; animation: appear 260ms }
@@ -57,7 +67,7 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .targets button { position: absolute; z-index: 1; border-radius: 8px; -webkit-tap-highlight-color: transparent }
 .targets button::after {
   content: attr(data-action); display: none; position: absolute; top: calc(100% - 8px); left: 50%; translate: -50%; padding: 4px 10px; border-radius: 6px;
-  font-size: 13px; font-weight: 600; white-space: nowrap; color: var(--surface); background: var(--ink); pointer-events: none;
+  font-size: 13px; font-weight: 600; white-space: nowrap; color: var(--on-ink); background: var(--ink); pointer-events: none;
 }
 .targets button:focus-visible { z-index: 2; &::after { display: block } }
 @media (hover: hover) { .targets button:hover { z-index: 2; box-shadow: 0 0 0 1.5px var(--ink); &::after { display: block } } }
@@ -79,15 +89,15 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .bar { flex: none; display: flex; align-items: center; gap: 0 20px; height: 54px; padding: 0 var(--padding) 0 calc(var(--padding) - 14px); border-top: 1px solid var(--line); white-space: nowrap }
 .bar svg { flex: none; width: 16px; height: 16px }
 .play { flex: none; display: grid; place-items: center; width: 44px; height: 44px; margin-right: -20px; border-radius: 8px; fill: currentColor }
-.clock { flex: none; width: 3.4em; color: var(--muted); font-variant-numeric: tabular-nums }
+.clock { flex: none; width: 3.4em; color: var(--muted-text); font-variant-numeric: tabular-nums }
 .controls { display: contents }
 .control { display: flex; align-items: center; gap: 12px; min-width: 0; min-height: 44px; font-weight: 500 }
 .control > span:first-child { overflow: hidden; text-overflow: ellipsis }
 .hint:empty { display: none }
-.hint { flex: 1 1 0; min-width: 0; color: var(--muted); white-space: normal; line-height: 1.1; max-height: 2.3em; overflow: hidden }
+.hint { flex: 1 1 0; min-width: 0; color: var(--muted-text); white-space: normal; line-height: 1.1; max-height: 2.3em; overflow: hidden }
 .action, .open { flex: none; display: flex; align-items: center; min-height: 44px; font-weight: 600; border-radius: 8px }
-.action span { padding: 8px 14px; border-radius: 8px; color: var(--surface); background: var(--ink) }
-.open { gap: 7px; margin-left: auto; color: var(--baseline); text-decoration: none; fill: none; stroke: currentColor; stroke-width: 1.4; stroke-linejoin: round }
+.action span { padding: 8px 14px; border-radius: 8px; color: var(--on-ink); background: var(--ink) }
+.open { gap: 7px; margin-left: auto; color: var(--baseline-text); text-decoration: none; fill: none; stroke: currentColor; stroke-width: 1.4; stroke-linejoin: round }
 .open:hover { text-decoration: underline }
 input { appearance: none; margin: 0; background: none; cursor: pointer }
 .switch input { flex: none; width: 42px; height: 24px; padding: 3px; border-radius: 12px; background: color-mix(in srgb, var(--ink) 50%, var(--surface)) }
@@ -95,10 +105,10 @@ input { appearance: none; margin: 0; background: none; cursor: pointer }
 .switch input:checked { background: var(--ink); &::before { translate: 18px } }
 .switch { flex: none; cursor: pointer }
 .options { flex: none; display: flex; padding: 0 3px; border-block: 4px solid transparent; border-radius: 9px / 13px; background: color-mix(in srgb, var(--ink) 7%, var(--surface)) padding-box }
-.options label { position: relative; padding: 3px 0; color: var(--muted) }
+.options label { position: relative; padding: 3px 0; color: var(--muted-text) }
 .options input { position: absolute; inset: -4px 0; width: 100%; height: 44px; opacity: 0 }
 .options span { display: block; padding: 0 14px; line-height: 30px; border-radius: 6px }
-.options :checked + span { color: var(--ink); background: var(--surface); box-shadow: 0 1px 2px #0003 }
+.options :checked + span { color: var(--ink-text); background: var(--surface); box-shadow: 0 1px 2px #0003 }
 .dark .options :checked + span { background: color-mix(in srgb, var(--ink) 24%, var(--surface)) }
 .slider { flex: 3 1 0; max-width: 420px }
 .slider output { flex: none; font-weight: 600 }
@@ -106,7 +116,7 @@ input { appearance: none; margin: 0; background: none; cursor: pointer }
 .track::before, .fits { content: ''; position: absolute; top: 20px; height: 4px; border-radius: 2px }
 .track::before { left: 0; right: 0; background: linear-gradient(90deg, var(--ink) var(--stop), var(--line) 0) }
 .fits { left: calc(10px + (100% - 20px) * var(--first)); right: calc(10px + (100% - 20px) * (1 - var(--last))); top: 19px; height: 6px; background: var(--backfilled) }
-.fits::before { content: 'fits'; position: absolute; bottom: 11px; left: 50%; translate: -50%; font-size: 12px; font-weight: 600; color: var(--backfilled) }
+.fits::before { content: 'fits'; position: absolute; bottom: 11px; left: 50%; translate: -50%; font-size: 12px; font-weight: 600; color: var(--backfilled-text) }
 .track input { position: relative; display: block; width: 100%; height: 44px; border-radius: 8px; touch-action: pan-y }
 input::-webkit-slider-thumb { appearance: none; box-sizing: border-box; width: 20px; height: 20px; border: 2px solid var(--ink); border-radius: 50%; background: var(--surface); box-shadow: none }
 input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; border: 2px solid var(--ink); border-radius: 50%; background: var(--surface) }

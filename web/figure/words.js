@@ -1,22 +1,23 @@
 // Words in the host's prose, such as <span data-highlight="yours">, take the color of their shapes and highlight them.
 
+import { toHex } from './color.js';
 import { PALETTE } from './style.js';
 
 /** The words that have the color of another role. */
 const ALIASES = { reservation: 'reserved', gap: 'failed', partition: 'failed', checkpoint: 'yours' };
 const sheet = new CSSStyleSheet();
-let theme = -1;
+let written = '';
 
-/** Sets only colors, so that the text doesn't move when a figure loads. @param {boolean} isDark */
-export function colorWords(isDark) {
+/** Sets only colors, so that the text doesn't move when a figure loads. @param {import('./palette.js').Palette} palette */
+export function colorWords(palette) {
   if (!document.adoptedStyleSheets.includes(sheet)) document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-  if (theme === Number(isDark)) return;
-  theme = Number(isDark);
-  const rules = Object.entries(PALETTE).map(([role, values]) => {
+  const rules = Object.keys(PALETTE).map((role) => {
+    const color = toHex(palette[role].text);
     const words = [role, ...Object.entries(ALIASES).filter(([, own]) => own === role).map(([word]) => word)];
-    return `:where(${words.map((word) => `[data-highlight="${word}"]`)}) { color: var(--switchyard-${role}, ${values[theme]}) }`;
-  });
-  sheet.replaceSync(rules.join('\n'));
+    return `:where(${words.map((word) => `[data-highlight="${word}"]`)}) { color: ${palette[role].isChanged ? color : `var(--switchyard-${role}, ${color})`} }`;
+  }).join('\n');
+  if (rules !== written) sheet.replaceSync(rules);
+  written = rules;
 }
 
 /** @param {(selector: string) => void} highlight gets the selector of the word's shapes, or an empty string */

@@ -44,6 +44,8 @@ export function fail(kind, detail) {
   element('failure-title').textContent = page.title;
   element('failure-advice').textContent = page.advice;
   element('report').textContent = composeReport(root.dataset.failed, details);
+  // The minimal folder has no essay.
+  element('failure-essay').hidden = root.dataset.failed !== 'no-webgl2' || Boolean(build.worker && !build.version);
   element('loading').hidden = true;
   if (!element('failure').hidden) return;
   element('failure').hidden = false;
@@ -53,14 +55,10 @@ export function fail(kind, detail) {
   if (window.top === window || hadFocus) element('reload').focus({ preventScroll: true });
 }
 
-/**
- * Listens to everything by which the app can end.
- * @param {HTMLCanvasElement} canvas
- */
-export function watchForFailures(canvas) {
+/** Listens to everything by which the app can end. */
+export function watchForFailures() {
   element('reload').addEventListener('click', reload);
   element('copy-report').addEventListener('click', copyReport);
-  canvas.addEventListener('webglcontextlost', () => fail('context-lost'));
   watchPanics();
   // In the capture phase, for a script that can't be loaded does not bubble.
   addEventListener('error', onError, true);

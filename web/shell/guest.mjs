@@ -2,6 +2,7 @@
 
 import { element } from './elements.mjs';
 import { shareGestures } from './gestures.mjs';
+import { applyHostColors, themeOfSurface } from './host-colors.mjs';
 import { tell } from './messages.mjs';
 import { notify } from './notice.mjs';
 import { followOptions, options } from './options.mjs';
@@ -34,6 +35,8 @@ export function surroundings() {
 /** The HTML follows the theme that the visitor chooses in the app. @param {boolean} isLight */
 export function setTheme(isLight) {
   root.dataset.theme = isLight ? 'light' : 'dark';
+  // The app must not be entered during its own frame.
+  queueMicrotask(applyHostColors);
 }
 
 /** Gives the keys back to the host. */
@@ -67,7 +70,10 @@ export function setUpEmbedding(canvas) {
   const showOptions = () => {
     const preferred = light.matches ? 'light' : 'dark';
     root.dataset.theme = options.theme === 'auto' ? preferred : options.theme;
+    // The surface is resolved after that, because it may be a `light-dark()`.
+    root.dataset.theme = themeOfSurface() ?? root.dataset.theme;
     root.dataset.controls = options.controls;
+    queueMicrotask(applyHostColors);
   };
   followOptions(showOptions);
   light.addEventListener('change', showOptions);

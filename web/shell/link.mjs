@@ -12,7 +12,7 @@ export { notify };
 /** Address changes are ignored until the app has read its first link. */
 let started = false;
 /** The element names its frame so, since the address of one that it loads again has the reader's changes. */
-let hostsLink = window.name.match(/^switchyard#(.*)/s)?.[1];
+let hostsLink = window.name.match(/^switchyard(?:\?[^#]*)?#(.*)/s)?.[1];
 /** Only the published site has one. */
 const manual = options.framed ? null : document.querySelector('link[rel=help]')?.getAttribute('href');
 

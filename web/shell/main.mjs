@@ -30,17 +30,17 @@ import * as studio from './studio/main.mjs';
 import { watchInput } from './text/input.mjs';
 import { isCaptionSelected, show } from './text/main.mjs';
 import { rasterize } from './text/rasterize.mjs';
-import { openWebGl2 } from './webgl.mjs';
+import * as webgl from './webgl.mjs';
 import * as workers from './workers.mjs';
 
 /** Whether the app can run here; if not, the page has said so. */
 function mayStart() {
-  if (!openWebGl2(canvas)) fail('no-webgl2');
+  if (!webgl.openWebGl2(canvas)) fail('no-webgl2');
   return !('failed' in document.documentElement.dataset);
 }
 
 const text = { show, isCaptionSelected, rasterize };
-window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, workers };
+window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, webgl, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -48,7 +48,7 @@ function takeKeys() {
 }
 
 const canvas = find('#switchyard-canvas', HTMLCanvasElement);
-watchForFailures(canvas);
+watchForFailures();
 correctDevicePixelSize(canvas);
 includeDisplayScale();
 reportDensityChanges();

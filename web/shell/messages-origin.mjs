@@ -1,9 +1,9 @@
 // Who may speak with this page: its parent window, from the page's own origin or the one that the address names.
 
-import { options } from './options.mjs';
+import { options, query } from './options.mjs';
 
 const OPAQUE = 'null';
-const named = originOf(new URLSearchParams(location.search).get('origin'));
+const named = originOf(query.get('origin'));
 /** The host's origin, as far as it is known. */
 let host = expectedHost();
 

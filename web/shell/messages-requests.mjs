@@ -1,6 +1,6 @@
 // The closed list of a host's requests: checks one, and words it for the app. docs/messages.schema.json states the same rules.
 
-import { TARGET, thingOf } from './target.mjs';
+import { indexOf, NODE_LABEL, TARGET, thingOf } from './target.mjs';
 
 /** @typedef {{ expected: string, fits: (value: unknown) => boolean }} Rule */
 /** @typedef {string | number | undefined} Id */
@@ -31,6 +31,8 @@ const list = ({ expected, fits }) => ({
 const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 const replica = { ...oneOf(...LETTERS), expected: 'an uppercase letter' };
 const index = integer(0, 1_000_000);
+/** @type {Rule} */
+const node = { expected: `${index.expected}, or a label such as n13`, fits: (value) => index.fits(value) || (typeof value === 'string' && NODE_LABEL.test(value)) };
 const job = integer(0, Number.MAX_SAFE_INTEGER);
 /** @type {Rule} */
 const target = { expected: 'home, or an object such as rack:2, node:9, replica:A, job:7 or nvswitch:9.0', fits: (value) => typeof value === 'string' && TARGET.test(value) };
@@ -46,14 +48,14 @@ export const COMMANDS = {
   killLeader: act({}, () => 'kill_leader'),
   killReplica: act({ replica }, ({ replica }) => ({ kill: { replica: LETTERS.indexOf(replica) } })),
   restartReplica: act({ replica }, ({ replica }) => ({ restart: { replica: LETTERS.indexOf(replica) } })),
-  killNode: act({ node: index }, ({ node }) => ({ kill: { node } })),
-  restartNode: act({ node: index }, ({ node }) => ({ restart: { node } })),
+  killNode: act({ node }, ({ node }) => ({ kill: { node: indexOf(node) } })),
+  restartNode: act({ node }, ({ node }) => ({ restart: { node: indexOf(node) } })),
   killRack: act({ rack: index }, ({ rack }) => ({ kill: { rack } })),
   restartRack: act({ rack: index }, ({ rack }) => ({ restart: { rack } })),
-  drainNode: act({ node: index }, ({ node }) => ({ order: { drain: `n${node}` } })),
-  resumeNode: act({ node: index }, ({ node }) => ({ order: { resume: `n${node}` } })),
-  partition: act({ replicas: list(replica), nodes: optional(list(index)) }, ({ replicas, nodes }) => ({
-    partition: Array.from(replicas).concat(Array.from(nodes ?? [], (node) => `n${node}`)),
+  drainNode: act({ node }, ({ node }) => ({ order: { drain: `n${indexOf(node)}` } })),
+  resumeNode: act({ node }, ({ node }) => ({ order: { resume: `n${indexOf(node)}` } })),
+  partition: act({ replicas: list(replica), nodes: optional(list(node)) }, ({ replicas, nodes }) => ({
+    partition: Array.from(replicas).concat(Array.from(nodes ?? [], (/** @type {string | number} */ node) => `n${indexOf(node)}`)),
   })),
   heal: act({}, () => 'heal'),
   setBackfill: act({ on: oneOf(true, false) }, ({ on }) => ({ do: { set_backfill: on } })),
@@ -65,7 +67,7 @@ export const COMMANDS = {
   releaseJob: act({ job }, ({ job }) => ({ order: { release: job } })),
   cancelJob: act({ job }, ({ job }) => ({ order: { cancel: job } })),
   selectJob: act({ job }, ({ job }) => ({ select: { job } })),
-  selectNode: act({ node: index }, ({ node }) => ({ select: { node } })),
+  selectNode: act({ node }, ({ node }) => ({ select: { node: indexOf(node) } })),
   clearSelection: act({}, () => ({ select: null })),
   openTab: act({ tab: oneOf('charts', 'gantt', 'queue', 'queues', 'inference', 'raft', 'terminal', 'events', 'invariants', 'compare', 'now', 'automation', 'policy', 'script') }, ({ tab }) => ({ open_tab: tab })),
   colorBy: act({ by: oneOf('account', 'job', 'state', 'utilization', 'wait', 'term') }, ({ by }) => ({ colour_by: by === 'utilization' ? 'utilisation' : by })),
@@ -85,7 +87,7 @@ const FORMS = {
   setPolicy: act({ policy: text(200) }, ({ policy }) => ({ set_policy: policy })),
   getState: { rules: {}, line: () => 'state' },
   setState: { rules: { link: text(32_000) }, line: ({ link }) => `open ${link}` },
-  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')), displayScale: optional(number(1, 4)) }, line: () => 'state' },
+  setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')), displayScale: optional(number(1, 4)), colors: optional(text(2000)) }, line: () => 'state' },
 };
 
 export const TYPES = [...Object.keys(FORMS), 'command'];

@@ -3,7 +3,8 @@
 const THEMES = /** @type {const} */ (['auto', 'dark', 'light']);
 const CONTROLS = /** @type {const} */ (['full', 'minimal', 'none']);
 
-const query = new URLSearchParams(location.search);
+/** Some hosts drop the query when they redirect, so the element repeats it in the name of its frame. */
+export const query = new URLSearchParams(location.search || (window.top !== window && window.name.match(/^switchyard(\?[^#]*)/)?.[1]) || '');
 const embed = query.get('embed') === '1';
 /** @type {(() => void)[]} */
 const listeners = [];
@@ -14,6 +15,8 @@ export const options = {
   hero: window.top !== window && query.get('hero') === '1',
   theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
   controls: CONTROLS.find((word) => word === query.get('controls')) ?? (embed ? 'minimal' : 'full'),
+  /** The host's colors by role, such as `running:teal;surface:ivory`. */
+  colors: query.get('colors') ?? '',
   /** Whether the host is a slide deck. */
   slides: window.top !== window && query.get('slides') === '1',
   /** How much the host enlarges the frame with a CSS transform. */
@@ -22,9 +25,10 @@ export const options = {
 
 /**
  * Changes options while the page runs. A missing or unknown word leaves its option as it is.
- * @param {{ theme?: unknown, controls?: unknown, displayScale?: unknown }} changes
+ * @param {{ theme?: unknown, controls?: unknown, displayScale?: unknown, colors?: unknown }} changes
  */
-export function setOptions({ theme, controls, displayScale }) {
+export function setOptions({ theme, controls, displayScale, colors }) {
+  options.colors = String(colors ?? options.colors);
   options.displayScale = Number(displayScale ?? options.displayScale);
   options.theme = THEMES.find((word) => word === theme) ?? options.theme;
   options.controls = CONTROLS.find((word) => word === controls) ?? options.controls;

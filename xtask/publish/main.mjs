@@ -12,6 +12,7 @@ import { MINIMAL_ZIP, minimalFolder } from './minimal.mjs';
 import { withoutNames } from './names.mjs';
 import { addOfflineList, OFFLINE_LIST } from './offline.mjs';
 import { publishedPage } from './page.mjs';
+import { surviveMissingSlash } from './trailing-slash.mjs';
 import { zip } from './zip.mjs';
 
 const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11] [--quick]';
@@ -37,6 +38,8 @@ async function main() {
   files.set('licenses.txt', Buffer.from(notices.join('\n\n')));
   const installed = readFolder(join(CHECKOUT, 'assets/icons/installed'), 'icons/').set('app.webmanifest', readFileSync(join(CHECKOUT, 'web/app.webmanifest')));
   for (const [name, bytes] of installed) files.set(name, bytes);
+  files.set('index.webmanifest', Buffer.from(String(files.get('app.webmanifest')).replace('"start_url": "./', '$&index.html')));
+  await surviveMissingSlash(files);
   const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
   const minimal = minimalFolder(files);
   files.set(MINIMAL_ZIP, zip(minimal, 'switchyard'));

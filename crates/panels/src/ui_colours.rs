@@ -1,5 +1,7 @@
 //! Colors for panels, text and icons. Job and term colors are in `colours.rs`.
 
+use std::cell::Cell;
+
 use egui::{Color32, Theme};
 use switchyard_actions::accounts::{ADDED, INFERENCE};
 use switchyard_actions::intent::Palette;
@@ -8,9 +10,10 @@ use switchyard_view::captions::Tone;
 use crate::colours::{self, palette};
 
 /// A theme's UI colors.
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct UiColours {
     theme: Theme,
+    accounts: [u32; colours::ACCOUNTS],
     /// Behind the caption: the color that the scene fades to.
     pub backdrop: Color32,
     pub panel: Color32,
@@ -60,9 +63,15 @@ pub(crate) const GOLD: Color32 = rgb(palette::ACCENT.dark);
 static DARK: UiColours = themed(true);
 static LIGHT: UiColours = themed(false);
 
+thread_local! {
+    /// Both themes as the host page has changed them, with the dark one first.
+    static CURRENT: Cell<[&'static UiColours; 2]> = const { Cell::new([&DARK, &LIGHT]) };
+}
+
 const fn themed(is_dark: bool) -> UiColours {
     UiColours {
         theme: if is_dark { Theme::Dark } else { Theme::Light },
+        accounts: palette::ACCOUNTS,
         backdrop: rgb(palette::BACKGROUND.rgb(is_dark)),
         panel: rgb(palette::PANEL.rgb(is_dark)),
         panel_alt: rgb(palette::WELL.rgb(is_dark)),
@@ -101,15 +110,54 @@ pub(crate) fn ink_on(color: Color32) -> Color32 {
 
 impl UiColours {
     pub fn of_theme(theme: Theme) -> &'static UiColours {
-        match theme {
-            Theme::Dark => &DARK,
-            Theme::Light => &LIGHT,
+        CURRENT.get()[usize::from(theme == Theme::Light)]
+    }
+
+    /// Takes the colors of a host page, in the order of `web/shell/host-colors.mjs`. An empty list restores the defaults.
+    pub fn set_host_colors(theme: Theme, interface: &[u32], accounts: &[u32]) {
+        let mut both = [themed(true), themed(false)];
+        for colors in &mut both {
+            colors.accounts = accounts.try_into().unwrap_or(palette::ACCOUNTS);
         }
+        let UiColours {
+            backdrop,
+            panel,
+            panel_alt,
+            raised,
+            line,
+            line_strong,
+            text,
+            muted,
+            info,
+            ok,
+            warn,
+            bad,
+            leader_text,
+            ..
+        } = &mut both[usize::from(theme == Theme::Light)];
+        let fields = [
+            backdrop,
+            panel,
+            panel_alt,
+            raised,
+            line,
+            line_strong,
+            text,
+            muted,
+            info,
+            ok,
+            warn,
+            bad,
+            leader_text,
+        ];
+        fields.into_iter().zip(interface).for_each(|(field, hex)| *field = rgb(*hex));
+        // Panels hold static references. This costs about 200 bytes each time that the host changes its colors.
+        CURRENT.set(Box::leak(Box::new(both)).each_ref());
     }
 
     /// The colors of the current theme.
     pub fn of(ui: &egui::Ui) -> &'static UiColours {
-        if ui.visuals().dark_mode { &DARK } else { &LIGHT }
+        Self::of_theme(Theme::from_dark_mode(ui.visuals().dark_mode))
     }
 
     /// Like `of`, for use without a `Ui`.
@@ -134,7 +182,12 @@ impl UiColours {
         if number == INFERENCE || number == ADDED {
             return self.text;
         }
-        rgb(colours::jobs(palette)[usize::from(number) % colours::ACCOUNTS])
+        rgb(self.jobs(palette)[usize::from(number) % colours::ACCOUNTS])
+    }
+
+    /// A host page only changes the colors that tell jobs apart, and not those of a scale.
+    pub fn jobs(&self, palette: Palette) -> [u32; colours::ACCOUNTS] {
+        if palette == Palette::Kinds { self.accounts } else { colours::jobs(palette) }
     }
 
     pub fn term(&self, term: u64) -> Color32 {

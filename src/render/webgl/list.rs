@@ -64,7 +64,7 @@ impl List {
         let changes = arena.take_changes();
         let (gl, items, size) = (&gl.context, arena.items(), size_of::<T>());
         self.count = items.len() as i32;
-        if changes.is_empty() {
+        if changes.is_empty() && items.len() <= self.room {
             return;
         }
         gl.bind_buffer(Context::ARRAY_BUFFER, Some(&self.buffer));

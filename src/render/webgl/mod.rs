@@ -6,6 +6,8 @@ mod gl;
 mod list;
 mod panels;
 mod scene;
+mod surface;
+mod texture_copies;
 
 use bevy::prelude::*;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
@@ -14,6 +16,7 @@ use self::first_picture::{Painted, is_due};
 use self::gl::Gl;
 use self::panels::PanelPainter;
 use self::scene::ScenePainter;
+use self::texture_copies::TextureCopies;
 use super::quality::{Governor, Quality};
 use super::{Painting, Picture};
 use crate::browser::{Browser, Command};
@@ -25,8 +28,11 @@ use crate::redraw::{RedrawState, is_awake};
 /// The rendering context and the scene and panel renderers.
 struct Painters {
     gl: Gl,
-    scene: ScenePainter,
-    panels: PanelPainter,
+    /// Missing if the context was lost while they were being created.
+    renderers: Option<(ScenePainter, PanelPainter)>,
+    /// Which context they belong to.
+    context_number: u32,
+    textures: TextureCopies,
     governor: Governor,
     /// The level that a test or a benchmark has asked for.
     pinned: Option<Quality>,
@@ -37,7 +43,8 @@ pub(super) fn plugin(app: &mut App) {
     match open() {
         Ok(painters) => {
             app.insert_non_send(painters);
-            let systems = (paint.run_if(is_awake.or_else(is_due)), first_picture::count.run_if(is_due));
+            let systems =
+                (restore, paint.run_if(is_awake.or_else(is_due)), first_picture::count.run_if(is_due));
             app.add_systems(Last, systems.chain().in_set(Painting));
         }
         Err((kind, why)) => app.world().resource::<Browser>().run(Command::Fail { kind, detail: &why }),
@@ -47,14 +54,38 @@ pub(super) fn plugin(app: &mut App) {
 /// Creates the renderers. An error holds the name of the failure page and the reason.
 fn open() -> Result<Painters, (&'static str, String)> {
     let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
-    let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));
-    let (scene, panels) = painters().map_err(|why| ("start", why))?;
-    scene.warm_up(&gl);
+    let renderers = renderers(&gl).map_err(|why| ("start", why))?;
     let level = js_sys::Reflect::get(&js_sys::global(), &"switchyardQuality".into())
         .ok()
         .and_then(|level| level.as_f64());
     let pinned = level.and_then(|level| Quality::ALL.get(level as usize).copied());
-    Ok(Painters { gl, scene, panels, governor: Governor::default(), pinned })
+    let context_number = surface::context_number();
+    Ok(Painters { gl, renderers, context_number, textures: default(), governor: default(), pinned })
+}
+
+fn renderers(gl: &Gl) -> Result<Option<(ScenePainter, PanelPainter)>, String> {
+    match ScenePainter::new(gl).and_then(|scene| Ok((scene, PanelPainter::new(gl)?))) {
+        Ok((scene, panels)) => {
+            scene.warm_up(gl);
+            Ok(Some((scene, panels)))
+        }
+        Err(_) if gl.context.is_context_lost() => Ok(None),
+        Err(why) => Err(why),
+    }
+}
+
+/// A restored context is empty, so it needs new renderers. Until then, the browser ignores the old ones.
+fn restore(mut painters: NonSendMut<Painters>, mut redraw: ResMut<RedrawState>, browser: Res<Browser>) {
+    let number = surface::context_number();
+    if std::mem::replace(&mut painters.context_number, number) == number {
+        return;
+    }
+    painters.renderers = renderers(&painters.gl).unwrap_or_else(|why| {
+        browser.run(Command::Fail { kind: "context-lost", detail: &why });
+        None
+    });
+    painters.textures.are_needed = true;
+    redraw.wake();
 }
 
 fn paint(
@@ -66,7 +97,14 @@ fn paint(
     window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
-    let Painters { gl, scene, panels: panel_painter, governor, pinned } = painters.into_inner();
+    let Painters { gl, renderers, textures, governor, pinned, .. } = painters.into_inner();
+    for (mut output, _) in &mut panels {
+        textures.follow(&mut output.textures_delta);
+        if renderers.is_none() {
+            output.textures_delta.clear();
+        }
+    }
+    let Some((scene, panel_painter)) = renderers else { return };
     // A still picture has no frame rate to keep up.
     let quality = pinned.unwrap_or_else(|| {
         if redraw.is_moving() && studio.is_none() {
@@ -76,14 +114,17 @@ fn paint(
             Quality::Full
         }
     });
-    let share = (quality.density() / window.resolution.base_scale_factor()).min(1.0);
-    let wanted = studio
-        .as_ref()
-        .map_or((window.physical_size().as_vec2() * share).round().as_uvec2(), |studio| studio.pixels());
+    let wanted = studio.as_ref().map_or(window.physical_size(), |studio| studio.pixels());
     // The window doesn't know its size at first, and resizing the canvas is slow.
     let size = if painted.is_shown() { gl.fit(wanted) } else { gl.size() };
-    if painted.is_shown() && !studio.is_some_and(|studio| studio.is_settling()) {
-        scene.paint(gl, &mut picture, &sight, size, quality);
+    if painted.is_shown() && !studio.as_ref().is_some_and(|studio| studio.is_settling()) {
+        // Only the scene loses pixels, so that text stays sharp and the canvas keeps its size.
+        let density = window.resolution.base_scale_factor() * size.x as f32 / wanted.x.max(1) as f32;
+        let share = if studio.is_some() { 1.0 } else { (quality.density() / density).min(1.0) };
+        let scene_size = (size.as_vec2() * share).ceil().as_uvec2();
+        surface::begin_scene(scene_size.x, scene_size.y);
+        scene.paint(gl, &mut picture, &sight, scene_size, quality);
+        surface::end_scene(quality as u8);
     }
     for (mut output, settings) in &mut panels {
         panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);

@@ -10,7 +10,13 @@ const PATIENCE_MS = 3000;
 /** The server comes first, so that nobody is stuck on an old build. @param {Request} request @param {string} name */
 export async function answerPage(request, name) {
   const saved = await readNewest(name).catch(() => undefined);
-  return saved ? orSaved(fetch(request), saved) : fetch(request);
+  return saved ? orSaved(fetch(request).then(confirmRedirect), saved) : fetch(request);
+}
+
+/** A redirect that drops the trailing slash leads out of the worker's scope, and may be cached. Offline, this rejects. @param {Response} page */
+async function confirmRedirect(page) {
+  if (page.type === 'opaqueredirect') await fetch('offline.json', { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
+  return page;
 }
 
 /** A page gets the files of its own build. @param {Request} request @param {string} name @param {string} client */

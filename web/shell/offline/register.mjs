@@ -7,6 +7,8 @@ import { FOLDER, read, removeAll } from './store.mjs';
 
 /** Lets a link's lab, and whatever that needs, download first. */
 const DELAY_MS = 2000;
+/** Firefox stops a service worker that has had no event for a minute, even during a download. */
+const REPEAT_MS = 20_000;
 
 const { dataset } = document.documentElement;
 /** Only the published page names its build. */
@@ -52,18 +54,37 @@ async function prepare() {
   /** @type {import('./types.js').List} */
   const list = await response.json();
   if (list.build !== build) throw new Error('offline.json is from another build');
+  // Some hosts serve only the folder's URL and some only index.html, so the installed app starts at the one that works here.
+  const manifest = location.pathname.endsWith('/index.html') ? 'index.webmanifest' : 'app.webmanifest';
   // Without credentials, a site behind a login would refuse the manifest.
-  document.head.append(make('link', { rel: 'manifest', href: 'app.webmanifest', crossOrigin: 'use-credentials' }), make('link', { rel: 'apple-touch-icon', href: 'icons/maskable.png' }));
+  document.head.append(make('link', { rel: 'manifest', href: manifest, crossOrigin: 'use-credentials' }), make('link', { rel: 'apple-touch-icon', href: 'icons/maskable.png' }));
   if (savesData) return 'off';
 
   const registration = await navigator.serviceWorker.register('service-worker.js');
   const modules = new Map();
   for (const [path, blob] of downloads) modules.set(path, await blob);
-  const { port1, port2 } = new MessageChannel();
-  (await activeWorker(registration)).postMessage({ ...list, modules }, [port2]);
-  const { data: problem } = await new Promise((resolve) => { port1.onmessage = resolve; });
+  const problem = await orderSave(await activeWorker(registration), { ...list, modules });
   if (problem) throw problem;
   return 'ready';
+}
+
+/**
+ * Repeating the order keeps the worker alive, or has it resume if it was stopped anyway.
+ * @param {ServiceWorker} worker
+ * @param {import('./types.js').Order} order
+ */
+function orderSave(worker, order) {
+  let timer = 0;
+  return new Promise((resolve) => {
+    const send = () => {
+      if (worker.state === 'redundant') return resolve('The service worker was replaced');
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => resolve(data);
+      worker.postMessage(order, [port2]);
+    };
+    timer = window.setInterval(send, REPEAT_MS);
+    send();
+  }).finally(() => clearInterval(timer));
 }
 
 /** `serviceWorker.ready` could give the worker of a site around this folder. @param {ServiceWorkerRegistration} registration */

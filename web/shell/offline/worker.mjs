@@ -12,7 +12,9 @@ const SAVED_PAGES = [APP, 'essay/index.html'];
 
 const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
 /** Tabs take turns, so that a file is downloaded once. */
-let saving = Promise.resolve();
+let saving = Promise.resolve('');
+/** The outcome of each tab's order, since a tab repeats it while it waits. @type {Map<string, Promise<string>>} */
+const outcomes = new Map();
 
 scope.addEventListener('install', () => scope.skipWaiting());
 
@@ -26,8 +28,13 @@ scope.addEventListener('fetch', (event) => {
 
 scope.addEventListener('message', (event) => {
   const { data, source, ports: [port] } = event;
-  saving = saving.then(() => saveFor(source.id, data)).then(() => port.postMessage(''), (error) => port.postMessage(String(error)));
-  event.waitUntil(saving);
+  let outcome = outcomes.get(source.id);
+  if (!outcome) {
+    saving = saving.then(() => saveFor(source.id, data)).then(() => '', String).finally(() => outcomes.delete(source.id));
+    outcome = saving;
+    outcomes.set(source.id, outcome);
+  }
+  event.waitUntil(outcome.then((problem) => port.postMessage(problem)));
 });
 
 /** @param {FetchEvent} event @param {string} name */

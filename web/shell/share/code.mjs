@@ -17,8 +17,8 @@ export const FORMATS = {
 
 /** @param {Embed} embed */
 function html({ page, attributes, colors }) {
-  const style = prefixed('--switchyard-', colors).map((pair) => pair.join(': ')).join('; ');
-  return `<script ${source(page)}></script>\n<switch-yard ${markup({ ...attributes, ...(style && { style }) }).join(' ')}></switch-yard>`;
+  const style = styleOf(attributes, colors).map((pair) => pair.join(': ')).join('; ');
+  return `<script ${source(page)}></script>\n<switch-yard ${markup({ ...attributes, style }).join(' ')}></switch-yard>`;
 }
 
 /** @param {Embed} embed */
@@ -29,16 +29,28 @@ function hugo({ attributes, colors }) {
 
 /** React 19 loads an async script once, however many components render it. @param {Embed} embed */
 function react({ page, attributes, colors }) {
-  const style = prefixed('--switchyard-', colors).map(([name, color]) => `  '${name}': '${color}',`);
-  const props = [...markup(attributes), ...(style.length > 0 ? ['style={{', ...style, '}}'] : [])];
+  const style = styleOf(attributes, colors).map(([name, value]) => `  ${name.startsWith('--') ? `'${name}'` : name.replace('aspect-ratio', 'aspectRatio')}: '${value}',`);
+  const props = [...markup(attributes), 'style={{', ...style, '}}'];
   return ['<>', `  <script async ${source(page)} />`, '  <switch-yard', ...props.map((line) => `    ${line}`), '  />', '</>'].join('\n');
 }
 
 /** The frame sets the height. @param {Embed} embed */
 function frameUrl({ page, attributes: { height, ...attributes }, colors }) {
   const { figure, state, ...options } = attributes;
-  if (!figure) return `${page}?${new URLSearchParams({ embed: '1', ...options })}#${state}`;
+  const palette = Object.entries(colors).map((pair) => pair.join(':')).join(';');
+  if (!figure) return `${page}?${new URLSearchParams({ embed: '1', ...options, ...(palette && { colors: palette }) })}#${state}`;
   return `${new URL('figure/index.html', page)}#${new URLSearchParams([...Object.entries(attributes), ...prefixed('color-', colors)])}`;
+}
+
+/**
+ * The size holds the element's place if the script arrives late, so that the page doesn't shift.
+ * @param {Embed['attributes']} attributes
+ * @param {Embed['colors']} colors
+ */
+function styleOf(attributes, colors) {
+  const tallest = /(^|&)(lab|incident)=/.test(attributes.state) ? 640 : 520;
+  const height = attributes.height ? `${attributes.height}px` : `clamp(360px, 95svh, ${tallest}px)`;
+  return [['display', 'block'], 'hero' in attributes ? ['aspect-ratio', '4/3'] : ['height', height], ...prefixed('--switchyard-', colors)];
 }
 
 /** @param {string} page */

@@ -4,13 +4,13 @@ import { PALETTE } from '../../figure/style.js';
 import { make } from '../make.mjs';
 import { linkTo } from '../public-address.mjs';
 import { FORMATS } from './code.mjs';
-import { kindsFor } from './kinds.mjs';
+import { downloadOf, kindsFor, RACKS } from './kinds.mjs';
 import { paintPreview, showPreview } from './preview.mjs';
 import { choice, copyField } from './widgets.mjs';
 
 /** On a light and a dark page. @type {Record<string, string[]>} */
 const DEFAULTS = { ...PALETTE, surface: ['#ffffff', '#121a28'] };
-/** As in web/embed/colors.js. A hero derives missing ones from the first, so its code has all three or none. */
+/** As in web/embed/colors.js. A 3D scene derives missing ones from the first, so its code has all three or none. */
 const HERO_JOBS = { running: '#8160dc', reserved: '#429cec', yours: '#e567ad' };
 
 /** The author's colors by role, kept for the next dialog. @type {Map<string, string>} */
@@ -26,6 +26,7 @@ export function embedPanel(fragment) {
   const reset = make('button', { ariaLabel: 'Reset colors', onclick() { picked.clear(); update(); } }, 'Reset');
   const palette = make('div', {}, make('h2', {}, 'Colors'), reset, swatches);
   const preview = make('div', { className: 'preview', role: 'group', ariaLabel: 'Preview' });
+  const download = make('p', { className: 'fine' });
   const { field, status, copy } = copyField();
   field.ariaLabel = 'Embed code';
 
@@ -35,7 +36,7 @@ export function embedPanel(fragment) {
       const input = make('input', { type: 'color', name, oninput() { picked.set(name, input.value); update(); } });
       return make('label', {}, input, label);
     }));
-    palette.hidden = !swatches.firstChild;
+    download.textContent = downloadOf(attributes);
     // A hero takes its colors and background from the page, which a plain frame can't see.
     format.offer((name) => !FORMATS[name].isFrame || !('hero' in attributes));
     showPreview(preview, attributes);
@@ -46,8 +47,9 @@ export function embedPanel(fragment) {
     const { attributes, colors: roles } = kinds[kind.selectedIndex];
     const chosen = [...picked].filter(([role]) => role in roles);
     /** @type {Record<string, string>} */
-    const swatch = { ...('hero' in attributes && HERO_JOBS), ...Object.fromEntries(chosen) };
-    const colors = chosen.length > 0 ? swatch : {};
+    const swatch = { ...(!attributes.figure && HERO_JOBS), ...('hero' in attributes && { surface: RACKS }), ...Object.fromEntries(chosen) };
+    const hasJobs = !attributes.figure && chosen.some(([role]) => role in HERO_JOBS);
+    const colors = { ...(hasJobs && HERO_JOBS), ...Object.fromEntries(chosen) };
     const fixed = theme.value || undefined;
     const shown = fixed ?? document.documentElement.dataset.theme ?? 'dark';
     for (const input of swatches.querySelectorAll('input')) input.value = swatch[input.name] ?? DEFAULTS[input.name][Number(shown === 'dark')];
@@ -62,6 +64,6 @@ export function embedPanel(fragment) {
   const element = make('div', { className: 'embed' },
     make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
     preview,
-    make('div', { className: 'code' }, make('h2', {}, 'Code'), format.element, field, buttons, status));
+    make('div', { className: 'code' }, make('h2', {}, 'Code'), format.element, field, download, buttons, status));
   return { element, update };
 }

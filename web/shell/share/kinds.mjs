@@ -7,14 +7,25 @@ const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open|cam)=/;
 
 /** @typedef {{ name: string, attributes: Record<string, string>, colors: Record<string, string> }} Kind `colors` has the label of each role. */
 
-const HERO = { running: 'Jobs 1', reserved: 'Jobs 2', yours: 'Jobs 3', surface: 'Racks' };
+/** A hero only takes the hue of this color, so its swatch starts out as dark as the racks. */
+export const RACKS = '#2b2b2b';
+
+const JOBS = { running: 'Jobs 1', reserved: 'Jobs 2', yours: 'Jobs 3' };
+const HERO = { ...JOBS, surface: 'Rack tint' };
 const CARD = { surface: 'Background' };
+
+/** What an embed costs its readers, with gzip. @param {Kind['attributes']} attributes */
+export function downloadOf(attributes) {
+  if (attributes.figure) return 'Readers download about 5 MB as the figure nears the screen. Figures with a list of jobs use a separate download of about 2 MB.';
+  if (!('hero' in attributes)) return 'Readers download about 6 MB when they press Start.';
+  return `Readers download ${attributes.state ? 'up to 6' : 'about 3'} MB after your page has loaded.`;
+}
 
 /** @param {string} state the fragment of the run's link @returns {Kind[]} */
 export function kindsFor(state) {
   /** @type {Kind[]} */
   const always = [
-    { name: '3D cluster', attributes: { state }, colors: {} },
+    { name: '3D cluster', attributes: { state }, colors: { ...JOBS, ...CARD } },
     { name: 'Hero for a front page', attributes: { hero: '' }, colors: HERO },
   ];
   // Only the app can ask its reader for files, or show a very large cluster.
@@ -25,7 +36,7 @@ export function kindsFor(state) {
     { name: 'Hero of this run', attributes: { hero: '', state: state.split('&').filter((pair) => !NOT_FOR_HERO.test(pair)).join('&') }, colors: HERO },
     { name: 'Light figure: nodes', attributes: { figure: 'nodes', height: '520', state }, colors: { running: 'Running', failed: 'Failed', ...CARD } },
     { name: 'Light figure: Gantt chart', attributes: { figure: 'gantt', height: '520', state }, colors: { running: 'Running', reserved: 'Reserved', backfilled: 'Backfilled', ...CARD } },
-    { name: 'Light figure: pending jobs', attributes: { figure: 'chart', state }, colors: { backfilled: 'Line', ...CARD } },
-    { name: 'Light figure: Raft logs', attributes: { figure: 'raft', state }, colors: { running: 'Entries', leader: 'Leader', ...CARD } },
+    { name: 'Light figure: pending jobs', attributes: { figure: 'chart', height: '420', state }, colors: { backfilled: 'Line', ...CARD } },
+    { name: 'Light figure: Raft logs', attributes: { figure: 'raft', height: '420', state }, colors: { running: 'Entries', leader: 'Leader', ...CARD } },
   ];
 }

@@ -2,6 +2,7 @@
 
 import { element, find } from '../elements.mjs';
 import { paintText } from '../text/paint.mjs';
+import { isContextLost } from '../webgl.mjs';
 
 /** @typedef {{ width: number, height: number, is_transparent: boolean, has_captions: boolean, frame_ms: number }} Settings */
 
@@ -39,6 +40,7 @@ export async function drawFrames(canvas, settings, { count, signal, take }) {
         signal.onabort = () => reject(signal.reason);
         send('frame');
       });
+      if (isContextLost()) throw new Error('The browser lost its connection to the graphics card. Try again, or choose a smaller size.');
       context.resetTransform();
       context.clearRect(0, 0, width, height);
       context.drawImage(source, 0, 0);

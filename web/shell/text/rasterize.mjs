@@ -1,5 +1,7 @@
 // Draws text that the app's own fonts don't cover. See crates/panels/src/system_text.rs.
 
+import { canReadPixels } from '../../figure/pixels.js';
+import { notify } from '../notice.mjs';
 import { directionOf } from './direction.mjs';
 
 /**
@@ -21,6 +23,8 @@ const WORDS = /\n|[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}][\p{M}\p{
 /** No line of the page has room for more characters. */
 const LONGEST_LINE = 600;
 
+let hasWarned = false;
+
 /**
  * Returns RGBA pixels.
  * @param {string} json a {@link TextImage}
@@ -30,7 +34,11 @@ export function rasterize(json) {
   const image = JSON.parse(json);
   const [width, height] = image.pixels;
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true });
-  if (!context) return new Uint8Array(4 * width * height);
+  if (!context || !canReadPixels()) {
+    if (!hasWarned) notify('Names in some alphabets are hidden by your browser’s fingerprinting protection. To see them, allow canvas access for this site and reload.');
+    hasWarned = true;
+    return new Uint8Array(4 * width * height);
+  }
   const family = image.is_monospace ? '"Switchyard Mono", monospace' : '"Switchyard Sans Condensed", system-ui, sans-serif';
   context.font = `${image.weight} ${image.size * image.scale}px ${family}`;
   context.fillStyle = image.color;

@@ -119,6 +119,10 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         // Its neighbors are partly in view, even on a phone.
         return bounds_of(scene, thing).map(|own| Bounds { size: own.size.with_x(2.9), ..own });
     }
+    if thing == Thing::Signal {
+        // The front half of the queue fills the picture beside it. The height leaves less empty floor below.
+        return Some(Bounds { pose: Lane::of(scene).pose(1.0), size: Vec3::new(2.6, 1.5, 0.5) });
+    }
     let Thing::Job(job) = thing else { return bounds_of(scene, thing) };
     let around = |slots: Vec<Bounds>| {
         let reach = slots.iter().map(|slot| (slot.pose.at, slot.pose.at + slot.size * slot.pose.scale));
