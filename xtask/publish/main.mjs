@@ -39,7 +39,7 @@ async function main() {
   const installed = readFolder(join(CHECKOUT, 'assets/icons/installed'), 'icons/').set('app.webmanifest', readFileSync(join(CHECKOUT, 'web/app.webmanifest')));
   for (const [name, bytes] of installed) files.set(name, bytes);
   files.set('index.webmanifest', Buffer.from(String(files.get('app.webmanifest')).replace('"start_url": "./', '$&index.html')));
-  await surviveMissingSlash(files);
+  surviveMissingSlash(files);
   const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
   const minimal = minimalFolder(files);
   files.set(MINIMAL_ZIP, zip(minimal, 'switchyard'));

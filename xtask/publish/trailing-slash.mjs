@@ -1,31 +1,32 @@
 // Some hosts serve `folder/index.html` as `folder`, where all of its relative URLs point one level too high.
 
-import { transform } from 'esbuild';
-
 /**
- * Runs in a page whose style sheet has failed to load. It can't be a file, since the page finds none, and it can't redirect, since
- * the host may redirect back. Unlike an inline script, a handler that never runs isn't a problem for a content security policy.
+ * Corrects the address of a page whose style sheet has failed, and loads its files again. It must be inline, since such a page
+ * finds no file, and it can't redirect, since the host may redirect back. Avoid changing it: hosts list its hash in their
+ * content security policies, as docs/embed/hosting.md does.
  */
 function restoreSlash() {
   if (/(\/|\/index|\.html)$/.test(location.pathname)) return;
-  // In a handler, a bare name would be a method of the element.
-  window.addEventListener('load', async () => {
+  let hasFailed = false;
+  addEventListener('error', ({ target }) => { hasFailed ||= Object(target).rel === 'stylesheet'; }, true);
+  addEventListener('load', async () => {
+    if (!hasFailed) return;
     history.replaceState(history.state, '', `${location.pathname}/${location.search}${location.hash}`);
-    const reload = (/** @type {string} */ selector) => [...document.querySelectorAll(selector)].map((old) => new Promise((done) => {
-      const copy = document.createElement(old.localName);
-      for (const { name, value } of old.attributes) copy.setAttribute(name, value);
-      old.replaceWith(Object.assign(copy, { async: false, onload: done, onerror: done }));
-    }));
-    await Promise.all(reload('link[rel=stylesheet]'));
-    reload('script[src], img, link[rel~=icon]');
+    for (const selector of ['link[rel=stylesheet]', 'script[src], img, link[rel~=icon]']) {
+      await Promise.all([...document.querySelectorAll(selector)].map((old) => new Promise((done) => {
+        const copy = document.createElement(old.localName);
+        for (const { name, value } of old.attributes) copy.setAttribute(name, value);
+        old.replaceWith(Object.assign(copy, { async: false, onload: done, onerror: done }));
+      })));
+    }
   });
 }
 
+const INLINE_SCRIPT = `(${restoreSlash})()`.replace(/\s+/g, ' ');
+
 /** @param {import('./files.mjs').Files} files */
-export async function surviveMissingSlash(files) {
-  const { code } = await transform(`(${restoreSlash})()`, { minify: true });
-  const handler = code.trim().replace(/[&"<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+export function surviveMissingSlash(files) {
   for (const [name, html] of files) {
-    if (/(^|\/)index\.html$/.test(name)) files.set(name, Buffer.from(String(html).replace(/<link rel="stylesheet" href=".*?"/, (link) => `${link} onerror="${handler}"`)));
+    if (/(^|\/)index\.html$/.test(name)) files.set(name, Buffer.from(String(html).replace('<link rel="stylesheet"', (link) => `<script>${INLINE_SCRIPT}</script>${link}`)));
   }
 }
