@@ -9,6 +9,8 @@ pub(crate) const SLOW_FRAME_SECS: f64 = 0.04;
 const SAMPLE_SECS: f64 = 1.0;
 /// A single long frame may be a hidden tab or a download, so it fills no more of a sample than this.
 const LONGEST_SECS: f64 = 0.2;
+/// Slower frames are never taken for a cap, so one noisy trial can't leave a very slow device at full quality.
+const SLOWEST_CAP_SECS: f64 = 0.11;
 /// Two frame times differ if one is this many times the other.
 const NOTICEABLE: f64 = 1.15;
 /// The next higher level is tried after this many samples. Each setback doubles the wait, up to `MAX_SETBACKS` times.
@@ -88,14 +90,19 @@ impl Governor {
         if frame_secs < 0.6 * self.capped_secs {
             self.capped_secs = 0.0;
         }
-        let is_slow = !is_busy && frame_secs > SLOW_FRAME_SECS.max(NOTICEABLE * self.capped_secs);
+        let is_slow =
+            !is_busy && frame_secs > SLOW_FRAME_SECS.max(SLOWEST_CAP_SECS.min(NOTICEABLE * self.capped_secs));
         self.waited = self.waited.saturating_add(1);
         match self.trial.take() {
-            Some(Trial::Lowest(before)) if NOTICEABLE * frame_secs < before => self.lower_from(Quality::Full),
+            Some(Trial::Lowest(before)) if NOTICEABLE * frame_secs < before || before > SLOWEST_CAP_SECS => {
+                self.lower_from(Quality::Full);
+            }
             Some(Trial::Lowest(before)) => {
                 (self.quality, self.capped_secs) = (Quality::Full, before.max(frame_secs));
             }
-            Some(Trial::Higher(before)) if is_slow && frame_secs > NOTICEABLE * before => {
+            Some(Trial::Higher(before))
+                if is_slow && frame_secs > SLOWEST_CAP_SECS.min(NOTICEABLE * before) =>
+            {
                 self.lower_from(self.quality);
             }
             Some(Trial::Higher(before)) => {
@@ -173,6 +180,12 @@ mod tests {
             let spent = play(&mut Governor::default(), [1.0 / hz; 5], 600.0);
             assert!(spent[Quality::Full as usize] > 598.5, "{hz} Hz: {spent:?}");
         }
+    }
+
+    #[test]
+    fn a_few_frames_per_second_are_never_taken_for_a_cap() {
+        let spent = play(&mut Governor::default(), [0.3; 5], 600.0);
+        assert!(spent[Quality::Lowest as usize] > 570.0, "{spent:?}");
     }
 
     #[test]
