@@ -1,5 +1,7 @@
 //! Present: pauses after an action and moves the run from slide to slide, with buttons or a clicker's keys.
 
+mod resume;
+
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
@@ -47,6 +49,8 @@ struct Talk {
     /// A demonstration's actions are undone at its end, so that the next one starts with a healthy cluster.
     undoes: bool,
     demonstration: Option<usize>,
+    /// The index of the current slide.
+    slide: usize,
 }
 
 impl Presenter {
@@ -85,6 +89,7 @@ impl Presenter {
             speed: simulation.playback.speed,
             undoes,
             demonstration: self.starting,
+            slide: 0,
         });
     }
 
@@ -113,6 +118,7 @@ impl Presenter {
             self.finish(simulation);
             return Ok(());
         }
+        talk.slide = talk.slide.saturating_add_signed(by);
         if let Some(command) = &talk.slides.current().command {
             simulation.apply_once(talk.slides.current().at, command)?;
         }
@@ -134,6 +140,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Presenter>();
     app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
     app.add_systems(PreUpdate, update_mode);
+    app.add_systems(Update, resume::keep_slide.in_set(AppSystems::Direct).before(steer));
     app.add_systems(OnEnter(Presenting::On), close_details);
     app.add_systems(OnExit(Presenting::On), end_talk);
     app.add_systems(

@@ -39,6 +39,14 @@ impl From<String> for LoadError {
     }
 }
 
+/// What a visitor can leave and resume.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Saved {
+    Lab,
+    Incident,
+    Demonstration,
+}
+
 /// What the app needs from a browser. Everything that returns no result is a [`Command`].
 pub(crate) trait Platform: Send + Sync {
     fn run(&self, command: Command<'_>);
@@ -67,6 +75,8 @@ pub(crate) trait Platform: Send + Sync {
 
     /// The names of the labs that are `started` or `done`, separated by spaces.
     fn labs(&self, stage: &str) -> String;
+    /// The text of the last [`Command::SavePlace`], or an empty string.
+    fn saved_place(&self, kind: Saved, name: &str) -> String;
     /// Whether the visitor has selected some of the caption's text.
     fn is_caption_selected(&self) -> bool;
     /// Draws text with the system's fonts, and returns its RGBA pixels.
@@ -173,6 +183,12 @@ pub(crate) enum Command<'a> {
     MarkLab {
         name: &'a str,
         stage: &'a str,
+    },
+    /// Stores where the visitor is. An empty text forgets it.
+    SavePlace {
+        kind: Saved,
+        name: &'a str,
+        text: &'a str,
     },
     ResetProgress,
     OpenAssignDialog,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::LabIntent;
+use switchyard_actions::intent::{FullPage, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_inputs::input_file::InputFile;
@@ -12,10 +12,11 @@ use switchyard_lessons::lab::Lab;
 use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
-use crate::browser::{Browser, Command};
+use crate::browser::{Browser, Command, Saved};
 use crate::camera::LookAt;
 use crate::driver::{Playback, Simulation, StartRun};
 use crate::link::Opener;
+use crate::panels::Page;
 use crate::redraw::RedrawState;
 
 /// Opens an incident through its link.
@@ -29,7 +30,7 @@ fn fresh_number(browser: &Browser) -> u64 {
 }
 
 pub(super) fn take_input(
-    browser: Res<Browser>,
+    (browser, page): (Res<Browser>, Res<Page>),
     mut dropped: MessageReader<DroppedLab>,
     mut messages: MessageReader<LabMessage>,
     mut labs: ResMut<Labs>,
@@ -66,12 +67,21 @@ pub(super) fn take_input(
     }
     let labs = &mut *labs;
     for message in messages.read() {
+        labs.is_confirming =
+            matches!(message, LabMessage::Restart) && !labs.is_confirming && labs.must_confirm_restart();
         match (message, &mut labs.current) {
             (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
             (LabMessage::Intent(LabIntent::CloseList), _) => {
                 (labs.wants_list, labs.wanted) = (Some(false), None);
             }
-            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
+            (LabMessage::Intent(LabIntent::Open(name)), _) => {
+                // Only Learn resumes a lab. A script that opens one expects its first step.
+                let place = browser.saved_place(Saved::Lab, name);
+                let resumes = page.0.full_page.is_some_and(FullPage::lists_labs) && !place.is_empty();
+                if !resumes || opener.open(&place).is_err() {
+                    labs.open(name);
+                }
+            }
             (LabMessage::Intent(LabIntent::ResetProgress), _) => {
                 browser.run(Command::ResetProgress);
                 labs.load_progress();
@@ -103,7 +113,7 @@ pub(super) fn take_input(
             {
                 crate::link::share_round(&browser, base, &current.session);
             }
-            (LabMessage::Restart, _) if opener.restart_figure() => {}
+            (LabMessage::Restart, _) if labs.is_confirming || opener.restart_figure() => {}
             (LabMessage::Restart, Some(current)) => {
                 let (name, session) = (current.name.clone(), current.session.again());
                 labs.play(name, session);
@@ -117,6 +127,8 @@ pub(super) fn take_input(
                 investigation.press(intent, simulation.world(), &mut labs.incidents.score);
             }
             (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
+                let name = &investigation.case.ticket.to_string();
+                browser.run(Command::SavePlace { kind: Saved::Incident, name, text: "" });
                 open_incident(&mut opener, investigation.case.ticket);
             }
             _ => {}

@@ -2,6 +2,7 @@
 
 pub(crate) mod fetch;
 mod input;
+mod resume;
 
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ use switchyard_view::embed::Controls;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
-use crate::browser::{Browser, Command, Download, LoadError};
+use crate::browser::{Browser, Command, Download, LoadError, Saved};
 use crate::driver::{Notice, Simulation, StartRun};
 use crate::intents::IntentMessage;
 use crate::modes::{Lesson, SwitchState};
@@ -67,6 +68,8 @@ pub(crate) struct Labs {
     problem: Option<String>,
     /// Whether screen readers have been told the problem.
     is_problem_told: bool,
+    /// Whether the visitor is being asked to confirm a restart.
+    is_confirming: bool,
     last: Option<(Base, Arc<Lab>)>,
     /// The path of the lab file that a link is waiting for.
     link_path: Option<String>,
@@ -95,6 +98,7 @@ impl FromWorld for Labs {
             wanted: None,
             problem: None,
             is_problem_told: false,
+            is_confirming: false,
             last: None,
             link_path: None,
             for_link: None,
@@ -155,7 +159,7 @@ impl Labs {
         let name =
             if let Some((Base::Lab(name), _)) = &lab { base_name(name) } else { "from the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
-        self.investigation = None;
+        (self.investigation, self.is_confirming) = (None, false);
         (self.last, self.wanted) = (lab.or(self.last.take()), None);
         if self.current.is_some() && self.list.0.is_empty() {
             self.fetch([LIST]);
@@ -163,8 +167,11 @@ impl Labs {
     }
 
     /// Starts investigating a case that a link has opened.
-    pub(crate) fn investigate(&mut self, case: Arc<Case>, run: u64) {
-        self.investigation = Some((Investigation::new(case), run));
+    pub(crate) fn investigate(&mut self, case: Arc<Case>, simulation: &Simulation) {
+        let saved = self.browser.saved_place(Saved::Incident, &case.ticket.to_string());
+        let mut investigation = Investigation::new(case);
+        investigation.restore(&saved, simulation.world());
+        self.investigation = Some((investigation, simulation.run));
     }
 
     fn begin(&mut self, name: &str, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
@@ -177,7 +184,7 @@ impl Labs {
     }
 
     fn play(&mut self, name: String, session: Result<Session, String>) {
-        self.wanted = None;
+        (self.wanted, self.is_confirming) = (None, false);
         match session {
             Ok(session) => {
                 self.investigation = None;
@@ -263,6 +270,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
     app.add_systems(Update, (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(Update, (resume::save_lab, resume::save_incident).in_set(AppSystems::Publish));
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
 }
 
@@ -336,6 +344,7 @@ fn show(
         wanted,
         problem,
         is_problem_told,
+        is_confirming,
         ..
     } = &mut *labs;
     if let Some(problem) = problem
@@ -370,10 +379,14 @@ fn show(
         }
         view
     });
-    let view = view.or(investigation.as_ref().map(|(own, _)| match (page.0.open_tab(), page.0.controls) {
-        (Some(_), _) | (_, Controls::None) => own.details_view(simulation.world(), incidents),
-        _ => own.view(simulation.world()),
-    }));
+    let mut view =
+        view.or(investigation.as_ref().map(|(own, _)| match (page.0.open_tab(), page.0.controls) {
+            (Some(_), _) | (_, Controls::None) => own.details_view(simulation.world(), incidents),
+            _ => own.view(simulation.world()),
+        }));
+    if let Some(view) = view.as_mut().filter(|_| *is_confirming) {
+        view.ask_before_restart();
+    }
     commands.switch_to(match (&current, &investigation) {
         (Some(_), _) => Lesson::Lab,
         (None, Some(_)) => Lesson::Incident,

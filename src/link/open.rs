@@ -183,7 +183,7 @@ impl Opener {
         shown.move_to(&opening.link, self.has_entry);
         shown.take(opening, pending.lab);
         if let Some(case) = pending.case {
-            shown.labs.investigate(case, shown.simulation.run);
+            shown.labs.investigate(case, &shown.simulation);
         }
         self.browser.run(Command::ShowLinkError(""));
     }

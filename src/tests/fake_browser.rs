@@ -11,7 +11,7 @@ use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::{Module, Output, Server, json};
 
-use crate::browser::{Command, Download, LoadError, Platform, Timeout, WorkerPort};
+use crate::browser::{Command, Download, LoadError, Platform, Saved, Timeout, WorkerPort};
 
 type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
 
@@ -125,6 +125,10 @@ impl Platform for FakeBrowser {
 
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8> {
         vec![0; 4 * image.pixels[0] * image.pixels[1]]
+    }
+
+    fn saved_place(&self, _: Saved, _: &str) -> String {
+        String::new()
     }
 
     fn labs(&self, _: &str) -> String {

@@ -29,7 +29,7 @@ const queued = (visited, job) => pointIn(visited, `button[data-piece="${job - 1}
 test('a student delays job 2 with the mouse, fixes it with the keyboard, and shares a round', async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=backfill' });
   const { mouse } = visited.page;
-  await visited.press('Try the hands-on edition');
+  await visited.press('Try the latest edition');
   await visited.press('Be the scheduler');
   await reach(visited, 'backfill', 'place');
   for (const [job, minute, node, says] of /** @type {const} */ ([[3, 0, 3, /at 00:00 on n3 and n4/], [4, 20, 4, /Job 4 is too long for the gap/]])) {

@@ -113,7 +113,7 @@ test('each action links to its lab, even on a phone', async (t) => {
     await visited.act('same_start_again');
     await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
     await visited.act(action);
-    await visited.page.locator(`a[href="#v=1&lab=${lab}.2"]`).waitFor();
+    await visited.page.locator(`a[href^="#v=1&lab=${lab}."]`).waitFor();
   }
   await visited.tap(...await visited.locate('Try the lab'));
   await arrive(visited, 'Backfill', /lab=backfill/);

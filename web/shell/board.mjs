@@ -21,6 +21,9 @@ export function watchBoard() {
   addEventListener('keydown', undoByKey, true);
   board.addEventListener('pointerdown', onPointerDown);
   board.addEventListener('click', onClick);
+  board.addEventListener('input', ({ target }) => {
+    if (target instanceof HTMLInputElement && target.dataset.handle) send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
+  });
 }
 
 /** @param {unknown} intent */

@@ -1,5 +1,7 @@
-// Which labs the visitor has started and finished. A frame stores nothing on its host's behalf, so there the lists last as long as the page.
+// Which labs the visitor has started and finished, and where they left off.
+// A frame stores nothing on its host's behalf, so there the lists last as long as the page.
 
+import { assignmentIn } from './classroom/address.mjs';
 import { options } from './options.mjs';
 
 /** @typedef {'started' | 'done'} Stage */
@@ -27,6 +29,7 @@ export function markLab(name, stage) {
 export function resetProgress() {
   save('started', '');
   save('done', '');
+  savePlaces('lab', {});
 }
 
 /** @param {Stage} stage @param {string} list */
@@ -37,4 +40,40 @@ function save(stage, list) {
   } catch {
     // Storage is denied or full, so the list lasts as long as the page.
   }
+}
+
+/** @typedef {'lab' | 'incident' | 'demonstration'} Kind */
+
+/** A lab can be resumed on another day. The others only have to survive a reload. @param {Kind} kind */
+const storageFor = (kind) => (kind === 'lab' ? localStorage : sessionStorage);
+
+/** @param {Kind} kind @returns {Record<string, unknown>} */
+function places(kind) {
+  try {
+    return options.framed ? {} : { ...JSON.parse(storageFor(kind).getItem(`switchyard-places-${kind}`) ?? '{}') };
+  } catch {
+    // Storage is denied or damaged.
+    return {};
+  }
+}
+
+/** @param {Kind} kind @param {Record<string, unknown>} all */
+function savePlaces(kind, all) {
+  try {
+    if (!options.framed) storageFor(kind).setItem(`switchyard-places-${kind}`, JSON.stringify(all));
+  } catch {
+    // Storage is denied or full, so the visitor will start over.
+  }
+}
+
+/** Where the visitor left off, or an empty string. @param {Kind} kind @param {string} name */
+export function savedPlace(kind, name) {
+  const place = places(kind)[name];
+  // On a shared computer, someone else's moves must not end up in an assignment.
+  return typeof place === 'string' && !(kind === 'lab' && assignmentIn(location.hash)) ? place : '';
+}
+
+/** @param {Kind} kind @param {string} name @param {string} place empty to forget it */
+export function savePlace(kind, name, place) {
+  savePlaces(kind, { ...places(kind), [name]: place || undefined });
 }

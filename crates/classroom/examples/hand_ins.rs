@@ -19,12 +19,12 @@ const MAX_MOVES: usize = 60;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("usage: hand_ins FOLDER [--scripts]")?;
     let last =
-        if std::env::args().any(|word| word == "--scripts") { "own-scheduler" } else { "time-limits.2" };
+        if std::env::args().any(|word| word == "--scripts") { "own-scheduler.2" } else { "time-limits.3" };
     std::fs::create_dir_all(&folder)?;
     let mut replays = Replays::default();
     for student in 0..STUDENTS {
         let mut draws = stream(student, "student");
-        let labs = ["backfill.2", "leader-lost.2", "partition.2", last].map(|name| {
+        let labs = ["backfill.2", "leader-lost.2", "partition.3", last].map(|name| {
             let mut work = Work::default();
             for _ in 0..=draws.random_range(0..3) / 2 {
                 play(name, &mut work, &mut draws);
@@ -52,10 +52,14 @@ fn play(lab: &str, work: &mut Work, draws: &mut Stream) {
         for _ in 0..draws.random_range(1..8) {
             match view.board.as_ref().filter(|board| board.is_open).map(|board| &board.content) {
                 Some(BoardContent::Faults(_)) => page.send(&place_piece(draws.random_range(0..5), 1)),
-                Some(_) => page.send(&place_piece(draws.random_range(2..6), draws.random_range(1..30))),
-                None if view.sweep.is_some() => {
-                    page.send(&Adjustment::Slide(draws.random_range(0..6)).intent())
+                Some(BoardContent::Exercise(exercise)) => {
+                    let value = |index: usize| {
+                        exercise.handles.get(index).map_or(0, |_| 5 * draws.random_range(1..20))
+                    };
+                    page.send(&Adjustment::Run([0, 1].map(value)).intent())
+                        .send(&Adjustment::NextRound.intent())
                 }
+                Some(_) => page.send(&place_piece(draws.random_range(2..6), draws.random_range(1..30))),
                 None => break,
             };
         }

@@ -172,9 +172,12 @@ pub fn reported(incident: &Incident) -> (Arc<Case>, RunSource, World) {
 pub fn editions() -> Vec<String> {
     let list = crate::lab::LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
     let names = list.0.into_iter().flat_map(|entry| {
-        [entry.edition.map(|edition| format!("{}.{edition}", entry.name)), Some(entry.name)]
+        (1..=entry.edition.unwrap_or(1)).rev().map(move |edition| match edition {
+            1 => entry.name.clone(),
+            _ => format!("{}.{edition}", entry.name),
+        })
     });
-    names.flatten().collect()
+    names.collect()
 }
 
 /// Moves on a step's board. Together with leaving it as it is, they lead to each of its outcomes.
@@ -188,7 +191,7 @@ pub fn board_moves(view: &LabView) -> Vec<Vec<LabIntent>> {
         ("Raft leader election", _) => vec![on(&[0, 1, 2]), on(&[0, 1, 2, 3])],
         ("A leader in the minority", "cut") => vec![on(&[0, 1, 2, 3, 4, 5, 8, 9])],
         ("A leader in the minority", _) => vec![on(&[0, 1, 2, 3])],
-        ("Network partitions", _) => vec![on(&[2])],
+        ("Network partitions", "cut") => vec![on(&[2])],
         _ => Vec::new(),
     };
     ways.into_iter()

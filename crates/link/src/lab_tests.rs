@@ -1,7 +1,7 @@
 //! Tests that a link from any point in a lab opens the same card and run.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_actions::intent::{BoardIntent, LabIntent};
 use switchyard_lessons::testing::{Page, board_moves, editions, lab};
 
 use crate::tests::open;
@@ -78,6 +78,9 @@ fn share_after_every_move(name: &str) {
 fn change_settings(page: &mut Page, turn: usize) {
     for one in board_moves(&page.view()).pop().unwrap_or_default() {
         page.send(&one);
+    }
+    if page.view().buttons.first().is_some_and(|button| button.text == "Run it") {
+        page.send(&LabIntent::Board(BoardIntent::Drag(0, Some((40, 0))))).press("Run it");
     }
     if page.view().sweep.is_some() {
         page.send(&switchyard_lessons::lab::Adjustment::Slide(turn % 3).intent());

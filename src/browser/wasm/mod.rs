@@ -20,7 +20,7 @@ use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
 use tracing_wasm::WASMLayerConfigBuilder;
 
-use super::{Browser, Command, Download, Platform, Timeout, WorkerPort};
+use super::{Browser, Command, Download, Platform, Saved, Timeout, WorkerPort};
 
 /// Builds the app and runs it.
 pub(crate) fn run() {
@@ -74,6 +74,14 @@ fn document() -> Option<web_sys::Document> {
 /// The JavaScript around the canvas.
 struct Shell;
 
+const fn storage_name(kind: Saved) -> &'static str {
+    match kind {
+        Saved::Lab => "lab",
+        Saved::Incident => "incident",
+        Saved::Demonstration => "demonstration",
+    }
+}
+
 impl Platform for Shell {
     fn run(&self, command: Command<'_>) {
         match command {
@@ -108,6 +116,7 @@ impl Platform for Shell {
             Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
             Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),
+            Command::SavePlace { kind, name, text } => shell::save_place(storage_name(kind), name, text),
             Command::MarkLab { name, stage } => shell::mark_lab(name, stage),
             Command::ResetProgress => shell::reset_progress(),
             Command::OpenAssignDialog => shell::assign(),
@@ -181,6 +190,10 @@ impl Platform for Shell {
 
     fn show_opening(&self, kind: &str, text: &str, progress: f64, covers: bool) -> String {
         shell::show_opening(kind, text, progress, covers)
+    }
+
+    fn saved_place(&self, kind: Saved, name: &str) -> String {
+        shell::saved_place(storage_name(kind), name)
     }
 
     fn labs(&self, stage: &str) -> String {

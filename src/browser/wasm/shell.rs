@@ -57,6 +57,10 @@ extern "C" {
     pub(super) fn labs(stage: &str) -> String;
     #[wasm_bindgen(js_name = markLab)]
     pub(super) fn mark_lab(name: &str, stage: &str);
+    #[wasm_bindgen(js_name = savedPlace)]
+    pub(super) fn saved_place(kind: &str, name: &str) -> String;
+    #[wasm_bindgen(js_name = savePlace)]
+    pub(super) fn save_place(kind: &str, name: &str, text: &str);
     #[wasm_bindgen(js_name = resetProgress)]
     pub(super) fn reset_progress();
 }

@@ -122,8 +122,8 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
     await reach(visited, name, id).catch(async () => assert.fail(`${name} did not reach ${id}:\n${await visited.text()}`));
     // A sweep's results arrive over several frames.
     if (stepOf(id).diagram?.bars) await visited.untilText(/Climate \d+ min/, 'Diagram');
-    const { board, show_board: shownBoard, diagram = lab.diagram ?? 'scene' } = stepOf(id);
-    const seen = await visited.page.evaluate(inspect, { hasDiagram: !board && !shownBoard && diagram !== 'scene', isFigure });
+    const { board, exercise, show_board: shownBoard, diagram = lab.diagram ?? 'scene' } = stepOf(id);
+    const seen = await visited.page.evaluate(inspect, { hasDiagram: !board && !exercise && !shownBoard && diagram !== 'scene', isFigure });
     problems.push(...seen.problems.map((problem) => `${name}, ${id}: ${problem}`));
     return seen.texts;
   };

@@ -14,6 +14,9 @@ export const CAPTION = 'What is happening';
  */
 
 const SKIP = 'Skip the challenge';
+const ROUNDS = 'Play three rounds';
+/** @type {Move[]} */
+const PRACTICE = [['try', 'Run it'], ['try', 'Skip the practice']];
 
 /** @type {Record<string, Move[]>} */
 export const WAYS = {
@@ -24,16 +27,16 @@ export const WAYS = {
     ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
   ],
   'time-limits': [
-    ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Shorten it'], ['gap', 'Next'], ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'],
-    ['why', 'Test yourself'],
+    ...PRACTICE, ['rule', 'Next'], ['look', 'Next'], ['guess', 'Shorten it'], ['gap', 'Next'], ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'],
+    ['why', ROUNDS], ['rounds', SKIP],
   ],
   priorities: [
     ['look', 'Next'], ['guess', 'It goes up'], ['act', 'Favor small jobs'], ['see', 'Next', /77 min.+173 min/],
     ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Test yourself'],
   ],
   'fair-share': [
-    ['try', SKIP], ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
-    ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
+    ...PRACTICE, ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
+    ['see', ROUNDS, /30 min.+150 min/], ['rounds', SKIP], ['why', 'Test yourself'],
   ],
   'own-scheduler': [
     ['look', 'Next'], ['mean-wait', 'Skip the challenge'], ['starvation', 'Skip the challenge'], ['backfill', 'Skip the challenge'], ['why', 'Test yourself'],
@@ -55,7 +58,7 @@ export const WAYS = {
     ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Test yourself'],
   ],
   checkpoints: [
-    ['try', SKIP], ['look', 'Run 12 hours'], ['see', 'Next', /30 min: 65% useful work/, 'Diagram'], ['why', 'Test yourself'],
+    ...PRACTICE, ['rule', ROUNDS, /Save every 35 min/, 'Diagram'], ['rounds', SKIP],
   ],
   scale: [
     ['look', 'Next'], ['guess', 'A few months'], ['act', 'Run 24 hours'], ['see', 'Next', /interrupted 11 times/, CAPTION],
@@ -70,8 +73,8 @@ export const WAYS = {
     ['replay', 'Next', /A: Leader.+2 of 5: no quorum/, 'Diagram'], ['heal', 'Heal the network'], ['erased', 'Next'], ['why', 'Test yourself'],
   ],
   partition: [
-    ['look', 'Try to break it'], ['cut', 'Cut the link between A and Rack R1'], ['cut', 'Run the cluster'], ['twice', 'Next'], ['guess', 'After a timeout'],
-    ['twice-later', 'Show the solution', /Two copies of job 1 are running/, 'Diagram'], ['stopped', 'Next'], ['try', SKIP], ['why', 'Test yourself'],
+    ['look', 'Try to break it'], ['cut', 'Cut the link between A and Rack R1'], ['cut', 'Run the cluster'], ['twice', 'Next'],
+    ...PRACTICE, ['rule', 'Next'], ['stopped', 'Next'], ['rounds', SKIP],
   ],
   durable: [
     ['look', 'Submit a job'], ['accepted', 'Cut the power', /after 2.0 s/, CAPTION], ['dark', 'Restore power'], ['kept', 'Make it faster'],
@@ -115,8 +118,8 @@ export const WAYS = {
     ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
   ],
   inference: [
-    ['look', 'Prepare for the morning', /Demand peaks at 6/, 'Diagram'], ['try', SKIP], ['evicting', 'Next', /6 needed and 2 ready/, 'Diagram'],
-    ['cost', 'Next', /short for 45 min/, CAPTION], ['why', 'Test yourself'],
+    ['look', 'Prepare for the morning', /Demand peaks at 6/, 'Diagram'], ...PRACTICE, ['evicting', 'Next', /6 needed and 2 ready/, 'Diagram'],
+    ['cost', 'Next', /short for 45 min/, CAPTION], ['rule', ROUNDS], ['rounds', SKIP],
   ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],

@@ -20,6 +20,7 @@ mod notebook;
 mod output;
 mod repair;
 mod replay;
+mod saved;
 mod steps;
 mod symptom;
 #[cfg(test)]

@@ -43,6 +43,11 @@ impl Notebook {
         {
             self.cards.remove(oldest);
         }
+        self.push(card)
+    }
+
+    /// Adds a card without dropping any other, and returns its ID.
+    pub(super) fn push(&mut self, card: Card) -> usize {
         self.added += 1;
         self.cards.push(Arc::new(Card { id: self.added, ..card }));
         self.added

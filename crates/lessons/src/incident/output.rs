@@ -45,13 +45,17 @@ impl Card {
             text if text.trim().is_empty() => "(The command produced no output.)".to_owned(),
             text => text,
         };
+        Card::new(command, output, answer.hangs, world.now())
+    }
+
+    pub(super) fn new(command: &str, output: String, hangs: bool, ran_at: SimTime) -> Self {
         let (lines, omitted) = collapse(&output, host_and_program(command).0);
         Card {
             id: 0,
             name: tools::name_of(command),
             command: shortened(command),
-            ran_at: world.now(),
-            hangs: answer.hangs,
+            ran_at,
+            hangs,
             is_table: lines.iter().all(|line| line.times[0].is_empty())
                 && lines.iter().any(|line| line.text.trim().contains("   ")),
             output,

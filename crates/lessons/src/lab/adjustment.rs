@@ -10,6 +10,11 @@ const REVEAL: usize = 101;
 const UNDO: usize = 110;
 const START_OVER: usize = 111;
 const NEW_JOBS: usize = 112;
+const RUN: usize = 113;
+const NEXT_ROUND: usize = 114;
+const NEW_ROUNDS: usize = 115;
+/// An answer is stored as the value of its first handle, plus this many times that of its second.
+const SECOND_HANDLE: u32 = 1_000;
 const FIRST_PIECE: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +27,11 @@ pub enum Adjustment {
     Undo,
     StartOver,
     NewJobs,
+    /// Runs an exercise with its handles at these values.
+    Run([u32; 2]),
+    NextRound,
+    /// Starts an exercise's rounds over, with the numbers of this seed.
+    NewRounds(u32),
     /// Puts a board's piece in a place.
     Place(usize, usize),
 }
@@ -34,6 +44,9 @@ impl Adjustment {
             UNDO => Self::Undo,
             START_OVER => Self::StartOver,
             NEW_JOBS => Self::NewJobs,
+            RUN => Self::Run([value as u32 % SECOND_HANDLE, value as u32 / SECOND_HANDLE]),
+            NEXT_ROUND => Self::NextRound,
+            NEW_ROUNDS => Self::NewRounds(value as u32),
             FIRST_PIECE.. => Self::Place(number - FIRST_PIECE, value),
             _ => Self::Tune(number, value),
         }
@@ -47,6 +60,9 @@ impl Adjustment {
             Self::Undo => LabIntent::Set(UNDO, 0),
             Self::StartOver => LabIntent::Set(START_OVER, 0),
             Self::NewJobs => LabIntent::Set(NEW_JOBS, 0),
+            Self::Run([first, second]) => LabIntent::Set(RUN, (first + SECOND_HANDLE * second) as usize),
+            Self::NextRound => LabIntent::Set(NEXT_ROUND, 0),
+            Self::NewRounds(seed) => LabIntent::Set(NEW_ROUNDS, seed as usize),
             Self::Place(piece, place) => LabIntent::Set(FIRST_PIECE + piece, place),
         }
     }
@@ -77,6 +93,9 @@ mod tests {
             (110, 0, Undo),
             (111, 0, StartOver),
             (112, 0, NewJobs),
+            (113, 85_070, Adjustment::Run([70, 85])),
+            (114, 0, Adjustment::NextRound),
+            (115, 7, Adjustment::NewRounds(7)),
             (200, 4, Place(0, 4)),
             (203, 0, Place(3, 0)),
         ] {

@@ -35,6 +35,9 @@ pub struct Challenge {
     /// Whether the script has to start the jobs itself.
     #[serde(default)]
     pub needs_schedule: bool,
+    /// Whether the script has to backfill without delaying the first pending job.
+    #[serde(default)]
+    pub needs_reservation: bool,
     #[serde(default)]
     pub hints: Vec<String>,
 }
@@ -99,8 +102,18 @@ impl Challenge {
         format!("{}{how}", bounds.join(" and "))
     }
 
+    /// How a script fails to keep a reservation, if it has to. This takes two small replays.
+    pub fn reservation_mistake(&self, script: &Script) -> Option<String> {
+        (self.needs_reservation && script.hooks().schedule).then(|| super::reservation::mistake(script))?
+    }
+
     /// Judges the script that has these scores.
     pub fn grade(&self, script: &Script, scores: &Scores) -> Grade {
+        self.grade_with(script, scores, self.reservation_mistake(script).as_deref())
+    }
+
+    /// The same, for a caller that has kept the script's [`Challenge::reservation_mistake`].
+    pub fn grade_with(&self, script: &Script, scores: &Scores, mistake: Option<&str>) -> Grade {
         let Some(own) = scores.own else { return Grade { text: "not run".to_owned(), ..Grade::default() } };
         let bounds = self.bounds(&scores.rivals);
         let result = |&(index, most): &(usize, f64)| {
@@ -110,8 +123,11 @@ impl Challenge {
         let lacks_schedule = self.needs_schedule && !script.hooks().schedule;
         let mut results: Vec<String> = bounds.iter().map(result).collect();
         results.extend(lacks_schedule.then(|| "no schedule function".to_owned()));
+        results.extend(mistake.map(str::to_owned));
         Grade {
-            is_met: !lacks_schedule && bounds.iter().all(|&(index, most)| own[index] <= most),
+            is_met: !lacks_schedule
+                && mistake.is_none()
+                && bounds.iter().all(|&(index, most)| own[index] <= most),
             text: results.join(", "),
             notes: scores.notes.clone(),
         }

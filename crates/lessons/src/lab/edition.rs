@@ -4,18 +4,19 @@ use switchyard_actions::intent::LabIntent;
 
 use super::{Control, LabView};
 
-/// The built-in labs that have a second edition. Captions link to labs before their list has been downloaded, so this repeats the
+/// The built-in labs that have several editions, each with its latest. Captions link to labs before their list has been downloaded, so this repeats the
 /// `edition` keys of that list.
-const REVISED: [&str; 9] = [
-    "backfill",
-    "time-limits",
-    "fair-share",
-    "checkpoints",
-    "leader-lost",
-    "minority",
-    "partition",
-    "packing",
-    "inference",
+const REVISED: [(&str, u8); 10] = [
+    ("backfill", 2),
+    ("time-limits", 3),
+    ("fair-share", 3),
+    ("own-scheduler", 2),
+    ("checkpoints", 3),
+    ("leader-lost", 2),
+    ("minority", 2),
+    ("partition", 3),
+    ("packing", 2),
+    ("inference", 3),
 ];
 
 /// A lab's name without its edition.
@@ -25,15 +26,18 @@ pub fn base_name(name: &str) -> &str {
 
 /// Adds the latest edition to a name that has none.
 pub fn latest_edition(name: &str) -> String {
-    if REVISED.contains(&name) { format!("{name}.2") } else { name.to_owned() }
+    REVISED
+        .iter()
+        .find(|(base, _)| *base == name)
+        .map_or_else(|| name.to_owned(), |(_, edition)| format!("{name}.{edition}"))
 }
 
 impl LabView {
     /// On the first step of the built-in lab with this name, points out a later edition if there is one.
     pub fn offer_latest_edition(&mut self, name: &str) {
-        if REVISED.contains(&name) && !self.can_go_back && self.progress.is_none() {
-            self.buttons
-                .push(Control::staying("Try the hands-on edition", LabIntent::Open(latest_edition(name))));
+        let latest = latest_edition(base_name(name));
+        if latest != name && latest != base_name(name) && !self.can_go_back && self.progress.is_none() {
+            self.buttons.push(Control::staying("Try the latest edition", LabIntent::Open(latest)));
         }
     }
 }

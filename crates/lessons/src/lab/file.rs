@@ -14,6 +14,7 @@ use switchyard_workload::{ReadOptions, read};
 use super::board::{BoardSpec, Shown};
 use super::challenge::Challenge;
 use super::diagram::Diagram;
+use super::exercise::ExerciseSpec;
 use super::expression::{Condition, Text};
 use super::question::Question;
 use super::sweep::Sweep;
@@ -96,6 +97,7 @@ pub(super) struct Step {
     #[serde(default, with = "scenario_syntax::duration")]
     pub advance: SimDuration,
     pub board: Option<BoardSpec>,
+    pub exercise: Option<ExerciseSpec>,
     /// Carries out the choices on the latest board, before the intents.
     #[serde(default)]
     pub apply_board: bool,
@@ -220,10 +222,11 @@ impl Lab {
         }
         let default = lab.diagram.take();
         for step in &mut lab.steps {
-            step.diagram =
-                step.diagram.take().or_else(|| default.clone()).filter(|one| {
-                    *one != Diagram::Scene && step.board.is_none() && step.show_board.is_none()
-                });
+            step.diagram = step
+                .diagram
+                .take()
+                .or_else(|| default.clone())
+                .filter(|one| *one != Diagram::Scene && !step.has_board() && step.show_board.is_none());
         }
         if let Some(mut sweep) = lab.sweep.take() {
             sweep.prepare(&lab).map_err(|problem| format!("sweep: {problem}"))?;
@@ -320,13 +323,19 @@ impl Lab {
             "\"pauses\" and \"free\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
-        } else if step.board.is_some()
+        } else if step.exercise.is_some_and(|exercise| {
+            step.board.is_some()
+                || step.show_board.is_some()
+                || exercise.has_buttons() && (!step.buttons.is_empty() || index + 1 == self.steps.len())
+        }) {
+            "an \"exercise\" can't share its step with a board, and only a solution can have buttons or come last"
+        } else if step.has_board()
             && (step.run.is_some()
                 || step.challenge.is_some()
                 || step.tuning.is_some()
                 || !step.answers.is_empty())
         {
-            "a step with a \"board\" can't have \"run\", \"challenge\", \"tuning\" or answers"
+            "a step with a \"board\" or an \"exercise\" can't have \"run\", \"challenge\", \"tuning\" or answers"
         } else if step.challenge.is_some() && (step.run.is_some() || index + 1 == self.steps.len()) {
             "a step with \"challenge\" can't have \"run\" or be the last step"
         } else {
@@ -404,6 +413,11 @@ impl Step {
             }
         }
         Ok(())
+    }
+
+    /// Whether the student makes moves within the step that leave the lab's run alone.
+    pub(super) const fn has_board(&self) -> bool {
+        self.board.is_some() || self.exercise.is_some()
     }
 
     pub(super) fn is_free(&self) -> bool {

@@ -8,6 +8,7 @@ mod board;
 mod challenge;
 mod diagram;
 mod edition;
+mod exercise;
 mod expression;
 mod file;
 mod fragmentation;
@@ -16,9 +17,11 @@ mod lookahead;
 mod phrases;
 mod player;
 mod question;
+mod reservation;
 mod retrace;
 mod run_cache;
 mod session;
+mod small_runs;
 mod sweep;
 #[cfg(test)]
 mod tests;
@@ -36,6 +39,7 @@ pub use board::{
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};
 pub use edition::{base_name, latest_edition};
+pub use exercise::{Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, Picture, RoundView, Strip};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;

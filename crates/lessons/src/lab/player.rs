@@ -11,6 +11,7 @@ use switchyard_sim::{Command, World};
 
 use super::Adjustment;
 use super::board::Board;
+use super::exercise::Exercise;
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
@@ -54,6 +55,8 @@ pub struct Player {
     pub(super) slider: usize,
     /// The latest board, with the student's choices.
     pub(super) board: Option<Board>,
+    /// The current step's exercise.
+    pub(super) exercise: Option<Exercise>,
     /// The step index and answer index of the student's last answer.
     pub(super) guess: Option<(usize, usize)>,
     /// The current and initial trials of a tuning exercise.
@@ -100,6 +103,7 @@ impl Player {
             ahead: None,
             guess: None,
             board: None,
+            exercise: None,
             trials: None,
             outbox: Vec::new(),
         };
@@ -253,6 +257,8 @@ impl Player {
     fn enter(&mut self, index: usize) -> Result<(), String> {
         self.index = index;
         self.pauses.clear();
+        self.exercise =
+            self.step().exercise.map(|spec| Exercise::new(spec, self.source.scenario.seed as u32));
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
         self.approach = Some(Lookahead::new(World::clone(&self.beginning), at));

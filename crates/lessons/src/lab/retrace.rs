@@ -31,7 +31,7 @@ impl Player {
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
         match &next {
             _ if let Some(adjustment) = next.adjustment()
-                && self.step().board.is_some() =>
+                && self.step().has_board() =>
             {
                 if !self.move_on_board(adjustment)? {
                     return Ok(());

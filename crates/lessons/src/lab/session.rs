@@ -61,6 +61,8 @@ pub struct Session {
     /// The card to keep showing until the next step's values are computed.
     interim: LabView,
     sweep: SweepRuns,
+    /// The seed of the last rounds whose results the student saw.
+    seen_seed: Option<u32>,
 }
 
 impl Session {
@@ -83,6 +85,7 @@ impl Session {
             earlier: Vec::new(),
             stray: Vec::new(),
             sweep: SweepRuns::default(),
+            seen_seed: None,
         }
     }
 
@@ -91,11 +94,20 @@ impl Session {
     /// # Errors
     /// The same as for [`Session::new`].
     pub fn again(&self) -> Result<Self, String> {
-        Player::on(self.lab(), self.player.source.clone()).map(Session::of)
+        Player::on(self.lab(), self.player.source.clone())
+            .map(|player| Session { seen_seed: self.seen_seed, ..Session::of(player) })
     }
 
     pub fn path(&self) -> &[Move] {
         &self.player.path
+    }
+
+    /// Whether the lab is unfinished, and the student has done more than click through it.
+    pub fn has_work(&self) -> bool {
+        let is_work = |one: &Move| {
+            matches!(one, Move::Press(LabIntent::Answer(_) | LabIntent::Set(..) | LabIntent::Script(_)))
+        };
+        !self.player.is_last() && self.path().iter().any(is_work)
     }
 
     pub fn step_id(&self) -> &str {
@@ -220,9 +232,10 @@ impl Session {
     /// # Errors
     /// When a step can't be carried out.
     pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
-        if self.is_ready() && self.player.step().challenge.is_none() && self.player.step().board.is_none() {
+        if self.is_ready() && self.player.step().challenge.is_none() && !self.player.step().has_board() {
             self.watch(page)?;
         }
+        self.player.update_exercise(&mut self.seen_seed)?;
         let mut effects = Vec::new();
         if !self.is_ready() {
             let is_prepared = self.player.prepare()?;
@@ -291,7 +304,7 @@ impl Session {
     fn has_left(&self, page: &World) -> bool {
         let (step, world) = (self.player.step(), &self.player.world);
         // A challenge or a board doesn't depend on the page's run, so the scene is the visitor's to play with.
-        if step.challenge.is_some() || step.board.is_some() {
+        if step.challenge.is_some() || step.has_board() {
             return false;
         }
         !self.stray.is_empty()

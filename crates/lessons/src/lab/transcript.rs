@@ -94,7 +94,7 @@ impl Transcript {
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
             // A board's view takes a replay, and only its last one matters.
             if let Some(next @ Move::Press(LabIntent::Set(..))) = moves.get(position)
-                && player.step().board.is_some()
+                && player.step().has_board()
             {
                 player.make(next.clone())?;
                 continue;
@@ -198,7 +198,7 @@ impl Lab {
 }
 
 impl Player {
-    /// Whether Next would skip a goal. Scripts are scored separately, rounds are optional, and a slider only has to be tried.
+    /// Whether Next would skip a goal. Scripts are scored separately, Backfill's rounds are optional, and a slider only has to be tried.
     fn would_skip_goal(&self, view: &LabView) -> bool {
         if view.diagram == Some(Diagram::Slider) && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
             return !self.path.iter().any(Move::is_slide);

@@ -1,6 +1,6 @@
 //! What a lab's card shows.
 
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
@@ -141,6 +141,22 @@ impl LabView {
         }
     }
 
+    /// Replaces the caption and the buttons with a question. Restarting again confirms it.
+    pub fn ask_before_restart(&mut self) {
+        "Restart from the beginning? You will lose your work so far.".clone_into(&mut self.text);
+        (self.goal_met, self.can_go_back) = (None, false);
+        if self.quiz.is_none() {
+            self.answers.clear();
+        }
+        self.buttons = vec![
+            Control {
+                is_main: true,
+                ..Control::staying("Keep my work", LabIntent::Board(BoardIntent::Cancel))
+            },
+            Control::sending("Discard and restart", Intent::SameStartAgain),
+        ];
+    }
+
     /// A board or a slider has runs of its own, so the page's clock would mislead.
     pub fn hides_playback(&self) -> bool {
         self.has_open_board() || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
@@ -253,6 +269,9 @@ impl Player {
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
         self.add_board(world, &mut view);
+        if let Some(exercise) = &self.exercise {
+            exercise.add_to(&mut view);
+        }
         view
     }
 

@@ -23,6 +23,7 @@ const BARS: f64 = 16.0;
 struct Judge<'a> {
     challenge: &'a Challenge,
     scores: &'a Scores,
+    mistake: Option<&'a str>,
     /// The most that each wait may be, in seconds.
     goals: [Option<f64>; 2],
 }
@@ -42,12 +43,15 @@ impl Judge<'_> {
     fn verdict(&self, script: &Script) -> Option<String> {
         let score = self.scores.own?;
         let [mean, longest] = [MEAN, LONGEST].map(|axis| spelled(score[axis]));
-        if self.challenge.grade(script, self.scores).is_met {
+        if self.challenge.grade_with(script, self.scores, self.mistake).is_met {
             return Some(format!("Goal met: the mean wait is {mean}, and the longest is {longest}."));
         }
         let missed = [LONGEST, MEAN].into_iter().find_map(|axis| Some((axis, self.excess(score, axis)?)));
         let Some((axis, excess)) = missed else {
-            return Some("Not yet: this challenge needs a schedule function.".to_owned());
+            return Some(format!(
+                "Not yet: {}.",
+                self.mistake.unwrap_or("this challenge needs a schedule function")
+            ));
         };
         let subject = match self.scores.longest.filter(|_| axis == LONGEST) {
             Some(longest) => format!("job {} waits", longest.job),
@@ -95,7 +99,7 @@ impl ScriptState {
         let (challenge, scores) = (self.challenge.as_deref()?, self.scores.as_ref()?);
         let bounds = challenge.bounds(&scores.rivals);
         let goals = [MEAN, LONGEST].map(|axis| Some(bounds.iter().find(|(index, _)| *index == axis)?.1));
-        Some(Judge { challenge, scores, goals })
+        Some(Judge { challenge, scores, goals, mistake: self.mistake.as_deref() })
     }
 
     /// The goal until the visitor has run a script, and then the verdict.
@@ -115,7 +119,7 @@ impl ScriptState {
             Caption { body: goal, ..super::caption::scoring() }
         } else if self.is_attempt {
             let script = self.working.as_ref().filter(|_| judge.scores.own.is_some());
-            let goal_met = script.map(|script| judge.challenge.grade(script, judge.scores).is_met);
+            let goal_met = script.map(|_| self.is_met());
             Caption { goal_met, ..Caption::new(Topic::Script, self.headline(&judge), goal) }
         } else {
             Caption::new(Topic::Script, self.headline(&judge), instructions)

@@ -118,6 +118,8 @@ pub struct ScriptState {
     given: (Arc<str>, u32),
     /// The last script that was scored without an error.
     working: Option<Script>,
+    /// How that script fails the challenge's test of reservations.
+    mistake: Option<String>,
     /// The scripts that this run has had, so that going back in time doesn't replace the text in the editor.
     seen: Vec<Script>,
     /// The run and the lab's challenge.
@@ -159,7 +161,11 @@ impl ScriptState {
     pub fn is_met(&self) -> bool {
         let (Some(script), Some(scores)) = (&self.working, &self.scores) else { return false };
         let open_ended = board::open_challenge();
-        self.challenge.as_deref().unwrap_or(&open_ended).grade(script, scores).is_met
+        self.challenge
+            .as_deref()
+            .unwrap_or(&open_ended)
+            .grade_with(script, scores, self.mistake.as_deref())
+            .is_met
     }
 
     /// Keeps up with the run, once a frame.
@@ -312,6 +318,7 @@ impl ScriptState {
         });
         self.scores = Some(scores);
         let Some(script) = script else { return Vec::new() };
+        self.mistake = self.challenge.as_ref().and_then(|challenge| challenge.reservation_mistake(&script));
         (self.working, self.followed) = (Some(script.clone()), Some(candidate));
         self.failure.take_if(|failure| failure.stage == Stage::Replay);
         if purpose == Purpose::Refresh {

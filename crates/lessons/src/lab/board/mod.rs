@@ -67,6 +67,7 @@ pub enum BoardContent {
     Schedule(ScheduleView),
     Packing(PackingView),
     Faults(FaultsView),
+    Exercise(super::ExerciseView),
 }
 
 impl BoardView {

@@ -31,6 +31,9 @@ impl Player {
 
     /// Returns whether the move changed the board.
     pub(in crate::lab) fn move_on_board(&mut self, adjustment: Adjustment) -> Result<bool, String> {
+        if let Some(exercise) = &mut self.exercise {
+            return Ok(exercise.apply(adjustment));
+        }
         let Some((spec, board)) = self.lab.steps[self.index].board.as_ref().zip(self.board.as_mut()) else {
             return Ok(false);
         };
@@ -43,12 +46,15 @@ impl Player {
                 true
             }
             Adjustment::Place(piece, place) => board.choose((piece, place)),
-            Adjustment::Tune(..) | Adjustment::Slide(_) | Adjustment::Reveal => false,
+            _ => false,
         })
     }
 
     /// Picks up a job or previews it in another place. Returns the move to make when the student puts it down.
     pub(in crate::lab) fn hold(&mut self, intent: BoardIntent) -> Option<LabIntent> {
+        if let Some(exercise) = &mut self.exercise {
+            return exercise.hold(intent);
+        }
         self.step().board.as_ref()?;
         let Board { kind: Kind::Schedule(puzzle), choices, held, refusal, .. } = self.board.as_mut()? else {
             return None;

@@ -10,7 +10,7 @@ const WHATEVER_FITS: &str =
 
 #[test]
 fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
-    let (lab, mut page) = (lab("own-scheduler"), Page::open("own-scheduler"));
+    let (lab, mut page) = (lab("own-scheduler.2"), Page::open("own-scheduler.2"));
     for (step, shortcut) in [
         ("mean-wait", None),
         // It starts with the solution of the first challenge.
@@ -34,6 +34,19 @@ fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
     }
     let task = Task { script: DEADLINE.into(), ..page.session.task().unwrap() };
     assert!(task.grade(&lab).text.ends_with("no schedule function") && !task.grade(&lab).is_met);
+}
+
+#[test]
+fn aging_passes_for_backfill_only_in_the_first_edition() {
+    let aging =
+        WHATEVER_FITS.replace("start(job); }", "start(job); } else if job.pending_minutes > 120 { break; }");
+    for (name, is_met) in [("own-scheduler", true), ("own-scheduler.2", false)] {
+        let mut page = Page::open(name);
+        page.press("Next").press("Skip the challenge").press("Skip the challenge");
+        let task = page.send(&LabIntent::Script(aging.as_str().into())).session.task().unwrap();
+        let grade = task.grade(&lab(name));
+        assert_eq!((grade.is_met, grade.text.contains("delay the first")), (is_met, !is_met), "{name}");
+    }
 }
 
 #[test]

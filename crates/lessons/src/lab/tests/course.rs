@@ -97,7 +97,7 @@ fn each_lab_in_the_course_sets_a_goal_within_two_steps() {
     for entry in list.course() {
         let lab = lab(&latest_edition(&entry.name));
         let has_goal = |step: &file::Step| {
-            step.board.is_some()
+            step.has_board()
                 || step.challenge.is_some()
                 || step.diagram == Some(Diagram::Slider) && lab.sweep.as_ref().unwrap().has_goal()
         };

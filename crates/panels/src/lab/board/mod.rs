@@ -1,5 +1,6 @@
 //! A lab's board, as HTML. `web/board.css` lays it out, and `web/shell/board.mjs` handles dragging and the arrow keys.
 
+mod exercise;
 mod faults;
 mod packing;
 mod schedule;
@@ -16,6 +17,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Schedule(schedule) if view.is_open => schedule::editor(ui, schedule),
         BoardContent::Schedule(schedule) => schedule::results(ui, schedule),
         BoardContent::Packing(packing) => packing::board(ui, packing, view.is_open),
+        BoardContent::Exercise(exercise) => exercise::board(ui, exercise),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
     html::show(ui, "board", ui.max_rect(), content.repeats());

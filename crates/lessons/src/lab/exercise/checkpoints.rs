@@ -1,0 +1,205 @@
+//! Checkpoints: balance the time spent writing them against the work lost to failures. Times are in minutes.
+
+use switchyard_model::{JobId, Reliability, SimTime, stream};
+use switchyard_sim::{ProgressStrip, StretchKind};
+
+use super::picture::{BarKind, Lane, Picture, Strip, in_minutes, minutes};
+use super::problem::{Dice, Handle, Positions, Problem};
+use crate::lab::lookahead::run_to;
+use crate::lab::small_runs::{duration, world};
+
+const INTERVAL: Handle = Handle { name: "Save every", unit: "min", min: 2, max: 150, step: 1, start: 120 };
+const RESTART: u32 = 10;
+const PLAN_SPAN: u32 = 160;
+const SAMPLE_SPAN: u32 = 720;
+/// How far below the best an answer's useful work may be, in tenths of a percentage point.
+const TOLERANCE: u32 = 5;
+
+#[derive(Debug)]
+pub(super) struct Checkpoints {
+    between_failures: u32,
+    write: u32,
+    best: u32,
+}
+
+pub(super) fn practice() -> Checkpoints {
+    Checkpoints::new(120, 5)
+}
+
+pub(super) fn draw(dice: &mut Dice) -> Checkpoints {
+    Checkpoints::new(dice.pick(&[45, 60, 90, 120, 180, 240, 300]), dice.pick(&[1, 2, 3, 4, 6, 8, 10]))
+}
+
+/// Answers are judged at the precision that the student sees.
+fn per_mille(share: f64) -> u32 {
+    (1_000.0 * share).round() as u32
+}
+
+fn percent(share: f64) -> String {
+    format!("{}.{}%", per_mille(share) / 10, per_mille(share) % 10)
+}
+
+impl Checkpoints {
+    fn new(between_failures: u32, write: u32) -> Self {
+        let mut problem = Checkpoints { between_failures, write, best: INTERVAL.min };
+        while problem.useful(problem.best + 1) > problem.useful(problem.best) {
+            problem.best += 1;
+        }
+        problem
+    }
+
+    /// The share of useful work in the long run.
+    pub(super) fn useful(&self, interval: u32) -> f64 {
+        self.useful_with(interval, RESTART)
+    }
+
+    fn useful_with(&self, interval: u32, restart: u32) -> f64 {
+        let mut model = Reliability::default();
+        // The rate is per 1,000 node-days.
+        model.failure_rate = 1_000.0 * 1_440.0 / f64::from(self.between_failures);
+        (model.checkpoint, model.checkpoint_write) = (Some(duration(interval)), duration(self.write));
+        model.restart = duration(restart);
+        model.expected_ettr(1).unwrap_or(0.0)
+    }
+
+    /// The shares of useful work, checkpoints, lost work and restarts.
+    fn breakdown(&self, interval: u32) -> [f64; 4] {
+        let useful = self.useful(interval);
+        let writing = useful * f64::from(self.write) / f64::from(interval);
+        let restarting = 1.0 - useful / self.useful_with(interval, 0);
+        [useful, writing, 1.0 - useful - writing - restarting, restarting]
+    }
+
+    /// Every try gets the same failures. To make a short sample typical, the times between them are the expected order
+    /// statistics of an exponential distribution, shuffled.
+    fn sample_failures(&self) -> Vec<u32> {
+        let (mut dice, mut times, mut gap) = (Dice(stream(self.write.into(), "failures")), Vec::new(), 0);
+        for remaining in (1..=SAMPLE_SPAN.div_ceil(self.between_failures)).rev() {
+            gap += self.between_failures / remaining;
+            times.insert(dice.between(0, times.len() as u32) as usize, gap);
+        }
+        for index in 1..times.len() {
+            times[index] += times[index - 1];
+        }
+        times
+    }
+
+    /// Runs a job whose node fails at these times, and is back a second later.
+    pub(super) fn simulate(
+        &self,
+        interval: u32,
+        failures: &[u32],
+        span: u32,
+    ) -> Result<ProgressStrip, String> {
+        let fault = |at: &u32| {
+            let start = duration(*at).as_micros();
+            format!(r#"{{"node": 0, "start_micros": {start}, "end_micros": {}}}"#, start + 1_000_000)
+        };
+        let keys = format!(
+            r#""timing": {{"tick_micros": 30000000, "report_micros": 20000000, "suspect_micros": 130000000, "lease_micros": 300000000}},
+            "interventions": [{{"at": "0 s", "do": {{"campaign": "A"}}}}],
+            "reliability": {{"checkpoint_secs": {}, "checkpoint_write_secs": {}, "restart_secs": {}, "fault_trace": [{}]}},
+            "workload": {{"jobs": [{{"at": "0 s", "nodes": 1, "runs": "100 d", "limit": "200 d"}}]}}"#,
+            60 * interval,
+            60 * self.write,
+            60 * RESTART,
+            failures.iter().map(fault).collect::<Vec<_>>().join(",")
+        );
+        let mut world = world(1, &keys)?;
+        run_to(&mut world, SimTime::ZERO + duration(span))?;
+        Ok(world.progress_strip(JobId(1)).ok_or("the job wasn't accepted")?)
+    }
+}
+
+impl Problem for Checkpoints {
+    fn handles(&self) -> &'static [Handle] {
+        &[INTERVAL]
+    }
+
+    fn facts(&self) -> Vec<(&'static str, String)> {
+        vec![
+            ("Mean time between failures", in_minutes(self.between_failures)),
+            ("Writing a checkpoint", in_minutes(self.write)),
+            ("Restarting", in_minutes(RESTART)),
+        ]
+    }
+
+    fn wins(&self, [interval, _]: Positions) -> bool {
+        per_mille(self.useful(interval)) + TOLERANCE >= per_mille(self.useful(self.best))
+    }
+
+    fn solution(&self) -> Positions {
+        [f64::from(2 * self.write * self.between_failures).sqrt().round() as u32, 0]
+    }
+
+    fn explanation(&self) -> String {
+        format!(
+            "Young's estimate is the square root of 2 × {} × {}, or about {} minutes.",
+            self.write,
+            self.between_failures,
+            self.solution()[0]
+        )
+    }
+
+    fn plan(&self, [interval, _]: Positions) -> Picture {
+        let mut lane = Lane::new("Your plan", 3).with_handle(0, 0);
+        for from in (0..PLAN_SPAN).step_by((interval + self.write) as usize) {
+            lane.add(BarKind::Planned, from..from + interval, "Work");
+            // The handle would cover the first label.
+            let label = if from == 0 { "" } else { "Checkpoint" };
+            lane.add(BarKind::Checkpoint, from + interval..from + interval + self.write, label);
+        }
+        let sample = vec![Lane::hidden("A sample 12 hours, with failures", 3)];
+        let strips = vec![
+            Strip::new("", PLAN_SPAN, 30, in_minutes, vec![lane]),
+            Strip::new("", SAMPLE_SPAN, 120, |at| format!("{} h", at / 60), sample),
+        ];
+        Picture::new(strips, &["Average useful work within 0.5 points of the best"])
+    }
+
+    fn run(&self, answer @ [interval, _]: Positions) -> Result<Picture, String> {
+        let mut picture = self.plan(answer);
+        let lane = picture.redraw(1, 0);
+        for stretch in self.simulate(interval, &self.sample_failures(), SAMPLE_SPAN)?.stretches {
+            let range = minutes(stretch.from)..minutes(stretch.until);
+            match stretch.kind {
+                StretchKind::Saved | StretchKind::Unsaved => lane.add(BarKind::Yours, range, ""),
+                StretchKind::Checkpoint => lane.add(BarKind::Checkpoint, range, ""),
+                StretchKind::Lost => {
+                    lane.add(BarKind::Bad, range.clone(), &format!("{} min lost", range.len()));
+                }
+                StretchKind::Restart | StretchKind::Pending => lane.add(BarKind::Overhead, range, ""),
+                _ => {}
+            }
+        }
+        let (own, best) = (self.breakdown(interval), self.breakdown(self.best));
+        let rows = [
+            (BarKind::Yours, "Useful work"),
+            (BarKind::Checkpoint, "Checkpoints"),
+            (BarKind::Bad, "Lost work"),
+            (BarKind::Overhead, "Restarting"),
+        ];
+        for (index, (kind, name)) in rows.into_iter().enumerate() {
+            picture.averages.push((kind, [name.to_owned(), percent(own[index]), percent(best[index])]));
+        }
+        let [useful, writing, lost, _] = own.map(percent);
+        picture.judge(0, self.wins(answer), &format!("{useful}, and the best is {}", percent(best[0])));
+        picture.verdict = if self.wins(answer) {
+            (
+                format!("On average, {useful} of the time is useful work."),
+                "Neither checkpoints nor lost work take much more time than they must.",
+            )
+        } else if interval < self.best {
+            (
+                format!("On average, checkpoints take {writing} of the time."),
+                "Little work is lost, but saving it costs too much. The long-run average counts, so luck doesn't decide.",
+            )
+        } else {
+            (
+                format!("On average, lost work takes {lost} of the time."),
+                "Each failure erases the work since the last checkpoint. The long-run average counts, so luck doesn't decide.",
+            )
+        };
+        Ok(picture)
+    }
+}

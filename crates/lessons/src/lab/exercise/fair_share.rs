@@ -1,0 +1,165 @@
+//! Fair share: keep usage divided by shares just below the other team's. Times are in minutes.
+
+use super::picture::{BarKind, Lane, Picture, Strip, clock, in_minutes, minutes};
+use super::problem::{Dice, Handle, Positions, Problem};
+use crate::lab::small_runs::{SmallJob, scenario, schedule};
+
+const NODES: u32 = 12;
+/// Both teams then submit a job that needs every node.
+const MORNING: u32 = 540;
+const NEXT_JOB_RUNS: u32 = 90;
+const LENGTH: Handle = Handle { name: "Run for", unit: "min", min: 10, max: 530, step: 10, start: 530 };
+
+#[derive(Debug)]
+pub(super) struct FairShare {
+    shares: u32,
+    nodes: u32,
+    their_shares: u32,
+    their_nodes: u32,
+    their_length: u32,
+}
+
+pub(super) const PRACTICE: FairShare =
+    FairShare { shares: 2, nodes: 3, their_shares: 1, their_nodes: 4, their_length: 120 };
+
+pub(super) fn draw(dice: &mut Dice) -> FairShare {
+    loop {
+        let problem = FairShare {
+            shares: dice.between(1, 3),
+            nodes: dice.pick(&[2, 3, 4, 6]),
+            their_shares: dice.between(1, 3),
+            their_nodes: dice.pick(&[2, 3, 4, 6]),
+            their_length: 60 * dice.between(2, 8),
+        };
+        // The arithmetic comes out even, and copying the other team's job doesn't win.
+        let tie = problem.tie();
+        if tie * problem.nodes == problem.their_usage() * problem.shares
+            && tie.abs_diff(problem.their_length) >= 60
+        {
+            return problem;
+        }
+    }
+}
+
+impl FairShare {
+    /// In node-minutes per share.
+    const fn usage(&self, length: u32) -> u32 {
+        self.nodes * length / self.shares
+    }
+
+    const fn their_usage(&self) -> u32 {
+        self.their_nodes * self.their_length / self.their_shares
+    }
+
+    /// The length at which both teams have the same priority. The other team then goes first, because it submits first.
+    const fn tie(&self) -> u32 {
+        self.their_usage() * self.shares / self.nodes
+    }
+
+    fn percent_of_most(&self, length: u32) -> u32 {
+        100 * length / self.solution()[0]
+    }
+}
+
+impl Problem for FairShare {
+    fn handles(&self) -> &'static [Handle] {
+        &[LENGTH]
+    }
+
+    fn facts(&self) -> Vec<(&'static str, String)> {
+        vec![
+            ("Climate's shares", self.their_shares.to_string()),
+            ("Your shares", self.shares.to_string()),
+            ("Your job's nodes", self.nodes.to_string()),
+            ("Climate's job runs", in_minutes(self.their_length)),
+        ]
+    }
+
+    fn wins(&self, [length, _]: Positions) -> bool {
+        length < self.tie() && self.percent_of_most(length) >= 90
+    }
+
+    fn solution(&self) -> Positions {
+        [(self.tie() - 1) / LENGTH.step * LENGTH.step, 0]
+    }
+
+    fn explanation(&self) -> String {
+        let (usage, FairShare { shares, nodes, .. }) = (self.their_usage(), self);
+        format!(
+            "Climate used {usage} node-minutes per share, so you had to stay just under {usage} × {shares} ÷ {nodes} nodes = {} minutes.",
+            self.tie()
+        )
+    }
+
+    fn plan(&self, [length, _]: Positions) -> Picture {
+        // With heights in proportion to the nodes, a job's area is its usage.
+        let lane = |team: &str, nodes: u32, kind, length: u32| {
+            Lane::new(&format!("{team}, on {nodes}\u{a0}nodes"), nodes)
+                .with(kind, 0..length, &format!("{nodes} nodes × {length} min"))
+                .with(BarKind::Hidden, MORNING..u32::MAX, "Next job")
+        };
+        let lanes = vec![
+            lane("Climate", self.their_nodes, BarKind::Other, self.their_length),
+            lane("You", self.nodes, BarKind::Planned, length).with_handle(0, 0),
+        ];
+        let night = Strip {
+            guides: vec![MORNING],
+            ..Strip::new("Time", MORNING + 2 * NEXT_JOB_RUNS, 180, clock, lanes)
+        };
+        let lanes = vec![Lane::hidden("Climate's usage", 1), Lane::hidden("Your usage", 1)];
+        let usage =
+            Strip { axis: "", span: self.usage(LENGTH.max), ticks: Vec::new(), lanes, guides: Vec::new() };
+        Picture::new(vec![night, usage], &["Go first at 09:00", "Use at least 90% of what you could"])
+    }
+
+    fn run(&self, answer @ [length, _]: Positions) -> Result<Picture, String> {
+        let keys = format!(
+            r#""policies": [{{"name": "shares", "discipline": "strict", "order": {{"multifactor": {{"integer": true,
+            "weights": {{"fairshare": 10000}}, "max_age": 604800000000, "half_life": 0, "charge": "periodic",
+            "shares": {{"yours": {}, "other": {}}}}}}}}}]"#,
+            self.shares, self.their_shares
+        );
+        let next = SmallJob::new(MORNING, NODES, NEXT_JOB_RUNS);
+        let jobs = [
+            SmallJob::new(0, self.their_nodes, self.their_length),
+            SmallJob { account: "yours", ..SmallJob::new(0, self.nodes, length) },
+            next,
+            SmallJob { account: "yours", ..next },
+        ];
+        let spans = schedule(NODES, &scenario(NODES, &keys)?.policies[0], &jobs)?;
+        let mut picture = self.plan(answer);
+        for (team, kind, usage) in
+            [(0, BarKind::Other, self.their_usage()), (1, BarKind::Yours, self.usage(length))]
+        {
+            let (lane, start) = (&mut picture.strips[0].lanes[team], minutes(spans[2 + team].start));
+            lane.bars.truncate(1);
+            lane.bars[0].kind = kind;
+            lane.add(BarKind::Waiting, MORNING..start, "Pending");
+            lane.add(kind, start..minutes(spans[2 + team].end), "Next job");
+            let lane = picture.redraw(1, team);
+            lane.add(kind, 0..usage, &format!("{usage} node-minutes per share"));
+        }
+        picture.strips[1].span = self.usage(length).max(self.their_usage());
+        let (is_first, percent) = (spans[3].start < spans[2].start, self.percent_of_most(length));
+        picture.judge(0, is_first, &format!("Started at {}", clock(minutes(spans[3].start))));
+        picture.judge(1, percent >= 90, &format!("You used {percent}%"));
+        let (headline, hint) = match (is_first, percent >= 90) {
+            (false, _) if length == self.tie() => {
+                ("It was a tie, and Climate submitted first.", "Use a little less.")
+            }
+            (false, _) => {
+                ("Climate's next job went first.", "Compare the two teams' usage. What would put you ahead?")
+            }
+            (true, false) => (
+                "You went first, but you could have used more.",
+                "How close can you get to Climate's usage per share?",
+            ),
+            (true, true) => (
+                "You went first, with little to spare.",
+                "You used more than Climate in total, but less per share.",
+            ),
+        };
+        picture.verdict = (headline.to_owned(), hint);
+        Ok(picture)
+    }
+}

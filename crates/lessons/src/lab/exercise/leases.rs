@@ -1,0 +1,182 @@
+//! Leases: the node stops its job just after the longest glitch, and the scheduler restarts it later by more than the
+//! clock error. Times are in seconds since the last contact.
+
+use switchyard_model::SimTime;
+
+use super::picture::{BarKind, Lane, Picture, Strip};
+use super::problem::{Dice, Handle, Positions, Problem};
+use crate::lab::lookahead::run_to;
+use crate::lab::small_runs::world;
+
+const STOP: Handle =
+    Handle { name: "Node stops its job at", unit: "s", min: 5, max: 180, step: 5, start: 150 };
+const RESTART: Handle = Handle { name: "Scheduler restarts it at", start: 100, ..STOP };
+const SPAN: u32 = 210;
+/// When the link is cut, by the simulation's clock.
+const CUT: u32 = 3;
+
+/// The glitch and the clock error fall between two positions of a handle, so no answer is a tie.
+#[derive(Debug)]
+pub(super) struct Leases {
+    glitch: u32,
+    /// How late the node's timer can fire.
+    clock_error: u32,
+    restart_by: u32,
+}
+
+pub(super) const PRACTICE: Leases = Leases { glitch: 68, clock_error: 12, restart_by: 110 };
+
+pub(super) fn draw(dice: &mut Dice) -> Leases {
+    // These are far enough from the practice's glitch that none of its answers win.
+    let stop = dice.pick(&[30, 35, 40, 45, 50, 55, 100, 105, 110, 115, 120, 125, 130]);
+    let margin = 5 * dice.between(2, 6);
+    Leases {
+        glitch: stop - dice.between(2, 3),
+        clock_error: margin - dice.between(2, 3),
+        restart_by: stop + margin + 5 * dice.between(1, 2),
+    }
+}
+
+fn seconds(value: u32) -> String {
+    format!("{value} s")
+}
+
+impl Leases {
+    /// Cuts off the job's node for this long. Returns when it stopped the job, and when the other node started it.
+    fn simulate(&self, [stop, restart]: Positions, outage: u32) -> Result<[Option<u32>; 2], String> {
+        // The control plane derives both deadlines from one lease, which is always safe. To set them separately, the
+        // leader requeues as soon as the node is suspect, and the node's clock skips the rest of a long lease.
+        let (skipped, healed) = (SPAN - stop - self.clock_error, CUT + outage);
+        let keys = format!(
+            r#""timing": {{"tick_micros": 200000, "report_micros": 400000, "suspect_micros": {restart}000000, "lease_micros": {SPAN}000000}},
+            "workload": {{"jobs": [{{"at": "1 s", "nodes": 1, "runs": "1 h", "limit": "1 h"}}]}},
+            "interventions": [{{"at": "0 s", "do": {{"campaign": "A"}}}},
+            {{"at": "0 s", "do": {{"break_rule": "requeue_waits_for_the_lease"}}}},
+            {{"at": "{CUT} s", "do": {{"partition": ["n0"]}}}},
+            {{"at": "{CUT} s", "do": {{"set_clock": {{"of": "n0", "ahead": "{skipped} s"}}}}}},
+            {{"at": "{healed} s", "do": "heal"}}]"#
+        );
+        let mut world = world(2, &keys)?;
+        let (mut stopped, mut restarted) = (None, None);
+        for second in 0..=SPAN {
+            // Looking half a second later rounds each event to the nearest second.
+            run_to(&mut world, SimTime::from_micros(u64::from(CUT + second) * 1_000_000 + 500_000))?;
+            let is_busy = |node: usize| world.agents()[node].running().next().is_some();
+            stopped = stopped.or((!is_busy(0)).then_some(second));
+            restarted = restarted.or(is_busy(1).then_some(second));
+        }
+        Ok([stopped, restarted])
+    }
+}
+
+impl Problem for Leases {
+    fn handles(&self) -> &'static [Handle] {
+        &[STOP, RESTART]
+    }
+
+    fn facts(&self) -> Vec<(&'static str, String)> {
+        vec![
+            ("Longest glitch", seconds(self.glitch)),
+            ("Node's clock can lag by", seconds(self.clock_error)),
+            ("Restart within", seconds(self.restart_by)),
+        ]
+    }
+
+    fn wins(&self, [stop, restart]: Positions) -> bool {
+        self.glitch < stop && stop + self.clock_error < restart && restart <= self.restart_by
+    }
+
+    fn solution(&self) -> Positions {
+        let stop = self.glitch.next_multiple_of(STOP.step);
+        [stop, (stop + self.clock_error).next_multiple_of(RESTART.step)]
+    }
+
+    fn explanation(&self) -> String {
+        let Leases { glitch, clock_error, restart_by } = self;
+        format!(
+            "The node had to wait more than {glitch} s. The scheduler had to wait over {clock_error} s longer than the node, but at most {restart_by} s in all."
+        )
+    }
+
+    fn plan(&self, [stop, restart]: Positions) -> Picture {
+        let lanes = vec![
+            Lane::new("In a short glitch", 2).with(
+                BarKind::Given,
+                0..self.glitch,
+                &format!("Link down for {}\u{a0}s", self.glitch),
+            ),
+            Lane::new("Long cut: the node", 3)
+                .with(BarKind::Planned, 0..stop, "Job 1 keeps running")
+                .with_handle(0, 0),
+            Lane::new("Long cut: the scheduler", 3)
+                .with(BarKind::Waiting, 0..restart, "Waits for the node")
+                .with(BarKind::Planned, restart..SPAN, "Job 1 runs elsewhere")
+                .with_handle(1, 0),
+        ];
+        let strip =
+            Strip { guides: vec![self.glitch], ..Strip::new("Since last contact", SPAN, 30, seconds, lanes) };
+        let in_time = format!("Restart within {}\u{a0}s", self.restart_by);
+        Picture::new(vec![strip], &["Survive the glitch", "Never run twice", &in_time])
+    }
+
+    fn run(&self, answer @ [stop, _]: Positions) -> Result<Picture, String> {
+        // An exact clock is the worst case in a glitch, and a slow one in a long cut.
+        let interrupted =
+            Leases { clock_error: 0, ..*self }.simulate(answer, self.glitch)?.into_iter().flatten().min();
+        let [stopped, restarted] = self.simulate(answer, SPAN)?.map(|at| at.unwrap_or(SPAN));
+        let twice = stopped.saturating_sub(restarted);
+        let overlap = format!("Ran twice for {twice} s");
+
+        let mut picture = self.plan(answer);
+        let (kind, fate) = interrupted.map_or_else(
+            || (BarKind::Yours, "Job 1 kept running".to_owned()),
+            |at| (BarKind::Bad, format!("Job 1 was given up at {at} s")),
+        );
+        picture.strips[0].lanes[0].add(kind, self.glitch..SPAN, &fate);
+        let node = picture.redraw(0, 1);
+        node.add(BarKind::Yours, 0..stop.min(restarted), "Job 1 keeps running");
+        node.add(BarKind::Yours, stop..stopped.min(restarted), "Clock lag");
+        node.add(BarKind::Bad, restarted..stopped, "");
+        node.add(
+            BarKind::Waiting,
+            stopped..SPAN,
+            &format!("Stopped {} s late", stopped.saturating_sub(stop)),
+        );
+        let scheduler = picture.redraw(0, 2);
+        scheduler.add(BarKind::Waiting, 0..restarted, "Waits for the node");
+        scheduler.add(BarKind::Bad, restarted..stopped, &overlap);
+        scheduler.add(BarKind::Yours, restarted.max(stopped)..SPAN, "Job 1 runs elsewhere");
+
+        picture.judge(0, interrupted.is_none(), &fate);
+        picture.judge(1, twice == 0, if twice == 0 { "The node stopped first" } else { &overlap });
+        picture.judge(2, restarted <= self.restart_by, &format!("Restarted at {restarted} s"));
+        let (headline, hint) = if restarted < stop {
+            (
+                "Job 1 restarted before the node stopped it, so it ran twice.",
+                "Neither side can hear the other. Which one has to act first?",
+            )
+        } else if twice > 0 {
+            (
+                "Job 1 ran twice, because the node's clock was slow.",
+                "Each side counts on its own clock. How much of a margin does that take?",
+            )
+        } else if interrupted.is_some() {
+            (
+                "A short glitch killed a healthy job.",
+                "At first, a glitch looks just like a long cut. How long should the node hold on?",
+            )
+        } else if restarted > self.restart_by {
+            (
+                "Job 1 was safe, but it restarted too late.",
+                "If the node is dead, all of that waiting is wasted. Which deadlines can be earlier?",
+            )
+        } else {
+            (
+                "Job 1 survived the glitch, and restarted safely in time.",
+                "The scheduler knew that the node had stopped, without hearing from it.",
+            )
+        };
+        picture.verdict = (headline.to_owned(), hint);
+        Ok(picture)
+    }
+}

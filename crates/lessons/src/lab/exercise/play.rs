@@ -1,0 +1,49 @@
+//! The parts of an exercise that only the page needs: dragging, simulating, and new numbers for a second try.
+
+use switchyard_actions::intent::{BoardIntent, LabIntent};
+
+use super::{Exercise, Mode};
+use crate::lab::{Adjustment, Move, Player};
+
+impl Exercise {
+    /// `Drag` moves a handle to the value in its column, and `Drop` returns the move that runs the answer.
+    pub(in crate::lab) fn hold(&mut self, intent: BoardIntent) -> Option<LabIntent> {
+        match intent {
+            _ if self.is_locked() => None,
+            BoardIntent::Drag(index, Some((value, _))) => {
+                let value = self.problem().handles().get(index)?.snap(value.try_into().unwrap_or(0));
+                if std::mem::replace(&mut self.positions[index], value) != value {
+                    (self.has_run, self.result, self.needs_answer) = (false, None, false);
+                }
+                None
+            }
+            BoardIntent::Drop => {
+                // Run it takes the place of Next round, so pressing Enter twice would otherwise forfeit a round.
+                self.needs_answer = self.has_run
+                    || self.spec.mode == Mode::Rounds && self.positions == self.problem().start();
+                (!self.needs_answer).then(|| Adjustment::Run(self.positions).intent())
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Player {
+    /// Simulates the answer that was just run. `seen_seed` belongs to the last rounds whose results were shown, so that
+    /// going back or restarting doesn't bring up the same ones.
+    pub(in crate::lab) fn update_exercise(&mut self, seen_seed: &mut Option<u32>) -> Result<(), String> {
+        let Some(exercise) = &mut self.exercise else { return Ok(()) };
+        if exercise.has_run && exercise.result.is_none() {
+            exercise.result = Some(exercise.problem().run(exercise.positions)?);
+        }
+        if !exercise.answers.is_empty() {
+            *seen_seed = Some(exercise.seed);
+        } else if let Some(seed) = seen_seed.map(|seed| seed.wrapping_add(1))
+            && seed != exercise.seed
+            && exercise.spec.mode == Mode::Rounds
+        {
+            self.make(Move::Press(Adjustment::NewRounds(seed).intent()))?;
+        }
+        Ok(())
+    }
+}

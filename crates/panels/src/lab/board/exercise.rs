@@ -1,0 +1,116 @@
+//! An exercise: its numbers, its timelines with their handles, and its goals. `web/exercise.css` lays it out.
+
+use egui::Ui;
+use switchyard_lessons::lab::{Bar, BarKind, ExerciseView, Fact, Lane, RoundView, Strip};
+
+use super::colored;
+use crate::html::{Element, group, text};
+
+/// The job colors of the student's work and of everyone else's.
+const YOUR_COLOR: usize = 2;
+const OTHER_COLOR: usize = 1;
+
+pub(super) fn board(ui: &Ui, view: &ExerciseView) -> Element {
+    let goals = view.picture.goals.iter().map(|goal| check(&goal.text, goal.result.as_ref()));
+    let round = |(round, number): (&RoundView, u32)| {
+        check(&format!("Round {number}"), round.result.as_ref())
+            .set_some("aria-current", round.is_current.then_some("step"))
+    };
+    let side = [
+        text("h3", &view.status),
+        group("ul.rounds", view.rounds.iter().zip(1..).map(round)),
+        group("ul.aims", goals),
+    ];
+    let parts = [
+        group("dl.givens", view.facts.iter().map(fact)),
+        group("div.strips", view.picture.strips.iter().map(|one| strip(ui, view, one))),
+        group("div.outcome", side).with(averages(view)),
+    ];
+    colored(ui, group("div.board.exercise", parts), YOUR_COLOR)
+}
+
+fn fact(fact: &Fact) -> Element {
+    let before = fact.before.as_ref().map(|before| text("span", format!("was {before}")));
+    group("div", [text("dt", fact.label), group("dd", [text("b", &fact.value)]).with(before)])
+        .set("data-changed", fact.before.is_some())
+}
+
+/// A goal or a round, with its result if it has one.
+fn check(name: &str, result: Option<&(bool, String)>) -> Element {
+    let Some((is_met, detail)) = result else { return group("li", [text("i", ""), text("b", name)]) };
+    let mark = text("i", "").described(if *is_met { "Met" } else { "Not met" });
+    group("li", [mark, text("b", name), text("span", detail)]).set("data-met", is_met)
+}
+
+/// This table is also the legend of the bars.
+fn averages(view: &ExerciseView) -> Option<Element> {
+    let rows = view.picture.averages.iter().map(|(kind, [name, own, best])| {
+        let name = group("th", [text("i", "").set("data-bar", kind_name(*kind)), text("span", name)]);
+        group("tr", [name, text("td", own), text("td.good", best)])
+    });
+    let headings = group("tr", ["On average", "You", "Best"].map(|heading| text("th", heading)));
+    (!view.picture.averages.is_empty()).then(|| group("table", [headings]).with(rows))
+}
+
+fn strip(ui: &Ui, view: &ExerciseView, strip: &Strip) -> Element {
+    let ticks = group("div.ticks", strip.ticks.iter().map(|(at, label)| text("span", label).set("--x", at)));
+    let axis = group("div.time-axis", [text("p", strip.axis), ticks]).set("aria-hidden", true);
+    let guides = group("div.guides", strip.guides.iter().map(|at| text("i", "").set("--x", at)));
+    group("div.lanes", [guides])
+        .with(strip.lanes.iter().map(|one| lane(ui, view, one, strip.span)))
+        .with((!strip.ticks.is_empty()).then_some(axis))
+        .set("--columns", strip.span)
+        .set("--weight", strip.lanes.iter().map(|lane| lane.weight).sum::<u32>())
+}
+
+fn lane(ui: &Ui, view: &ExerciseView, lane: &Lane, span: u32) -> Element {
+    let bar = |Bar { kind, range, label }: &Bar| {
+        let element = group("div", (!label.is_empty()).then(|| text("span", label)))
+            .set("data-bar", kind_name(*kind))
+            .set("--x", range.start)
+            .set("--w", range.end.min(span) - range.start);
+        colored(ui, element, if *kind == BarKind::Other { OTHER_COLOR } else { YOUR_COLOR })
+    };
+    let bars = group("div.periods", lane.bars.iter().filter(|bar| bar.range.start < span).map(bar));
+    let track = group("div.track", [bars]).with(handle(view, lane));
+    group(
+        if lane.handle.is_some() { "div.lane.adjustable" } else { "div.lane" },
+        [text("p", &lane.name), track],
+    )
+    .set("--weight", lane.weight)
+}
+
+/// A transparent range input over the lane takes the pointer and the keys, and the grip shows its value.
+fn handle(view: &ExerciseView, lane: &Lane) -> Option<Element> {
+    let (index, origin) = lane.handle?;
+    let (handle, value) = (view.handles[index], view.positions[index]);
+    let place = |value: u32| if lane.is_reversed { origin - value } else { origin + value };
+    let input = text("input", "")
+        .set("type", "range")
+        .set("min", handle.min)
+        .set("max", handle.max)
+        .set("step", handle.step)
+        .set("data-controlled", "")
+        .set("value", value)
+        .set("dir", if lane.is_reversed { "rtl" } else { "ltr" })
+        .set("aria-label", handle.name)
+        .set("aria-valuetext", handle.text(value))
+        .set("data-handle", index)
+        .set("--x", place(handle.min).min(place(handle.max)))
+        .set("--w", handle.max - handle.min);
+    let parts = [text("i", ""), text("b", format!("{} {}", handle.name, handle.text(value)))];
+    Some(group("div.grip", (!view.is_locked).then_some(input)).with(parts).set("--x", place(value)))
+}
+
+const fn kind_name(kind: BarKind) -> &'static str {
+    match kind {
+        BarKind::Yours | BarKind::Other => "work",
+        BarKind::Planned => "planned",
+        BarKind::Given => "given",
+        BarKind::Waiting => "waiting",
+        BarKind::Overhead => "overhead",
+        BarKind::Checkpoint => "checkpoint",
+        BarKind::Bad => "bad",
+        BarKind::Hidden => "hidden",
+    }
+}

@@ -1,0 +1,102 @@
+// Practice and rounds on a timeline, and returning to a lab, an incident or a demonstration.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { visitQuickly } from './harness/course.mjs';
+import { CAPTION, reach } from './harness/labs.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+/**
+ * A point at this fraction of the time axis, on the first lane that has a handle.
+ * @param {Visit} visited
+ * @param {number} fraction
+ * @returns {Promise<[number, number]>}
+ */
+async function along({ page }, fraction) {
+  const box = (await page.locator('.adjustable .track').first().boundingBox()) ?? assert.fail('no handle');
+  return [box.x + fraction * box.width, box.y + box.height / 2];
+}
+
+/** @param {Visit} visited */
+async function reload(visited) {
+  await visited.page.reload();
+  await visited.ready();
+}
+
+test('a student finds the lease with the mouse and the keyboard, and Learn returns to it', async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=partition.3&path=b0,s202.1,b0,n,n' });
+  const { page } = visited;
+  await reach(visited, 'partition', 'try');
+  await page.mouse.move(...await along(visited, 150 / 210));
+  await page.mouse.down();
+  await page.mouse.move(...await along(visited, 90 / 210), { steps: 3 });
+  await page.mouse.up();
+  await visited.press('Run it');
+  await visited.untilText(/Node stops its job at 90 s.+Ran twice for 2 s/s, 'Diagram');
+  await page.getByRole('slider', { name: 'Scheduler restarts it at' }).press('ArrowRight');
+  await visited.press('Run it');
+  await visited.untilText(/restarted safely in time/, CAPTION);
+
+  await visited.key('r');
+  await visited.press('Keep my work');
+  await visited.act({ lab: { open: 'mig' } });
+  await reach(visited, 'mig', 'look');
+  await reload(visited);
+  await visited.press('Learn');
+  await page.locator('a[href$="lab=partition.3"]').last().click();
+  await visited.untilText(/restarted safely in time/, CAPTION);
+  await visited.key('r');
+  await visited.press('Discard and restart');
+  await reach(visited, 'partition', 'look');
+  assertNoErrors(visited);
+});
+
+test('the rule passes the rounds on a phone, despite double-clicks and reloads', async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=inference.3&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
+  const { page } = visited;
+  for (const round of [1, 2, 3]) {
+    await visited.untilText(new RegExp(`Round ${round} of 3`), CAPTION);
+    const [eviction, load, hour, minute] = String(await page.locator('.givens b').allTextContents()).match(/\d+/g)?.map(Number) ?? [];
+    await page.touchscreen.tap(...await along(visited, (60 * (hour - 6) + minute - eviction - load) / 220));
+    await visited.untilText(new RegExp(`Ask early by ${eviction + load} min`), 'Diagram');
+    await page.getByRole('button', { name: 'Run it' }).dblclick({ delay: 60 });
+    await page.waitForURL(new RegExp(`s113\\.${eviction + load}\\b`));
+    await reload(visited);
+    await visited.untilText(/ready just in time/, CAPTION);
+    if (round < 3) await page.getByRole('button', { name: 'Next round' }).dblclick({ delay: 60 });
+  }
+  await visited.untilText(/You passed, with 3 wins/, CAPTION);
+  assertNoErrors(visited);
+});
+
+test('an incident keeps its cards and pins across a reload, until it is restarted', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&incident=5983&paused=1' });
+  await visited.until('the incident', ({ incident }) => incident?.ready);
+  await visited.act({ enter: 'sinfo' });
+  await visited.untilText(/PARTITION/);
+  await visited.act({ lab: { investigate: { pin: [1, 1] } } });
+  const pin = visited.page.locator('[data-block="evidence"] [aria-pressed="true"]');
+  await pin.waitFor();
+  await reload(visited);
+  await pin.waitFor();
+  await visited.act('same_start_again');
+  await visited.press('Discard and restart');
+  await pin.waitFor({ state: 'detached' });
+  assertNoErrors(visited);
+});
+
+test('a demonstration returns to its phase after a reload', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
+  await visited.press('Next');
+  await visited.press('Next');
+  await visited.frames(3);
+  const before = await visited.until('the third slide', ({ playing }) => !playing);
+  await reload(visited);
+  await visited.until('the same slide', ({ digest, playing }) => digest === before.digest && !playing);
+  assertNoErrors(visited);
+});
