@@ -80,7 +80,11 @@ fn change_settings(page: &mut Page, turn: usize) {
         page.send(&one);
     }
     if page.view().buttons.first().is_some_and(|button| button.text == "Run it") {
-        page.send(&LabIntent::Board(BoardIntent::Drag(0, Some((40, 0))))).press("Run it");
+        page.send(&LabIntent::Board(BoardIntent::Drag(
+            0,
+            Some((40 + 10 * i32::from(turn.is_multiple_of(2)), 0)),
+        )))
+        .press("Run it");
     }
     if page.view().sweep.is_some() {
         page.send(&switchyard_lessons::lab::Adjustment::Slide(turn % 3).intent());
