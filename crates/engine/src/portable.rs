@@ -36,8 +36,14 @@ impl Portable {
                  the page, and paste the script into the editor"
             ));
         }
+        let columns = self.start.input_table().names();
+        if let Some(column) = self.start.policy().textbook().and_then(|policy| policy.column(columns)) {
+            return Err(format!(
+                "its policy uses the table's column \"{column}\", which a link or a scenario can't hold"
+            ));
+        }
         let is_code = |policy: &&switchyard_scheduler::Policy| {
-            policy.order.custom().is_some() && policy.script().is_none()
+            policy.order.custom().is_some() && policy.script().is_none() && policy.textbook().is_none()
         };
         self.scenario.policies.iter().find(is_code).map_or(Ok(()), |policy| {
             Err(format!(

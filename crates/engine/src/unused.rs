@@ -42,9 +42,11 @@ impl PriorityColumn {
                 || policy.discipline.binds_pods()
         };
         let reason = match self {
-            PriorityColumn::Skipped => {
-                "a priority column is only read together with a gang column; to rank jobs, add a column qos_factor from 0 \
-                 (lowest) to 1 (highest), and use a multifactor policy with PriorityWeightQOS"
+            PriorityColumn::Skipped
+                if !policies.any(|policy| policy.textbook().is_some() && policy.reads_columns()) =>
+            {
+                "a priority column is only read together with a gang column; to rank jobs, use the priority policy, or \
+                 add a column qos_factor from 0 (lowest) to 1 (highest), and use a multifactor policy with PriorityWeightQOS"
             }
             PriorityColumn::Qos if !policies.any(uses_qos) => {
                 "the trace's priorities become QOS levels, which the policy ignores (see PriorityWeightQOS)"

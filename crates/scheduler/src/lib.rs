@@ -59,7 +59,7 @@ mod usage;
 mod work;
 
 pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, Running};
-pub use custom::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView, Script};
+pub use custom::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView, Script, Textbook};
 pub use limits::{Excess, LimitScope, Limited};
 pub use metrics::{P95_RULE, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
 pub use order::{

@@ -8,7 +8,8 @@
 use switchyard_kube::Profile;
 use switchyard_queues::Kind;
 
-use crate::{Discipline, Multifactor, Order, PlacementRule, PlanOn, PodOrder, Policy, SlurmParams};
+use crate::custom::CustomOrder;
+use crate::{Discipline, Multifactor, Order, PlacementRule, PlanOn, PodOrder, Policy, SlurmParams, Textbook};
 
 /// A policy that has a name.
 #[derive(Clone, Copy, Debug)]
@@ -106,6 +107,12 @@ static CATALOG: &[NamedPolicy] = &[
     named(&["kai", "K4"], || fifo(Discipline::Queues(Kind::Kai)),
         "KAI Scheduler 0.17 with default settings: gang scheduling with bin packing, consolidation and preemption.",
         "KAI binds all pods of a job together and packs them. It moves or preempts low-priority jobs to make room."),
+    named(&["srtf"], || textbook(Textbook::ShortestRemaining, Discipline::Custom),
+        "Shortest remaining time first, by time limit. Suspending a job costs nothing.", ""),
+    named(&["rr", "round-robin"], || textbook(Textbook::ROUND_ROBIN, Discipline::Custom),
+        "Round robin, with a default quantum of 10 minutes.", ""),
+    named(&["priority"], || textbook(Textbook::PRIORITY, Discipline::Strict),
+        "The lowest number in the priority column first.", ""),
 ];
 
 const fn named(
@@ -138,6 +145,10 @@ const fn slurm_with(
 
 const fn fifo(discipline: Discipline) -> (Order, Discipline) {
     (Order::Fifo, discipline)
+}
+
+fn textbook(policy: Textbook, discipline: Discipline) -> (Order, Discipline) {
+    (Order::Custom(CustomOrder::of_textbook(policy)), discipline)
 }
 
 fn multifactor(discipline: Discipline) -> (Order, Discipline) {

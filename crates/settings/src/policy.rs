@@ -132,6 +132,12 @@ impl Variant {
             }
         }
         self.policy = match specs.iter().rev().find_map(|spec| spec.script.clone()) {
+            Some(_) if self.policy.textbook().is_some() => {
+                return Err(format!(
+                    "a script would replace policy {}; use it with fcfs instead",
+                    self.policy.name
+                ));
+            }
             Some(script) => self.policy.clone().with_script(script),
             // A new order removes a script that the policy had.
             None => self.policy.clone().following_hooks(),
@@ -196,6 +202,10 @@ fn as_parameter<'a>(key: &'a str, value: &'a str) -> (&'a str, &'a str) {
 /// When the key is unknown, the value is invalid, or the policy has no part that the key belongs to.
 pub fn modify_policy(policy: &mut Policy, key: &str, value: &str) -> Result<Vec<SettingNote>, String> {
     let (key, value) = as_parameter(key, value);
+    let is_fixed = key == "order" || matches!(key, "discipline" | "backfill") && policy.hooks().schedule;
+    if is_fixed && policy.textbook().is_some() {
+        return Err(format!("the {key} setting doesn't apply to policy {}", policy.name));
+    }
     let replaced = match key {
         "order" => policy.clone().with_order(value),
         "discipline" => policy.clone().with_discipline(value),

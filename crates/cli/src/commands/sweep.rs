@@ -129,7 +129,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     if let Some(note) = policies().find_map(caveat) {
         session.say(note);
     }
-    session.expect_schedulers(policies().any(|policy| policy.script().is_some()));
+    session.expect_schedulers(policies().any(switchyard_scheduler::Policy::reads_columns));
     let experiments = experiments(args, machines, has_teams(policies()), &mut files, &mut session)?;
     for point in &points {
         if let Some(note) =

@@ -90,6 +90,7 @@ impl Compare {
         let Some(first) = variants.first().cloned() else { return refuse!("a comparison needs a policy") };
         let policies = || variants.iter().map(|variant| &variant.policy);
         check_config_is_used(&request.input, policies())?;
+        session.expect_schedulers(policies().any(switchyard_scheduler::Policy::reads_columns));
         session.say_all(variants.iter().flat_map(|variant| variant.notes.clone()));
         let run = ResolvedRun::with_policy(
             request.with_first_seed(),

@@ -67,7 +67,7 @@ impl Files {
         };
         let path = path.parent().unwrap_or(Path::new("")).join(&**file);
         let (name, bytes) = (open::name_of(&path), session.table_of(&path)?);
-        session.expect_schedulers(scenario.policies.iter().any(|policy| policy.script().is_some()));
+        session.expect_schedulers(scenario.policies.iter().any(Policy::reads_columns));
         // An intervention can set a script at any time.
         let (mut workload, mut report) = read_keeping(&name, Box::new(&bytes[..]), options, Keep::Columns)?;
         load::report_jobs(&name, &workload, &mut report, session);

@@ -79,6 +79,7 @@ impl ResolvedRun {
             let note = give_rights(&mut site, &workload.jobs, &policy);
             notes.extend(note.filter(|_| self.cluster.conditions.services.is_empty()));
         }
+        notes.extend(super::policy::textbook_note(&policy, &workload).map(str::to_owned));
         let policy = policy.with_input_table(workload.input_table());
         Ok(Instance { workload, site: Arc::new(site), policy, seed: self.seed_of(replicate), notes })
     }

@@ -83,7 +83,7 @@ impl ResolvedRun {
         session: &mut Session,
     ) -> Result<ResolvedRun, Error> {
         session.say_all(variant.notes.into_iter().chain(request.spec.load_warning()));
-        session.expect_schedulers(variant.policy.script().is_some() || request.spec.script.is_some());
+        session.expect_schedulers(variant.policy.reads_columns() || request.spec.script.is_some());
         let base = inputs.scenario().cloned();
         if let Some(WorkloadSource::Generate { name, jobs, seed }) = base.as_ref().map(Scenario::jobs) {
             let generator = name.parse().map_err(|error| request.scenario_error(&error))?;

@@ -53,6 +53,7 @@ impl WhatIf {
         let policy = request.policies.pop().or(request.spec.policy.clone());
 
         let other_policy = asked.policy.and_then(|policy| Policy::named(&policy.base).ok());
+        session.expect_schedulers(other_policy.as_ref().is_some_and(Policy::reads_columns));
         let resolve = |request: RunRequest, files: &mut Files, session: &mut Session| {
             let mut variant = request.variant(policy.as_ref(), &RunSpec::default(), files, session)?;
             variant.policy = customize(variant.policy)?;

@@ -73,7 +73,7 @@ impl Allowance {
         Err(match worst {
             Some((count @ 3.., job)) => preempts_forever(job, count),
             _ => CustomError::new(
-                "schedule wakes up or preempts too often between the arrivals and ends of jobs; give wake_in a longer time",
+                "schedule wakes up or preempts too often between the arrivals and ends of jobs; give wake_in a longer time, or round robin a longer quantum",
             ),
         })
     }

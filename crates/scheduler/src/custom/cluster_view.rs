@@ -35,6 +35,8 @@ pub struct ClusterView {
     pub(super) holders: Vec<Holder>,
     /// Built on demand from `holders`.
     pub(super) running: OnceLock<Vec<JobView>>,
+    /// Round robin's order of turns, which carries over to its next call.
+    pub(super) turns: Vec<JobId>,
     pub(super) wake_at: Option<SimTime>,
     /// How many times a job has been stopped in this call.
     pub(super) stops: usize,
@@ -76,6 +78,10 @@ impl ClusterView {
                 Some(JobView::pending(self.pending.get(id)?, self.now).in_table(&self.table))
             })
             .collect()
+    }
+
+    pub(super) fn first_pending(&self) -> Option<JobView> {
+        Some(JobView::pending(self.pending.get(&self.queue.front()?.0)?, self.now).in_table(&self.table))
     }
 
     /// The running jobs, starting with the one that reaches its time limit first.

@@ -53,6 +53,7 @@ mod order;
 mod pass;
 mod runner;
 mod script;
+mod textbook;
 mod views;
 
 use std::fmt;
@@ -68,6 +69,7 @@ pub(crate) use script::begin_pass;
 #[doc(hidden)]
 pub use script::edit_distance;
 pub use script::{Example, Script, with_script_notes};
+pub use textbook::Textbook;
 pub use views::{JobView, NodeView};
 
 /// A scheduler of your own. Implement any of its three functions, and list them in [`hooks`](Self::hooks).

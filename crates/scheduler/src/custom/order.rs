@@ -7,13 +7,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use switchyard_model::InputTable;
 
-use super::{CustomError, CustomScheduler, Hooks, Runner, Script};
+use super::{CustomError, CustomScheduler, Hooks, Runner, Script, Textbook};
 use crate::{Discipline, Order, PlacementRule, Policy};
 
 /// A custom scheduler, and the order that applies if it has no `priority`.
 ///
 /// The policy's placement rule and discipline use the same scheduler if they are `Custom`. In JSON, this is the text of the
-/// script, or `{"text": ..., "order": ...}`. A scheduler that isn't a script can't be written to JSON.
+/// script, or `{"text": ..., "order": ...}`. A textbook policy is `{"built_in": "rr+quantum=2s"}`. Other schedulers
+/// can't be written to JSON.
 #[derive(Clone)]
 pub struct CustomOrder {
     code: Code,
@@ -25,6 +26,7 @@ pub struct CustomOrder {
 #[derive(Clone)]
 enum Code {
     Script(Script),
+    Textbook(Textbook),
     Native(Arc<dyn CustomScheduler>),
 }
 
@@ -34,10 +36,19 @@ impl CustomOrder {
         if let Code::Script(script) = &self.code { Some(script) } else { None }
     }
 
+    pub(crate) const fn textbook(&self) -> Option<Textbook> {
+        if let Code::Textbook(textbook) = self.code { Some(textbook) } else { None }
+    }
+
+    pub(crate) fn of_textbook(textbook: Textbook) -> CustomOrder {
+        CustomOrder { code: Code::Textbook(textbook), base: Box::new(Order::Fifo), table: InputTable::NONE }
+    }
+
     /// Which functions the scheduler has.
     pub fn hooks(&self) -> Hooks {
         match &self.code {
             Code::Script(script) => script.hooks(),
+            Code::Textbook(textbook) => textbook.hooks(),
             Code::Native(scheduler) => scheduler.hooks(),
         }
     }
@@ -49,6 +60,7 @@ impl CustomOrder {
     pub(crate) fn runner(&self) -> Runner {
         let scheduler: Arc<dyn CustomScheduler> = match &self.code {
             Code::Script(script) => Arc::new(script.clone()),
+            Code::Textbook(textbook) => Arc::new(*textbook),
             Code::Native(scheduler) => Arc::clone(scheduler),
         };
         Runner::new(scheduler, self.table.clone())
@@ -104,6 +116,23 @@ impl Policy {
         self.order.custom()?.script()
     }
 
+    /// Which textbook policy it is, if any.
+    pub fn textbook(&self) -> Option<Textbook> {
+        self.order.custom()?.textbook()
+    }
+
+    /// Whether it may read the extra columns of a job table, which the reader then has to keep.
+    pub fn reads_columns(&self) -> bool {
+        self.script().is_some() || matches!(self.textbook(), Some(Textbook::Priority { .. }))
+    }
+
+    pub(crate) fn replace_textbook(&mut self, textbook: Textbook) {
+        if let Order::Custom(custom) = &mut self.order {
+            custom.code = Code::Textbook(textbook);
+        }
+        *self = self.clone().following_hooks();
+    }
+
     /// Which parts of the policy a custom scheduler replaces.
     pub fn hooks(&self) -> Hooks {
         self.order.custom().map_or(Hooks::NONE, CustomOrder::hooks)
@@ -151,6 +180,7 @@ impl PartialEq for CustomOrder {
         self.base == other.base
             && match (&self.code, &other.code) {
                 (Code::Script(own), Code::Script(other)) => own == other,
+                (Code::Textbook(own), Code::Textbook(other)) => own == other,
                 (Code::Native(own), Code::Native(other)) => Arc::ptr_eq(own, other),
                 _ => false,
             }
@@ -161,6 +191,9 @@ impl Eq for CustomOrder {}
 
 impl fmt::Debug for CustomOrder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(textbook) = self.textbook() {
+            return write!(f, "{textbook}");
+        }
         f.debug_struct("CustomOrder").field("script", &self.script()).field("base", &self.base).finish()
     }
 }
@@ -170,10 +203,14 @@ impl fmt::Debug for CustomOrder {
 enum Stored {
     Text(String),
     WithOrder { text: String, order: Box<Order> },
+    Textbook { built_in: String },
 }
 
 impl Serialize for CustomOrder {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if let Some(textbook) = self.textbook() {
+            return Stored::Textbook { built_in: textbook.to_string() }.serialize(serializer);
+        }
         let unstorable =
             || serde::ser::Error::custom("only a custom scheduler that is a script can be stored");
         let text = self.script().ok_or_else(unstorable)?.text().to_owned();
@@ -190,6 +227,13 @@ impl<'de> Deserialize<'de> for CustomOrder {
         let (text, base) = match Stored::deserialize(deserializer)? {
             Stored::Text(text) => (text, Order::Fifo),
             Stored::WithOrder { text, order } => (text, order.built_in().clone()),
+            Stored::Textbook { built_in } => {
+                let problem =
+                    "built_in must be srtf, rr or priority with its parameters, such as rr+quantum=2s";
+                return Textbook::parse(&built_in)
+                    .map(CustomOrder::of_textbook)
+                    .ok_or_else(|| serde::de::Error::custom(problem));
+            }
         };
         let script =
             Script::compile(&text).map_err(|error| serde::de::Error::custom(format!("script, {error}")))?;

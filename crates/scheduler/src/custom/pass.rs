@@ -29,6 +29,8 @@ pub(crate) struct CustomPass {
     last_seen: Option<Outline>,
     /// For each job that kept running because one call stopped and restarted it, the time of that call.
     resumed: BTreeMap<JobId, SimTime>,
+    /// Round robin's order of turns. The queue alone can't order the jobs that were suspended together.
+    turns: Vec<JobId>,
     wake_at: Option<SimTime>,
     /// The time of the last pass, if another is due at once.
     again_at: Option<SimTime>,
@@ -72,7 +74,11 @@ impl CustomPass {
         if self.runner.is_none() {
             self.runner = pass.policy.order.custom().map(CustomOrder::runner);
         }
-        let queue = queue_of(pass);
+        let mut queue = queue_of(pass);
+        if !self.turns.is_empty() {
+            let places: BTreeMap<JobId, usize> = self.turns.iter().copied().zip(0..).collect_tree();
+            queue.shared_sort_by_key(|job| places.get(&job.spec.id).copied().unwrap_or(usize::MAX));
+        }
         let eligible: Vec<_> =
             queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect();
         let head = if self.decide(pass, &eligible).is_some() {
@@ -112,6 +118,7 @@ impl CustomPass {
         self.last_seen = (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
         self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect_tree();
+        self.turns = view.turns;
         Some(())
     }
 
@@ -131,6 +138,7 @@ impl CustomPass {
         let since = |job: &Running| self.resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start));
         let holders = staying.map(|job| Holder::new(job.clone(), since(job), Status::Running)).collect();
         let mut view = ClusterView::new(pass, eligible, holders, runner);
+        view.turns = std::mem::take(&mut self.turns);
         for (&id, leaving) in &self.leaving {
             pass.cluster.running_job(id).into_iter().for_each(|job| view.release(job));
             leaving.returns.clone().map_or(Ok(()), |job| view.enqueue(job))?;

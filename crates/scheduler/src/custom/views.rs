@@ -60,6 +60,8 @@ pub struct JobView {
     pub attempt: u32,
     /// Its cells in the columns of the input table that the reader doesn't use.
     pub columns: JobColumns,
+    /// The `priority` of a job that a scenario lists.
+    pub(super) listed_priority: u16,
 }
 
 impl JobView {
@@ -115,6 +117,7 @@ impl JobView {
             user: Arc::clone(&spec.user),
             attempt: 0,
             columns: InputTable::NONE.columns_of(spec.id),
+            listed_priority: spec.qos.0,
         }
     }
 }

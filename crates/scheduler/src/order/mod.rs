@@ -90,7 +90,10 @@ impl Order {
             Order::F3 => "f3",
             Order::F4 => "f4",
             Order::Multifactor(_) | Order::MultifactorWith(..) => "multifactor",
-            Order::Custom(_) => "custom",
+            Order::Custom(custom) => match custom.textbook() {
+                Some(textbook) => textbook.order_name(),
+                None => "custom",
+            },
         }
     }
 }

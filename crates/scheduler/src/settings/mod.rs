@@ -122,7 +122,7 @@ impl Policy {
             let expected = "written without a value, because it is a flag";
             return Err(SettingError::Value { key, expected, found: value.to_owned() });
         }
-        if self.set_for_pods(key, value)? {
+        if self.set_for_textbook(key, value)? || self.set_for_pods(key, value)? {
             return Ok(Vec::new());
         }
         if priority_options::is_ours(key) {
@@ -156,6 +156,19 @@ impl Policy {
         let result = params.set_with(&mut options, key, value);
         self.discipline = Discipline::slurm(params, options);
         preempt::note(key, result)
+    }
+
+    /// Returns whether the key is a parameter of a textbook policy.
+    fn set_for_textbook(&mut self, key: &str, value: &str) -> Result<bool, SettingError> {
+        let key = &*key.to_ascii_lowercase();
+        let (part, remedy) = match key {
+            "quantum" => ("round robin", "the rr policy"),
+            "first" | "preemptive" => ("priority scheduling", "the priority policy"),
+            _ => return Ok(false),
+        };
+        let changed = self.textbook().map_or(Ok(None), |textbook| textbook.with(key, value.trim()))?;
+        self.replace_textbook(changed.ok_or_else(|| self.no_part(key, part, remedy))?);
+        Ok(true)
     }
 
     fn set_preempt(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {

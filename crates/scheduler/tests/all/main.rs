@@ -34,4 +34,5 @@ mod seed_lab_slurm;
 mod slurm_on_terms;
 mod snapshot;
 mod terms_in_a_replay;
+mod textbook;
 mod topology;

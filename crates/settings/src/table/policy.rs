@@ -76,7 +76,8 @@ pub static PARAM: Setting = Setting {
     help: "Set a policy parameter by its slurm.conf name (can be repeated)\n\n\
            SchedulerParameters options such as bf_window=2880 need the slurm discipline. Priority options such as \
            PriorityWeightAge=1000 need the multifactor order. Preemption options such as PreemptMode=CANCEL or GraceTime=300 \
-           need --preempt. kube-scheduler takes gangs=wait, preempt=never, queue=1.32, speed=N and attempt=MS.",
+           need --preempt. kube-scheduler takes gangs=wait, preempt=never, queue=1.32, speed=N and attempt=MS. \
+           rr takes quantum=2s, and priority takes first=highest and preemptive=yes.",
     example: "bf_max_job_test=1",
     effect: Effect::Policy(PolicyStep::Parameter),
     separator: Some('+'),
