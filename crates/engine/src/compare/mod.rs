@@ -14,8 +14,8 @@ pub use subject::Subject;
 use switchyard_format::counted;
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{CollectTree, SimTime};
-use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::CutOff;
+use switchyard_scheduler::{Policy, Run};
 use switchyard_settings::{Unused, Variant};
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::PodTrace;
@@ -90,7 +90,7 @@ impl Compare {
         let Some(first) = variants.first().cloned() else { return refuse!("a comparison needs a policy") };
         let policies = || variants.iter().map(|variant| &variant.policy);
         check_config_is_used(&request.input, policies())?;
-        session.expect_schedulers(policies().any(switchyard_scheduler::Policy::reads_columns));
+        session.expect_schedulers(policies().any(Policy::reads_columns));
         session.say_all(variants.iter().flat_map(|variant| variant.notes.clone()));
         let run = ResolvedRun::with_policy(
             request.with_first_seed(),
