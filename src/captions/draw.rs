@@ -5,7 +5,7 @@ use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
     Annotations, GapPlace, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations,
-    paint_callouts, paint_inscriptions, paint_labels, paint_node_ties, paint_roles,
+    paint_callouts, paint_inscriptions, paint_job_letters, paint_labels, paint_node_ties, paint_roles,
 };
 use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
 use switchyard_view::embed::Controls;
@@ -19,6 +19,7 @@ use switchyard_view::scene_state::{Replica, Role};
 use super::Captions;
 use super::explain::Explanation;
 use super::hall::HallOverlay;
+use super::job_letters::job_letters;
 use super::symbols::SymbolOverlay;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
@@ -144,7 +145,8 @@ fn draw(
         drawn.notes.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
     // Labs, slides, exports and a host's figures choose their own labels.
     let is_directed = in_lab || page.0.projector || studio.is_some() || page.0.controls == Controls::None;
-    if page.0.captions() && !is_directed && !is_close_up {
+    let has_letters = scene.0.staging.has_queue_beside && !is_close_up;
+    if page.0.captions() && !has_letters && !is_directed && !is_close_up {
         drawn.symbols.advance(time.elapsed_secs(), simulation.playback.playing);
         let is_busy = is_detailed || !is_plain || !focus.notes.is_empty();
         let name = drawn.symbols.paint((&painter, free), (&scene.0, &sight), &notes, is_busy);
@@ -158,7 +160,9 @@ fn draw(
         .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
         .collect();
     let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
-    drawn.labels = if has_roles {
+    drawn.labels = if has_letters {
+        paint_job_letters(&painter, free, &job_letters(&scene.0, &sight))
+    } else if has_roles {
         role_labels
     } else {
         paint_labels(&painter, space, &labels, UiColours::of_context(ctx))

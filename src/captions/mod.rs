@@ -3,6 +3,7 @@
 mod draw;
 mod explain;
 mod hall;
+mod job_letters;
 mod symbols;
 
 use bevy::prelude::*;
@@ -221,6 +222,7 @@ fn narrate(
         && wanted.offers.len() < 3
         && labs.view().is_none()
         && wanted.topic != Topic::Baseline
+        && observed.scene.table.is_none()
     {
         wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
     }

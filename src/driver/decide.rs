@@ -57,6 +57,10 @@ pub(super) fn decide(
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
         }
+        if simulation.is_for_table(intent) {
+            notices.write_batch(simulation.edit_table(intent, &browser, &mut selected));
+            continue;
+        }
         match intent {
             Intent::OpenNode(node) => open_node = *node,
             // A click opens a node instead of selecting it, but it is still the one that the visitor means.

@@ -6,6 +6,7 @@ mod decide;
 mod detour;
 mod frame;
 mod intake;
+mod job_table;
 mod memory;
 mod new_run;
 mod playback;
@@ -26,6 +27,7 @@ pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::job_table::JobTable;
 use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
@@ -88,6 +90,7 @@ pub(crate) struct Simulation {
     swap: Option<Swap>,
     /// The summary of the run that this one repeats.
     pub(crate) previous: Option<RunSummary>,
+    table_edits: job_table::TableEdits,
     pub(crate) playback: Playback,
     /// The user's files.
     pub(crate) intake: intake::Intake,
@@ -104,6 +107,8 @@ impl Simulation {
         let mut scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
         if RackJob::of(&source).is_some() {
             scene_builder.color_as_added(time.world(), RackJob::ID);
+        } else if JobTable::of(&source).is_some() {
+            scene_builder.color_by_row(time.world());
         }
         Simulation {
             opened_at: time.world().now(),
@@ -121,6 +126,7 @@ impl Simulation {
             parked: None,
             source,
             previous: None,
+            table_edits: default(),
             playback: Playback::default(),
             scene_builder,
         }

@@ -77,7 +77,7 @@ pub(super) fn update_scene(
         focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
     let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
     let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
-    let staging = Staging::of(&Attention {
+    let mut staging = Staging::of(&Attention {
         focus,
         things: &things,
         lab: labs.view(),
@@ -87,6 +87,9 @@ pub(super) fn update_scene(
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
         is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,
     });
+    if observed.scene.table.is_some() {
+        staging = Staging { has_queue_beside: true, hides_replicas: true, ..Staging::default() };
+    }
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {
         steps: world.steps(),

@@ -187,6 +187,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Llama3Cluster
         | Intent::EditService(_)
         | Intent::EditSetting { .. }
+        | Intent::JobTable(_)
         | Intent::Show(_)
         | Intent::ColourBy(_)
         | Intent::SetPrice(_)

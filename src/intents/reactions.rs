@@ -125,6 +125,9 @@ const fn moves_on(intent: &Intent) -> bool {
         Intent::Dismiss
             | Intent::Lab(_)
             | Intent::Script(_)
+            | Intent::JobTable(_)
+            | Intent::EditSetting { .. }
+            | Intent::Undo
             | Intent::ExplainNext
             | Intent::ToggleCaptions
             | Intent::Import(ImportIntent::Run(_) | ImportIntent::ToEnd(_))

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
+use switchyard_actions::job_table::JobTable;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
-use switchyard_lessons::lab::Session;
+use switchyard_lessons::lab::{Lab, Session};
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_model::Price;
 
@@ -86,6 +87,15 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
     );
 }
 
+/// Opens the Share dialog with a link to a board that has the table's jobs.
+pub(crate) fn share_table(browser: &Browser, table: &JobTable) -> Result<(), String> {
+    let origin = Origin { base: Base::LabFile(Arc::new(Lab::of_table(table)?)), ..default() };
+    let about = "The link asks students to schedule these jobs themselves, on the board of the Backfill lab. It numbers the jobs \
+        in order of arrival, uses exact time limits, and has no preemption.";
+    share(browser, &Link { origin, questions: true, ..default() }, about, "");
+    Ok(())
+}
+
 fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
     match Writer::default().write(link) {
         Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
@@ -135,7 +145,7 @@ pub(super) fn follow(
         HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             _ if simulation.has_dropped_demand => true,
-            Some(Base::Yard(_) | Base::Nvl72(_) | Base::Lab(_) | Base::Incident(_)) => false,
+            Some(Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(base @ Base::Plan(_)) => base.needs_files(),
             Some(Base::Trace(..)) | None => true,
             Some(base) => !base.is_variant_of(&opener.linked_base),

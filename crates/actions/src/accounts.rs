@@ -20,6 +20,8 @@ pub const TRAINING: u8 = 3;
 pub const YOURS: u8 = 7;
 /// The colors that this leaves for accounts.
 const BESIDE_YOURS: [u8; 7] = [0, 5, 2, 6, 3, 1, 4];
+/// The colors of a table's rows, of which neighbors are far apart in the palette.
+pub const BY_ROW: [u8; COLOURS] = [0, 3, 5, 6, 7, 1, 2, 4];
 
 /// A workload's accounts. Their order is fixed during a run, so each account keeps its color.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,6 +36,8 @@ pub struct Accounts {
     yours: Option<JobId>,
     /// The place of its account, if that has no other jobs.
     your_account: Option<usize>,
+    /// Whether each account is a row of a table, which keeps its color as others are added.
+    pub are_rows: bool,
 }
 
 impl Accounts {
@@ -78,6 +82,7 @@ impl Accounts {
     pub fn number(&self, account: &str) -> u8 {
         match self.place(account) {
             None => 0,
+            Some(place) if self.are_rows => BY_ROW[place % COLOURS],
             Some(place) if place >= self.training => INFERENCE,
             place if place == self.your_account => YOURS,
             Some(place) if self.yours.is_some() => BESIDE_YOURS[place % BESIDE_YOURS.len()],

@@ -16,6 +16,7 @@ pub mod fault_display;
 pub mod inference;
 pub mod intent;
 pub mod intent_error;
+pub mod job_table;
 pub mod kept_run;
 pub mod keymap;
 pub mod kubernetes;

@@ -6,6 +6,7 @@ use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::{Setting, table};
 
 use crate::intent::Tab;
+use crate::job_table::JobTable;
 use crate::nvl72::RackJob;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,16 +18,27 @@ pub enum Scene {
     Quotas,
     Nvl72,
     Scheduler,
+    Jobs,
 }
 
 impl Scene {
-    pub const ALL: [Scene; 6] =
-        [Self::Cluster, Self::Llama3, Self::Inference, Self::Quotas, Self::Nvl72, Self::Scheduler];
+    pub const ALL: [Scene; 7] = [
+        Self::Cluster,
+        Self::Llama3,
+        Self::Inference,
+        Self::Quotas,
+        Self::Nvl72,
+        Self::Scheduler,
+        Self::Jobs,
+    ];
 
     /// The scene that this run belongs to, if there is one.
     pub fn of(source: &RunSource, tab: Option<Tab>) -> Option<Scene> {
         if RackJob::of(source).is_some() {
             return Some(Scene::Nvl72);
+        }
+        if JobTable::of(source).is_some() {
+            return Some(Scene::Jobs);
         }
         let planned = source.plan().filter(|planned| planned.files.is_empty())?;
         let is_variant = |scene: &Scene| {
@@ -64,6 +76,7 @@ impl Scene {
             Scene::Quotas => "quotas",
             Scene::Nvl72 => "nvl72",
             Scene::Scheduler => "scheduler",
+            Scene::Jobs => "jobs",
         }
     }
 
@@ -75,6 +88,7 @@ impl Scene {
             Scene::Quotas => "Kubernetes quotas",
             Scene::Nvl72 => "NVL72 racks",
             Scene::Scheduler => "Write a scheduler",
+            Scene::Jobs => "Jobs by hand",
         }
     }
 
@@ -86,6 +100,7 @@ impl Scene {
             Scene::Quotas => "Lend idle GPUs to another team, then take them back.",
             Scene::Nvl72 => "Wait for one fast rack, or start now on two?",
             Scene::Scheduler => "Change one line of code and try to beat Slurm.",
+            Scene::Jobs => "Type a few jobs, and see how each policy runs them.",
         }
     }
 
@@ -96,7 +111,7 @@ impl Scene {
             Scene::Llama3 => ClusterPlan::llama3(),
             Scene::Inference => ClusterPlan::inference(),
             Scene::Quotas => ClusterPlan::quotas(),
-            Scene::Nvl72 => return None,
+            Scene::Nvl72 | Scene::Jobs => return None,
         })
     }
 
@@ -107,13 +122,18 @@ impl Scene {
             Scene::Llama3 => "speed=600",
             Scene::Inference => "t=5h&speed=600",
             Scene::Scheduler => "tab=script",
+            Scene::Jobs => "paused=1",
         }
     }
 
     /// The link on its card. Unlike the defaults in `display_keys`, its time may change between releases.
     pub fn link(self) -> String {
-        // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
-        let moment = if self == Scene::Quotas { "&t=228min&speed=10" } else { "" };
+        let moment = match self {
+            // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
+            Scene::Quotas => "&t=228min&speed=10",
+            Scene::Jobs => "&t=28min",
+            _ => "",
+        };
         format!("v=1&scene={}{moment}", self.name())
     }
 }

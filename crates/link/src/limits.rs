@@ -36,6 +36,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
     let nodes = match &link.origin.base {
         Base::Nvl72(_) => 72,
+        Base::Jobs(table) => table.nodes.into(),
         Base::Yard(nodes) => u64::from(*nodes),
         Base::Plan(planned) if planned.files.is_empty() => {
             planned.plan.spec.nodes.unwrap_or(DEFAULT_NODES).into()

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::job_table::JobTable;
 use switchyard_actions::nvl72::RackJob;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
@@ -31,6 +32,8 @@ pub enum Base {
     Plan(Arc<Planned>),
     /// The NVL72 scene.
     Nvl72(RackJob),
+    /// Jobs by hand.
+    Jobs(JobTable),
     /// A lab on the website, by name.
     Lab(Arc<str>),
     LabFile(Arc<Lab>),
@@ -46,6 +49,7 @@ impl PartialEq for Base {
             (Base::Yard(a), Base::Yard(b)) => a == b,
             (Base::Plan(a), Base::Plan(b)) => Arc::ptr_eq(a, b) || a == b,
             (Base::Nvl72(a), Base::Nvl72(b)) => a == b,
+            (Base::Jobs(a), Base::Jobs(b)) => a == b,
             (Base::Lab(a), Base::Lab(b)) => a == b,
             (Base::LabFile(a), Base::LabFile(b)) => a == b,
             (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
@@ -256,7 +260,7 @@ impl Origin {
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
-                Base::Plan(_) | Base::Yard(_) | Base::Nvl72(_) | Base::Incident(_) => false,
+                Base::Plan(_) | Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Incident(_) => false,
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
@@ -280,6 +284,7 @@ impl Origin {
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
             Base::Nvl72(job) => job.source().ok_or("This scene could not be loaded.")?,
+            Base::Jobs(table) => table.source().ok_or("This scene could not be loaded.")?,
             Base::Incident(_) => return Err("Loading the incidents…"),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
             &Base::Trace(trace, machines) => {
@@ -316,6 +321,7 @@ impl Origin {
         }
         let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
         let mut bases = Vec::from_iter(RackJob::of(source).map(Base::Nvl72));
+        bases.extend(JobTable::of(source).map(Base::Jobs));
         match source.jobs {
             JobSource::Yard { nodes } => {
                 bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::job_table::JobTable;
 use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::pace;
 use switchyard_actions::scenes::Scene;
@@ -126,6 +127,9 @@ impl Keys {
             }
             return Ok(Base::Nvl72(job));
         }
+        if self.text("scene") == Some(Scene::Jobs.name()) {
+            return Ok(Base::Jobs(JobTable::read(&|key| self.text(key))?));
+        }
         if let Some(planned) = self.planned()? {
             return Ok(Base::Plan(Arc::new(planned)));
         }
@@ -152,7 +156,7 @@ impl Keys {
         let base = self.base()?;
         // A plan has its own seed, price and policy.
         let is_plan = matches!(base, Base::Plan(_));
-        let policy = self.text("policy").filter(|_| !is_plan);
+        let policy = self.text("policy").filter(|_| !is_plan && !matches!(base, Base::Jobs(_)));
         if let (Base::Yard(_), Some(name)) = (&base, policy) {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
@@ -247,9 +251,11 @@ impl Link {
             return Ok(Link { page: Some(page), ..Link::default() });
         }
         // A scene stands for its keys, which the link's own keys override.
-        if let Some(scene) =
-            keys.get::<Scene>("scene", "cluster, llama3, inference, quotas, nvl72 or scheduler", value_of)?
-        {
+        if let Some(scene) = keys.get::<Scene>(
+            "scene",
+            "cluster, llama3, inference, quotas, nvl72, jobs or scheduler",
+            value_of,
+        )? {
             let settings = scene.plan().map(|plan| plan.entries().collect()).unwrap_or_default();
             keys.pairs = [settings, pairs(scene.display_keys()), keys.pairs].concat();
         }

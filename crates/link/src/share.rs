@@ -14,7 +14,7 @@ impl Origin {
     /// Tells the sender what the link contains.
     pub fn about(&self) -> &'static str {
         match &self.base {
-            Base::Yard(_) | Base::Nvl72(_) | Base::Plan(_) if !self.base.needs_files() => {
+            Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Plan(_) if !self.base.needs_files() => {
                 "The link opens this run as it was when you pressed Share, including all your changes."
             }
             Base::Lab(_) => {
@@ -50,6 +50,7 @@ impl Origin {
 pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let name = match origin.map(|origin| &origin.base) {
         Some(Base::Nvl72(_)) => "NVL72 scene".to_owned(),
+        Some(Base::Jobs(_)) => "Jobs by hand".to_owned(),
         Some(Base::Yard(_)) => "built-in cluster".to_owned(),
         Some(Base::Plan(planned)) => format!(
             "new cluster ({})",

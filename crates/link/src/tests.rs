@@ -377,3 +377,15 @@ fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
         assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
     }
 }
+
+#[test]
+fn a_table_of_jobs_keeps_its_keys() {
+    let text = "v=1&scene=jobs&nodes=2&jobs=0:1:4.5,1:2:3:9,2:1:1:1:7&policy=rr&quantum=0.5&first=highest&preemptive=1&answers=0&paused=1";
+    let link = Link::read(text).unwrap();
+    assert_eq!(Writer::default().write(&link).unwrap(), text);
+    let source = link.origin.source(Files::default()).unwrap();
+    assert_eq!(Origin::of(&source, Files::default()), Some(link.origin));
+    for keys in ["jobs=0:5:1", "jobs=", "jobs=0:1:9:8", "policy=kai", "nodes=0"] {
+        assert!(Link::read(&format!("v=1&scene=jobs&{keys}")).is_err(), "{keys}");
+    }
+}

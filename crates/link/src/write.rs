@@ -84,6 +84,10 @@ impl Parts {
                 self.number(RackJob::NODES_KEY, Some(job.nodes.into()));
                 self.number(RackJob::RACKS_KEY, Some(job.racks.into()));
             }
+            Base::Jobs(table) => {
+                self.put("scene", Some(Scene::Jobs.name().to_owned()));
+                table.entries().into_iter().for_each(|(key, value)| self.put(key, Some(value)));
+            }
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
             Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),
             Base::LabFile(lab) => self.put("lab_file", Some(lab.text.clone())),

@@ -54,7 +54,7 @@ impl JobColours {
         Self::with_accounts(world.jobs(), accounts.with_yours(world.names().yours, world.jobs()))
     }
 
-    fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {
+    pub(crate) fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {
         let mut colors: Vec<_> = jobs.iter().map(|job| (job.spec.id, accounts.color_of(&job.spec))).collect();
         colors.shared_sort();
         JobColours { account_colors: colors.into(), ..JobColours::new(accounts) }

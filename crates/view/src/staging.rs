@@ -45,6 +45,8 @@ pub struct Staging {
     pub spotlight: Option<JobId>,
     /// Whether one thing fills the picture.
     pub is_close_up: bool,
+    /// Whether the queue leads up to a single rack from the left, as in Jobs by hand.
+    pub has_queue_beside: bool,
 }
 
 /// What the visitor is paying attention to.
@@ -106,6 +108,7 @@ impl Staging {
             pinned_job: focus.pinned_job,
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
+            has_queue_beside: false,
         }
     }
 }

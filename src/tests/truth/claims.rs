@@ -229,7 +229,9 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
     if is_followed {
         your_job::check_wait(oracle)?;
     }
-    if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
+    if caption.topic == Topic::JobTable {
+        super::jobs::check(oracle)?;
+    } else if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
         let notes = caption.focus.notes.iter().map(|note| (&note.text, false));
         for (text, may_explain) in [(&caption.title, false), (&caption.body, true)].into_iter().chain(notes) {
             if is_followed && your_job::quotes_scheduler(oracle, text) {

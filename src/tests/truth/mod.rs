@@ -5,6 +5,7 @@
 mod claims;
 mod hall;
 mod inference;
+mod jobs;
 mod nvl72;
 mod oracle;
 mod quotas;
@@ -146,8 +147,9 @@ impl Visit {
 
 fn play(seed: u64) {
     let mut random = stream(seed, "sequence");
-    // The hall takes far longer to simulate, so it comes up less often.
-    let small: Vec<_> = Scene::ALL.into_iter().filter(|scene| *scene != Scene::Llama3).collect();
+    // The hall takes far longer to simulate, so it comes up less often. Jobs by hand has sequences of its own.
+    let small: Vec<_> =
+        Scene::ALL.into_iter().filter(|scene| !matches!(scene, Scene::Llama3 | Scene::Jobs)).collect();
     let scene = if seed % 25 == 9 { Scene::Llama3 } else { small[seed as usize % small.len()] };
     let mut visit = Visit::open(&scene.link());
     for _ in 0..random.random_range(1..=20) {

@@ -26,6 +26,7 @@ use switchyard_model::{NodeId, Price};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::events::EventFilter;
+use crate::job_table::TableIntent;
 use crate::kept_run::KeptRun;
 use crate::queue::{Column, QueueFilter};
 use crate::scenes::Scene;
@@ -107,6 +108,8 @@ pub enum Intent {
         key: Arc<str>,
         value: Arc<str>,
     },
+    /// Concerns the table of Jobs by hand.
+    JobTable(TableIntent),
     /// The camera zooms in on this pod of a data hall, counted from 0.
     ShowPod(u32),
     /// Selects the next node that is down, and zooms in on it.

@@ -209,3 +209,26 @@ fn the_policy_flag_takes_the_name_of_a_scenarios_own_policy() {
     assert_eq!(figures(&["run", &path, "--policy", "mine"])["policy"], "mine");
     assert_eq!(switchyard(&["replay", "--scenario", &path, "--policy", "yours"]).code, 2);
 }
+
+#[test]
+fn textbook_policies_need_no_script() {
+    let arrivals = file("textbook-arrivals.csv", "Process,Arrival Time,Burst Time\nP1,0,9\nP2,1,2\nP3,2,3\n");
+    let ranked = file("textbook-ranked.csv", "Process,Burst Time,Priority\nP1,6,3\nP2,4.5,1\nP3,3,2\n");
+    for (table, flags, wait) in [
+        (&arrivals, &["--policy=srtf"][..], "2.0 s"),
+        (&arrivals, &["--policy=rr", "--param=quantum=2s"], "3.3 s"),
+        (&ranked, &["--policy=priority"], "4.0 s"),
+        (&ranked, &["--policy=priority", "--param=first=highest"], "5.0 s"),
+    ] {
+        let said = switchyard(&[&["replay", table], flags].concat());
+        assert!(
+            said.out.contains(&format!("waits {wait} on average")),
+            "{flags:?}: {}{}",
+            said.out,
+            said.err
+        );
+    }
+    // The column is read even if the first policy has no use for it.
+    let compared = switchyard(&["compare", &ranked, "--policies=fcfs,priority"]).out;
+    assert!(compared.contains("4.0 s"), "{compared}");
+}

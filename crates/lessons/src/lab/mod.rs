@@ -30,8 +30,8 @@ mod view;
 
 pub use adjustment::Adjustment;
 pub use board::{
-    Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, MINUTES_PER_COLUMN, PackingView, Pod,
-    QueuedJob, ScheduleView, Toggle, place_piece,
+    Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, PackingView, Pod, QueuedJob,
+    ScheduleView, Toggle, place_piece,
 };
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};

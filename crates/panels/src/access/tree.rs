@@ -8,7 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 17] = [
+const REGIONS: [(&str, &str); 18] = [
     ("caption", "What is happening"),
     ("diagram", "Diagram"),
     ("verdict", "Your answer"),
@@ -18,6 +18,7 @@ const REGIONS: [(&str, &str); 17] = [
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),
     ("add job", "Queue"),
+    ("jobs", "Job table"),
     ("strip", "Scene chart"),
     ("metrics", "Metrics"),
     (OTHERS, "Note"),

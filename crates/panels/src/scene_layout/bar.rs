@@ -49,6 +49,7 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
         SceneControl::Slider(choice) if choice.is_main => Rangef::new(170.0, 480.0),
         SceneControl::Slider(_) => Rangef::new(100.0, 210.0),
         SceneControl::Stepper(_) => Rangef::new(120.0, 180.0),
+        SceneControl::Segments(choice) if choice.options.len() > 3 => Rangef::new(96.0, 420.0),
         SceneControl::Segments(_) => Rangef::new(160.0, 340.0),
         SceneControl::Menu(_) => Rangef::new(84.0, 116.0),
     }

@@ -19,6 +19,8 @@ use crate::widgets::{medium_font, strong_font, tooltip};
 
 /// With less room than this between its name and its value, a slider's track goes below them.
 const SHORTEST_TRACK: f32 = 72.0;
+/// With less room than this for each option, a segmented control becomes a menu.
+const NARROWEST_SEGMENT: f32 = 58.0;
 
 /// The knob shows what was asked for at once, although it only takes effect when it is committed.
 pub(super) fn switch_ui(ui: &Ui, view: &SwitchView, is_main: bool, rect: Rect, out: &mut Outbox) {
@@ -171,12 +173,20 @@ pub(crate) fn menu_button_ui(ui: &Ui, view: &Menu, look: Look, rect: Rect, out: 
 }
 
 pub(super) fn segments_ui(ui: &Ui, choice: &Choice, mut rect: Rect, out: &mut Outbox) {
-    background(ui, choice, rect);
     let width = rect.width() / choice.options.len() as f32;
+    if width < NARROWEST_SEGMENT {
+        let menu =
+            Menu { label: choice.value().to_owned(), about: choice.about, items: choice.options.clone() };
+        return menu_button_ui(ui, &menu, Look::Raised, rect, out);
+    }
+    background(ui, choice, rect);
     for (index, (label, _)) in choice.options.iter().enumerate() {
-        let is_chosen = index == choice.current;
-        let segment = Control::new(label, if is_chosen { Look::Gold } else { Look::Plain });
-        let response = segment.show(ui, ui.id().with((choice.name, index)), take_left(&mut rect, width));
+        let (is_chosen, cell) = (index == choice.current, take_left(&mut rect, width));
+        let segment = Control::new(label, if is_chosen && choice.is_main { Look::Gold } else { Look::Plain });
+        let response = segment.show(ui, ui.id().with((choice.name, index)), cell);
+        if is_chosen && !choice.is_main {
+            ui.painter().rect_stroke(cell, 6.0, Stroke::new(2.0, UiColours::of(ui).text), StrokeKind::Inside);
+        }
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_chosen, label));
         if response.explained(choice.about).clicked() {
             out.extend(choice.pick(index));

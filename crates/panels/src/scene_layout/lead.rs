@@ -71,6 +71,9 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
     }
     let (size, height, gap) = if is_large { (46.0, 96.0, 12.0) } else { (26.0, 68.0, 4.0) };
     cost_ui(ui, &lead.number, take_top(&mut rest, height), size);
+    if let Some(table) = &view.scene.table {
+        return crate::job_table::policies_ui(ui, table, rest.translate(vec2(0.0, -8.0)));
+    }
     if let Some(dots) = lead.dots {
         paint_dots(ui, dots, take_top(&mut rest, 18.0));
     }

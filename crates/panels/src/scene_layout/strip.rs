@@ -3,7 +3,7 @@
 use egui::{Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::minute;
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip};
 
 use super::inputs::{stepped_to, stepper_ui};
@@ -51,6 +51,10 @@ pub(crate) fn strip_area(
     out: &mut Outbox,
 ) -> DrawnStrip {
     let mut drawn = DrawnStrip::default();
+    if let Some(table) = &view.scene.table {
+        drawn.time_axis = crate::job_table::areas(ctx, (view, table), room, free, out);
+        return drawn;
+    }
     let strip = view.scene.strip.as_ref().filter(|_| !room.shows_gap);
     if free.height() < LOWEST_SCENE || strip.is_none() && !room.shows_gap {
         return drawn;
@@ -169,16 +173,17 @@ fn handle_ui(ui: &Ui, choice: &Choice, row: Rect, stops: &[f64], out: &mut Outbo
 
 /// Makes a plot over time a slider, which can also go into the future. `shown` is the present as a fraction of the plot.
 pub(crate) fn seek_ui(ui: &Ui, strip: &Strip, plot: Rect, shown: f32, out: &mut Outbox) -> Option<Rangef> {
-    const NAME: &str = "Time of day";
     let period = strip.period?;
+    let name =
+        if period.length() == SimDuration::from_secs(86_400) { "Time of day" } else { "Time on the chart" };
     let secs =
         |share: f32| (period.from.as_secs_f64() + f64::from(share) * period.length().as_secs_f64()).round();
     let response = ui
-        .interact(plot, ui.id().with(NAME), Sense::click_and_drag())
+        .interact(plot, ui.id().with(name), Sense::click_and_drag())
         .on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
     let now = minute(SimTime::from_secs(secs(shown) as u64), period.from);
     let step =
-        stepped_to(ui, &response, NAME, ((shown * TIME_STEPS as f32).round() as usize, TIME_STEPS - 1), &now);
+        stepped_to(ui, &response, name, ((shown * TIME_STEPS as f32).round() as usize, TIME_STEPS - 1), &now);
     let has_moved = response.clicked() || response.drag_stopped() || response.drag_delta().x != 0.0;
     // The very end would belong to the next period.
     let pointed = response

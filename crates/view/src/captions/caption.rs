@@ -52,6 +52,8 @@ pub enum Topic {
     Sharing,
     /// The visitor's job in the NVL72 scene.
     Racks(JobState),
+    /// The schedule in Jobs by hand.
+    JobTable,
     Setting,
     Compared,
     Change,

@@ -102,6 +102,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
         None if nvl72::are_turned(scene) => {
             (0.0, if scene.staging.hides_queue { 11.0 } else { HOME_PITCH_DEG + 4.0 * narrow })
         }
+        None if scene.staging.has_queue_beside => (-12.0, 11.0),
         None if free.x > 2.3 * free.y => (0.0, HOME_PITCH_DEG - 2.0),
         None => (0.0, HOME_PITCH_DEG + 12.0 * narrow),
     };
@@ -252,7 +253,10 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
     {
         points.extend([-0.485, 0.485].map(|x| pose.world(size * vec3(x, 0.0, 0.46))));
     }
-    if !scene.staging.hides_queue {
+    if scene.staging.has_queue_beside {
+        // From the labels to the right of the rack to the first few jobs.
+        points.extend([-2.0, 1.8].map(|along| Lane::of(scene).pose(along).at));
+    } else if !scene.staging.hides_queue {
         points.extend(
             [-0.6, lane::LENGTH / 2.0, lane::LENGTH]
                 .map(|along| Lane::of(scene).pose(along).world(Vec3::Z * 0.7 * lane::DEPTH)),

@@ -4,7 +4,7 @@ use glam::{Vec2, Vec3, vec3};
 use switchyard_model::JobId;
 
 use super::hall::Hall;
-use super::measures::SIGNAL;
+use super::measures::{RACK_RADIUS, SIGNAL};
 use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_state::{SceneState, Waiting};
@@ -37,6 +37,9 @@ impl Lane {
         match Hall::in_scene(scene) {
             Some(hall) if hall.is_stacked => Lane { apex: hall.floor().pose.at.with_z(1.0), radius: 200.0 },
             Some(_) => Lane { apex: vec3(4.0, 0.0, -1.15), radius: 200.0 },
+            None if scene.staging.has_queue_beside => {
+                Lane { apex: Pose::on_arc(RACK_RADIUS, 0.0).at + vec3(-APEX - 0.95, 0.0, 0.5), radius: 200.0 }
+            }
             None => {
                 Lane { apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 1.2 } else { 3.7 }), radius: 15.0 }
             }

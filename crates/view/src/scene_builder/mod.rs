@@ -87,6 +87,13 @@ impl SceneBuilder {
         self.job_colours.added = Some(job);
     }
 
+    /// Gives the jobs the colors of their rows in Jobs by hand.
+    pub fn color_by_row(&mut self, world: &World) {
+        let mut accounts = Accounts::of(world.jobs());
+        accounts.are_rows = true;
+        self.job_colours = JobColours::with_accounts(world.jobs(), accounts);
+    }
+
     /// Builds the current scene state. Set `messages` when playback is slow enough to show individual messages.
     pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
         self.follow_traffic(world);

@@ -9,6 +9,7 @@ mod cluster;
 mod controls;
 mod hall;
 mod inference;
+mod jobs;
 mod nvl72;
 mod own_caption;
 mod quotas;
@@ -26,6 +27,7 @@ use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
 
 pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl};
+pub use self::jobs::TableView;
 use crate::captions::{Caption, LabLink};
 use crate::cost::Cost;
 use crate::job_colors::JobColours;
@@ -40,6 +42,8 @@ pub struct SceneView {
     pub caption: Option<Caption>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
+    /// The table of Jobs by hand, which is laid out together with the strip.
+    pub table: Option<TableView>,
     pub controls: Vec<SceneControl>,
     /// Replaces the cluster's name at the end of the bar. A small page lists its items in the header's menu.
     pub size: Option<Menu>,
@@ -155,6 +159,7 @@ pub struct OpenScene {
 impl OpenScene {
     pub fn new(scene: Option<Scene>) -> Self {
         let model: Box<dyn SceneModel> = match scene {
+            Some(Scene::Jobs) => Box::<jobs::Jobs>::default(),
             Some(Scene::Quotas) => Box::new(quotas::Quotas),
             Some(Scene::Nvl72) => Box::<nvl72::Nvl72>::default(),
             Some(Scene::Llama3) => Box::new(hall::Hall::default()),

@@ -8,6 +8,7 @@ mod play;
 mod rounds;
 mod schedule;
 mod schedule_view;
+mod table;
 #[cfg(test)]
 mod tests;
 
@@ -15,7 +16,6 @@ use std::sync::Arc;
 
 pub use faults::{FaultsView, Host, Toggle};
 pub use packing::{PackingView, Pod};
-pub use schedule::MINUTES_PER_COLUMN;
 pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 use serde::Deserialize;
 use switchyard_actions::intent::LabIntent;
@@ -39,6 +39,8 @@ pub const fn place_piece(piece: usize, place: usize) -> LabIntent {
 pub(super) enum BoardSpec {
     /// The nodes and minutes of each job, in the order of the queue.
     Schedule(Vec<(u32, u32)>),
+    /// A schedule whose jobs arrive at different times.
+    Table(Vec<table::TableJob>),
     /// A schedule with random jobs of this difficulty.
     Round(usize),
     /// The GPUs of each pod, in the order in which they arrive.
@@ -108,6 +110,9 @@ impl Board {
     fn new(spec: &BoardSpec, step: usize, seed: u64, world: &World) -> Result<Self, String> {
         let kind = match spec {
             BoardSpec::Schedule(jobs) => Kind::Schedule(Arc::new(Puzzle::new(jobs, &board_fleet(world)?)?)),
+            BoardSpec::Table(jobs) => {
+                Kind::Schedule(Arc::new(Puzzle::of_table(jobs, &fleet_within(world, 1, 16)?)?))
+            }
             BoardSpec::Round(level) => {
                 Kind::Schedule(Arc::new(rounds::generate(*level, seed, &board_fleet(world)?)?))
             }
@@ -145,16 +150,22 @@ fn place_of(choices: &[Choice], piece: usize) -> usize {
     choices.iter().rfind(|choice| choice.0 == piece).map_or(0, |choice| choice.1)
 }
 
-/// Jobs can't ask for nodes by name, so a board needs each node to have its name as a feature.
 fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
+    fleet_within(world, 2, 8)
+}
+
+/// Jobs can't ask for nodes by name, so a board needs each node to have its name as a feature.
+fn fleet_within(world: &World, least: usize, most: usize) -> Result<Arc<Fleet>, String> {
     let nodes = world.fleet().nodes();
     let is_usable = nodes.iter().all(|node| {
         node.features.contains(&node.name)
             && node.capacity == nodes[0].capacity
             && (1..=8).contains(&node.capacity.gpus)
     });
-    if !is_usable || !(2..=8).contains(&nodes.len()) {
-        return Err("this board needs  2 to 8 identical nodes with 1 to 8 GPUs that each have their own name as a feature".to_owned());
+    if !is_usable || !(least..=most).contains(&nodes.len()) {
+        return Err(format!(
+            "this board needs {least} to {most} identical nodes with 1 to 8 GPUs that each have their own name as a feature"
+        ));
     }
     Ok(Arc::new(Fleet::clone(world.fleet())))
 }

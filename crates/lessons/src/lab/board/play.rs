@@ -3,7 +3,6 @@
 use switchyard_actions::intent::{BoardIntent, LabIntent};
 use switchyard_sim::World;
 
-use super::schedule::duration;
 use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
 use crate::lab::file::Step;
 use crate::lab::{Adjustment, Control, LabView, Phrase, Player};
@@ -120,7 +119,7 @@ impl Player {
             Kind::Schedule(puzzle) => {
                 let mut schedule = puzzle.view(&board.choices, shown);
                 schedule.now =
-                    step.run.as_ref().map(|_| world.now().as_secs_f64() / duration(1).as_secs_f64());
+                    step.run.as_ref().map(|_| world.now().as_secs_f64() / puzzle.duration(1).as_secs_f64());
                 (BoardContent::Schedule(schedule), None, false)
             }
             Kind::Packing(packing) => {

@@ -8,12 +8,14 @@ use switchyard_sim::Command;
 
 use super::{Choice, NO_SUCH_MOVE, job_for, place_of};
 
-pub const MINUTES_PER_COLUMN: u32 = 10;
+pub(super) const MINUTES_PER_COLUMN: u32 = 10;
 const SECS_PER_COLUMN: u64 = 60 * MINUTES_PER_COLUMN as u64;
 pub(super) const BACKFILL: &str = "easy-machine";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Size {
+    /// The column at which the job arrives.
+    pub arrival: u32,
     pub nodes: u32,
     pub columns: u32,
 }
@@ -37,10 +39,11 @@ impl Slot {
     }
 }
 
-/// Jobs that all arrive at time 0, and what the built-in policies do with them.
+/// Jobs in order of arrival, and what the built-in policies do with them.
 #[derive(Debug)]
 pub(super) struct Puzzle {
     pub fleet: Arc<Fleet>,
+    pub minutes_per_column: u32,
     pub jobs: Vec<Size>,
     /// The index of the first job that has to wait. The jobs before it are running, and the student places those after it.
     pub head: usize,
@@ -48,6 +51,8 @@ pub(super) struct Puzzle {
     pub backfill: Vec<Slot>,
     /// A schedule that meets the goal, which is to match backfill or, if this does better, to beat it.
     pub goal: Vec<Slot>,
+    /// Shortest job first, on a board where backfill doesn't help. No job has a reservation there, and `head` is 0.
+    pub shortest: Option<Vec<Slot>>,
 }
 
 impl Puzzle {
@@ -62,12 +67,30 @@ impl Puzzle {
         }
         let jobs: Vec<Size> = jobs
             .iter()
-            .map(|&(nodes, minutes)| Size { nodes, columns: minutes / MINUTES_PER_COLUMN })
+            .map(|&(nodes, minutes)| Size { arrival: 0, nodes, columns: minutes / MINUTES_PER_COLUMN })
             .collect();
         let (fcfs, backfill) = (simulate(fleet, &jobs, "fcfs", &[])?, simulate(fleet, &jobs, BACKFILL, &[])?);
         let head = fcfs.iter().position(|slot| slot.start > 0).filter(|head| head + 1 < jobs.len());
         let head = head.ok_or("a \"schedule\" needs a job that has to wait, and another one behind it")?;
-        Ok(Puzzle { fleet: Arc::clone(fleet), jobs, head, fcfs, goal: backfill.clone(), backfill })
+        Ok(Puzzle {
+            fleet: Arc::clone(fleet),
+            jobs,
+            head,
+            fcfs,
+            goal: backfill.clone(),
+            backfill,
+            minutes_per_column: MINUTES_PER_COLUMN,
+            shortest: None,
+        })
+    }
+
+    /// Whether the first pending job has a reservation.
+    pub(super) const fn reserves(&self) -> bool {
+        self.shortest.is_none()
+    }
+
+    pub(super) fn duration(&self, columns: u32) -> SimDuration {
+        SimDuration::from_secs(60 * u64::from(columns * self.minutes_per_column))
     }
 
     pub(super) fn rows(&self) -> u32 {
@@ -76,16 +99,16 @@ impl Puzzle {
 
     /// The student's jobs must end within this many columns.
     pub(super) fn columns(&self) -> u32 {
-        last_end(&self.fcfs).max(last_end(&self.backfill))
+        last_end(&self.fcfs).max(last_end(self.shortest.as_ref().unwrap_or(&self.backfill)))
     }
 
     pub(super) fn is_movable(&self, job: usize) -> bool {
-        (self.head + 1..self.jobs.len()).contains(&job)
+        (self.head + usize::from(self.reserves())..self.jobs.len()).contains(&job)
     }
 
     /// The place nearest to this column and row at which the whole job is on the grid.
     pub(super) fn place_near(&self, job: usize, column: i32, row: i32) -> usize {
-        let Size { nodes, columns } = self.jobs[job];
+        let Size { nodes, columns, .. } = self.jobs[job];
         let within = |value: i32, most: u32| value.max(0).unsigned_abs().min(most);
         (1 + within(column, self.columns() - columns) * self.rows() + within(row, self.rows() - nodes))
             as usize
@@ -113,6 +136,13 @@ impl Puzzle {
             return Some(NO_SUCH_MOVE.to_owned());
         }
         let (slot, fixed) = (slot?, self.fixed(choices));
+        if slot.start < self.jobs[job].arrival {
+            return Some(format!(
+                "Job {} doesn't arrive until {}.",
+                job + 1,
+                self.clock(self.jobs[job].arrival)
+            ));
+        }
         let other = (0..fixed.len())
             .find(|other| *other != job && fixed[*other].is_some_and(|taken| taken.overlaps(slot)))?;
         Some(format!("Job {} can't share a node with job {}.", job + 1, other + 1))
@@ -129,6 +159,7 @@ impl Puzzle {
         let (mut slots, mut start) = (self.fixed(choices), 0);
         for (job, size) in self.jobs.iter().enumerate() {
             while slots[job].is_none() {
+                start = size.arrival.max(start);
                 let on = |nodes| Slot { start, end: start + size.columns, nodes };
                 let is_free = |node: &u32| !slots.iter().flatten().any(|taken| taken.overlaps(on(*node)));
                 let nodes: u32 =
@@ -153,8 +184,9 @@ impl Puzzle {
 
     pub(super) fn commands(&self, choices: &[Choice]) -> Vec<Command> {
         let submit = |slot: Slot| {
-            let mut job = job_for(slot.nodes.count_ones(), duration(slot.end - slot.start));
-            (job.begin, job.features) = constraints(&self.fleet, slot);
+            let mut job = job_for(slot.nodes.count_ones(), self.duration(slot.end - slot.start));
+            (job.begin, job.features) =
+                (SimTime::ZERO + self.duration(slot.start), features(&self.fleet, slot));
             Command::SubmitJob(job)
         };
         self.plan(choices).into_iter().map(submit).collect()
@@ -163,16 +195,19 @@ impl Puzzle {
     /// The mean wait of the pending jobs, in whole minutes.
     pub(super) fn mean_wait(&self, slots: &[Slot]) -> u32 {
         let count = (self.jobs.len() - self.head) as u32;
-        (slots.iter().map(|slot| slot.start * MINUTES_PER_COLUMN).sum::<u32>() + count / 2) / count
+        let columns: u32 = slots.iter().zip(&self.jobs).map(|(slot, job)| slot.start - job.arrival).sum();
+        (columns * self.minutes_per_column + count / 2) / count
     }
 
     /// How many minutes later than under FCFS the first pending job starts.
     pub(super) fn delay(&self, slots: &[Slot]) -> u32 {
-        slots[self.head].start.saturating_sub(self.fcfs[self.head].start) * MINUTES_PER_COLUMN
+        let columns = slots[self.head].start.saturating_sub(self.fcfs[self.head].start);
+        if self.reserves() { columns * self.minutes_per_column } else { 0 }
     }
 
     pub(super) fn goal_wait(&self) -> u32 {
-        self.mean_wait(&self.goal).max(self.mean_wait(&self.backfill).saturating_sub(1))
+        let enough = if self.reserves() { self.mean_wait(&self.backfill).saturating_sub(1) } else { 0 };
+        self.mean_wait(&self.goal).max(enough)
     }
 
     pub(super) fn meets_goal(&self, slots: &[Slot]) -> bool {
@@ -184,17 +219,15 @@ pub(super) fn last_end(slots: &[Slot]) -> u32 {
     slots.iter().map(|slot| slot.end).max().unwrap_or(0)
 }
 
-pub(super) fn duration(columns: u32) -> SimDuration {
+/// A replay gives the same columns whatever their length, so it always uses the usual one.
+fn duration(columns: u32) -> SimDuration {
     SimDuration::from_secs(u64::from(columns) * SECS_PER_COLUMN)
 }
 
-/// The earliest start and the features that hold a job to a slot.
-fn constraints(fleet: &Fleet, slot: Slot) -> (SimTime, Vec<Arc<str>>) {
+/// The features that hold a job to a slot's nodes.
+fn features(fleet: &Fleet, slot: Slot) -> Vec<Arc<str>> {
     let nodes = fleet.nodes().iter().filter(|node| slot.nodes & (1 << node.id.0) != 0);
-    (
-        SimTime::ZERO + duration(slot.start),
-        vec![nodes.map(|node| &*node.name).collect::<Vec<_>>().join("|").into()],
-    )
+    vec![nodes.map(|node| &*node.name).collect::<Vec<_>>().join("|").into()]
 }
 
 /// Replays the jobs under a policy. If there is a `plan`, each job asks for its slot in it.
@@ -207,9 +240,11 @@ pub(super) fn simulate(
     let job = |(index, size): (usize, &Size)| {
         let (runs, shape) =
             (duration(size.columns), Shape::Nodes { nodes: size.nodes, per_node: fleet.nodes()[0].capacity });
-        let mut spec = JobSpec::new(JobId(index as u64 + 1), SimTime::ZERO, runs, shape);
+        let mut spec =
+            JobSpec::new(JobId(index as u64 + 1), SimTime::ZERO + duration(size.arrival), runs, shape);
         if let Some(slot) = plan.get(index) {
-            (spec.terms.begin, spec.terms.features) = constraints(fleet, *slot);
+            (spec.terms.begin, spec.terms.features) =
+                (SimTime::ZERO + duration(slot.start), features(fleet, *slot));
         }
         Job { spec: Arc::new(spec), truth: Truth::new(runs) }
     };

@@ -5,18 +5,21 @@ use std::ops::Range;
 use switchyard_actions::words::{counted, listed, minute};
 use switchyard_model::SimTime;
 
-use super::schedule::{MINUTES_PER_COLUMN, Puzzle, Slot, duration, last_end};
+use super::schedule::{Puzzle, Slot, last_end};
 use super::{Choice, Held, Shown, place_of};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScheduleView {
     pub nodes: Vec<String>,
     pub columns: u32,
+    pub minutes_per_column: u32,
     pub queue: Vec<QueuedJob>,
     /// The schedules to draw. An open board draws the first, and lists the scores of all.
     pub charts: Vec<Chart>,
     /// The index of the first pending job, and the column at which it starts under FCFS.
     pub head: (usize, u32),
+    /// Whether that job has a reservation. Otherwise, every job can move.
+    pub reserves: bool,
     /// The mean wait to reach, in minutes.
     pub goal: u32,
     /// The clock of a run that is being watched, in columns.
@@ -28,6 +31,7 @@ pub struct ScheduleView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueuedJob {
     pub index: usize,
+    pub arrival: u32,
     pub nodes: u32,
     pub columns: u32,
     /// Where the student has put it, in words.
@@ -72,12 +76,16 @@ pub enum BlockKind {
 
 impl ScheduleView {
     /// The time at which a column begins.
-    pub fn clock(column: u32) -> String {
-        minute(SimTime::ZERO + duration(column), SimTime::ZERO)
+    pub fn clock(&self, column: u32) -> String {
+        minute(SimTime::from_secs(60 * u64::from(column * self.minutes_per_column)), SimTime::ZERO)
     }
 }
 
 impl Puzzle {
+    pub(super) fn clock(&self, column: u32) -> String {
+        minute(SimTime::ZERO + self.duration(column), SimTime::ZERO)
+    }
+
     /// The board while the student works on it, with a headline about the latest move.
     pub(super) fn open_view(&self, made: &[Choice], held: Option<Held>) -> (ScheduleView, Option<String>) {
         let wanted = held.map(|held| (held.piece, held.place));
@@ -104,7 +112,7 @@ impl Puzzle {
                 self.slot_at((job.index, place_of(&choices, job.index))).map(|slot| self.describe(slot));
         }
 
-        let (head, wait, goal) = (self.head + 1, self.mean_wait(&slots), view.goal);
+        let (head, wait, goal) = (self.head + 1, counted(self.mean_wait(&slots).into(), "minute"), view.goal);
         let headline = match (culprit, wanted) {
             (Some(job), _) if slots[job].start < view.head.1 => {
                 let earliest = self.slot_at((job, self.slide_left(&choices, (job, place_of(&choices, job)))));
@@ -120,29 +128,34 @@ impl Puzzle {
                 format!("Drag job {} onto the nodes, or leave it in the queue.", job + 1)
             }
             (None, Some((job, _))) => format!("Job {} would start {}.", job + 1, self.describe(slots[job])),
-            (None, None) if self.meets_goal(&slots) => {
-                format!("Goal met: the mean wait is {wait} minutes, and job {head} is on time.")
+            (None, None) if self.meets_goal(&slots) && !self.reserves() => {
+                format!("Goal met: the mean wait is {wait}.")
             }
-            (None, None) => format!("The mean wait is now {wait} minutes, and the goal is {goal}."),
+            (None, None) if self.meets_goal(&slots) => {
+                format!("Goal met: the mean wait is {wait}, and job {head} is on time.")
+            }
+            (None, None) => format!("The mean wait is now {wait}, and the goal is {goal}."),
         };
         (view, refusal.or((!choices.is_empty()).then_some(headline)))
     }
 
     pub(super) fn view(&self, choices: &[Choice], shown: Shown) -> ScheduleView {
         let own = self.outcome(choices);
-        let all = [("You", &own), ("FCFS", &self.fcfs), ("Backfill", &self.backfill)];
+        let rival = self.shortest.as_ref().map_or(("Backfill", &self.backfill), |slots| ("SJF", slots));
+        let all = [("You", &own), ("FCFS", &self.fcfs), rival];
         let schedules = match shown {
             Shown::Yours => &all[..1],
             Shown::Backfill => &all[2..],
             Shown::All => &all[..],
         };
-        let queue = self.jobs.iter().enumerate().skip(self.head + 1);
+        let queue = self.jobs.iter().enumerate().filter(|(job, _)| self.is_movable(*job));
         ScheduleView {
             nodes: self.fleet.nodes().iter().map(|node| node.name.to_string()).collect(),
             columns: self.columns().max(last_end(&own)),
             queue: queue
                 .map(|(index, size)| QueuedJob {
                     index,
+                    arrival: size.arrival,
                     nodes: size.nodes,
                     columns: size.columns,
                     place: None,
@@ -150,6 +163,8 @@ impl Puzzle {
                 .collect(),
             charts: schedules.iter().map(|(name, slots)| self.chart(name, slots)).collect(),
             head: (self.head, self.fcfs[self.head].start),
+            reserves: self.reserves(),
+            minutes_per_column: self.minutes_per_column,
             goal: self.goal_wait(),
             now: None,
             held: None,
@@ -168,8 +183,8 @@ impl Puzzle {
         let due = self.fcfs[self.head].start;
         if block.job < self.head {
             (block.kind, block.note) =
-                (BlockKind::Running, format!("Running until {}", ScheduleView::clock(block.columns.end)));
-        } else if block.job == self.head {
+                (BlockKind::Running, format!("Running until {}", self.clock(block.columns.end)));
+        } else if block.job == self.head && self.reserves() {
             let nodes = counted(self.jobs[self.head].nodes.into(), "node");
             (block.kind, block.note) = (BlockKind::Reserved, format!("First in the queue\nReserves {nodes}"));
         } else if place_of(choices, block.job) == 0 {
@@ -186,18 +201,14 @@ impl Puzzle {
             earlier.map(|slot| slot.end).max().unwrap_or(0)
         };
         let starts = slots.iter().zip(1..).map(|(slot, job)| {
-            format!(
-                "Job {job} starts {}, and ends at {}.",
-                self.describe(*slot),
-                ScheduleView::clock(slot.end)
-            )
+            format!("Job {job} starts {}, and ends at {}.", self.describe(*slot), self.clock(slot.end))
         });
         Chart {
             name,
             blocks: slots.iter().enumerate().flat_map(|(job, slot)| self.blocks(job, *slot)).collect(),
             gap: (0..self.rows())
                 .map(|row| (row, idle_from(row)..due))
-                .filter(|(_, gap)| gap.len() > 1)
+                .filter(|(_, gap)| gap.len() > 1 && self.reserves())
                 .max_by_key(|(_, gap)| gap.len()),
             mean_wait: self.mean_wait(slots),
             delay: self.delay(slots),
@@ -215,7 +226,7 @@ impl Puzzle {
             kind: BlockKind::Placed,
             columns: slot.start..slot.end,
             rows: rows[0]..rows[0] + rows.len() as u32,
-            note: format!("{} min", (slot.end - slot.start) * MINUTES_PER_COLUMN),
+            note: format!("{} min", (slot.end - slot.start) * self.minutes_per_column),
             excess: 0,
         };
         self.rows_of(slot).chunk_by(|row, next| row + 1 == *next).map(block).collect()
@@ -225,6 +236,6 @@ impl Puzzle {
     fn describe(&self, slot: Slot) -> String {
         let names: Vec<String> =
             self.rows_of(slot).iter().map(|row| self.fleet.nodes()[*row as usize].name.to_string()).collect();
-        format!("at {} on {}", ScheduleView::clock(slot.start), listed(&names))
+        format!("at {} on {}", self.clock(slot.start), listed(&names))
     }
 }

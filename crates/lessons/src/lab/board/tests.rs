@@ -3,6 +3,7 @@
 
 use rand::Rng as _;
 use switchyard_actions::intent::BoardIntent;
+use switchyard_actions::job_table::{EXAMPLES, JobTable};
 use switchyard_model::{JobId, SimTime, stream};
 
 use super::*;
@@ -200,4 +201,27 @@ fn mistakes_in_a_board_are_explained() {
             .unwrap_err();
         assert!(error.contains(message), "{error}");
     }
+}
+
+fn handed_out(keys: &str) -> Page {
+    Page::of(Arc::new(Lab::of_table(&JobTable::from_keys(keys).unwrap()).unwrap()))
+}
+
+#[test]
+fn any_table_can_be_handed_out() {
+    let largest = format!("nodes=16&jobs={}", ["999:16:999"; 26].join(","));
+    for keys in
+        EXAMPLES.map(|(_, keys)| keys).into_iter().chain([&largest, "jobs=0:1:0.01", "jobs=9:3:4.5,2:2:7"])
+    {
+        let scores = scores(handed_out(keys).press("Compare my schedule"));
+        assert_eq!(scores[0], scores[1], "an untouched board is FCFS: {keys}");
+    }
+}
+
+#[test]
+fn on_one_node_the_goal_is_shortest_first_and_no_job_starts_before_it_arrives() {
+    let mut page = handed_out("nodes=1&jobs=0:1:24,0:1:3,3:1:3");
+    assert_eq!(scores(&page), [(16, 0), (16, 0), (2, 0)]);
+    assert_eq!(page.send(&place_piece(2, 1)).view().caption().0, "Job 3 doesn't arrive until 00:03.");
+    assert_eq!(page.send(&place_piece(1, 1)).send(&place_piece(2, 2)).view().goal_met, Some(true));
 }

@@ -5,27 +5,25 @@ use std::ops::Range;
 use egui::Ui;
 use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
 use switchyard_actions::words::counted;
-use switchyard_lessons::lab::{Block, BlockKind, Chart, MINUTES_PER_COLUMN, QueuedJob, ScheduleView};
+use switchyard_lessons::lab::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 
 use super::{colored, job_label};
 use crate::html::{Element, group, text};
 
 pub(super) fn editor(ui: &Ui, view: &ScheduleView) -> Element {
     let jobs = group("div.jobs", view.queue.iter().map(|job| queued_job(ui, view, job)));
-    let (head, last) = (view.head.0 + 1, view.head.0 + 1 + view.queue.len());
+    let (head, last) = (view.head.0 + 1, view.head.0 + usize::from(view.reserves) + view.queue.len());
     let help = match view.held {
         Some(_) => "Click a place or use the arrow keys. Enter places the job, and Esc cancels.",
         None => "FCFS is first come, first served. Drag a job, or select it with a click or Enter.",
     };
-    let scores = [
-        score(view, &format!("Mean wait of jobs {head} to {last}"), view.goal, |chart| chart.mean_wait),
-        score(view, &format!("Delay to job {head}"), 0, |chart| chart.delay),
-        text("p.help", help),
-    ];
+    let wait =
+        score(view, &format!("Mean wait of jobs {head} to {last}"), view.goal, |chart| chart.mean_wait);
+    let delay = view.reserves.then(|| score(view, &format!("Delay to job {head}"), 0, |chart| chart.delay));
     let parts = [
         group("div.queue", [text("p", "Queue"), jobs]),
         gantt(ui, view, &view.charts[0], true),
-        group("div.scores", scores),
+        group("div.scores", [wait]).with(delay).with([text("p.help", help)]),
     ];
     sized(group("div.board.schedule", parts), view).set_some("data-held", view.held)
 }
@@ -44,7 +42,10 @@ pub(super) fn results(ui: &Ui, view: &ScheduleView) -> Element {
         );
         group(
             "div.result",
-            [group("div.summary", [text("h3", chart.name), wait, delay]), gantt(ui, view, chart, false)],
+            [
+                group("div.summary", [text("h3", chart.name), wait]).with(view.reserves.then_some(delay)),
+                gantt(ui, view, chart, false),
+            ],
         )
     };
     sized(group("div.board.results", view.charts.iter().map(result)), view)
@@ -60,12 +61,13 @@ fn at(element: Element, columns: &Range<u32>, rows: &Range<u32>) -> Element {
 
 /// The button stays in the queue after its job is placed, so that it keeps the keyboard's focus.
 fn queued_job(ui: &Ui, view: &ScheduleView, job: &QueuedJob) -> Element {
-    let (nodes, minutes) = (counted(job.nodes.into(), "node"), job.columns * MINUTES_PER_COLUMN);
-    let button = group("button.job", [job_label(job.index, &format!("{minutes} min\n{nodes}"))])
+    let (nodes, minutes) = (counted(job.nodes.into(), "node"), job.columns * view.minutes_per_column);
+    let arrival = if job.arrival > 0 { format!("\nfrom {}", view.clock(job.arrival)) } else { String::new() };
+    let button = group("button.job", [job_label(job.index, &format!("{minutes} min\n{nodes}{arrival}"))])
         .set(
             "aria-label",
             format!(
-                "Job {}: {nodes} for {minutes} minutes, {}",
+                "Job {}: {nodes} for {minutes} minutes{arrival}, {}",
                 job.index + 1,
                 job.place.as_deref().unwrap_or("in the queue")
             ),
@@ -78,16 +80,16 @@ fn queued_job(ui: &Ui, view: &ScheduleView, job: &QueuedJob) -> Element {
 }
 
 fn gantt(ui: &Ui, view: &ScheduleView, chart: &Chart, is_open: bool) -> Element {
-    let (due, start) = (view.head.1, view.head.1 + chart.delay / MINUTES_PER_COLUMN);
+    let (due, start) = (view.head.1, view.head.1 + chart.delay / view.minutes_per_column);
     let gap = chart.gap.as_ref().filter(|_| is_open).map(|(row, columns)| {
-        let words = text("span", format!("{}-minute gap", columns.len() as u32 * MINUTES_PER_COLUMN));
+        let words = text("span", format!("{}-minute gap", columns.len() as u32 * view.minutes_per_column));
         at(group("div.cell.gap", [words]), columns, &(*row..row + 1))
     });
     let delay = (is_open && start > due).then(|| {
         let words = [
             text("b", format!("{} min later", chart.delay)),
             text("i", ""),
-            text("span", format!("Was due at {}", ScheduleView::clock(due))),
+            text("span", format!("Was due at {}", view.clock(due))),
         ];
         at(group("div.cell.delay", words), &(due..start), &(0..view.nodes.len() as u32))
     });
@@ -97,13 +99,15 @@ fn gantt(ui: &Ui, view: &ScheduleView, chart: &Chart, is_open: bool) -> Element 
         .set("role", "img")
         .set("aria-label", format!("{}: {}", chart.name, chart.description));
     let tick = |column: u32| {
-        let is_clear = column.is_multiple_of(3) && column.abs_diff(due) > 2 && column.abs_diff(start) > 2;
+        let every = 3 * view.columns.div_ceil(30);
+        let is_clear =
+            column.is_multiple_of(every) && column.abs_diff(due) >= every && column.abs_diff(start) >= every;
         let tag = match column {
             _ if column == start && start > due => "span.bad",
             _ if column == due && !(1..=2).contains(&(start - due)) => "span.due",
             _ => is_clear.then_some("span")?,
         };
-        Some(text(tag, ScheduleView::clock(column)).set("--x", column))
+        Some(text(tag, view.clock(column)).set("--x", column))
     };
     let names = group("div.names", view.nodes.iter().rev().map(|name| text("span", name)));
     let ticks = group("div.ticks", (0..view.columns).filter_map(tick));
@@ -119,13 +123,13 @@ fn job_block(ui: &Ui, view: &ScheduleView, block: &Block, is_open: bool) -> Elem
         BlockKind::Blocked => "blocked",
     };
     let excess = (block.excess > 0).then(|| {
-        group("span.excess", [text("b", format!("{} min too long", block.excess * MINUTES_PER_COLUMN))])
+        group("span.excess", [text("b", format!("{} min too long", block.excess * view.minutes_per_column))])
             .set("--excess", block.excess)
     });
     let element = group("div.cell.job", [job_label(block.job, &block.note)])
         .with(excess)
         .set("data-kind", kind)
-        .set_some("data-piece", (is_open && block.job > view.head.0).then_some(block.job))
+        .set_some("data-piece", (is_open && (block.job > view.head.0 || !view.reserves)).then_some(block.job))
         .set_some(
             "data-lifted",
             (view.held == Some(block.job) && block.kind != BlockKind::Queued).then_some(""),

@@ -1,5 +1,6 @@
 //! Each scene's leading number, strip and controls, once its predictions are done.
 
+use switchyard_actions::job_table::JobTable;
 use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
@@ -14,10 +15,17 @@ use crate::harness::{Open, pass, screen};
 
 #[test]
 fn every_scene_fits_every_page() {
-    let scenes = [(Scene::Llama3, 100), (Scene::Inference, 420), (Scene::Quotas, 228), (Scene::Nvl72, 11)];
+    let scenes = [
+        (Scene::Llama3, 100),
+        (Scene::Inference, 420),
+        (Scene::Quotas, 228),
+        (Scene::Nvl72, 11),
+        (Scene::Jobs, 28),
+    ];
     let screens = scenes.map(|(scene, minutes)| {
         let source = match scene.plan() {
             Some(plan) => RunSource::planned(&plan, &PlanFiles::default()).unwrap(),
+            None if scene == Scene::Jobs => JobTable::from_keys("").unwrap().source().unwrap(),
             None => RackJob::FIRST.source().unwrap(),
         };
         let mut world = source.loaded_world().unwrap();
@@ -30,7 +38,11 @@ fn every_scene_fits_every_page() {
         while open.advance(run) {}
         let mut screen = screen(&time, None, Open::default());
         screen.view.scene = open.view(run, &now, None, true);
-        assert!(screen.view.scene.lead.as_ref().unwrap().prediction.is_some(), "{scene:?}");
+        assert_eq!(
+            screen.view.scene.lead.as_ref().unwrap().prediction.is_some(),
+            scene != Scene::Jobs,
+            "{scene:?}"
+        );
         (scene.name().to_owned(), screen)
     });
     assert_laid_out(screens.into());

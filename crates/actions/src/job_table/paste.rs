@@ -1,0 +1,110 @@
+//! Reads rows that were copied from a spreadsheet, a CSV file, a Markdown table or a PDF.
+
+use super::Column::{Arrival, Limit, Nodes, Priority, Runtime};
+use super::{Column, JobTable, Row, Rule};
+
+/// The words that identify a heading. The first match wins.
+const HEADINGS: [(Column, &[&str]); 5] = [
+    (Arrival, &["arrival", "arrive", "arrives", "submit", "at"]),
+    (Limit, &["limit", "timelimit", "walltime"]),
+    (Priority, &["priority", "prio"]),
+    (Nodes, &["nodes", "size"]),
+    (Runtime, &["runtime", "run", "burst", "bt", "duration", "service", "execution", "processing", "length"]),
+];
+
+impl JobTable {
+    /// Replaces the jobs, except that one column of numbers fills downward from `field`. Also returns the columns that it read.
+    pub fn with_pasted(mut self, field: &str, text: &str) -> Result<(JobTable, Vec<Column>), String> {
+        let separator = ['\t', '|', ';', ','].into_iter().find(|separator| text.contains(*separator));
+        let lines = text.lines().filter(|line| line.contains(char::is_alphanumeric));
+        let mut lines: Vec<Vec<&str>> = lines.map(|line| cells(line, separator)).collect();
+        let has_header = lines.first().is_some_and(|first| !first.iter().any(|cell| is_number(cell)));
+        let header = has_header.then(|| lines.remove(0));
+        if !(1..=Self::MOST_JOBS).contains(&lines.len()) {
+            return Err(format!("paste 1 to {} rows of numbers, one for each job", Self::MOST_JOBS));
+        }
+        if let Some((top, column)) = Column::of_field(field)
+            && !has_header
+            && lines.iter().all(|line| line.len() == 1)
+        {
+            self.rows.resize(self.rows.len().max(top + lines.len()), Row::DEFAULT);
+            for (line, index) in lines.iter().zip(top..) {
+                self.rows[index].set(index, column, line[0])?;
+            }
+            return Ok((self.checked()?, vec![column]));
+        }
+        let columns = match header {
+            Some(header) if separator.is_some() => header.into_iter().map(column_named).collect(),
+            Some(words) => columns_in_words(&words, &lines[0])?,
+            None => self.guess_columns(&lines[0]),
+        };
+        if !columns.contains(&Some(Runtime)) {
+            return Err("the pasted rows need a column named Runtime or Burst".to_owned());
+        }
+        self.rows = vec![Row::DEFAULT; lines.len()];
+        for (index, line) in lines.iter().enumerate() {
+            // In this order, a runtime can't overwrite a limit.
+            for column in Column::ALL {
+                if let Some(place) = columns.iter().position(|found| *found == Some(column)) {
+                    self.rows[index].set(index, column, line.get(place).unwrap_or(&""))?;
+                }
+            }
+        }
+        // Rows without sizes are a textbook's processes on one CPU, where nothing can be backfilled.
+        let least = if columns.contains(&Some(Nodes)) { self.nodes } else { 1 };
+        self.nodes = self.rows.iter().map(|row| row.nodes).fold(least, u32::max);
+        let rule = if self.nodes == 1 && self.rule == Rule::Backfill { Rule::Fcfs } else { self.rule };
+        Ok((self.under(rule).checked()?, columns.into_iter().flatten().collect()))
+    }
+
+    fn guess_columns(&self, row: &[&str]) -> Vec<Option<Column>> {
+        let names = row.iter().take_while(|cell| !is_number(cell)).count();
+        let are_processes = self.nodes == 1 || row.first().is_some_and(|name| name.starts_with(['P', 'p']));
+        let columns: &[Column] = match row.len() - names {
+            1 => &[Runtime],
+            2 => &[Arrival, Runtime],
+            3 if are_processes => &[Arrival, Runtime, Priority],
+            4 if self.rule == Rule::Priority => &[Arrival, Nodes, Runtime, Priority],
+            count => &Column::ALL[..count.min(5)],
+        };
+        std::iter::repeat_n(None, names).chain(columns.iter().copied().map(Some)).collect()
+    }
+}
+
+fn cells(line: &str, separator: Option<char>) -> Vec<&str> {
+    match separator {
+        Some(separator) => {
+            line.trim_matches([' ', '|']).split(separator).map(|cell| cell.trim().trim_matches('"')).collect()
+        }
+        None => line.split_whitespace().collect(),
+    }
+}
+
+fn is_number(cell: &str) -> bool {
+    cell.trim_start_matches(['-', '.']).starts_with(|letter: char| letter.is_ascii_digit())
+}
+
+fn column_named(heading: &str) -> Option<Column> {
+    let heading = heading.to_ascii_lowercase();
+    let has = |names: &[&str]| {
+        let mut words = heading.split(|letter: char| !letter.is_alphabetic());
+        words.any(|word| names.contains(&word) || names.contains(&word.trim_end_matches("time")))
+    };
+    HEADINGS.iter().find(|(_, names)| has(names)).map(|(column, _)| *column)
+}
+
+/// With only spaces between them, headings such as "Process Burst Time" don't line up with their cells.
+fn columns_in_words(words: &[&str], row: &[&str]) -> Result<Vec<Option<Column>>, String> {
+    let is_filler =
+        |word: &str| word.starts_with('(') || ["time", "cpu"].contains(&&*word.to_ascii_lowercase());
+    let mut columns: Vec<_> =
+        words.iter().filter(|word| !is_filler(word)).map(|word| column_named(word)).collect();
+    // As in "Process ID".
+    if columns.len() > row.len() && columns.starts_with(&[None, None]) {
+        columns.remove(0);
+    }
+    match columns.len() == row.len() {
+        true => Ok(columns),
+        false => Err("the headings don't match the columns; separate them with tabs or commas".to_owned()),
+    }
+}

@@ -1,0 +1,59 @@
+//! The policies that a table can run under.
+
+use switchyard_model::duration;
+use switchyard_scheduler::Policy;
+
+use super::JobTable;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rule {
+    Fcfs,
+    Backfill,
+    ShortestFirst,
+    ShortestRemaining,
+    RoundRobin,
+    Priority,
+}
+
+impl Rule {
+    pub const ALL: [Rule; 6] = [
+        Self::Fcfs,
+        Self::Backfill,
+        Self::ShortestFirst,
+        Self::ShortestRemaining,
+        Self::RoundRobin,
+        Self::Priority,
+    ];
+
+    /// Its name in links and commands.
+    pub const fn name(self) -> &'static str {
+        ["fcfs", "easy", "sjf", "srtf", "rr", "priority"][self as usize]
+    }
+
+    pub const fn title(self) -> &'static str {
+        ["FCFS", "Backfill", "Shortest first", "Shortest remaining", "Round robin", "Priority"][self as usize]
+    }
+
+    /// What textbooks call it.
+    pub const fn abbreviation(self) -> &'static str {
+        ["FCFS", "Backfill", "SJF", "SRTF", "RR", "Priority"][self as usize]
+    }
+}
+
+impl JobTable {
+    pub(super) fn policy(&self) -> Option<Policy> {
+        let mut policy = Policy::named(self.rule.name()).ok()?;
+        if self.rule == Rule::RoundRobin {
+            policy.set("quantum", &duration::print(self.quantum.duration())).ok()?;
+        } else if self.rule == Rule::Priority {
+            policy.set("first", self.first()).ok()?;
+            policy.set("preemptive", if self.preemptive { "yes" } else { "no" }).ok()?;
+        }
+        Some(policy)
+    }
+
+    /// Which priority number goes first.
+    pub const fn first(&self) -> &'static str {
+        if self.highest_first { "highest" } else { "lowest" }
+    }
+}

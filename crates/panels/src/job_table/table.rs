@@ -1,0 +1,151 @@
+//! The table of jobs and the comparison of policies, as HTML. `web/job-table.css` lays them out, and
+//! `web/shell/job-table.mjs` reports what is typed or pasted.
+
+use egui::Ui;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::job_table::{JobTable, Minutes, Rule, TableIntent, color, letter};
+use switchyard_actions::words::capitalised;
+use switchyard_view::scenes::TableView;
+
+use crate::html::{self, Element, group, text};
+use crate::ui_colours::{UiColours, ink_on};
+
+/// The name of the value that has the field being edited and its text, as in `B.nodes=5`.
+const TYPED: &str = "job-table-field";
+const PROBLEM_ID: &str = "job-table-problem";
+
+struct Fields<'a> {
+    is_interactive: bool,
+    /// The field whose text is invalid, and why.
+    problem: Option<(&'a str, String)>,
+}
+
+impl Fields<'_> {
+    fn input(&self, field: &str, label: &str, value: String) -> Element {
+        if !self.is_interactive {
+            return text("span", value);
+        }
+        let is_invalid = self.problem.as_ref().is_some_and(|(invalid, _)| *invalid == field);
+        text("input", "")
+            .set("data-field", field)
+            .set("aria-label", label)
+            .set("inputmode", "decimal")
+            .set("autocomplete", "off")
+            .set("aria-invalid", is_invalid)
+            .set_some("aria-describedby", is_invalid.then_some(PROBLEM_ID))
+            .controlled()
+            .set("value", value)
+    }
+}
+
+pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policies: bool) -> Element {
+    let (table, typed) = (&view.solved.table, html::value(ui.ctx(), TYPED).unwrap_or_default());
+    let problem = typed
+        .split_once('=')
+        .and_then(|(field, value)| Some((field, table.clone().with(field, value).err()?)));
+    let (fields, columns) = (Fields { is_interactive, problem }, table.columns());
+    let heading = |tag, title| text(tag, title).set("scope", "col");
+    let head = group("tr", [heading("th", "Job")])
+        .with(columns.iter().map(|column| heading("th", column.title())))
+        .with([
+            heading("th.wait", "Wait").set("title", "Turnaround minus runtime"),
+            heading("th.turnaround", "Turnaround").set("title", "End minus arrival"),
+            text("td.remove", ""),
+        ]);
+    let answers = |job| {
+        let [wait, turnaround] = view.answers(job);
+        [text("td.wait", wait), text("td.turnaround", turnaround)]
+    };
+    let rows = table.rows.iter().enumerate().map(|(job, row)| {
+        let (name, fill) = (letter(job), UiColours::of(ui).account(color(job)));
+        let chip = text("b", name).set("--job", fill.to_hex()).set("--on-job", ink_on(fill).to_hex());
+        let cells = columns.iter().map(|column| {
+            group(
+                "td",
+                [fields.input(
+                    &column.field(job),
+                    &format!("{} of job {name}", column.title()),
+                    row.get(*column),
+                )],
+            )
+        });
+        let remove = (is_interactive && table.rows.len() > 1).then(|| {
+            text("button.quiet", "×")
+                .set("aria-label", format!("Remove job {name}"))
+                .sends(&Intent::JobTable(TableIntent::Remove(job)))
+        });
+        group("tr", [group("th", [chip]).set("scope", "row")])
+            .with(cells)
+            .with(answers(Some(job)))
+            .with([group("td.remove", remove)])
+    });
+    let label = group("div", [group("div.options", options(table, &fields)), text("span.muted", "Mean")]);
+    let foot = group("tr", [group("td", [label]).set("colspan", columns.len() + 1)])
+        .with(answers(None))
+        .with([text("td", "")]);
+    let grid = group("table", [group("thead", [head]), group("tbody", rows), group("tfoot", [foot])])
+        .set("aria-label", "Jobs");
+    let problem = fields.problem.map(|(_, why)| format!("{}.", capitalised(&why))).unwrap_or_default();
+    let scroller =
+        group("div.rows.scroller", [grid]).with((has_policies && is_interactive).then(|| policies(view)));
+    group("div.job-table", [scroller, text("p.problem", problem).set("id", PROBLEM_ID).set("role", "alert")])
+        .with(is_interactive.then(|| tools(table)))
+        .set("--rows", table.rows.len())
+}
+
+/// The settings of the policy.
+fn options(table: &JobTable, fields: &Fields<'_>) -> Vec<Element> {
+    match table.rule {
+        Rule::RoundRobin => vec![
+            text("span", "Quantum"),
+            fields.input("quantum", "Quantum", table.quantum.to_string()),
+            text("span.muted", "min"),
+        ],
+        Rule::Priority if fields.is_interactive => vec![
+            text("button", format!("{} first", capitalised(table.first())))
+                .set("title", "Reverse the order of priorities")
+                .sends(&JobTable::edit("first", if table.highest_first { "lowest" } else { "highest" })),
+            text("button", "Preemptive")
+                .set("aria-pressed", table.preemptive)
+                .sends(&JobTable::edit("preemptive", if table.preemptive { "0" } else { "1" })),
+        ],
+        _ => vec![text("span.muted", "Times are in minutes.")],
+    }
+}
+
+fn tools(table: &JobTable) -> Element {
+    let button = |label, intent| text("button.link", label).set("data-key", label).sends(&intent);
+    let add = button("+ Add a job", Intent::JobTable(TableIntent::Add))
+        .set("aria-label", "Add a job")
+        .set("data-adds", "")
+        .repeats();
+    group("div.actions", (table.rows.len() < JobTable::MOST_JOBS).then_some(add)).with([
+        text("span.muted", "or paste rows").set("data-key", "paste"),
+        button("Undo", Intent::Undo).repeats(),
+        button("Hand out", Intent::JobTable(TableIntent::HandOut))
+            .set("title", "Get a link that asks students to schedule these jobs themselves"),
+    ])
+}
+
+pub(super) fn policies(view: &TableView) -> Element {
+    let (table, means) = (&view.solved.table, &view.solved.means);
+    let longest = means.iter().map(|(_, mean)| mean.0).fold(1, u32::max);
+    let row = |&(rule, mean): &(Rule, Minutes)| {
+        let note = match rule {
+            Rule::RoundRobin => format!(", {} min turns", table.under(rule).quantum),
+            Rule::ShortestFirst | Rule::ShortestRemaining => format!(" ({})", rule.abbreviation()),
+            _ => String::new(),
+        };
+        let (value, percent) = if view.reveals_means() {
+            (mean.to_string(), 100 * mean.0 / longest)
+        } else {
+            ("?".to_owned(), 0)
+        };
+        group("button.quiet", [text("span", rule.title()), text("small", note), text("b", value)])
+            .set("--share", format!("{percent}%"))
+            .set("aria-pressed", rule == table.rule)
+            .sends(&JobTable::edit("policy", rule.name()))
+    };
+    group("div.policy-means", [text("p.muted", "The mean wait under each policy")])
+        .with(means.iter().map(row))
+}

@@ -1,0 +1,202 @@
+//! The Gantt chart of Jobs by hand, with a row for each node.
+
+use switchyard_actions::job_table::{Minutes, Turn, color, letter};
+use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
+
+use super::{Solved, TableView};
+use crate::scenes::{StripChart, StripPlaces};
+
+/// Converts times and nodes to pixels.
+struct Grid {
+    plot: Rect,
+    end: Minutes,
+    row_height: f64,
+}
+
+impl Grid {
+    fn x(&self, at: Minutes) -> f64 {
+        self.plot.left + self.plot.width * f64::from(at.min(self.end).0) / f64::from(self.end.0)
+    }
+
+    /// `nodes` are adjacent. As in the rack, the first node is at the bottom.
+    fn cell(&self, from: Minutes, to: Minutes, nodes: &[u32]) -> Rect {
+        let bottom = self.plot.bottom() - self.row_height * f64::from(nodes[0]);
+        let rect =
+            Rect::between(self.x(from), bottom - self.row_height * nodes.len() as f64, self.x(to), bottom);
+        rect.inset((rect.width / 8.0).min(1.0), (self.row_height / 12.0).min(1.5))
+    }
+}
+
+impl TableView {
+    /// The time between ticks, and the end of the axis.
+    pub(super) fn axis(&self) -> (Minutes, Minutes) {
+        let end = self.solved.schedule.end().0;
+        let mut steps = (0..7).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u32.pow(power)));
+        let step = steps.find(|step| end < 16 * step).unwrap_or(end);
+        (Minutes(step), Minutes((end / step + 1) * step))
+    }
+
+    fn visible_turns(&self) -> impl Iterator<Item = &Turn> {
+        self.solved.schedule.turns.iter().filter(|turn| self.reveals(turn.start))
+    }
+
+    /// Without `has_clock`, there is no line for the present, and the future isn't paler than the past.
+    pub(super) fn draw_gantt(&self, canvas: &mut Canvas, room: Rect, has_clock: bool) -> Rect {
+        let (size, names) = (canvas.font, &self.solved.node_names);
+        let left = room.left + size * if canvas.is_narrow() { 2.4 } else { 4.2 };
+        let plot =
+            Rect::between(left, room.top + size + 13.0, room.right() - size, room.bottom() - size - 6.0);
+        let grid = Grid { plot, end: self.axis().1, row_height: plot.height / names.len() as f64 };
+        self.draw_times(canvas, &grid);
+        self.draw_arrivals(canvas, &grid);
+        let above = room.top + size / 2.0 + 1.0;
+        canvas.label(
+            "arrival",
+            Label::start(room.left, above)
+                .size(size)
+                .plain("Arrival", Color::Muted)
+                .within(Rect { width: left - room.left, ..room }),
+        );
+        for (name, node) in names.iter().zip(0..) {
+            let y = grid.cell(grid.end, grid.end, &[node]).center().y;
+            canvas.label("node", Label::start(room.left, y).size(size).plain(name, Color::Muted));
+        }
+        for turn in self.visible_turns() {
+            for nodes in turn.nodes.chunk_by(|node, next| node + 1 == *next) {
+                self.draw_limit(canvas, &grid, turn, nodes);
+                self.draw_turn(canvas, &grid, turn, nodes, has_clock && turn.start > self.now);
+            }
+        }
+        if has_clock && self.now <= grid.end {
+            let (x, text) = (grid.x(self.now), format!("Now, {}", self.now));
+            canvas.line("now", &[point(x, plot.top - 3.0), point(x, plot.bottom() + 3.0)]).stroke(
+                Color::Now,
+                2.0,
+                1.0,
+            );
+            let places =
+                [Label::middle(x, above), Label::start(x - 8.0, above), Label::start(x + 10.0, above)];
+            canvas.first_label(
+                "now",
+                places.map(|label| label.size(size).nudged().bold(&text, Color::Leader)).into(),
+            );
+        }
+        plot
+    }
+
+    fn draw_times(&self, canvas: &mut Canvas, grid: &Grid) {
+        let (size, plot) = (canvas.font, grid.plot);
+        let mut times: Vec<Minutes> =
+            (0..=grid.end.0).step_by(self.axis().0.0 as usize).map(Minutes).collect();
+        for x in times.iter().map(|at| grid.x(*at)) {
+            canvas.line("tick", &[point(x, plot.top), point(x, plot.bottom())]).stroke(
+                Color::Muted,
+                1.0,
+                0.14,
+            );
+        }
+        // A textbook labels the times at which its one CPU switches jobs.
+        let is_textbook = self.solved.table.nodes == 1;
+        if is_textbook {
+            times = self
+                .visible_turns()
+                .flat_map(|turn| [turn.start, turn.end])
+                .filter(|at| self.reveals(*at))
+                .collect();
+        }
+        for at in times {
+            let text =
+                if at == grid.end && !canvas.is_narrow() { format!("{at} min") } else { at.to_string() };
+            let label = Label::middle(grid.x(at), plot.bottom() + size / 2.0 + 5.0).size(size).nudged();
+            canvas.label("time", label.plain(&text, if is_textbook { Color::Ink } else { Color::Muted }));
+        }
+    }
+
+    fn draw_arrivals(&self, canvas: &mut Canvas, grid: &Grid) {
+        let (rows, size, tip) = (&self.solved.table.rows, canvas.font, grid.plot.top - 4.0);
+        for (job, row) in rows.iter().enumerate() {
+            let together: Vec<usize> =
+                (0..rows.len()).filter(|other| rows[*other].arrival == row.arrival).collect();
+            if together[0] != job {
+                continue;
+            }
+            let (x, fill) = (
+                grid.x(row.arrival),
+                if together.len() > 1 { Color::Muted } else { Color::Account(color(job)) },
+            );
+            canvas
+                .line("arrival", &[point(x, tip), point(x - 5.0, tip - 7.0), point(x + 5.0, tip - 7.0)])
+                .fill(fill, 1.0);
+            let text: String = together.iter().flat_map(|job| [letter(*job), ' ']).collect();
+            let label = Label::start(x - 0.3 * size, tip - 8.0 - size / 2.0).size(size).nudged();
+            canvas.label("arrival", label.bold(text.trim_end(), Color::Ink));
+        }
+    }
+
+    fn shown_end(&self, turn: &Turn) -> Minutes {
+        if self.reveals(turn.end) { turn.end } else { self.now }
+    }
+
+    /// Outlines the rest of a running job's time limit, which is what backfill plans with.
+    fn draw_limit(&self, canvas: &mut Canvas, grid: &Grid, turn: &Turn, nodes: &[u32]) {
+        let Solved { table, .. } = &*self.solved;
+        let row = &table.rows[turn.job];
+        if table.limit(row) == row.runtime || !(turn.start..turn.end).contains(&self.now) {
+            return;
+        }
+        let end = Minutes(turn.start.0 + row.limit.0);
+        let rect = grid.cell(self.shown_end(turn), end, nodes);
+        canvas.rect("limit", rect, 3.0).stroke(Color::Account(color(turn.job)), 1.5, 1.0).dash(Dash::Dashed);
+        let covers = |other: &Turn| {
+            (turn.end..end).contains(&other.start) && other.nodes.iter().any(|node| nodes.contains(node))
+        };
+        if !self.visible_turns().any(covers) {
+            let label = Label::end(rect.right() - 9.0, rect.center().y).size(canvas.font).within(rect);
+            canvas.label("limit", label.plain("limit", Color::Muted));
+        }
+    }
+
+    fn draw_turn(&self, canvas: &mut Canvas, grid: &Grid, turn: &Turn, nodes: &[u32], is_future: bool) {
+        let (mut rect, fill) =
+            (grid.cell(turn.start, self.shown_end(turn), nodes), Color::Account(color(turn.job)));
+        let (name, size, y) = (letter(turn.job).to_string(), canvas.font + 3.0, rect.center().y);
+        let is_open = !self.reveals(turn.end);
+        if is_open {
+            // A job that has only just started still needs room for its name.
+            rect.width = rect.width.max(size + 4.0);
+        }
+        let shape = canvas.rect("turn", rect, (rect.width / 2.0).min(4.0));
+        let ink = if is_future {
+            shape.fill(fill, 0.28).stroke(fill, 1.5, 1.0);
+            Color::Ink
+        } else {
+            shape.fill(fill, 1.0);
+            fill.contrasting()
+        };
+        let named = |label: Label| label.size(size).within(rect.inset(0.0, -2.0)).bold(&name, ink);
+        let times = format!("{} to {}", turn.start, turn.end);
+        let has_times = !is_open
+            && self.solved.table.nodes > 1
+            && canvas.text_width(&times, canvas.font, false) + size + 16.0 < rect.width;
+        if !has_times {
+            canvas.label("job", named(Label::middle(rect.center().x, y)).shrinking());
+        } else if let Some(name) = canvas.label("job", named(Label::start(rect.left + 9.0, y)).shrinking()) {
+            canvas.label("times", Label::start(name.right() + 6.0, y).size(canvas.font).plain(&times, ink));
+        }
+    }
+}
+
+impl StripChart for TableView {
+    fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
+        StripPlaces { plot: self.draw_gantt(canvas, canvas.bounds, true), handle: None }
+    }
+
+    fn description(&self) -> String {
+        let mut text = "The schedule, in minutes.".to_owned();
+        for turn in self.visible_turns() {
+            let end = if self.reveals(turn.end) { format!(" to {}", turn.end) } else { String::new() };
+            text += &format!(" {} runs from {}{end}.", letter(turn.job), turn.start);
+        }
+        text
+    }
+}
