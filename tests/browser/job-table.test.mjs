@@ -21,7 +21,8 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   const { page } = visited;
   await untilWaits(visited, '0 35 0 55 0 45 22.5');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.evaluate(() => navigator.clipboard.writeText('Process\tArrival Time\tBurst Time\nP1\t0\t9\nP2\t1\t2\nP3\t2\t3'));
+  // The harness replaces writeText, but the key needs the real clipboard.
+  await page.evaluate(() => Clipboard.prototype.writeText.call(navigator.clipboard, 'Process\tArrival Time\tBurst Time\nP1\t0\t9\nP2\t1\t2\nP3\t2\t3'));
   await page.keyboard.press('Control+v');
   await untilWaits(visited, '0 8 9 5.67');
   await visited.press('RR');
@@ -39,7 +40,7 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
   await untilWaits(visited, '? 1 ? ?');
   await page.keyboard.press('PageUp');
-  await visited.untilCaption(/At 2, C arrives, A is preempted and B starts.*queue is C, A\./);
+  await visited.untilCaption(/At 2, C arrives, A is preempted, and B starts.*queue is C, A\./);
   assertNoErrors(visited);
 });
 
@@ -55,7 +56,7 @@ test('on a phone, an invalid cell keeps the schedule, an edit can be undone, and
   await visited.press('Undo');
   await untilWaits(visited, '0 35 0 55 0 45 22.5');
   await visited.press('Hand out');
-  const link = await page.locator('#share :is(input, textarea)').first().inputValue();
+  const link = await page.locator('#share [readonly]').first().inputValue();
   await page.keyboard.press('Escape');
   await page.goto(link);
   await page.getByRole('button', { name: /Job 3: 1 node for 20 minutes from 00:10/ }).waitFor();

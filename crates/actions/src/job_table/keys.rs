@@ -91,7 +91,7 @@ impl JobTable {
                 );
             }
             "quantum" => {
-                self.quantum = Minutes::parse(value, Minutes(1)).map_err(|expected| invalid(&expected))?
+                self.quantum = Minutes::parse(value, Minutes(1)).map_err(|expected| invalid(&expected))?;
             }
             "first" if matches!(value, "lowest" | "highest") => self.highest_first = value == "highest",
             "first" => return Err(invalid("lowest or highest")),

@@ -215,10 +215,10 @@ fn textbook_policies_need_no_script() {
     let arrivals = file("textbook-arrivals.csv", "Process,Arrival Time,Burst Time\nP1,0,9\nP2,1,2\nP3,2,3\n");
     let ranked = file("textbook-ranked.csv", "Process,Burst Time,Priority\nP1,6,3\nP2,4.5,1\nP3,3,2\n");
     for (table, flags, wait) in [
-        (&arrivals, &["--policy=srtf"][..], "2.0 s"),
-        (&arrivals, &["--policy=rr", "--param=quantum=2s"], "3.3 s"),
-        (&ranked, &["--policy=priority"], "4.0 s"),
-        (&ranked, &["--policy=priority", "--param=first=highest"], "5.0 s"),
+        (&arrivals, &["--policy=srtf"][..], "2 s"),
+        (&arrivals, &["--policy=rr", "--param=quantum=2s"], "3.33 s"),
+        (&ranked, &["--policy=priority"], "4 s"),
+        (&ranked, &["--policy=priority", "--param=first=highest"], "5 s"),
     ] {
         let said = switchyard(&[&["replay", table], flags].concat());
         assert!(
@@ -230,5 +230,5 @@ fn textbook_policies_need_no_script() {
     }
     // The column is read even if the first policy has no use for it.
     let compared = switchyard(&["compare", &ranked, "--policies=fcfs,priority"]).out;
-    assert!(compared.contains("4.0 s"), "{compared}");
+    assert!(compared.contains("under priority: 4 s"), "{compared}");
 }

@@ -38,7 +38,7 @@ pub(crate) fn areas(
     } else {
         0.33
     };
-    let height = strip.height.min(share * free.height()).max(104.0).min(free.height()).round();
+    let height = strip.height.min(share * free.height()).max(112.0).min(free.height()).round();
     let mut rest = *free;
     let chart = if is_narrow { take_top(&mut rest, height) } else { take_bottom(&mut rest, height) };
     let mut sheet = rest;

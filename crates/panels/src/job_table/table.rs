@@ -119,8 +119,10 @@ fn tools(table: &JobTable) -> Element {
         .set("aria-label", "Add a job")
         .set("data-adds", "")
         .repeats();
-    group("div.actions", (table.rows.len() < JobTable::MOST_JOBS).then_some(add)).with([
-        text("span.muted", "or paste rows").set("data-key", "paste"),
+    let has_room = table.rows.len() < JobTable::MOST_JOBS;
+    group("div.actions", has_room.then_some(add)).with([
+        text("span.muted", if has_room { "or paste rows" } else { "The table is full." })
+            .set("data-key", "paste"),
         button("Undo", Intent::Undo).repeats(),
         button("Hand out", Intent::JobTable(TableIntent::HandOut))
             .set("title", "Get a link that asks students to schedule these jobs themselves"),

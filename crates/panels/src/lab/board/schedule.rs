@@ -25,7 +25,9 @@ pub(super) fn editor(ui: &Ui, view: &ScheduleView) -> Element {
         gantt(ui, view, &view.charts[0], true),
         group("div.scores", [wait]).with(delay).with([text("p.help", help)]),
     ];
-    sized(group("div.board.schedule", parts), view).set_some("data-held", view.held)
+    sized(group("div.board.schedule", parts), view)
+        .set_some("data-arrivals", view.queue.iter().any(|job| job.arrival > 0).then_some(""))
+        .set_some("data-held", view.held)
 }
 
 /// One schedule while it runs, or several to compare.

@@ -186,9 +186,12 @@ fn pointer_defects(page: &Page) -> Vec<String> {
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
     let scene = drawn.as_ref().unwrap().free.shrink2(vec2(3.0, 16.0));
     let is_on_add_job = |at| area("add job").is_some_and(|button| button.contains(at));
+    // On a small page, the table of Jobs by hand and its chart take the place of the rack.
+    let wide_table = area("jobs").filter(|table| table.left() < 1.0);
     let is_replaced = ["diagram", "worksheet", "details"]
         .into_iter()
         .filter_map(area)
+        .chain(wide_table.zip(area("strip")).map(|(table, chart)| table.union(chart)))
         .any(|panel| panel.contains_rect(scene));
     if !is_replaced && (!scene.is_positive() || points(scene).any(|at| is_owned(at) && !is_on_add_job(at))) {
         defects.push("the scene doesn't get the pointer".to_owned());

@@ -159,7 +159,11 @@ impl TableView {
     fn draw_turn(&self, canvas: &mut Canvas, grid: &Grid, turn: &Turn, nodes: &[u32], is_future: bool) {
         let (mut rect, fill) =
             (grid.cell(turn.start, self.shown_end(turn), nodes), Color::Account(color(turn.job)));
-        let (name, size, y) = (letter(turn.job).to_string(), canvas.font + 3.0, rect.center().y);
+        let (name, size, y) = (
+            letter(turn.job).to_string(),
+            (rect.height - 1.0).max(12.0).min(canvas.font + 3.0),
+            rect.center().y,
+        );
         let is_open = !self.reveals(turn.end);
         if is_open {
             // A job that has only just started still needs room for its name.
@@ -176,6 +180,7 @@ impl TableView {
         let named = |label: Label| label.size(size).within(rect.inset(0.0, -2.0)).bold(&name, ink);
         let times = format!("{} to {}", turn.start, turn.end);
         let has_times = !is_open
+            && rect.height >= canvas.font + 2.0
             && self.solved.table.nodes > 1
             && canvas.text_width(&times, canvas.font, false) + size + 16.0 < rect.width;
         if !has_times {

@@ -119,7 +119,12 @@ fn event(Solved { table, schedule, .. }: &Solved, at: Minutes) -> String {
     say("starts", "start", &|job| !arrives(job) && starts(job));
     say("resumes", "resume", &|job| begins(job) && !stops(job) && !starts(job));
     say("moves", "move", &|job| begins(job) && stops(job));
-    format!("At {at}, {}.", listed_up_to(clauses.len(), clauses, "and"))
+    let last = clauses.pop().unwrap_or_default();
+    if clauses.is_empty() {
+        format!("At {at}, {last}.")
+    } else {
+        format!("At {at}, {}, and {last}.", clauses.join(", "))
+    }
 }
 
 pub(super) fn lead(view: &TableView) -> Lead {
