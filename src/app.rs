@@ -4,7 +4,7 @@ use bevy::prelude::*;
 
 use crate::{
     access, baseline, camera, captions, compare, driver, export, host, input, intents, labs, link, modes,
-    panels, redraw, render, replay_check, scene, theme, web,
+    panels, redraw, replay_check, scene, theme, web,
 };
 
 /// The system sets of a frame, in order.
@@ -101,7 +101,9 @@ pub(crate) fn plugin(app: &mut App) {
             .in_set(AppSystems::Input),
     );
     app.add_plugins((crate::runtime::plugin, crate::idle::plugin, modes::plugin, intents::plugin));
-    app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
+    #[cfg(target_arch = "wasm32")]
+    app.add_plugins(crate::render::webgl::plugin);
+    app.add_plugins((theme::plugin, scene::plugin, camera::plugin, driver::plugin));
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));
     app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin, crate::planner::plugin));

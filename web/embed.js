@@ -294,7 +294,7 @@
         if (message) this.#report(problem('attribute', message));
         else this.#alert.hidden = true;
       };
-      const parts = { root: this.#root, stage: this.#stage, report, update: () => this.#update(), post: this.#post.bind(this) };
+      const parts = { root: this.#root, stage: this.#stage, report, update: () => this.#update(), post: this.#post.bind(this), requests: this.#requests, reopen: this.#reopen.bind(this) };
       this.#addOnLoaded = url ? import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ default: AddOn }) => {
         if (url === this.#addOnUrl) this.#addOn ??= new AddOn(this, parts);
         this.#update();
@@ -317,7 +317,7 @@
     }
 
     /** Always a new frame: navigating one would add to the host's history. */
-    #open(page = this.#settings.site.replace(/\/$/, '/index.html')) {
+    #open(page = this.#settings.page || this.#settings.site.replace(/\/$/, '/index.html')) {
       const { site, theme, controls, sandbox, label, addOn, slides, displayScale } = this.#settings;
       const extras = { ...(addOn === 'hero' && { hero: '1' }), ...(slides && { slides }), ...(+displayScale > 1 && { displayScale }) };
       const src = `${page}?${new URLSearchParams({ embed: '1', theme, controls, origin, ...extras })}#${this.#link}`;
@@ -339,7 +339,13 @@
       };
       this.#frame = frame;
       this.#alert.hidden = !this.#invalid && !this.#addOnProblem;
-      this.#show('loading');
+      if (this.#status !== 'ready') this.#show('loading');
+    }
+
+    #reopen() {
+      this.#frame?.remove();
+      this.#button.hidden = false;
+      this.#open();
     }
 
     #close() {

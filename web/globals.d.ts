@@ -16,7 +16,7 @@ interface Window {
     switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
     /** Internal: for web/shell/script/chart.mjs. */
     switchyard_chart(request: string): string;
-    /** Internal: for web/shell/hero.mjs and web/shell/studio/. */
+    /** Internal: for web/shell/hero/page.mjs and web/shell/studio/. */
     switchyard_hero(json: string): void;
     switchyard_studio(json: string): void;
     /** Internal: a file of web/shell/stored.mjs. */

@@ -37,7 +37,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "sliders": partial(web.results_of, "sliders"),
     "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),
-    "hero": partial(web.results_of, "hero"),
+    "hero": web.hero,
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.

@@ -74,6 +74,13 @@ def results_of(tool: str, *arguments: str) -> Table:
     return table
 
 
+def hero() -> Table:
+    table = Table("Measure", "model-viewer", "Hero", "Hero with a pin")
+    for name, *cells in parse(in_browser("hero")):
+        table.add(name, cells)
+    return table
+
+
 def what_if() -> Table:
     result = json.loads(in_browser("what-if"))
     table = Table("Measure", "Seconds")

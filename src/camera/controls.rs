@@ -7,13 +7,12 @@ use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::{CursorMoved, Window};
 use switchyard_actions::intent::Intent;
+use switchyard_scene::camera::free_rect;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::home::FOV_DEG;
 use switchyard_view::layout::pick::pick;
 
-use super::orbit::Orbit;
-use super::steering::free_rect;
-use super::{FreeRect, InputCapture, LookAt, Sight};
+use super::{FreeRect, InputCapture, LookAt, Orbit, Sight};
 use crate::app::AppSystems;
 use crate::intents::IntentMessage;
 use crate::panels::Page;
@@ -53,7 +52,7 @@ impl Screen<'_> {
     fn zoom(&mut self, orbit: &mut Orbit, factor: f32, at: Option<Vec2>) {
         let is_open = self.page.0.open_node.is_some();
         // The rest of the gesture that opened the node would stop the camera on its way there.
-        if is_open && factor < 1.0 && orbit.glide.is_some() {
+        if is_open && factor < 1.0 && orbit.is_gliding() {
             return;
         }
         let ray = self.sight.ray(at.unwrap_or_else(|| free_rect(&self.free, self.sight.canvas).center()));

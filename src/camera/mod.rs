@@ -1,30 +1,28 @@
 //! The camera and its controls.
 
 mod controls;
-mod orbit;
 pub(crate) mod pointer;
-mod steering;
 
 use bevy::prelude::*;
-use switchyard_view::layout::sight;
+use bevy_window::Window;
+use switchyard_actions::intent::Intent;
+pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Sight};
+use switchyard_scene::cues::Cues;
 
-pub(crate) use orbit::Orbit;
+use crate::app::AppSystems;
+use crate::captions::Captions;
+use crate::intents::IntentMessage;
 
-/// The camera's projection for this frame.
-#[derive(Resource, Deref, Clone, Copy, PartialEq)]
-pub(crate) struct Sight(sight::Sight);
-
-impl Sight {
+pub(crate) trait OnPage {
     /// Where a place in the scene is on the page.
-    pub(crate) fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
+    fn on_page(&self, at: Vec3) -> Option<egui::Pos2>;
+}
+
+impl OnPage for Sight {
+    fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
         self.point(at).map(|at| egui::pos2(at.x, at.y))
     }
 }
-
-/// The part of the canvas that no panel covers, in logical pixels; the panels set it. Without panels it is the
-/// whole canvas.
-#[derive(Resource, Default, Clone, Copy, PartialEq)]
-pub(crate) struct FreeRect(pub Option<Rect>);
 
 /// Whether the panels have captured the pointer or the keyboard.
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
@@ -35,23 +33,22 @@ pub(crate) struct InputCapture {
     pub keyboard: bool,
 }
 
-/// The systems that move the camera and update [`Sight`].
-#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Aiming;
-
-/// Asks the camera to go somewhere.
-#[derive(Message, Clone, Copy, Debug, PartialEq)]
-pub(crate) enum LookAt {
-    /// What the caption is about, which is usually the whole cluster.
-    Home,
-    Thing(switchyard_actions::thing::Thing),
-    /// A pod of the data hall, counted from 0.
-    Pod(u32),
-    /// Jump to the camera position from a link.
-    Linked(switchyard_link::Camera),
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<InputCapture>();
+    app.add_plugins((controls::plugin, switchyard_scene::camera::plugin, pointer::plugin));
+    app.configure_sets(Update, Aiming.in_set(AppSystems::Present));
+    app.add_systems(
+        Update,
+        (follow_caption.before(Aiming), close_node.after(Aiming)).in_set(AppSystems::Present),
+    );
 }
 
-pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<FreeRect>().init_resource::<InputCapture>().add_message::<LookAt>();
-    app.add_plugins((controls::plugin, steering::plugin, pointer::plugin));
+fn follow_caption(captions: Res<Captions>, window: Single<&Window>, mut cues: ResMut<Cues>) {
+    (cues.shot, cues.canvas) = (captions.shown().focus.shot, window.size());
+}
+
+fn close_node(orbit: Res<Orbit>, mut intents: MessageWriter<IntentMessage>) {
+    if orbit.has_left_node {
+        intents.write_batch([Intent::OpenNode(None), Intent::Select(None)].map(IntentMessage));
+    }
 }

@@ -21,7 +21,7 @@ use super::explain::Explanation;
 use super::hall::HallOverlay;
 use super::symbols::SymbolOverlay;
 use crate::app::AppSystems;
-use crate::camera::{FreeRect, Sight};
+use crate::camera::{FreeRect, OnPage, Sight};
 use crate::driver::Simulation;
 use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};

@@ -11,7 +11,7 @@ use switchyard_view::layout::labels::pod_names;
 use switchyard_view::layout::pins::pins;
 use switchyard_view::scene_state::SceneState;
 
-use crate::camera::Sight;
+use crate::camera::{OnPage, Sight};
 use crate::panels::PanelIntents;
 use crate::redraw::RedrawState;
 use crate::scene::ReducedMotion;

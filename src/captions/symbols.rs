@@ -6,7 +6,7 @@ use switchyard_view::layout::symbols::SymbolNames;
 use switchyard_view::scene_state::SceneState;
 
 use super::draw::on_screen;
-use crate::camera::Sight;
+use crate::camera::{OnPage, Sight};
 
 /// A longer gap between two passes means that the names weren't on the screen, in seconds.
 const LONGEST_PASS: f32 = 0.5;

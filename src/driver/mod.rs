@@ -22,7 +22,6 @@ pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 pub(crate) use retake::Retake;
-pub(crate) use scene_update::is_hectic;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;

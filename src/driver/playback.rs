@@ -6,6 +6,7 @@ use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_scene::scene_builder::MESSAGES_UP_TO;
 use switchyard_sim::{Command, Endpoint, Progress, World};
 use switchyard_view::captions::{FASTEST_NARRATED, LEAST_SECS};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
@@ -21,8 +22,6 @@ use crate::panels::Page;
 const SLICE: u64 = 16;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
-/// Maximum speed at which individual messages are drawn.
-const MESSAGES_UP_TO: f64 = 0.35;
 /// The smoothing window for the displayed speed, in seconds.
 const SMOOTHING_SECS: f64 = 0.5;
 /// The initial speed: one minute per second.

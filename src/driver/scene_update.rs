@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::Colouring;
 use switchyard_model::SimTime;
+use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::Subject;
@@ -38,13 +39,6 @@ pub(super) struct Source {
 
 /// From this speed on, election timers restart between any two frames, so only a lease's ring still moves smoothly.
 const TIME_LAPSE: f64 = 30.0;
-/// When time runs faster than this, nobody can follow every frame.
-const FAST: f64 = 600.0;
-
-/// Whether so many jobs start and end per second that nobody can follow a single one.
-pub(crate) fn is_hectic(racks: usize, pace: f64) -> bool {
-    racks > 16 && pace >= FAST / 2.0
-}
 
 /// How many frames the scene is kept while time runs. Rebuilding it is expensive, and animations go on without that.
 fn frames_per_scene(racks: usize, pace: f64, has_leases: bool, frame_secs: f64) -> u32 {
@@ -77,7 +71,7 @@ pub(super) fn update_scene(
         focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
     let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
     let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
-    let staging = Staging::of(&Attention {
+    let staging = Attention {
         focus,
         things: &things,
         lab: labs.view(),
@@ -86,7 +80,9 @@ pub(super) fn update_scene(
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
         is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,
-    });
+    }
+    .staging();
+    let staging = Staging { is_hero: hero.is_some(), ..staging };
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {
         steps: world.steps(),

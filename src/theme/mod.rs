@@ -1,9 +1,12 @@
 //! The light and dark themes, and the scene's colors in each.
 
-pub(crate) mod palette;
-
 use bevy::prelude::*;
-use switchyard_panels::Theme;
+use switchyard_panels::{Theme, UiColours, colours};
+use switchyard_scene::shapes::{CurrentScene, Drawing, Style};
+
+use crate::app::AppSystems;
+use crate::export::Studio;
+use crate::hero::Hero;
 
 /// The current theme.
 #[derive(Resource, Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,4 +14,16 @@ pub(crate) struct Look(pub(crate) Theme);
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Look(Theme::Dark));
+    app.add_systems(Update, style_scene.in_set(AppSystems::Mirror).before(Drawing));
+}
+
+fn style_scene(
+    (look, scene): (Res<Look>, Res<CurrentScene>),
+    (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
+    mut style: ResMut<Style>,
+) {
+    style.is_dark = look.0 == Theme::Dark;
+    style.jobs = colours::jobs(scene.0.palette);
+    style.background = UiColours::of_theme(look.0).backdrop.to_normalized_gamma_f32();
+    style.is_transparent = hero.is_some() || studio.is_some_and(|studio| studio.is_transparent());
 }

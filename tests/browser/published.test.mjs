@@ -78,9 +78,9 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
 test('a site that reaches a size limit, or has code that should load on demand, fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
   const [none, all] = [Buffer.alloc(0), Buffer.from(Object.values(ON_DEMAND).join())];
-  const status = ({ quick = false, brotli = 1, bytes = 1, minimal = 1, app = none, engine = all }) => {
+  const status = ({ quick = false, brotli = 1, bytes = 1, minimal = 1, hero = 1, app = none, engine = all }) => {
     const first_visit = { files: [], bytes, brotli, problems: misplacedCode(app, engine) };
-    writeFileSync(path, JSON.stringify({ quick, minimal_bytes: minimal, first_visit, files: {} }));
+    writeFileSync(path, JSON.stringify({ quick, minimal_bytes: minimal, first_visit, files: { 'assets/hero-0.wasm': { gzip: hero } } }));
     return spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status;
   };
   for (const quick of [false, true]) {

@@ -1,5 +1,6 @@
 // <switch-yard hero> shows a still picture at once, and fades to the running app after the page has loaded. The app's frame gets
-// no input, so the wheel and the keyboard always stay with the page. src/hero.rs is the other end.
+// no input, so the wheel and the keyboard always stay with the page. The frame holds the small app of hero.html, or the full one if
+// that asks for it. web/shell/hero/ is the other end.
 
 import { readColors, ROLES } from './colors.js';
 import { Pins } from './pins.js';
@@ -9,6 +10,8 @@ import { loadLayers, paintStill } from './still.js';
 /** @import { AddOn, Parts } from './types.js' */
 
 const LINK = 'v=1&scene=cluster&speed=20';
+/** The link keys that crates/link/src/simple.rs may accept. Any other goes straight to the full app, which saves a download. */
+const SIMPLE_KEYS = /^(scene=cluster|hardware=dgx-h100|nic_failover=off|(v|seed|i|t|speed|paused)=.*)$/;
 const FADE_MS = 500;
 /** The scene keeps the shape of its still picture, in the middle of the element. */
 const STYLE = `
@@ -16,6 +19,7 @@ const STYLE = `
   p { color: var(--ink); font: 14px/1.3 system-ui, sans-serif }
   div > div, figure { position: absolute; inset: 0; margin: auto; width: min(100cqw, 100cqh * 4 / 3); height: min(100cqh, 75cqw) }
   figure { container-type: size }
+  .live + figure ::slotted(*), .live + figure u { will-change: translate }
   iframe { color-scheme: only light; opacity: 0; transition: opacity ${FADE_MS / 2}ms }
   canvas, figure img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain }
   .live iframe { opacity: 1 }
@@ -23,6 +27,8 @@ const STYLE = `
   .live + figure canvas { cursor: pointer; pointer-events: auto; -webkit-tap-highlight-color: transparent }
   figure button { inset: auto 0 0; width: fit-content; height: auto; margin: auto; padding: 6px 10px; font: inherit; font-size: 13px; color: inherit; background: none; opacity: 0; visibility: hidden; transition: opacity ${FADE_MS}ms }
   .live + figure button { opacity: .75; visibility: inherit; pointer-events: auto }
+  figure .start { padding: 10px 20px; border: 1px solid; border-radius: 99px; font-size: 15px; opacity: 1; visibility: inherit; pointer-events: auto }
+  figure:has(.start) canvas { cursor: pointer; pointer-events: auto }
   .live + figure .used:not(:focus-visible) { opacity: 0; pointer-events: none }
   ::slotted(*), u { position: absolute; left: 0; top: 0; visibility: hidden }
   ::slotted(*) { margin: 0 !important; pointer-events: auto; translate: clamp(0px, var(--x) - 50%, 100cqw - 100%) calc(var(--y) - 100% - 32px) }
@@ -32,13 +38,11 @@ const STYLE = `
 /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, properties?: Partial<HTMLElementTagNameMap[K]>) => HTMLElementTagNameMap[K]} */
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-/** @type {boolean | undefined} */
-let hasWebGl2;
-
-function canStart() {
-  if (document.readyState !== 'complete') return false;
-  hasWebGl2 ??= Boolean(make('canvas').getContext('webgl2'));
-  return hasWebGl2;
+/** Creating a context blocks the page, so this is only asked before loading the full app. */
+function hasWebGl2() {
+  const context = make('canvas').getContext('webgl2');
+  context?.getExtension('WEBGL_lose_context')?.loseContext();
+  return Boolean(context);
 }
 
 /** @implements {AddOn} */
@@ -58,6 +62,13 @@ export default class Hero {
   #painted = '';
   #problems = { color: '', pin: '', place: '' };
   #timer = 0;
+  #needsApp = false;
+  /** @type {boolean | undefined} */
+  #hasWebGl2;
+  /** The author's `hint`, and whether the hero waits for a click. */
+  #prompt = { hint: '', isManual: false };
+  /** The look that the frame already has. Sending it again would wake a paused hero. */
+  #sent = '';
 
   /** @param {SwitchYardElement} host @param {Parts} parts */
   constructor(host, parts) {
@@ -75,7 +86,7 @@ export default class Hero {
     addEventListener('load', () => setTimeout(parts.update), { signal });
     addEventListener('transitionend', ({ propertyName, target }) => propertyName === 'background-color' && target instanceof Node && target.contains(host) && parts.update(), { signal });
     addEventListener('message', ({ source, data }) => {
-      if (data?.source === 'switchyard-hero' && source === parts.stage.querySelector('iframe')?.contentWindow) this.#report('place', this.#pins.place(data.places));
+      if (data?.source === 'switchyard-hero' && source === parts.stage.querySelector('iframe')?.contentWindow) this.#receive(data);
     }, { signal });
   }
 
@@ -83,15 +94,20 @@ export default class Hero {
   update(settings) {
     const { theme, label, hint, poster } = settings;
     settings.state ||= LINK;
-    if (!canStart()) settings.start = 'click';
+    this.#prompt = { hint, isManual: settings.start === 'click' };
+    this.#showPrompt();
+    const keys = settings.state.replace(/^[^#]*#/, '').split('&');
+    // A sandboxed frame can't start a worker from a URL.
+    const isSimple = !this.#needsApp && !settings.sandbox && !settings.lab && !settings.policy && keys.every((key) => SIMPLE_KEYS.test(key));
+    if (isSimple) settings.page = new URL('hero.html', settings.site).href;
+    if (document.readyState !== 'complete' || !(isSimple || this.#canDraw())) settings.start = 'click';
     this.#still.ariaLabel = label;
-    this.#hint.textContent = hint || `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} a node to kill it`;
-    this.#hint.hidden = hint === 'none';
     const { colors, problem } = readColors(this.#host, this.#probes, theme);
     this.#report('color', problem);
     this.#report('pin', this.#pins.read());
-    this.#send({ colors });
-    this.#send({ pins: this.#pins.targets });
+    const look = [{ colors }, { pins: this.#pins.targets }, { theme, displayScale: +settings.displayScale }];
+    if (JSON.stringify(look) !== this.#sent) for (const message of look) this.#send(message);
+    this.#sent = JSON.stringify(look);
 
     const wanted = JSON.stringify([theme, colors, poster]);
     if (wanted === this.#painted) return;
@@ -104,22 +120,13 @@ export default class Hero {
 
   /** @param {Status} status */
   onStatus(status) {
-    clearTimeout(this.#timer);
-    const { stage, update } = this.#parts;
-    if (status !== 'ready') {
-      stage.classList.remove('live');
-      return this.#pins.placeOnStill();
-    }
-    update();
-    // By the time of its answer, the app has drawn a frame in the page's colors.
-    this.#host.getState().then(() => {
-      stage.classList.add('live');
-      this.#timer = window.setTimeout(() => this.#send('start'), FADE_MS);
-    }, () => {});
+    this.#setLive(false);
+    if (status === 'ready') this.#introduce();
   }
 
   remove() {
     const { root, stage } = this.#parts;
+    clearTimeout(this.#timer);
     this.#removal.abort();
     this.#children.disconnect();
     this.#figure.remove();
@@ -127,8 +134,60 @@ export default class Hero {
     root.adoptedStyleSheets = root.adoptedStyleSheets.slice(0, -2);
   }
 
+  get #isLive() {
+    return this.#parts.stage.classList.contains('live');
+  }
+
+  #canDraw() {
+    this.#hasWebGl2 ??= hasWebGl2();
+    return this.#hasWebGl2;
+  }
+
+  /** Gives a new frame the page's look. */
+  #introduce() {
+    this.#sent = '';
+    this.#parts.update();
+    // The small app says when it has drawn a frame in those colors. The full one has done so by the time of its answer.
+    if (!this.#parts.stage.querySelector('[src*="/hero.html"]')) this.#host.getState().then(() => this.#setLive(true), () => {});
+  }
+
+  /** @param {{ places?: (number[] | null)[], isDrawn?: true, isLost?: true, needsApp?: true }} message */
+  #receive({ places, isDrawn, isLost, needsApp }) {
+    if (places) return this.#report('place', this.#pins.place(places));
+    if (isDrawn) this.#setLive(true);
+    if (isLost || needsApp) this.#setLive(false);
+    if (isLost) this.#introduce();
+    if (!needsApp) return;
+    this.#needsApp = true;
+    // Without WebGL2, the still picture stays, unless a caller is waiting to learn of the failure.
+    if (!this.#canDraw() && !this.#parts.requests.size && this.#host.status !== 'ready') return void this.#host.unload();
+    this.#parts.update();
+    this.#parts.reopen();
+    if (this.#host.status === 'ready') this.#host.getState().then(() => this.#introduce(), () => {});
+  }
+
+  /** Fades between the still picture and the frame. @param {boolean} isLive */
+  #setLive(isLive) {
+    clearTimeout(this.#timer);
+    this.#parts.stage.classList.toggle('live', isLive);
+    if (isLive) this.#timer = window.setTimeout(() => this.#send('start'), FADE_MS);
+    else this.#pins.placeOnStill();
+    this.#showPrompt();
+  }
+
+  /** One button starts the hero and then kills nodes, so that it keeps the focus. */
+  #showPrompt() {
+    const [{ hint, isManual }, { status }] = [this.#prompt, this.#host];
+    const isStart = isManual && !this.#isLive && status !== 'failed';
+    this.#hint.classList.toggle('start', isStart);
+    this.#hint.hidden = hint === 'none' && !isStart;
+    if (isStart) this.#hint.textContent = status === 'idle' ? 'Start the simulation' : 'Loading…';
+    else this.#hint.textContent = hint || `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} a node to kill it`;
+  }
+
   /** @param {number[] | null} at in shares of the scene, or null for any busy node */
   #click(at) {
+    if (!this.#isLive) return void this.#host.play().catch(() => {});
     this.#hint.className = 'used';
     this.#send({ click: at });
   }

@@ -8,7 +8,10 @@ export async function loadLayers(theme) {
   const { width, height } = image;
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true });
   context?.drawImage(image, 0, 0);
-  return context?.getImageData(0, 0, width, height);
+  const layers = context?.getImageData(0, 0, width, height);
+  // Decoding and painting in one task would block the page for too long.
+  await new Promise((resolve) => setTimeout(resolve));
+  return layers;
 }
 
 /**
@@ -18,16 +21,19 @@ export async function loadLayers(theme) {
  */
 export function paintStill(canvas, { data, width, height }, { jobs: [first, second, third], tint }) {
   const still = new ImageData(width, height / 3);
-  const pixels = still.data;
-  for (let at = 0; at < pixels.length; at += 4) {
-    const [weights, alpha] = [at + pixels.length, data[at + 2 * pixels.length]];
+  const [pixels, size] = [still.data, still.data.length];
+  const [[r1, g1, b1], [r2, g2, b2], [r3, g3, b3], [tintR, tintG, tintB]] = [first, second, third, tint];
+  // This runs half a million times on the host's main thread, so it allocates nothing.
+  for (let at = 0; at < size; at += 4) {
+    const alpha = data[at + 2 * size];
     // Compression leaves faint noise where the picture is empty.
     if (alpha < 3) continue;
-    const isMetal = data[at] < 128 && data[weights] + data[weights + 1] + data[weights + 2] < 100;
-    for (let part = 0; part < 3; part += 1) {
-      const job = data[weights] * first[part] + data[weights + 1] * second[part] + data[weights + 2] * third[part];
-      pixels[at + part] = ((data[at + part] * (isMetal ? tint[part] : 1) + job) * 255) / alpha;
-    }
+    const w1 = data[at + size], w2 = data[at + size + 1], w3 = data[at + size + 2];
+    const isMetal = data[at] < 128 && w1 + w2 + w3 < 100;
+    const scale = 255 / alpha;
+    pixels[at] = (data[at] * (isMetal ? tintR : 1) + w1 * r1 + w2 * r2 + w3 * r3) * scale;
+    pixels[at + 1] = (data[at + 1] * (isMetal ? tintG : 1) + w1 * g1 + w2 * g2 + w3 * g3) * scale;
+    pixels[at + 2] = (data[at + 2] * (isMetal ? tintB : 1) + w1 * b1 + w2 * b2 + w3 * b3) * scale;
     pixels[at + 3] = alpha;
   }
   Object.assign(canvas, { width, height: still.height }).getContext('2d')?.putImageData(still, 0, 0);

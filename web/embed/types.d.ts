@@ -10,10 +10,14 @@ export interface Parts {
   report(message: string): void;
   update(): void;
   post(message: object): void;
+  /** Those that have no answer yet. */
+  requests: ReadonlyMap<number, unknown>;
+  /** Continues the run in a new frame, without a second `ready` event. */
+  reopen(): void;
 }
 
 export interface AddOn {
-  /** It may change the settings before the element applies them. */
+  /** It may change the settings before the element applies them, and set `page` to the URL of another page for the frame. */
   update(settings: Record<string, string>): void;
   onStatus(status: Status): void;
   /** Rewords an error of the app in terms of the author's attributes. */

@@ -12,7 +12,7 @@ import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile, pickFolder } from './files.mjs';
 import { watchFocus } from './focus.mjs';
 import * as guest from './guest.mjs';
-import { placePins, watchHero } from './hero.mjs';
+import { placePins, watchHero } from './hero/page.mjs';
 import * as history from './history.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';

@@ -1,6 +1,6 @@
 // Creates the WebGL2 context that the app draws with.
 
-/** The longest edge that the app draws, as in `src/render/webgl/gl.rs`. */
+/** The longest edge that the app draws, as in `crates/scene/src/render/webgl/gl.rs`. */
 const MOST_PIXELS = 3840;
 
 /** @type {WebGL2RenderingContext | null | undefined} */

@@ -28,7 +28,7 @@ export async function bundle(site, modules, bindings) {
       // The shell learns the bindings' hashed name at run time; esbuild follows only a literal one.
       name: 'bindings',
       setup: ({ onLoad }) => onLoad({ filter: /\.mjs$/ }, ({ path }) => ({
-        contents: readFileSync(path, 'utf8').replace('import(bindings)', `import('../${bindings}')`),
+        contents: readFileSync(path, 'utf8').replace('import(bindings)', () => `import(${JSON.stringify(resolve(site, bindings))})`),
       })),
     }],
   });

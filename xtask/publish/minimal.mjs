@@ -18,11 +18,11 @@ const FOR_FIGURES = /^engine\/(load\.js|figures\.js|full\.js|figures_bg\.wasm)$/
  */
 export function minimalFolder(published) {
   const files = new Map([...published].filter(([name]) => (name.startsWith('engine/') ? FOR_FIGURES.test(name) : !LEFT_OUT.test(name))));
-  const page = String(files.get('index.html'))
+  const [page, hero] = ['index.html', 'hero.html'].map((name) => String(files.get(name))
     .replace(/(data-(?:engine-)?module=".*?)"/g, '$1.gz"')
     // These would point to files that were left out.
-    .replace(/ data-(gzip|engine-gzip|version)=".*?"|\s*<link rel="help".*?>/g, '');
-  files.set('index.html', Buffer.from(page));
+    .replace(/ data-(gzip|engine-gzip|version)=".*?"|\s*<link rel="help".*?>/g, ''));
+  files.set('index.html', Buffer.from(page)).set('hero.html', Buffer.from(hero));
   const [figures, loader] = [files.get(FIGURES), files.get('engine/load.js')];
   if (figures && loader) {
     files.delete(FIGURES);

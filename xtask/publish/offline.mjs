@@ -9,7 +9,7 @@ export const OFFLINE_LIST = 'offline.json';
 const [APP, ESSAY] = ['index.html', 'essay/index.html'];
 const FOR_ESSAY = /^(essay\/|figure\/|embed\.js$|embed\/story\.js$|poster\.svg$|engine\/(load\.js|figures\.js|figures_bg\.wasm))/;
 /** The app gets everything else, so a new folder needs no entry here. */
-const NOT_FOR_APP = /^(manual|examples|hugo|embed|engine|icons)\/|^(licenses\.txt|opengraph\.png|(manifest|offline)\.json|service-worker\.js|app\.webmanifest)$/;
+const NOT_FOR_APP = /^(manual|examples|hugo|embed|engine|icons)\/|^assets\/hero-|^(hero\.html|licenses\.txt|opengraph\.png|(manifest|offline)\.json|service-worker\.js|app\.webmanifest)$/;
 const NEVER = /\.(br|zip|d\.ts|data\.js)$|(^|\/)(index\.html$|\.)/;
 const STAMP = /<html( data-switchyard-build="\w+")?/;
 

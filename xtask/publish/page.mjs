@@ -31,6 +31,7 @@ export async function publishedPage(site, compressor, address) {
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
   const worker = addWorker(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
   const engineWorker = addWorker(files, 'engine-worker.js', await bundle(site, ['shell/worker.mjs'], 'worker/full.js'));
+  await addHero(files, site, compressor);
   // Its name must stay the same, and its place sets its scope.
   files.set('service-worker.js', Buffer.from(await bundle(site, ['shell/offline/worker.mjs'], bindings)));
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
@@ -61,6 +62,22 @@ export async function publishedPage(site, compressor, address) {
   const fonts = [...files.keys()].filter((name) => name.startsWith('assets/') && FIRST_FONTS.test(name));
   const problems = misplacedCode(appWasm, engineWasm);
   return { files, problems, firstVisit: ['index.html', script, style, icon, ...fonts, app.path], version: find(html, /name="version" content="(.*?)"/) };
+}
+
+/**
+ * Publishes hero.html. A hero that can't fetch runs the full app, so these files need no copies as scripts.
+ * @param {Files} files
+ * @param {string} site
+ * @param {Compressor} compressor
+ */
+async function addHero(files, site, compressor) {
+  const wasm = withoutNames(take(files, 'worker/hero_bg.wasm'));
+  const module = addAsset(files, 'hero.wasm', wasm);
+  files.set(`${module}.gz`, compressor.gzip(wasm));
+  const addScript = async (/** @type {string} */ name) => addAsset(files, `hero-${name}.js`, await bundle(site, [`shell/hero/${name}.mjs`], 'worker/hero.js'));
+  const script = `<script id="app" defer src="${await addScript('frame')}" data-worker="${await addScript('worker')}" ` +
+    `data-module="${module}" data-bytes="${wasm.length}" data-gzip="${module}.gz">`;
+  files.set('hero.html', Buffer.from(String(take(files, 'hero.html')).replace(/<script.*?>/, script)));
 }
 
 /**

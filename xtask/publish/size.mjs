@@ -21,11 +21,13 @@ for (const problem of total.problems) {
   process.exitCode = 1;
 }
 if (quick) console.log('These are the sizes of a quick build. Run "cargo xtask dist" for the published ones.');
+const hero = Object.entries(files).find(([name]) => /^assets\/hero-\w+\.wasm$/.test(name))?.[1];
 const limits = quick ? QUICK_LIMITS : PUBLISHED_LIMITS;
 for (const [what, size, limit] of /** @type {const} */ ([
   ['A first visit with brotli', total.brotli, limits.brotli],
   ['An uncompressed first visit', total.bytes, limits.bytes],
   ['The minimal folder', minimal_bytes, limits.minimal],
+  ['The hero’s module with gzip', hero?.gzip ?? 0, limits.hero],
 ])) {
   console.log(`${what} is ${size} bytes, and must stay below ${limit}.`);
   if (size < limit) continue;

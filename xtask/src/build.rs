@@ -12,21 +12,25 @@ use crate::{paths, tools};
 const BINDGEN_BUILD: [&str; 6] =
     ["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"];
 
+/// The modules that run in workers: the file that cargo writes, and the name on the site.
+const ENGINE: (&str, &str) = ("switchyard_js.wasm", "full");
+const HERO: (&str, &str) = ("switchyard_hero.wasm", "hero");
+
 /// Builds the site, and returns its folder.
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     compile_with_bindgen(&mut app_build(release), &|_| {})?;
     let app = bind_app(release)?;
     step("Assembling the site", "a few seconds", || {
         page::assemble(&paths::root(), &app, &paths::site())?;
-        bind_engine(release, &paths::site().join(page::WORKER))
+        bind_workers(release, &paths::site().join(page::WORKER))
     })?;
     println!("Built the site in {}.", paths::site().display());
     Ok(paths::site())
 }
 
-/// Compiles only what the first screen needs. [`engine_module`] compiles the rest.
+/// Compiles only what the first screen needs. [`worker_modules`] compiles the rest.
 pub(crate) fn compile_page(release: bool, report: &dyn Fn(Event)) -> Outcome {
-    // Both packages stay selected, so the crates that they share get the same features in both builds.
+    // All packages stay selected, so the crates that they share get the same features in both builds.
     compile_with_bindgen(app_build(release).arg("--bins"), report)
 }
 
@@ -57,19 +61,32 @@ pub(crate) fn bind_app(release: bool) -> Outcome<App> {
 /// Builds the engine module, and writes `full.js` and `full_bg.wasm` to `folder`.
 pub(crate) fn engine_module(release: bool, folder: &Path) -> Outcome {
     compile(&mut app_build(release))?;
-    bind_engine(release, folder)
+    bind_library(release, ENGINE, folder)
 }
 
-fn bind_engine(release: bool, folder: &Path) -> Outcome {
-    let module = paths::target().join(tools::WASM).join(profile(release)).join("switchyard_js.wasm");
-    run(command(bindgen()).arg(format!("--out-dir={}", folder.display())).arg("--out-name=full").arg(module))
+/// Builds the engine module and the hero's into `folder`.
+pub(crate) fn worker_modules(release: bool, folder: &Path) -> Outcome {
+    compile(&mut app_build(release))?;
+    bind_workers(release, folder)
+}
+
+fn bind_workers(release: bool, folder: &Path) -> Outcome {
+    [ENGINE, HERO].into_iter().try_for_each(|library| bind_library(release, library, folder))
+}
+
+fn bind_library(release: bool, (file, name): (&str, &str), folder: &Path) -> Outcome {
+    let module = paths::target().join(tools::WASM).join(profile(release)).join(file);
+    run(command(bindgen())
+        .arg(format!("--out-dir={}", folder.display()))
+        .arg(format!("--out-name={name}"))
+        .arg(module))
 }
 
 const fn profile(release: bool) -> &'static str {
     if release { "wasm-published" } else { "wasm-release" }
 }
 
-/// The cargo command that compiles the app and the engine module of its workers. In one command, they share every crate.
+/// The cargo command that compiles the app, the engine module and the hero. In one command, they share every crate.
 pub(crate) fn app_build(release: bool) -> Command {
     cargo(&[
         "build",
@@ -78,6 +95,8 @@ pub(crate) fn app_build(release: bool) -> Command {
         "switchyard-app",
         "--package",
         "switchyard-js",
+        "--package",
+        "switchyard-hero",
         "--features",
         "switchyard-js/readers",
         "--target",

@@ -11,7 +11,7 @@ pub(crate) struct App {
     pub(crate) folder: PathBuf,
 }
 
-/// The folder of the engine module that the workers load.
+/// The folder of the modules that workers load.
 pub(crate) const WORKER: &str = "worker";
 const BINDINGS: &str = "switchyard-app.js";
 const MODULE: &str = "switchyard-app_bg.wasm";

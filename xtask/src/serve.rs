@@ -78,8 +78,8 @@ fn build_page(release: bool, status: &Status) -> Outcome {
 }
 
 fn build_worker(release: bool) -> Outcome {
-    step("Compiling the engine module", "about a minute the first time", || {
-        build::engine_module(release, &paths::site().join(page::WORKER))
+    step("Compiling the engine module and the hero", "about a minute the first time", || {
+        build::worker_modules(release, &paths::site().join(page::WORKER))
     })
 }
 

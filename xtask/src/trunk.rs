@@ -11,14 +11,14 @@ use crate::{build, page, paths};
 /// The files of a site by their relative paths.
 type Site = BTreeMap<PathBuf, Vec<u8>>;
 
-/// Adds the engine module to the site that Trunk is building.
+/// Adds the workers' modules to the site that Trunk is building.
 pub(crate) fn hook() -> Outcome {
     let site = env::var_os("TRUNK_STAGING_DIR").ok_or_else(|| {
         Problem::new("Only Trunk runs this task. Use `trunk build` or `cargo xtask build`.")
     })?;
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     build::compile_bindgen()?;
-    build::engine_module(release, &Path::new(&site).join(page::WORKER))
+    build::worker_modules(release, &Path::new(&site).join(page::WORKER))
 }
 
 pub(crate) fn is_installed() -> bool {

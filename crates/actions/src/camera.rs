@@ -2,6 +2,8 @@
 
 use glam::{Quat, Vec3};
 
+use crate::thing::Thing;
+
 /// Minimum and maximum distance from the camera to its target.
 pub const DISTANCE: (f32, f32) = (4.0, 240.0);
 
@@ -28,4 +30,14 @@ impl View {
     pub fn eye(&self) -> Vec3 {
         self.target + self.rotation() * Vec3::Z * self.distance
     }
+}
+
+/// What a link asks the camera to show.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Camera {
+    Home,
+    On(Thing),
+    At(View),
+    /// A view of the floor plan that the scene had up to version 0.3.
+    Legacy(View),
 }

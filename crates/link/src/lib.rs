@@ -19,6 +19,7 @@ mod plan_tests;
 mod presentation;
 mod read;
 mod share;
+mod simple;
 #[cfg(test)]
 mod tests;
 mod values;
@@ -34,8 +35,9 @@ pub use packing::{deflate, inflate_up_to};
 pub use parts::{pack, read_moves, unpack, write_moves};
 pub use presentation::Presentation;
 pub use share::report;
+pub use simple::SimpleLink;
 use switchyard_actions::baseline::{Swap, visitor_acts};
-use switchyard_actions::camera::View;
+pub use switchyard_actions::camera::Camera;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{Colouring, FullPage, Intent, LaneOf, Tab};
 use switchyard_actions::thing::Thing;
@@ -97,15 +99,6 @@ pub struct Display {
     pub colours: Option<Colouring>,
     pub lanes: Option<LaneOf>,
     pub events: Option<EventFilter>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Camera {
-    Home,
-    On(Thing),
-    At(View),
-    /// A view of the floor plan that the scene had up to version 0.3.
-    Legacy(View),
 }
 
 impl Display {

@@ -18,10 +18,10 @@ use switchyard_workload::LimitModel;
 
 // The link format's defaults for the sample cluster and traces. They must not change with the first screen.
 pub(super) const NODES: u32 = 32;
-const SEED: u64 = 56;
+pub(super) const SEED: u64 = 56;
 const LEASE_SECS: u64 = 300;
 const POLICY: &str = "easy-machine";
-const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
+pub(super) const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
 
 #[derive(Clone, Debug)]
 pub enum Base {

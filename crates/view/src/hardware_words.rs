@@ -1,25 +1,7 @@
-//! Text about the hardware and a job's speed, shared by the scene, the cards and the inspector.
+//! Text about the hardware and a job's speed, shared by the cards and the inspector.
 
-use switchyard_actions::words::counted;
-use switchyard_fabric::{Bottleneck, Hardware, Step};
-
-/// `18 links per GPU, 450 GB/s each way`.
-pub(crate) fn link_rate(hardware: &Hardware) -> String {
-    let rate = hardware.interconnect.link_gb_per_s;
-    if hardware.has_nvlink() {
-        format!(
-            "{} per GPU, {:.0} GB/s each way",
-            counted(hardware.nvlinks().into(), "link"),
-            rate * f64::from(hardware.nvlinks())
-        )
-    } else {
-        format!("{rate:.0} GB/s each way, shared and routed through the CPUs")
-    }
-}
-
-pub(crate) fn nic_rate(hardware: &Hardware) -> String {
-    format!("{:.0} Gb/s each, to the other nodes", hardware.network.nic_gbit_per_s)
-}
+use switchyard_fabric::{Bottleneck, Step};
+pub(crate) use switchyard_scene::words::link_rate;
 
 pub(crate) fn bottleneck_sentence(bottleneck: &Bottleneck) -> String {
     match bottleneck.part {

@@ -36,7 +36,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
                 "{:?}",
                 (
                     (automation.trials, automation.figures, automation.findings),
-                    crate::services::services(&world),
+                    switchyard_scene::services::services(&world),
                     scene.scene(&world, false)
                 )
             ),

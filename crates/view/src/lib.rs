@@ -11,6 +11,7 @@ pub mod backfill_gap;
 pub mod captions;
 pub mod cards;
 pub mod charts;
+pub mod clues;
 pub mod compare;
 #[cfg(test)]
 mod consequence_tests;
@@ -21,7 +22,6 @@ pub mod embed;
 pub mod export;
 pub mod forms;
 pub mod gantt;
-mod glow;
 #[cfg(test)]
 mod hardware_tests;
 mod hardware_words;
@@ -30,11 +30,7 @@ pub mod import;
 pub mod inference;
 pub mod inspector;
 pub mod invariants;
-pub mod job_colors;
-pub mod layout;
 pub mod ledger;
-pub mod legend;
-pub mod log_conflict;
 pub mod menu;
 pub mod metrics;
 pub mod now;
@@ -46,18 +42,19 @@ pub mod queue_table;
 pub mod queues;
 pub mod raft;
 pub mod replay_check;
-pub mod scene_builder;
-pub mod scene_hardware;
-pub mod scene_state;
 pub mod scenes;
 pub mod script;
-mod services;
 pub mod situation;
 pub mod slow_motion;
 pub mod staging;
 mod status;
 pub mod summary;
 pub mod tape;
+
+// The views are written in these terms, so the panels need no other crate to read them.
+pub use switchyard_scene::{
+    job_colors, layout, legend, log_conflict, scene_builder, scene_hardware, scene_state,
+};
 
 #[cfg(test)]
 mod incident_tests;

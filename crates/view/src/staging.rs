@@ -1,9 +1,9 @@
-//! Which parts of the scene are on show, and how the replicas are arranged.
+//! Decides which parts of the scene are on show, and how the replicas are arranged.
 
 use glam::Vec2;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
-use switchyard_model::JobId;
+pub use switchyard_scene::staging::{Formation, Staging};
 
 use crate::captions::{Anchor, Focus, Shot};
 
@@ -11,41 +11,6 @@ use crate::captions::{Anchor, Focus, Shot};
 const NARROW: f32 = 590.0;
 /// If the time strip leaves less height than this, the replicas make way for the racks.
 const LOW: f32 = 390.0;
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Formation {
-    #[default]
-    Row,
-    /// One column for each side of a partition, so that the logs line up.
-    Columns,
-}
-
-/// The default is the first screen.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Staging {
-    pub formation: Formation,
-    /// Whether the scene is too narrow for the logs in a row to be read.
-    pub is_narrow: bool,
-    /// Whether it is wide but low, as on a phone in landscape.
-    pub is_low: bool,
-    /// Whether the page is taller than it is wide, so that a hall stacks its pods.
-    pub is_portrait: bool,
-    pub hides_replicas: bool,
-    pub hides_queue: bool,
-    /// Whether a hall's largest job keeps its label although the queue is hidden.
-    pub labels_main_job: bool,
-    /// Storage and accounting. They also appear by themselves when they fail.
-    pub shows_services: bool,
-    /// The management network and the power feeds.
-    pub shows_cables: bool,
-    pub shows_pre_votes: bool,
-    /// The nodes that the first job waits for, even if the policy doesn't reserve them.
-    pub shows_gap: bool,
-    pub pinned_job: Option<JobId>,
-    pub spotlight: Option<JobId>,
-    /// Whether one thing fills the picture.
-    pub is_close_up: bool,
-}
 
 /// What the visitor is paying attention to.
 pub struct Attention<'a> {
@@ -61,9 +26,9 @@ pub struct Attention<'a> {
     pub is_portrait: bool,
 }
 
-impl Staging {
-    pub fn of(attention: &Attention<'_>) -> Self {
-        let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait } = attention;
+impl Attention<'_> {
+    pub fn staging(&self) -> Staging {
+        let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait } = self;
         let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
             things.iter().chain(&focus.subjects).any(matches)
@@ -106,6 +71,7 @@ impl Staging {
             pinned_job: focus.pinned_job,
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
+            is_hero: false,
         }
     }
 }

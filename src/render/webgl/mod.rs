@@ -1,19 +1,16 @@
 //! Paints the [`Picture`] with WebGL2, and then the panels.
 
-mod cube;
 mod first_picture;
-mod gl;
-mod list;
 mod panels;
-mod scene;
 
 use bevy::prelude::*;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
+use switchyard_scene::render::{Gl, ScenePainter};
+use wasm_bindgen::JsCast as _;
+use web_sys::HtmlCanvasElement;
 
 use self::first_picture::{Painted, is_due};
-use self::gl::Gl;
 use self::panels::PanelPainter;
-use self::scene::ScenePainter;
 use super::quality::{Governor, Quality};
 use super::{Painting, Picture};
 use crate::browser::{Browser, Command};
@@ -32,7 +29,7 @@ struct Painters {
     pinned: Option<Quality>,
 }
 
-pub(super) fn plugin(app: &mut App) {
+pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Painted>();
     match open() {
         Ok(painters) => {
@@ -46,7 +43,7 @@ pub(super) fn plugin(app: &mut App) {
 
 /// Creates the renderers. An error holds the name of the failure page and the reason.
 fn open() -> Result<Painters, (&'static str, String)> {
-    let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
+    let gl = open_canvas("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
     let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));
     let (scene, panels) = painters().map_err(|why| ("start", why))?;
     scene.warm_up(&gl);
@@ -88,4 +85,15 @@ fn paint(
     for (mut output, settings) in &mut panels {
         panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);
     }
+}
+
+/// Takes the canvas with this ID, and the context that `web/shell/webgl.mjs` has created for it.
+fn open_canvas(id: &str) -> Result<Gl, String> {
+    let document = web_sys::window().and_then(|window| window.document());
+    let element = document.and_then(|document| document.get_element_by_id(id));
+    let canvas = element
+        .and_then(|element| element.dyn_into::<HtmlCanvasElement>().ok())
+        .ok_or_else(|| format!("the page has no canvas #{id}"))?;
+    let context = canvas.get_context("webgl2").ok().flatten().and_then(|context| context.dyn_into().ok());
+    Ok(Gl::new(context.ok_or("the browser does not support WebGL2")?))
 }

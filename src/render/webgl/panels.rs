@@ -6,13 +6,11 @@ use bevy::prelude::UVec2;
 use bevy_egui::EguiRenderOutput;
 use egui::epaint::{ImageData, ImageDelta, Primitive, Vertex};
 use egui::{ClippedPrimitive, Rect, TextureFilter, TextureId};
+use switchyard_scene::render::{Field, Gl};
 use web_sys::{
     WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram, WebGlTexture, WebGlUniformLocation,
     WebGlVertexArrayObject,
 };
-
-use super::gl::Gl;
-use crate::render::record::Field;
 
 pub(super) struct PanelPainter {
     program: WebGlProgram,

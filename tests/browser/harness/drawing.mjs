@@ -13,7 +13,7 @@ export function deferDrawing(quality = 4) {
   let frame = [];
   let inFrame = false;
   // Tests skip time, which the app would take for slow frames.
-  Reflect.set(window, 'switchyardQuality', quality);
+  Reflect.set(self, 'switchyardQuality', quality);
 
   /** @param {() => unknown} call */
   function record(call) {
@@ -39,7 +39,7 @@ export function deferDrawing(quality = 4) {
     });
   }
 
-  window.deferredDrawing = {
+  self.deferredDrawing = {
     draw() {
       for (const run of frame) run();
     },

@@ -15,3 +15,28 @@ export const HOME_PAGE = `<!doctype html><html lang="en"><title>Home</title><met
 <script async src="{{site}}embed.js"></script>
 <main><h1>Your name</h1><switch-yard hero><a slot="pin" data-target="rack:2" href="#work">My work</a></switch-yard></main>
 <footer>Thanks for visiting.</footer>`;
+
+/** @param {import('playwright-core').Worker} worker */
+export const isHeroWorker = (worker) => /hero[/-]worker/.test(worker.url());
+
+/**
+ * Init scripts don't reach workers, so this runs a script in each hero's worker while it is still downloading its module.
+ * @param {import('playwright-core').Page} page
+ * @param {() => unknown} script
+ */
+export function prepareHeroWorkers(page, script) {
+  // A worker may be gone by then.
+  page.on('worker', (worker) => isHeroWorker(worker) && worker.evaluate(script).catch(() => {}));
+}
+
+/**
+ * Draws the last frame of the small app for a screenshot.
+ * @param {import('playwright-core').Worker} worker
+ */
+export function drawHero(worker) {
+  return worker.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    self.deferredDrawing?.draw();
+    for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+  });
+}

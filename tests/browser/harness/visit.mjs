@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { newTab, siteAddress, TIMEOUT_MS } from './browser.mjs';
 import { allowSkippingTime } from './clock.mjs';
 import { deferDrawing } from './drawing.mjs';
+import { prepareHeroWorkers } from './hero.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { BrowserContextOptions, CDPSession, Frame, Page } from 'playwright-core' */
@@ -39,6 +40,7 @@ export async function preparedTab(t, { prepare, settings, flags, drawEveryFrame 
   await page.addInitScript(isolateClipboard);
   if (drawEveryFrame) await page.addInitScript(() => Reflect.set(window, 'switchyardQuality', 4));
   else await page.addInitScript(deferDrawing);
+  if (!drawEveryFrame) prepareHeroWorkers(page, deferDrawing);
   await prepare?.(page);
   return { page, errors };
 }

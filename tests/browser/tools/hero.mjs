@@ -1,103 +1,103 @@
-// What the hero costs its host page: for docs/evidence/performance.md.
-// cargo xtask dist && node tests/browser/tools/hero.mjs
+// What the hero costs its host page, next to <model-viewer>: for docs/evidence/performance.md. It reads /proc, so it needs Linux.
+// cargo xtask dist && node tests/browser/tools/hero.mjs [RUNS]
 
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { launch } from '../harness/browser.mjs';
-import { allowHurryingFrames, allowSkippingTime, timeFrames } from '../harness/clock.mjs';
-import { deferDrawing } from '../harness/drawing.mjs';
-import { HOME_PAGE } from '../harness/hero.mjs';
-import { serveSite } from '../harness/server.mjs';
+import { prepareHeroWorkers } from '../harness/hero.mjs';
+import { serveSite, SITE } from '../harness/server.mjs';
+import { modelViewerScript, torus, VERSION } from './model-viewer.mjs';
 
-/** The hero plays this many simulated seconds in an hour. */
-const SECONDS_PER_HOUR = 20 * 3600;
+const RUNS = Number(process.argv[2] ?? 3);
+const SECONDS = 8;
+const BOX = 'id="embed" style="display: block; width: 640px; height: 480px"';
+const hero = (pin = '') => `<script async src="embed.js"></script><switch-yard hero ${BOX}>${pin}</switch-yard>`;
+const EMBEDS = {
+  [`model-viewer ${VERSION}`]: `<script type="module" src="peer.js"></script><model-viewer src="torus.gltf" auto-rotate auto-rotate-delay="0" ${BOX}></model-viewer>`,
+  Hero: hero(),
+  'Hero with a pin': hero('<a slot="pin" data-target="rack:2" href="#work">My work</a>'),
+};
 
-const site = await serveSite({ brotli: true });
-const browser = await launch();
-const row = (/** @type {string} */ name, /** @type {string} */ result) => console.log(`| ${name} | ${result} |`);
+const own = new Map([['peer.js', modelViewerScript()], ['torus.gltf', torus()], ['blank.html', Buffer.from('<!doctype html>')]]);
+const read = (/** @type {string} */ name) => own.get(name) ?? readFileSync(join(SITE, name));
+const site = await serveSite({ brotli: true, read: async (name) => read(name) });
 
-/** @param {(page: import('playwright-core').Page) => Promise<unknown>} prepare */
-async function open(prepare, body = HOME_PAGE) {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-  await prepare(page);
-  await page.route('**/home', (route) => route.fulfill({ contentType: 'text/html', body: body.replace('{{site}}', '') }));
-  await page.goto(`${site.address}home`);
-  await page.locator('.live').waitFor();
-  return { page, frame: page.frames()[1] };
-}
-
-async function loadingAndFrames() {
-  let bytes = 0;
-  const { page, frame } = await open(async (page) => {
-    await timeFrames(page);
-    const count = async (/** @type {import('playwright-core').Response} */ response) => {
-      if (/(home|photo)$/.test(response.url())) return;
-      const body = await response.body();
-      bytes += gzipSync(body).length;
-    };
-    page.on('response', count).once('load', () => page.off('response', count));
-    // A slow image delays the load event, so that everything that doesn't wait for it is counted.
-    await page.route('**/photo', (route) => setTimeout(() => route.fulfill({ status: 204 }), 3000));
-  }, `${HOME_PAGE}<img src="photo" hidden>`);
-  row('Fetched before the load event, with gzip', `${Math.round(bytes / 1000)} kB`);
-
-  const timesFor = async (/** @type {number} */ seconds) => {
-    await page.waitForTimeout(3000);
-    await frame.evaluate(() => { window.timedFrames = []; });
-    await page.waitForTimeout(1000 * seconds);
-    return frame.evaluate(() => window.timedFrames.map(({ ms }) => ms).sort((a, b) => a - b));
+/** Runs in pages and workers. Without a GPU, drawing would hide every other cost. Counts the frames that would have been drawn. */
+function stubDrawing() {
+  let [frames, isCounted] = [0, false];
+  Object.assign(self, { switchyardQuality: 4, drawnFrames: () => frames });
+  const count = () => {
+    if (isCounted) return;
+    [frames, isCounted] = [frames + 1, true];
+    queueMicrotask(() => { isCounted = false; });
+    if (frames === 10) console.debug('tenth frame');
   };
-  const times = await timesFor(10);
-  row('CPU time per frame: median, 95th percentile', [0.5, 0.95].map((share) => `${times[Math.floor(share * times.length)].toFixed(1)} ms`).join(', '));
-  row('Cumulative layout shift', await page.evaluate(() => {
-    const observer = new PerformanceObserver(() => {});
-    observer.observe({ type: 'layout-shift', buffered: true });
-    return observer.takeRecords().reduce((sum, entry) => sum + Object(entry).value, 0).toFixed(4);
-  }));
-  await page.evaluate(() => scrollTo(0, 2000));
-  row('Frames in five seconds out of view', `${(await timesFor(5)).length}`);
-  await page.close();
+  const { prototype } = WebGL2RenderingContext;
+  for (const name of Object.keys(prototype)) if (/^(clear$|draw(Arrays|Elements))/.test(name)) Reflect.set(prototype, name, count);
 }
 
-/** An init script that keeps the app's memory as `window.appMemory`. */
-function exposeMemory() {
-  const { get } = Object(Object.getOwnPropertyDescriptor(WebAssembly.Memory.prototype, 'buffer'));
-  Object.defineProperty(WebAssembly.Memory.prototype, 'buffer', {
-    get() {
-      Reflect.set(window, 'appMemory', this);
-      return get.call(this);
-    },
-  });
+/** The CPU time of a process so far, in milliseconds. @param {number} pid */
+function cpuTimes(pid) {
+  const file = (/** @type {string | number} */ thread, /** @type {string} */ name) => readFileSync(`/proc/${pid}/task/${thread}/${name}`, 'utf8');
+  const time = (/** @type {string | number} */ thread) => Number.parseInt(file(thread, 'schedstat'), 10) / 1e6;
+  const workers = readdirSync(`/proc/${pid}/task`).filter((thread) => file(thread, 'comm').startsWith('DedicatedWorker'));
+  return { main: time(pid), all: workers.reduce((sum, thread) => sum + time(thread), time(pid)) };
 }
 
-async function memory() {
-  const scripts = [deferDrawing, allowSkippingTime, allowHurryingFrames, exposeMemory];
-  const body = HOME_PAGE.replace(' hero>', ' hero state="scene=cluster&speed=300">');
-  const { page, frame } = await open((page) => page.addInitScript(scripts.map((script) => `(${script})();`).join('')), body);
-  const devtools = await page.context().newCDPSession(page);
-  const [app, heap] = [[0], [0]];
-  for (let hour = 1; hour <= 8; hour += 1) {
-    app[hour] = await frame.evaluate(async (seconds) => {
-      const now = () => JSON.parse(window.wasmBindings.switchyard_state() || '{}').now_micros / 1e6 || 0;
-      for (let played = 0; played < seconds;) {
-        const before = now();
-        for (let count = 0; count < 20; count += 1) {
-          window.skipTime(250);
-          await window.nextFrame?.();
-        }
-        played += Math.max(now() - before, 0);
-      }
-      return Reflect.get(window, 'appMemory').buffer.byteLength;
-    }, SECONDS_PER_HOUR);
-    await devtools.send('HeapProfiler.collectGarbage');
-    heap[hour] = (await devtools.send('Runtime.getHeapUsage')).usedSize;
-  }
-  for (const [name, sizes] of Object.entries({ 'WebAssembly memory': app, 'JavaScript heap': heap })) {
-    row(`${name} after 1, 4 and 8 hours`, `${[1, 4, 8].map((hour) => (sizes[hour] / 1e6).toFixed(1)).join(', ')} MB`);
-  }
+/** One cold visit in a browser of its own. @param {string} embed */
+async function measure(embed) {
+  own.set('home.html', Buffer.from(`<!doctype html><h1>Your name</h1>${embed}`));
+  const browser = await launch(['--js-flags=--expose-gc']);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  await page.addInitScript(stubDrawing);
+  prepareHeroWorkers(page, stubDrawing);
+  await page.goto(`${site.address}blank.html`);
+  site.requests.length = 0;
+
+  await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline', 'blink.user_timing'] });
+  await Promise.all([page.waitForEvent('console', { predicate: (line) => line.text() === 'tenth frame', timeout: 120_000 }), page.goto(`${site.address}home.html`)]);
+  await page.evaluate(() => void performance.mark('started'));
+  /** @type {{ name: string, pid: number, tid: number, ts: number, tdur?: number }[]} */
+  const events = JSON.parse(String(await browser.stopTracing())).traceEvents;
+  const [{ pid, tid, ts }] = events.filter(({ name }) => name === 'started');
+  const tasks = events.filter((event) => event.name === 'RunTask' && event.pid === pid && event.tid === tid && event.ts < ts).map(({ tdur = 0 }) => tdur / 1000);
+
+  const frames = () => (page.workers()[0] ?? page).evaluate('drawnFrames()').then(Number);
+  const perSecond = async () => {
+    // By then, the module has been optimized, or the last flight has landed.
+    await page.waitForTimeout(10_000);
+    const [drawn, before, began] = [await frames(), cpuTimes(pid), performance.now()];
+    await page.waitForTimeout(1000 * SECONDS);
+    const [after, secs] = [cpuTimes(pid), (performance.now() - began) / 1000];
+    return { main: (after.main - before.main) / secs, all: (after.all - before.all) / secs, frames: ((await frames()) - drawn) / secs };
+  };
+  const playing = await perSecond();
+  await page.evaluate('embed.autoRotate = false; embed.pause()');
+  for (const scope of [page, ...page.workers()]) await scope.evaluate('gc()');
+  const paused = await perSecond();
+  const memory = Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/RssAnon:\s*(\d+)/)?.[1]) * 1024;
+  await browser.close();
+  return {
+    'Download with gzip, kB': site.requests.filter(({ bytes }) => bytes).reduce((sum, { name }) => sum + gzipSync(read(name)).length, 0) / 1000,
+    'Main thread until the tenth frame, ms': tasks.reduce((sum, ms) => sum + ms),
+    'Its longest task, ms': Math.max(...tasks),
+    'Main thread while playing, ms/s': playing.main,
+    'With the worker, ms/s': playing.all,
+    'The same while paused, ms/s': paused.all,
+    'Frames per second': playing.frames,
+    'Memory, MB': memory / 1e6,
+  };
 }
 
-console.log('| measure | result |\n|---|--:|');
-await loadingAndFrames();
-await memory();
-await browser.close();
+/** @type {Record<string, number>[][]} */
+const results = Object.keys(EMBEDS).map(() => []);
+for (let run = 0; run < RUNS; run += 1) {
+  for (const [index, embed] of Object.values(EMBEDS).entries()) results[index].push(await measure(embed));
+}
 site.stop();
+console.log(`| measure | ${Object.keys(EMBEDS).join(' | ')} |\n|---|${'--:|'.repeat(results.length)}`);
+for (const name of Object.keys(results[0][0])) {
+  const medians = results.map((runs) => runs.map((run) => run[name]).sort((a, b) => a - b)[RUNS >> 1]);
+  console.log(`| ${name} | ${medians.map((median) => Math.round(median).toLocaleString('en-US')).join(' | ')} |`);
+}

@@ -33,7 +33,12 @@ pub(super) fn rust(release: bool, results: &mut Results) {
 
     // With the site's own profile, build scripts and macros are compiled once for both.
     let profile = if release { "wasm-published" } else { "wasm-release" };
-    let mut app = clippy(&["-pswitchyard-app", "-pswitchyard-js", "--features=switchyard-js/readers"]);
+    let mut app = clippy(&[
+        "-pswitchyard-app",
+        "-pswitchyard-js",
+        "-pswitchyard-hero",
+        "--features=switchyard-js/readers",
+    ]);
     results.record(lint("the app", app.args(["--target", tools::WASM, "--profile", profile])));
 
     // Its dependencies have other features than in the workspace, so they are all checked again.

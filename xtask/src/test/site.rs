@@ -7,7 +7,7 @@ use crate::run::{command, run, run_reading, step};
 use crate::skipped::Skipped;
 use crate::{browsers, build, dist, engine, node, paths, size, trunk};
 
-/// Compiles all four WebAssembly modules, and assembles the page. This needs only Rust.
+/// Compiles all five WebAssembly modules, and assembles the page. This needs only Rust.
 pub(super) fn compile(release: bool) -> Outcome {
     step("Compiling the WebAssembly modules", "ten minutes or more the first time", || {
         let engine = engine::start_build(release)?;

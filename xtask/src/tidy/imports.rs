@@ -27,6 +27,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
         "front ends",
         &[
             "actions",
+            "scene",
             "terminal",
             "lessons",
             "link",
@@ -35,6 +36,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
             "figure",
             "cli",
             "view",
+            "hero",
             "panels",
             "worker",
             "js",
@@ -59,7 +61,16 @@ const NEVER: &str = "cli";
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
 
 /// The crates that may use one of those anyway.
-const EXEMPT: [(&str, &str); 3] = [("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
+const EXEMPT: [(&str, &str); 8] = [
+    ("scene", "bevy"),
+    ("scene", "web-sys"),
+    ("hero", "bevy"),
+    ("hero", "wasm-bindgen"),
+    ("hero", "web-sys"),
+    ("panels", "egui"),
+    ("js", "wasm-bindgen"),
+    ("js", "js-sys"),
+];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if file.path == "ARCHITECTURE.md" {

@@ -7,7 +7,7 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// The crates whose results may differ between machines. All others must give the same bits everywhere.
-const NONDETERMINISTIC: [&str; 5] = ["inputs", "cli", "panels", "worker", "python"];
+const NONDETERMINISTIC: [&str; 6] = ["inputs", "cli", "hero", "panels", "worker", "python"];
 
 /// What deterministic crates may not name, and why.
 const BANNED: [(&str, &str); 6] = [
@@ -20,7 +20,7 @@ const BANNED: [(&str, &str); 6] = [
 ];
 
 /// What no crate may name, except those that are listed with it.
-const DRAWING: [(&str, &[&str]); 2] = [("bevy", &[]), ("egui", &["drawing", "panels"])];
+const DRAWING: [(&str, &[&str]); 2] = [("bevy", &["scene", "hero"]), ("egui", &["drawing", "panels"])];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if !file.path.ends_with(".rs") {

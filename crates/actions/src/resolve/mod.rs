@@ -14,11 +14,12 @@ use std::sync::Arc;
 use cut::partition;
 pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;
-pub use power::{has_power, is_busy};
-use power::{kill_leader, power, power_of_all};
+pub use power::{has_power, is_busy, power};
+use power::{kill_leader, power_of_all};
 pub use repairs::repairs;
 use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
+pub use victim::node_to_kill;
 
 use crate::intent::Intent;
 use crate::intent_error::IntentError;
@@ -101,7 +102,7 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
         Intent::KillNode => {
             let selected = now.selection.last().and_then(|thing| thing.node());
             let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
-            let node = selected.or_else(|| victim::node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
+            let node = selected.or_else(|| node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
             Action::Apply(vec![Command::CrashNode(node)])
         }
         Intent::PartitionNetwork | Intent::PartitionDuringWrite

@@ -30,7 +30,7 @@ pub fn has_power(world: &World, thing: Thing) -> bool {
     }
 }
 
-pub(super) fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, IntentError> {
+pub fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, IntentError> {
     let node = |id| if on { Command::RestartNode(id) } else { Command::CrashNode(id) };
     match known(world, thing)? {
         Thing::Replica(id) if on => Ok(vec![Command::RestartReplica(id)]),

@@ -10,7 +10,7 @@ use crate::thing::{RACKS_IN_FIRST_ROW, Thing};
 use crate::words::units_of;
 
 /// A node of the largest job that is running normally, since that shows the most. If the cluster is idle, the first node that is up.
-pub(super) fn node_to_kill(world: &World) -> Option<NodeId> {
+pub fn node_to_kill(world: &World) -> Option<NodeId> {
     let is_up = |node: &NodeId| has_power(world, Thing::Node(*node));
     // Among equals, the one nearest to the middle of the front row is the easiest to see.
     let front_row = world.fleet().racks().len().min(RACKS_IN_FIRST_ROW) as u32;

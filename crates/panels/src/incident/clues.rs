@@ -3,7 +3,7 @@
 use egui::{Rect, Vec2, pos2, vec2};
 use switchyard_actions::intent::InvestigateIntent;
 use switchyard_lessons::incident::{Clue, ClueKind, InvestigationView};
-use switchyard_view::layout::clues::CluePlaces;
+use switchyard_view::clues::CluePlaces;
 
 use super::{Layout, investigate};
 use crate::html::{Element, group, text};

@@ -11,7 +11,7 @@ use switchyard_lessons::incident::{InvestigationView, Panel, Place};
 use switchyard_lessons::lab::LabView;
 use switchyard_terminal::{PROMPT, Session, TerminalView};
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::layout::clues::CluePlaces;
+use switchyard_view::clues::CluePlaces;
 
 use self::cards::Cards;
 use crate::control::{take_bottom, take_left, take_right, take_top};

@@ -4,7 +4,8 @@ use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_model::{JobId, NodeId, RackId, ReplicaId, SimDuration};
+use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
+pub use switchyard_scene::staging::Shot;
 use switchyard_sim::JobState;
 
 use crate::cost::Cost;
@@ -147,26 +148,6 @@ impl Note {
     pub(crate) fn at(thing: Thing, tone: Tone, text: impl Into<String>) -> Self {
         Note { anchor: Anchor::Thing(thing), text: text.into(), tone, votes: None }
     }
-}
-
-/// What the camera frames, unless the visitor has moved it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Shot {
-    #[default]
-    Cluster,
-    ControlPlane,
-    /// The replicas in one column for each side of a partition.
-    Logs,
-    /// The racks from the first to the last of these, and nothing else.
-    Racks(RackId, RackId),
-    /// The whole cluster. A phone shows only this job, and the racks around this node.
-    Job(JobId, NodeId),
-    /// One thing, from the front.
-    Close(Thing),
-    /// The inside of the open node.
-    Node(NodeId),
-    /// The racks with the leaves and spines above them, for this job's traffic.
-    Network(Option<JobId>),
 }
 
 /// How the scene points at the subject of a caption.

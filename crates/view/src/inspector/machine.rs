@@ -11,8 +11,9 @@ use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
 };
-use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
-use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, RunningPart, World};
+use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId};
+use switchyard_scene::queries::part_on;
+use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, World};
 
 use super::{InspectorView, Tone, act, command_act};
 
@@ -297,28 +298,6 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
     super::part::complete_gpu(world, id, slot, &mut view);
     Some(view)
-}
-
-/// The job that a thing is, or that runs on it.
-pub(crate) fn job_of(world: &World, thing: Thing) -> Option<JobId> {
-    let (id, units) = match thing {
-        Thing::Job(job) => return Some(job),
-        Thing::Slot(id, slot) => (id, Slots::of(world, id).units(slot)),
-        Thing::Mig(id, unit) => (id, vec![unit.into()]),
-        _ => return None,
-    };
-    Some(part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units)?.job)
-}
-
-/// The job part running on these GPUs or CPUs of a node.
-fn part_on(gpus: bool, agent: &Agent, units: &[u32]) -> Option<RunningPart> {
-    // GPUs have explicit indexes, while CPUs are assigned in job order.
-    let mut before = 0;
-    agent.running().find(|part| {
-        let cpus = before..before + part.share.cpus;
-        before = cpus.end;
-        units.iter().any(|unit| if gpus { part.share.gpus.contains(*unit) } else { cpus.contains(unit) })
-    })
 }
 
 pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {

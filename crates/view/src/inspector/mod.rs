@@ -25,11 +25,11 @@ use switchyard_actions::words::{listed, thing_name};
 use switchyard_fabric::Part;
 use switchyard_lessons::incident;
 use switchyard_model::NodeId;
+pub(crate) use switchyard_scene::queries::job_of;
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, World};
 
 pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};
-pub(crate) use self::machine::job_of;
 
 /// How a chip looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,6 +14,7 @@ use switchyard_actions::policy::{Expected, start_label};
 use switchyard_actions::queue::{QueueFilter, Waiter, Waiters, Why};
 use switchyard_actions::words::{counted, span, unit};
 use switchyard_model::{JobSpec, Shape, SimDuration, SimTime};
+pub use switchyard_scene::words::score_text;
 use switchyard_scheduler::Reason;
 use switchyard_sim::World;
 
@@ -212,18 +213,6 @@ impl QueueView {
             Some(order) => order.iter().position(|other| *other as usize == place),
             None => Some(place),
         }
-    }
-}
-
-/// A script's priority, with about three significant digits.
-pub fn score_text(score: f64) -> String {
-    // Adding zero turns -0 into 0.
-    match (score + 0.0, score.abs()) {
-        (score, size) if size >= 1e6 || size > 0.0 && size < 0.001 => format!("{score:.1e}"),
-        (score, size) if size >= 100.0 || score.fract() == 0.0 => format!("{score:.0}"),
-        (score, 10.0..) => format!("{score:.1}"),
-        (score, 0.1..) => format!("{score:.2}"),
-        (score, _) => format!("{score:.3}"),
     }
 }
 

@@ -88,9 +88,3 @@ pub(crate) fn majority(world: &World) -> (usize, usize) {
 pub(crate) fn status_of(world: &World, id: ReplicaId) -> Option<Status> {
     Some(world.replicas().get(id.index())?.raft()?.status())
 }
-
-/// Whether a candidate has begun a term that has no entry yet. A pre-vote begins none.
-pub(crate) fn has_new_term(world: &World) -> bool {
-    let mut cores = electable(world).into_iter().filter_map(|id| world.replicas().get(id.index())?.raft());
-    cores.any(|core| core.log().term_at(core.log().last_index()) < Some(core.term()))
-}

@@ -12,12 +12,13 @@ mod nodes;
 
 use switchyard_actions::baseline::{BaselineView, Load, split_last_act, visitor_acts};
 use switchyard_actions::fault_display;
-use switchyard_model::{JobSpec, SimDuration};
+use switchyard_model::SimDuration;
+pub(crate) use switchyard_scene::queries::{has_new_term, unaccepted};
 use switchyard_sim::faults::Fault;
-use switchyard_sim::{Command, Intervention, Op, Scenario, World};
+use switchyard_sim::{Command, Intervention, Scenario, World};
 
 pub(crate) use self::comparison::{Comparison, LEAST_HOURS, Reference, Reversal};
-pub(crate) use self::control::{ControlPlane, Outage, has_new_term, majority, status_of};
+pub(crate) use self::control::{ControlPlane, Outage, majority, status_of};
 pub(crate) use self::damage::{Damage, Stage, Victim};
 pub(crate) use self::fact::{Fact, Trouble};
 pub(crate) use self::nodes::Nodes;
@@ -135,14 +136,4 @@ impl Situation {
     pub(crate) const fn has_leader(&self) -> bool {
         self.control.leader().is_some()
     }
-}
-
-/// The jobs that the login host keeps trying to submit. A healthy cluster accepts one within milliseconds, so only those that have
-/// waited a second count.
-pub(crate) fn unaccepted(world: &World) -> impl Iterator<Item = &JobSpec> {
-    let submitted =
-        world.login().asked().filter_map(|op| if let Op::Submit(job) = op { Some(&**job) } else { None });
-    submitted.filter(|job| {
-        world.now().since(job.submit).as_secs_f64() >= 1.0 && world.cluster_state().job(job.id).is_none()
-    })
 }

@@ -1,0 +1,472 @@
+//! Text labels anchored to 3D positions. The panels draw them in screen space.
+
+use glam::{Vec3, vec2, vec3};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, ordinal};
+use switchyard_model::NodeId;
+use switchyard_sim::StallCause;
+
+use super::control::TIMER;
+use super::control_labels;
+use super::face::RELIEF;
+use super::hall::Hall;
+use super::lane::{self, Lane, lane_blocks};
+use super::measures::RACK;
+use super::nvl72;
+use super::pick::Bounds;
+use super::racks::{PlacedRack, Showing, full_racks, placed_racks};
+use super::services::service_bounds;
+use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
+use crate::words::score_text;
+
+/// Where the labels of the queue are, relative to the lane.
+const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
+
+/// Text anchored to a position in the scene.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    /// The world position that the text is centered on.
+    pub at: Vec3,
+    /// The words.
+    pub text: String,
+    /// Determines the label's style.
+    pub kind: LabelKind,
+    /// The object that the label belongs to.
+    pub thing: Option<Thing>,
+    /// A point that the text must not reach. The label is hidden if it doesn't fit.
+    pub until: Option<Vec3>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LabelKind {
+    /// Name of a part of the scene, for a newcomer.
+    Part,
+    /// Name of a smaller part, to the right of it. A line leads to [`Label::until`], if that is set.
+    Aside,
+    /// A rack's name, on the floor in front of it.
+    Rack,
+    /// The rack names of a distant row, to its left.
+    Row,
+    /// The role of a replica, to the right of its point.
+    Replica,
+    /// The same for the leader.
+    Leader,
+    /// Place in the queue.
+    Position,
+    /// First place in the queue.
+    Head,
+    /// How many more jobs wait than are drawn.
+    More,
+    /// Names of the services, and what is wrong with them.
+    Services,
+    /// The two sides of a partition.
+    Majority,
+    Minority,
+    /// The name of a small part, with a line that leads to [`Label::until`].
+    Pointer,
+    /// Left of a bracket that reaches down to [`Label::until`].
+    Bracket,
+    /// What happens to a rack, in a box above it.
+    Tag,
+    /// Name of a node that is not up, beside its tray.
+    Trouble(Health),
+    /// Written on a component or a node's face.
+    OnPart(Surface),
+}
+
+/// What a label is written on, which decides the color of its text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Surface {
+    /// Graphite.
+    Plain,
+    Silver,
+    /// The number of a job's color.
+    Job(u8),
+}
+
+impl Label {
+    pub(super) fn new(at: Vec3, text: impl Into<String>, kind: LabelKind) -> Self {
+        Label { at, text: text.into(), kind, thing: None, until: None }
+    }
+
+    pub(super) fn of(self, thing: Thing) -> Self {
+        Label { thing: Some(thing), ..self }
+    }
+}
+
+pub fn labels(scene: &SceneState) -> Vec<Label> {
+    let mut out = state_labels(scene);
+    if !names_nvl72(scene) {
+        rack_names(scene, &mut out);
+    }
+    far_rows(scene, &mut out);
+
+    queue_positions(scene, &mut out);
+    out.extend(rest_of_queue(scene));
+    out.extend(reservation(scene));
+    out
+}
+
+/// NVL72 racks are unfamiliar, so they keep their labels unless the camera is on the control plane.
+const fn names_nvl72(scene: &SceneState) -> bool {
+    nvl72::are_turned(scene) && (scene.replicas.is_empty() || !scene.staging.hides_queue)
+}
+
+/// The labels that say what state something is in. They stay while a caption points at the scene.
+pub fn state_labels(scene: &SceneState) -> Vec<Label> {
+    let mut out: Vec<Label> = control_labels::roles(scene).collect();
+    out.extend(control_labels::sides(scene));
+    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
+        && (scene.staging.labels_main_job || !scene.staging.hides_queue)
+    {
+        out.extend(main_job(scene));
+    }
+    out.extend(control_labels::leases(scene));
+    out.extend(scene.services.iter().map(|service| service_name(scene, service)));
+    if names_nvl72(scene) {
+        rack_names(scene, &mut out);
+        out.extend(nvl72::part_labels(scene));
+    }
+    out
+}
+
+/// The labels of the first screen, which also name the parts of the scene.
+pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
+    let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
+    if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none() && !nvl72::are_turned(scene)) {
+        let above = first
+            .place
+            .pose
+            .world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * (0.22 + clearance(scene)));
+        out.push(Label::new(above, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Aside));
+        out.extend(nvswitch(scene));
+    }
+    if let Some((hall, model)) = hall.zip(nvl72::model_name(scene)) {
+        let Bounds { pose, size } = hall.floor();
+        out.push(Label::new(
+            pose.world(vec3(0.0, RACK.y, -0.5 * size.z)),
+            format!("{model} racks"),
+            LabelKind::Tag,
+        ));
+    }
+    if let Some(first) = scene.replicas.first() {
+        out.push(match hall.is_some() || scene.staging.is_narrow && !scene.staging.is_low {
+            true => Label::new(
+                first.pose.world(vec3(-0.6, -0.2, 0.6)),
+                "Control plane (Raft replicas)",
+                LabelKind::Aside,
+            ),
+            false => Label::new(
+                first.pose.world(TIMER.with_x(-0.75)),
+                "Control plane\nRaft replicas",
+                LabelKind::Row,
+            ),
+        });
+    }
+    if !scene.staging.hides_queue {
+        let (lane, shown) = (Lane::of(scene), lane_blocks(scene).len());
+        let count = if shown < scene.pending {
+            format!(" (first {shown} of {})", scene.pending)
+        } else {
+            String::new()
+        };
+        out.push(Label::new(
+            // Add a job is at the very end of the lane.
+            lane.pose(lane::LENGTH - if scene.staging.is_narrow { 2.0 } else { 0.9 })
+                .world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene))),
+            format!("Job queue{count}"),
+            LabelKind::Aside,
+        ));
+        out.push(Label::new(
+            lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
+            "Scheduler",
+            LabelKind::Part,
+        ));
+    }
+    out
+}
+
+/// Text keeps its size in a narrow scene, so it needs this much more room there.
+const fn clearance(scene: &SceneState) -> f32 {
+    if scene.staging.is_narrow { 0.3 } else { 0.0 }
+}
+
+/// Points at an NVSwitch in the top right node. The line runs down beside the GPUs.
+fn nvswitch(scene: &SceneState) -> Option<Label> {
+    let (PlacedRack { rack, place, shape, .. }, count) =
+        (full_racks(scene).last()?, scene.hardware.build.links.len());
+    let node = rack.nodes.last().filter(|node| node.health == Health::Up)?;
+    let chip = shape.face(rack.nodes.len() - 1).switch(count.checked_sub(1)?, count, node.slots.len())?;
+    let edge = chip.part(vec2(0.6, 0.0), chip.size).point(RELIEF);
+    let label = Label::new(
+        place.pose.world(vec3(0.47, shape.size.y + 0.33 + 1.6 * clearance(scene), edge.z)),
+        "NVSwitch",
+        LabelKind::Pointer,
+    );
+    Some(Label { until: Some(place.pose.world(edge)), ..label })
+}
+
+/// A boxed label above a node's rack.
+pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
+    let rack = scene.find_node(node)?.0;
+    let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
+    let at = place.pose.world(Vec3::Y * (shape.size.y + 0.24));
+    Some(Label::new(at, text, LabelKind::Tag))
+}
+
+/// A label naming the job with the reservation, above the rack with the most reserved nodes.
+fn reservation(scene: &SceneState) -> Option<Label> {
+    let kept = scene.kept.as_ref()?;
+    let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
+    let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
+    let whom = scene.names.job_phrase(kept.job);
+    let text = if scene.names.clock.is_some() {
+        // In a snapshot, only the forecast says when a job is expected to start.
+        format!("Reserved for {whom} from {}", kept.from)
+    } else if kept.may_move {
+        format!("Reserved for {whom}, expected to start at {}", kept.from)
+    } else {
+        format!("Reserved for {whom}, which starts by {}", kept.from)
+    };
+    tag(scene, rack.nodes.first()?.id, text)
+}
+
+pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
+    let is_cut = scene.is_cut();
+    let model = nvl72::model_name(scene).filter(|_| nvl72::are_turned(scene));
+    for PlacedRack { rack, place, shape, .. } in full_racks(scene) {
+        // The floor in front of a back row is hidden by the row before it, so those racks have their names on top.
+        let is_front = place.row == 0;
+        let at =
+            place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.5) } else { Vec3::Y * shape.size.y });
+        let at =
+            if model.is_some() { place.pose.at + vec3(0.0, -0.14 - 0.3 * clearance(scene), 0.7) } else { at };
+        let text = match &model {
+            _ if is_cut && rack.is_apart() => format!("{} cut off", rack.name),
+            Some(model) => format!("{} ({model})", rack.name),
+            None => rack.name.to_string(),
+        };
+        out.push(Label::new(at, text, LabelKind::Rack).of(Thing::Rack(rack.id)));
+        for (i, node) in
+            rack.nodes.iter().enumerate().filter(|(_, node)| {
+                place.angle.is_some() && !matches!(node.health, Health::Up | Health::Down)
+            })
+        {
+            let lip = shape.face(i).0.part(vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
+            let edge = place.pose.world(lip - Vec3::X * shape.size.x / 2.0);
+            // The first rack has free space to its left. In other racks, names overlap half of their own trays.
+            let is_first = rack.id == scene.racks[0].id;
+            out.push(Label {
+                at: if is_first { edge } else { place.pose.world(lip) },
+                text: scene.node_name(node.id),
+                kind: LabelKind::Trouble(node.health),
+                thing: Some(Thing::Node(node.id)),
+                until: (!is_first).then_some(edge),
+            });
+        }
+    }
+}
+
+/// Far racks have no room for names: each row says left of it which ones stand there. Several pods have [names](pod_names) instead.
+fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
+    let racks = placed_racks(scene);
+    let is_one_pod = racks.last().is_some_and(|last| last.place.pod == 0);
+    let rows = racks.chunk_by(|a, b| a.place.row == b.place.row);
+    for row in rows.filter(|row| is_one_pod && row[0].showing == Showing::ByDistance) {
+        let at = row[0].place.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
+        let text = format!("{} to {}", row[0].rack.name, row[row.len() - 1].rack.name);
+        out.push(Label::new(at, text, LabelKind::Row));
+    }
+}
+
+/// The name of each pod of a hall that has several, and its front left corner. Kubernetes has pods of its own, so there they are blocks.
+pub fn pod_names(scene: &SceneState) -> Vec<(String, Vec3)> {
+    let Some(hall) = Hall::in_scene(scene).filter(|hall| hall.pod_count() > 1) else {
+        return Vec::new();
+    };
+    let word = if scene.is_kubernetes { "Block" } else { "Pod" };
+    let corner = |bounds: Bounds| bounds.pose.world(bounds.size * Vec3::new(-0.5, 0.0, 0.5));
+    hall.pods().zip(1..).map(|(pod, number)| (format!("{word} {number}"), corner(pod.bounds))).collect()
+}
+
+/// Names the job that runs on most of a hall's nodes, if there is one, above its last row.
+fn main_job(scene: &SceneState) -> Option<Label> {
+    let job_on = |node: &Node| Some(node.slots.first()?.run?.job);
+    let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
+    // A job that has more than half of the nodes wins this vote (Boyer and Moore).
+    let (job, _) = nodes().map(job_on).fold((None, 0), |(leader, lead), job| match lead {
+        0 => (job, 1),
+        _ => (leader, if job == leader { lead + 1 } else { lead - 1 }),
+    });
+    let count = nodes().filter(|node| job_on(node) == job).count();
+    let job = job.filter(|_| 2 * count > scene.node_names.len())?;
+    let has_job = |placed: &&PlacedRack<'_>| placed.rack.nodes.iter().any(|node| job_on(node) == Some(job));
+    let racks = placed_racks(scene);
+    let placed = racks.iter().filter(has_job).rev().max_by_key(|placed| placed.place.row)?;
+    let (name, unit) = (scene.names.job_title(job), if scene.has_gpus { "GPU" } else { "CPU" });
+    let text = match scene.stalls.iter().find(|stall| stall.job == job) {
+        Some(stall) if stall.cause == StallCause::Restart => {
+            format!("{name} is restarting: {} idle", counted(stall.units.all.into(), unit))
+        }
+        Some(stall) => format!("{name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
+        None => format!("{name} runs on {}", counted(count as u64, "node")),
+    };
+    Some(Label::new(
+        placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y + 2.2, 0.0)),
+        text,
+        LabelKind::Tag,
+    ))
+}
+
+fn service_name(scene: &SceneState, service: &Service) -> Label {
+    let (name, height) = match service.kind {
+        ServiceKind::Storage => ("Storage", 0.48),
+        ServiceKind::Accounting => ("Accounting", -0.22),
+    };
+    let text = match service.state {
+        ServiceState::Up => name.to_owned(),
+        ServiceState::Frozen => format!("{name} frozen"),
+        ServiceState::ReadOnly => "State directory read-only".to_owned(),
+        ServiceState::Down => format!("{name} down"),
+    };
+    Label::new(service_bounds(scene, service.kind).pose.at.with_y(height), text, LabelKind::Services)
+        .of(service.kind.thing())
+}
+
+fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
+    let blocks = lane_blocks(scene);
+    for (i, block) in blocks.iter().enumerate() {
+        let at = block.pose.world(BEFORE_LANE);
+        let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
+        // The largest jobs all look the same size.
+        let wide = scene
+            .queue
+            .get(i)
+            .filter(|job| job.nodes.saturating_mul(job.slots_per_node.into()) > lane::MOST_GPUS)
+            .map(|job| job.nodes);
+        let score =
+            scene.scores.iter().find(|(job, _)| *job == block.job).map(|(_, score)| score_text(*score));
+        // A pinned job may be further back than it is drawn.
+        if score.is_none() && scene.staging.pinned_job == Some(block.job) {
+            continue;
+        }
+        let text = score.unwrap_or_else(|| ordinal(i as u64 + 1))
+            + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
+        out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));
+    }
+    if !scene.scores.is_empty() {
+        let beside = Lane::of(scene).pose(-0.05).world(BEFORE_LANE);
+        out.push(Label::new(beside, "priority(job)", LabelKind::Aside));
+    }
+}
+
+/// A label for the pending jobs that don't fit in the queue lane.
+pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
+    let blocks = lane_blocks(scene);
+    let more =
+        scene.pending.checked_sub(blocks.len()).filter(|more| *more > 0 && !scene.staging.hides_queue)?;
+    let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
+    let at = Lane::of(scene).pose(end).world(Vec3::Y * 0.55);
+    Some(Label::new(at, format!("and {more} more"), LabelKind::More))
+}
+
+#[cfg(test)]
+mod tests {
+    use switchyard_actions::words::rack_name;
+    use switchyard_model::{JobId, RackId};
+
+    use super::*;
+    use crate::layout::racks::rack_places;
+    use crate::scene_builder::SceneBuilder;
+    use crate::scene_state::Waiting;
+
+    #[test]
+    fn what_is_not_drawn_is_counted() {
+        let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
+        let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
+        let labels = labels(&scene);
+        let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
+        let more = labels.iter().find(|l| l.kind == LabelKind::More).map(|l| l.text.clone());
+        assert_eq!(more, Some(format!("and {} more", 369 - drawn)));
+    }
+
+    #[test]
+    fn a_job_that_is_wider_than_its_block_says_so() {
+        let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
+        let scene = SceneState { queue: vec![job(1, 8), job(2, 100)], pending: 2, ..SceneState::default() };
+        let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
+        assert_eq!(texts, ["1st", "2nd: 100 nodes"]);
+    }
+
+    #[test]
+    fn far_racks_are_named_by_their_rows() {
+        let rack =
+            |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
+        let names = |count| {
+            let scene = SceneState { racks: (0..count).map(rack).collect(), ..SceneState::default() };
+            labels(&scene).into_iter().map(|label| label.text).collect::<Vec<_>>()
+        };
+        assert_eq!(names(40).len(), 40);
+        assert_eq!(names(41), ["R1 to R14", "R15 to R28", "R29 to R41"]);
+    }
+
+    #[test]
+    fn the_names_of_troubled_nodes_keep_to_the_floor_or_to_their_own_trays() {
+        let node = |id| Node {
+            id: NodeId(id),
+            health: if id == 1 { Health::Up } else { Health::Fenced },
+            slots: vec![],
+            reserved: None,
+            apart: false,
+        };
+        let rack = |id| Rack {
+            id: RackId(id),
+            name: rack_name(RackId(id)).into(),
+            nodes: vec![node(2 * id), node(2 * id + 1)],
+            traffic: 0.0,
+        };
+        let node_names = ["c1", "c2", "g01", "g02"].map(Into::into).to_vec();
+        let labels =
+            labels(&SceneState { racks: (0..2).map(rack).collect(), node_names, ..SceneState::default() });
+        let named = labels.iter().filter(|label| matches!(label.kind, LabelKind::Trouble(_)));
+        let room = |label: &Label| label.until.map(|until| (100.0 * until.distance(label.at)).round());
+        let half = Some((50.0 * RACK.x).round());
+        let rooms: Vec<_> = named.map(|label| (label.text.as_str(), room(label))).collect();
+        assert_eq!(rooms, [("c1", None), ("g01", half), ("g02", half)]);
+    }
+
+    #[test]
+    fn services_appear_when_they_fail_and_say_what_is_wrong() {
+        let mut world = switchyard_actions::testing::world(4, Vec::new(), 30);
+        let texts = |world: &_| -> Vec<String> {
+            overview_labels(&SceneBuilder::for_world(world).scene(world, false))
+                .into_iter()
+                .map(|label| label.text)
+                .collect()
+        };
+        assert_eq!(
+            texts(&world),
+            ["Leader", "GPU nodes", "Control plane\nRaft replicas", "Job queue", "Scheduler"]
+        );
+        assert_eq!(world.apply(switchyard_sim::Command::CrashAccounting), Ok(()));
+        assert_eq!(texts(&world)[1..3], ["Storage", "Accounting down"]);
+    }
+
+    #[test]
+    fn racks_in_back_rows_have_their_names_on_top() {
+        let rack =
+            |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
+        let scene = SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() };
+        let (labels, places) = (labels(&scene), rack_places(&scene));
+        assert_eq!((labels.len(), places[29].row), (30, 1));
+        for ((label, place), id) in labels.iter().zip(&places).zip(0..) {
+            assert_eq!(label.thing, Some(Thing::Rack(RackId(id))));
+            let offset = place.pose.local(label.at);
+            if place.row == 0 {
+                assert!(offset.y.abs() < 1e-4 && offset.length() > RACK.z / 2.0, "{label:?}");
+            } else {
+                assert!(offset.abs_diff_eq(Vec3::Y * RACK.y, 1e-4), "{label:?}");
+            }
+        }
+    }
+}

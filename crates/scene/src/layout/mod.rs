@@ -1,0 +1,36 @@
+//! Scene layout: geometry computed from a [`SceneState`](crate::scene_state::SceneState), in meters.
+//!
+//! The queue is in front, the replicas are behind it, and the racks are at the back, on an arc or in a [`hall`]. Drawing, the
+//! camera and the pointer all use this geometry, so they agree.
+
+pub mod control;
+mod control_labels;
+pub mod cut;
+pub mod details;
+pub mod drawer;
+pub mod fabric;
+pub mod face;
+pub mod hall;
+pub mod hardware_labels;
+pub mod home;
+pub mod inscriptions;
+pub mod labels;
+pub mod lane;
+pub mod legacy_camera;
+pub mod measures;
+pub mod nvl72;
+pub mod parts;
+pub mod paths;
+pub mod pick;
+pub mod pins;
+pub mod pose;
+pub mod racks;
+#[cfg(test)]
+mod scene_tests;
+pub mod services;
+pub mod sight;
+pub mod stepping;
+pub mod stroke;
+pub mod symbols;
+#[cfg(test)]
+mod tests;

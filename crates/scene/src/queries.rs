@@ -1,0 +1,46 @@
+//! Questions about the world that the scene and its captions must answer in the same way.
+
+use switchyard_actions::quorum::electable;
+use switchyard_actions::slots::Slots;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::shows_gpus;
+use switchyard_model::{JobId, JobSpec};
+use switchyard_sim::{Agent, Op, RunningPart, World};
+
+/// The job that a thing is, or that runs on it.
+pub fn job_of(world: &World, thing: Thing) -> Option<JobId> {
+    let (id, units) = match thing {
+        Thing::Job(job) => return Some(job),
+        Thing::Slot(id, slot) => (id, Slots::of(world, id).units(slot)),
+        Thing::Mig(id, unit) => (id, vec![unit.into()]),
+        _ => return None,
+    };
+    Some(part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units)?.job)
+}
+
+/// The job part running on these GPUs or CPUs of a node.
+pub fn part_on(gpus: bool, agent: &Agent, units: &[u32]) -> Option<RunningPart> {
+    // GPUs have explicit indexes, while CPUs are assigned in job order.
+    let mut before = 0;
+    agent.running().find(|part| {
+        let cpus = before..before + part.share.cpus;
+        before = cpus.end;
+        units.iter().any(|unit| if gpus { part.share.gpus.contains(*unit) } else { cpus.contains(unit) })
+    })
+}
+
+/// Whether a candidate has begun a term that has no entry yet. A pre-vote begins none.
+pub fn has_new_term(world: &World) -> bool {
+    let mut cores = electable(world).into_iter().filter_map(|id| world.replicas().get(id.index())?.raft());
+    cores.any(|core| core.log().term_at(core.log().last_index()) < Some(core.term()))
+}
+
+/// The jobs that the login host keeps trying to submit. A healthy cluster accepts one within milliseconds, so only those that have
+/// waited a second count.
+pub fn unaccepted(world: &World) -> impl Iterator<Item = &JobSpec> {
+    let submitted =
+        world.login().asked().filter_map(|op| if let Op::Submit(job) = op { Some(&**job) } else { None });
+    submitted.filter(|job| {
+        world.now().since(job.submit).as_secs_f64() >= 1.0 && world.cluster_state().job(job.id).is_none()
+    })
+}

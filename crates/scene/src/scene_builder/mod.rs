@@ -1,0 +1,463 @@
+//! Builds the scene state from the world and from the events since the last frame.
+
+mod control;
+mod footprint;
+mod hardware;
+mod parted;
+mod traffic;
+
+use std::sync::Arc;
+
+use footprint::{footprint, slots_of};
+pub use hardware::Subject;
+use parted::{are_parted, passes, reference};
+use switchyard_actions::accounts::{Accounts, INFERENCE};
+use switchyard_actions::intent::Colouring;
+use switchyard_actions::kubernetes::held_on;
+use switchyard_actions::slots::Slots;
+use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
+use switchyard_actions::words::{rack_name, start_time};
+use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack, SharedSort};
+use switchyard_scheduler::Reservation;
+use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
+
+use crate::glow::Glow;
+use crate::job_colors::JobColours;
+use crate::layout::control::line_up;
+use crate::layout::lane::lane_blocks;
+use crate::queries::{has_new_term, unaccepted};
+use crate::reservation::first_reservation;
+use crate::scene_state::{
+    Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Run,
+    SceneState, ServiceState, Signal, Slot, Tint, Waiting,
+};
+use crate::services::services;
+use crate::staging::Staging;
+
+/// Maximum number of jobs drawn in the queue lane. The rest are shown as a count.
+const QUEUE_SHOWN: usize = 14;
+/// Maximum number of new animations per frame. More would be impossible to follow.
+const ANIMATIONS_SHOWN: usize = 4;
+/// So many messages per node and picture light the link of its rack fully.
+const FULL_RACK: f32 = 6.0;
+/// Maximum speed at which individual messages are drawn.
+pub const MESSAGES_UP_TO: f64 = 0.35;
+
+/// Builds scene states, and holds the data that persists between them.
+#[derive(Clone, Debug, Default)]
+pub struct SceneBuilder {
+    /// The open node and the selection, whose hardware is drawn in more detail.
+    pub subject: Subject,
+    pub staging: Staging,
+    stalls: Vec<Stall>,
+    job_colours: JobColours,
+    traffic: traffic::TrafficCache,
+    events_seen: u64,
+    spotlight_seen: Option<JobId>,
+    losses_seen: u64,
+    racks: Glow,
+}
+
+impl SceneBuilder {
+    /// For a new run.
+    pub fn new(jobs: &[Job]) -> Self {
+        SceneBuilder { job_colours: JobColours::for_jobs(jobs), ..SceneBuilder::default() }
+    }
+
+    /// For a new run, with its services if it has any.
+    pub fn for_world(world: &World) -> Self {
+        SceneBuilder { job_colours: JobColours::for_world(world), ..SceneBuilder::default() }
+    }
+
+    pub const fn accounts(&self) -> &Accounts {
+        self.job_colours.accounts()
+    }
+
+    /// The current job coloring.
+    pub const fn job_colours(&self) -> &JobColours {
+        &self.job_colours
+    }
+
+    /// Sets what job colors represent.
+    pub fn colour_by(&mut self, by: Colouring) {
+        self.job_colours.by = by;
+    }
+
+    /// Gives one of the workload's jobs the color of a job that the visitor added.
+    pub fn color_as_added(&mut self, world: &World, job: JobId) {
+        self.job_colours = JobColours::for_jobs(world.jobs());
+        self.job_colours.added = Some(job);
+    }
+
+    /// Builds the current scene state. Set `messages` when playback is slow enough to show individual messages.
+    pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
+        self.follow_traffic(world);
+        let reference = reference(world);
+        let apart = |host: Endpoint| reference.is_some_and(|from| are_parted(world, from, host));
+        let reservation = world.plan().and_then(|plan| plan.head_reservation());
+        let glows = self.racks.lights().fold(0.0f32, f32::max);
+        let mut animations = self.starts(world);
+        animations.extend(self.losses(world, messages));
+        let (queue, staging, first_index) = (self.queue(world), self.staging, control::first_index(world));
+        self.stalls = world.stalls().collect();
+        let awaited = staging.shows_gap.then(|| first_reservation(world)).flatten();
+        let mut services = services(world);
+        if !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up) {
+            services.clear();
+        }
+        let mut scene = SceneState {
+            staging,
+            first_index,
+            stalls: self.stalls.clone(),
+            leases: control::leases(world),
+            names: world.names().clone(),
+            palette: self.job_colours.by.palette(),
+            racks: self.racks(world, awaited.as_ref().or(reservation), &apart),
+            hardware: hardware::hardware(world, &self.job_colours, self.subject, &mut self.traffic),
+            node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
+            replicas: control::replicas(world, staging, first_index, &apart),
+            services,
+            committed: world.highest_applied(),
+            has_gpus: world.fleet().has_gpus(),
+            is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
+            dead_leaves: world.network().dead_leaves().iter().copied().collect(),
+            feeds: feeds(world),
+            passes: reference.and_then(|from| passes(world, from)),
+
+            spines: Vec::new(),
+            scores: scores(world, &queue),
+            queue,
+            unsubmitted: self.unsubmitted(world),
+            kept: reservation.map(|kept| HeadReservation {
+                job: kept.job,
+                from: start_time(world.names(), kept.at, world.now()),
+                may_move: switchyard_actions::policy::reservations_may_move(world),
+            }),
+            pending: world.counts().pending as usize,
+            signal: signal(world),
+            messages: if messages { self.messages(world) } else { Vec::new() },
+            animations,
+        };
+        line_up(&mut scene);
+        self.pin_job(world, &mut scene);
+        for run in scene.hardware.instances.iter_mut().filter_map(|instance| instance.run.as_mut()) {
+            if self.stalls.iter().any(|stall| stall.job == run.job) {
+                run.phase = Phase::Stuck;
+            }
+        }
+        // The management switches make way for close-ups, and a data hall has none.
+        let has_room = scene.racks.len() <= RACKS_IN_FIRST_ROW
+            && scene.hardware.network.is_none()
+            && scene.hardware.open.is_none();
+        if staging.shows_cables && has_room {
+            scene.spines = vec![glows, glows * 0.8];
+        }
+        scene
+    }
+
+    /// Makes the lights of the racks' switches independent of the scenes before.
+    pub fn forget_traffic(&mut self) {
+        self.racks = Glow::default();
+    }
+
+    /// Updates those lights in a frame that builds no scene, because they show the traffic per frame.
+    pub fn follow_traffic(&mut self, world: &World) {
+        let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
+        let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
+        self.racks.follow(world.fleet().racks().iter().map(rack), FULL_RACK);
+    }
+
+    fn racks(
+        &self,
+        world: &World,
+        reservation: Option<&Reservation>,
+        apart: &impl Fn(Endpoint) -> bool,
+    ) -> Vec<Rack> {
+        let head = reservation.and_then(|reserved| {
+            let record = world.cluster_state().job(reserved.job)?;
+            let slots = usize::from(footprint(world, &record.spec).1);
+            Some((reserved, self.colour_of(world, record), slots))
+        });
+        let mut last = None;
+        let racks = world.fleet().racks().iter().zip(self.racks.lights());
+        racks
+            .map(|(rack, glow)| Rack {
+                id: rack.id,
+                name: rack_name(rack.id).into(),
+                nodes: rack
+                    .nodes
+                    .iter()
+                    .map(|id| {
+                        let mut slots = self.slots(world, *id, &mut last);
+                        let kept = head.filter(|(reserved, ..)| reserved.nodes.contains(id));
+                        let reserved = kept.and_then(|(_, colour, count)| reserve(&mut slots, colour, count));
+                        let apart = apart(Endpoint::Node(*id));
+                        Node { id: *id, health: health(world, *id), slots, reserved, apart }
+                    })
+                    .collect(),
+                traffic: glow,
+            })
+            .collect()
+    }
+
+    /// A node's slots. `last` caches the previous node's job, since large jobs span adjacent nodes.
+    fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
+        let Some(node) = world.fleet().node(id) else { return Vec::new() };
+        let gpus = node.capacity.gpus > 0;
+        let map = Slots::of(world, id);
+        let mut slots = vec![Slot::default(); map.count()];
+        let Some(agent) = world.agents().get(id.index()) else { return slots };
+        let shown = slots.len();
+        let place = |unit: u32| usize::from(map.of_unit(unit));
+        for (unit, fault) in agent.gpus().iter() {
+            if let Some(slot) = slots.get_mut(place(unit)) {
+                slot.fault = slot.fault.or(Some(fault));
+            }
+        }
+        let mut next_cpu = 0;
+        for part in agent.running() {
+            let known = last.filter(|run| run.job == part.job);
+            let look = || {
+                let by_record = || self.job_colours.of_job(world, part.job);
+                let colour = self.job_colours.known(part.job).or_else(by_record)?;
+                let is_stuck = self
+                    .stalls
+                    .binary_search_by_key(&(part.job, part.attempt), |stall| (stall.job, stall.attempt))
+                    .is_ok();
+                let phase = if is_stuck { Phase::Stuck } else { phase(world, part.job, part.attempt) };
+                let communicates = world.fabric().is_some_and(|fabric| fabric.profile(part.job).is_some());
+                Some(Run { job: part.job, colour, phase, communicates })
+            };
+            let Some(run) = known.or_else(look) else { continue };
+            *last = Some(run);
+            let mut put = |unit: u32| {
+                if let Some(slot) = slots.get_mut(place(unit)) {
+                    slot.run = Some(run);
+                }
+            };
+            if gpus {
+                part.share.gpus.slots().for_each(&mut put);
+            } else {
+                (next_cpu..next_cpu + part.share.cpus).for_each(&mut put);
+                next_cpu += part.share.cpus;
+            }
+        }
+        for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {
+            let run =
+                world.cluster_state().job(job).map(|record| Run::new(job, self.colour_of(world, record)));
+            let cpus = if gpus { 0..0 } else { next_cpu..next_cpu + pod.cpus };
+            next_cpu = cpus.end;
+            for unit in pod.gpus.slots().chain(cpus) {
+                if let Some(slot) = slots.get_mut(place(unit)).filter(|slot| slot.run.is_none()) {
+                    slot.held = run;
+                }
+            }
+        }
+        let busy = slots.iter().filter(|slot| slot.run.is_some()).count();
+        if let Some(colour) = self.job_colours.of_fill(busy, shown) {
+            let runs = slots.iter_mut().filter_map(|slot| slot.run.as_mut());
+            runs.filter(|run| run.colour != INFERENCE).for_each(|run| run.colour = colour);
+        }
+        slots
+    }
+
+    /// A job's color index when it isn't drawn on a node.
+    pub fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
+        let wants = || usize::from(footprint(world, &record.spec).1);
+        let node = world.fleet().nodes().first().map_or(0, |node| node.capacity.gpus as usize);
+        let fill = self
+            .job_colours
+            .of_fill(wants(), if node == 0 { SLOTS_PER_NODE } else { node.min(SLOTS_PER_NODE) });
+        fill.filter(|_| !world.is_model_replica(record.spec.id))
+            .unwrap_or_else(|| self.job_colours.in_world(world, record))
+    }
+
+    fn queue(&self, world: &World) -> Vec<Waiting> {
+        let waiting =
+            |record: &JobRecord| footprint::waiting(world, &record.spec, self.colour_of(world, record));
+        match world.plan() {
+            Some(plan) => {
+                let jobs = plan.waiting.iter().filter_map(|waiting| world.cluster_state().job(waiting.job));
+                let jobs = jobs.filter(|record| record.state == JobState::Pending);
+                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+            }
+            None => {
+                let jobs = world.pending_queue().iter().filter_map(|job| world.cluster_state().job(job));
+                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+            }
+        }
+    }
+
+    /// Gives the last place in the lane to the pinned job, if it would be out of view.
+    fn pin_job(&self, world: &World, scene: &mut SceneState) {
+        let record = self.staging.pinned_job.and_then(|job| world.cluster_state().job(job));
+        let Some(record) = record.filter(|record| record.state == JobState::Pending) else { return };
+        let job = record.spec.id;
+        for ahead in (0..=lane_blocks(scene).len()).rev() {
+            if lane_blocks(scene).iter().any(|block| block.job == job) {
+                break;
+            }
+            scene.queue.truncate(ahead);
+            scene.queue.push(footprint::waiting(world, &record.spec, self.colour_of(world, record)));
+        }
+        scene.scores = scores(world, &scene.queue);
+    }
+
+    fn unsubmitted(&self, world: &World) -> Vec<Waiting> {
+        let jobs = unaccepted(world).take(QUEUE_SHOWN);
+        jobs.map(|job| footprint::waiting(world, job, self.accounts().color_of(job))).collect()
+    }
+
+    fn messages(&self, world: &World) -> Vec<Message> {
+        let now = world.now();
+        let progress = |flight: &Flight| {
+            let whole = flight.arrives.since(flight.sent).as_micros().max(1);
+            now.since(flight.sent).as_micros() as f32 / whole as f32
+        };
+        let shows_votes = self.staging.shows_pre_votes || has_new_term(world);
+        world
+            .flights()
+            .iter()
+            .filter(|flight| shows_votes || kind(flight.kind) != Kind::Vote)
+            .map(|flight| self.message(world, flight, progress(flight).min(1.0)))
+            .collect()
+    }
+
+    fn message(&self, world: &World, flight: &Flight, progress: f32) -> Message {
+        let job = flight.job.and_then(|job| world.cluster_state().job(job));
+        let tint = job.map_or(Tint::Plain, |record| Tint::Job(self.colour_of(world, record)));
+        Message { kind: kind(flight.kind), tint, from: flight.from, to: flight.to, progress }
+    }
+
+    fn losses(&mut self, world: &World, messages: bool) -> Vec<Animation> {
+        let new = world
+            .losses_total()
+            .saturating_sub(std::mem::replace(&mut self.losses_seen, world.losses_total()));
+        // Without a partition, lost messages are shown only in slow motion.
+        let network = world.network();
+        if !messages && !network.is_cut_anywhere() {
+            return Vec::new();
+        }
+        let shown = usize::try_from(new).unwrap_or(usize::MAX).min(ANIMATIONS_SHOWN);
+        let new = world.losses().iter().rev().take(shown);
+        new.map(|loss| Animation::Lost(self.message(world, &loss.flight, 0.5))).collect()
+    }
+
+    fn starts(&mut self, world: &World) -> Vec<Animation> {
+        let first_kept = world.events_dropped();
+        let skip = usize::try_from(self.events_seen.saturating_sub(first_kept)).unwrap_or(usize::MAX);
+        self.events_seen = first_kept + world.events().len() as u64;
+        world.events().iter().skip(skip).for_each(|record| self.job_colours.hear(record));
+        let placed = world.events().iter().skip(skip).filter_map(|record| match record.event {
+            Event::JobPlaced { job, .. } => world.cluster_state().job(job),
+            _ => None,
+        });
+        let running = self
+            .staging
+            .spotlight
+            .filter(|job| world.cluster_state().job(*job).is_some_and(|job| job.state == JobState::Running));
+        let is_new = std::mem::replace(&mut self.spotlight_seen, running) != running && running.is_some();
+        let placed: Vec<_> = match self.staging.spotlight {
+            // The caption names a job just after it has started, so that start is shown again, and no other.
+            Some(job) => world.cluster_state().job(job).filter(|_| is_new).into_iter().collect(),
+            None => placed.take(ANIMATIONS_SHOWN + 1).collect(),
+        };
+        if placed.len() > ANIMATIONS_SHOWN {
+            return Vec::new();
+        }
+        let started = |record: &&JobRecord| Animation::Started {
+            job: record.spec.id,
+            colour: self.colour_of(world, record),
+            slots: slots_of(world, &record.placement),
+        };
+        placed.iter().map(started).collect()
+    }
+}
+
+fn phase(world: &World, job: JobId, attempt: u32) -> Phase {
+    let (state, now) = (world.cluster_state(), world.now());
+    if state.preemption(job, attempt).is_some_and(|terms| now < terms.until) {
+        return Phase::Evicting;
+    }
+    let loading = || {
+        let load = world.services()?.service_of(job)?.load;
+        // An older attempt may still be serving on a node that is cut off.
+        state.job(job).filter(|record| record.attempt == attempt)?;
+        let left = world.replica_ready_at(job).filter(|ready| *ready > now)?.since(now);
+        let steps = ((load - left).as_micros() * u64::from(LOADING_STEPS)).checked_div(load.as_micros())?;
+        Some(Phase::Loading(steps as u8))
+    };
+    loading().unwrap_or(Phase::Working)
+}
+
+/// Reserves `count` slots, free ones first. Returns the color instead if the whole node is reserved.
+fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
+    if count >= slots.len() {
+        return Some(colour);
+    }
+    let mut places: Vec<&mut Slot> = slots.iter_mut().filter(|slot| slot.fault.is_none()).collect();
+    places.shared_sort_by_key(|slot| slot.run.is_some());
+    places.into_iter().take(count).for_each(|slot| slot.reserved = Some(colour));
+    None
+}
+
+/// The power feeds and the racks that each supplies.
+fn feeds(world: &World) -> Vec<Feed> {
+    let hosts = world.network().hosts();
+    let racks: Vec<_> = world.fleet().racks().iter().map(|rack| hosts.feed_of(rack.id)).collect();
+    let mut from = 0;
+    let runs = racks.chunk_by(|one, next| one == next).map(|run| {
+        let racks = from..from + run.len();
+        from = racks.end;
+        Feed { racks, is_live: run.first().is_none_or(|feed| !world.dark_feeds().contains(feed)) }
+    });
+    runs.collect()
+}
+
+fn health(world: &World, node: NodeId) -> Health {
+    let Some(agent) = world.agents().get(node.index()) else { return Health::Down };
+    match world.node_state(node) {
+        _ if !agent.is_up() => Health::Down,
+        _ if agent.is_fenced() => Health::Fenced,
+        // Declaring a node down doesn't stop its jobs.
+        Some(NodeState::Suspect | NodeState::Down) => Health::Suspect,
+        _ => match world.cluster_state().node(node) {
+            Some(record) if record.drained && record.is_idle() => Health::Drained,
+            Some(record) if record.drained => Health::Draining,
+            _ => Health::Up,
+        },
+    }
+}
+
+/// As of the last pass, so that they are in the order of the queue.
+fn scores(world: &World, queue: &[Waiting]) -> Vec<(JobId, f64)> {
+    let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return Vec::new() };
+    queue.iter().filter_map(|one| Some((one.job, leader.score_of(one.job, leader.planned_at())?))).collect()
+}
+
+fn signal(world: &World) -> Signal {
+    match world.plan() {
+        None => Signal::Dark,
+        Some(plan) if plan.waiting.is_empty() => Signal::Go,
+        Some(_) => Signal::Wait,
+    }
+}
+
+fn kind(kind: MessageKind) -> Kind {
+    match kind {
+        MessageKind::Append(entries) => Kind::Append(u8::try_from(entries).unwrap_or(u8::MAX)),
+        MessageKind::Snapshot => Kind::Snapshot,
+        MessageKind::Heartbeat | MessageKind::Report => Kind::Heartbeat,
+        MessageKind::VoteRequest | MessageKind::Vote => Kind::Vote,
+        MessageKind::Lease => Kind::Lease,
+        MessageKind::Launch | MessageKind::Request => Kind::Start,
+        MessageKind::Answer
+        | MessageKind::Reply
+        | MessageKind::Stop
+        | MessageKind::Ended
+        | MessageKind::Notice => Kind::Answer,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,61 @@
+//! Which parts of the scene are on show, how they are arranged, and what the camera frames.
+
+use switchyard_actions::thing::Thing;
+use switchyard_model::{JobId, NodeId, RackId};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Formation {
+    #[default]
+    Row,
+    /// One column for each side of a partition, so that the logs line up.
+    Columns,
+}
+
+/// The default is the first screen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Staging {
+    pub formation: Formation,
+    /// Whether the scene is too narrow for the logs in a row to be read.
+    pub is_narrow: bool,
+    /// Whether it is wide but low, as on a phone in landscape.
+    pub is_low: bool,
+    /// Whether the page is taller than it is wide, so that a hall stacks its pods.
+    pub is_portrait: bool,
+    pub hides_replicas: bool,
+    pub hides_queue: bool,
+    /// Whether a hall's largest job keeps its label although the queue is hidden.
+    pub labels_main_job: bool,
+    /// Storage and accounting. They also appear by themselves when they fail.
+    pub shows_services: bool,
+    /// The management network and the power feeds.
+    pub shows_cables: bool,
+    pub shows_pre_votes: bool,
+    /// The nodes that the first job waits for, even if the policy doesn't reserve them.
+    pub shows_gap: bool,
+    pub pinned_job: Option<JobId>,
+    pub spotlight: Option<JobId>,
+    /// Whether one thing fills the picture.
+    pub is_close_up: bool,
+    /// A hero has no labels to leave room for, so its queue is larger and its jobs fly higher.
+    pub is_hero: bool,
+}
+
+/// What the camera frames, unless the visitor has moved it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Shot {
+    #[default]
+    Cluster,
+    ControlPlane,
+    /// The replicas in one column for each side of a partition.
+    Logs,
+    /// The racks from the first to the last of these, and nothing else.
+    Racks(RackId, RackId),
+    /// The whole cluster. A phone shows only this job, and the racks around this node.
+    Job(JobId, NodeId),
+    /// One thing, from the front.
+    Close(Thing),
+    /// The inside of the open node.
+    Node(NodeId),
+    /// The racks with the leaves and spines above them, for this job's traffic.
+    Network(Option<JobId>),
+}
