@@ -5,7 +5,7 @@ import { options } from './options.mjs';
 import { SceneBuffer } from './scene-buffer.mjs';
 import { isInSight } from './sight.mjs';
 
-/** The longest edge that the app draws, as in `src/render/webgl/gl.rs`. */
+/** The longest edge that the app draws, as in `crates/scene/src/render/webgl/gl.rs`. */
 const MOST_PIXELS = 3840;
 /** The page asks for a lost context once a second while it is in view. After this many times, it offers to reload. */
 const RESTORE_ATTEMPTS = 10;
