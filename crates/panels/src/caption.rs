@@ -1,10 +1,12 @@
 //! The caption band at the top: a title, a supporting line, and up to three buttons.
 
-use egui::{Rangef, Rect, Ui};
+use egui::{Rangef, Rect, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::captions::{Caption, LabLink};
 
+use crate::header::navigation_rect;
 use crate::html::{self, group, text};
+use crate::panel_layout::{LayoutKind, PanelLayout};
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -18,6 +20,34 @@ pub(crate) struct CaptionRoom {
     pub(crate) button_height: f32,
     /// Whether the text is aligned left with the buttons below it, rather than centered with the buttons beside it.
     pub(crate) is_stacked: bool,
+}
+
+pub(crate) fn caption_room(band: Rect, layout: &PanelLayout, has_scene_name: bool) -> CaptionRoom {
+    let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
+    let (top, largest_title, button_height) = match layout.kind {
+        LayoutKind::Desktop => (13.0, 26.0, 30.0),
+        LayoutKind::Tablet => (0.0, 26.0, 32.0),
+        LayoutKind::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
+        LayoutKind::Compact => (8.0, 20.0, 30.0),
+    };
+    let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
+    let shared = layout.header.filter(|header| header.bottom() > band.top());
+    let navigation = shared.map(|header| navigation_rect(header, layout.kind));
+    let left = match layout.kind {
+        LayoutKind::Desktop if has_scene_name => 280.0,
+        LayoutKind::Desktop => 150.0,
+        _ => rect.left(),
+    };
+    CaptionRoom {
+        rect,
+        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 8.0)),
+        body_top: navigation.map_or(0.0, |navigation| {
+            navigation.bottom() + if layout.kind == LayoutKind::Desktop { 7.0 } else { 1.0 }
+        }),
+        largest_title,
+        button_height,
+        is_stacked,
+    }
 }
 
 pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {

@@ -1,6 +1,6 @@
 //! The logo and the navigation: Scenes, Learn, Details and the menu.
 
-use egui::{Context, Ui, vec2};
+use egui::{Context, Rect, Ui, pos2, vec2};
 use switchyard_actions::intent::{
     CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab,
 };
@@ -35,7 +35,20 @@ fn details_width(kind: LayoutKind, page_width: f32) -> Option<f32> {
     }
 }
 
-pub(crate) fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
+pub(crate) fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
+    let (margin, height) = match kind {
+        LayoutKind::Desktop => (14.0, 34.0),
+        LayoutKind::Compact => (4.0, 32.0),
+        LayoutKind::Tablet | LayoutKind::Phone => (4.0, 44.0),
+    };
+    let width = navigation_width(kind, header.width());
+    Rect::from_center_size(
+        pos2(header.right() - margin - width / 2.0, header.center().y),
+        vec2(width, height),
+    )
+}
+
+fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
     details_width(kind, page_width).map_or(MENU, |details| LEARN + details + MENU)
         + if has_scenes(kind, page_width) { SCENES } else { 0.0 }
 }

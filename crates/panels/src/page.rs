@@ -4,7 +4,7 @@
 
 use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Mesh, Order, Rangef, Rect, ScrollArea, Sense,
-    Stroke, Ui, pos2, vec2,
+    Stroke, Ui, vec2,
 };
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
@@ -29,12 +29,12 @@ use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
 use crate::backfill_gap::GapPlace;
-use crate::caption::{CaptionRoom, caption_ui};
+use crate::caption::{caption_room, caption_ui};
 use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
-use crate::header::{header_ui, navigation_width, scene_name};
+use crate::header::{header_ui, navigation_rect, scene_name};
 use crate::help::help_ui;
 use crate::html::measured_height;
 use crate::import::import_ui;
@@ -43,7 +43,7 @@ use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_
 use crate::menu::menu_ui;
 use crate::metrics::{is_large_column, metrics_ui};
 use crate::outbox::Outbox;
-use crate::panel_layout::{Contents, DETAILS_WIDTH, LayoutKind, PanelLayout, places};
+use crate::panel_layout::{Contents, DETAILS_WIDTH, LayoutKind, places};
 use crate::scene_layout::{DrawnStrip, StripRoom, add_job_area, column_ui, strip_area};
 use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
@@ -404,47 +404,6 @@ fn timeline_area(
             !is_below_html && kind == LayoutKind::Desktop,
             out,
         );
-    }
-}
-
-fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
-    let (margin, height) = match kind {
-        LayoutKind::Desktop => (14.0, 34.0),
-        LayoutKind::Compact => (4.0, 32.0),
-        LayoutKind::Tablet | LayoutKind::Phone => (4.0, 44.0),
-    };
-    let width = navigation_width(kind, header.width());
-    Rect::from_center_size(
-        pos2(header.right() - margin - width / 2.0, header.center().y),
-        vec2(width, height),
-    )
-}
-
-fn caption_room(band: Rect, layout: &PanelLayout, has_scene_name: bool) -> CaptionRoom {
-    let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
-    let (top, largest_title, button_height) = match layout.kind {
-        LayoutKind::Desktop => (13.0, 26.0, 30.0),
-        LayoutKind::Tablet => (0.0, 26.0, 32.0),
-        LayoutKind::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
-        LayoutKind::Compact => (8.0, 20.0, 30.0),
-    };
-    let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
-    let shared = layout.header.filter(|header| header.bottom() > band.top());
-    let navigation = shared.map(|header| navigation_rect(header, layout.kind));
-    let left = match layout.kind {
-        LayoutKind::Desktop if has_scene_name => 280.0,
-        LayoutKind::Desktop => 150.0,
-        _ => rect.left(),
-    };
-    CaptionRoom {
-        rect,
-        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 8.0)),
-        body_top: navigation.map_or(0.0, |navigation| {
-            navigation.bottom() + if layout.kind == LayoutKind::Desktop { 7.0 } else { 1.0 }
-        }),
-        largest_title,
-        button_height,
-        is_stacked,
     }
 }
 
