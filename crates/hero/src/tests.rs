@@ -20,6 +20,8 @@ fn assert_page_opens(fragment: &str, run: &Run) {
     while !opening.advance().unwrap() {}
     let world = opening.time.world();
     assert_eq!((world.now(), world.digest()), (run.world.now(), run.world.digest()), "{fragment}");
+    // Without a failed part, the hardware may not affect the digest.
+    assert_eq!(world.fabric().unwrap().hardware(), run.world.fabric().unwrap().hardware());
     assert_eq!(opening.playback(), (run.pace, run.is_playing, None));
 }
 
