@@ -23,6 +23,14 @@
 //!
 //! For the budget, each pending array task counts as a job on at least 700 nodes. For the number of samples, the
 //! cluster counts as at least one node per 1,000 tasks.
+//!
+//! # What the answer says when the budget is spent
+//!
+//! | what a simulation does | what the answer says |
+//! |---|---|
+//! | Skips backfill cycles and priority updates, and shortens very expensive cycles. It spaces out main passes too if they are expensive. | "Times after 12:10 are approximate", in the headline of the jobs that start later |
+//! | Stops, because even that isn't enough, or after 30 days | The job "should start after" that time |
+//! | Leaves out remedies, dropping the top-priority remedy last | "These changes were not tried" |
 
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Discipline, StepwiseReplay, Throttle};

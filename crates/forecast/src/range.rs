@@ -1,4 +1,10 @@
 //! A job's start in one run, and over all runs.
+//!
+//! # The latest start
+//!
+//! The latest start in any run is rounded up to a minute. This can be a sampled run, because early finishes can let
+//! other jobs go first. If the files have `KillWait`, it includes that and the 30 s that Slurm may take to notice
+//! an expired limit.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{SharedSort, SimDuration, SimTime};

@@ -1,4 +1,12 @@
 //! How much of their time limits jobs have used at a site, and runtimes drawn from that.
+//!
+//! # Sampling
+//!
+//! - **Runtimes:** A job uses the same share of its limit as a random past job, from the same user if that user has
+//!   at least 20. A running job samples only from jobs that used a larger share than it has so far. An array's
+//!   tasks share a sample.
+//! - **No history:** Any end before the limit is equally likely. The same applies to a job that has outlasted all
+//!   but four past jobs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,9 @@
 //! The WebAssembly module behind `web/engine/`. It is empty on other targets, and `cargo xtask engine` builds it.
+//!
+//! # The two modules
+//!
+//! The library has two WebAssembly modules, and loads each on first use. The small one runs generated jobs and
+//! inline scenarios. A call with a file or a table of jobs loads the one with the readers instead.
 #![cfg(target_arch = "wasm32")]
 
 #[cfg(feature = "figures")]

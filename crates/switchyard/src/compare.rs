@@ -1,4 +1,10 @@
 //! The same jobs under several policies.
+//!
+//! # The tables
+//!
+//! `summary` has one row for each main metric and policy, with its `mean` and `sd`. For every policy but the first,
+//! it also has the paired `difference` from the first, its 95% interval from `low` to `high`, and with five or more
+//! workloads, a `verdict`. `runs` has all metrics for each policy and workload.
 
 use std::sync::{Arc, OnceLock};
 

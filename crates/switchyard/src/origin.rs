@@ -1,4 +1,16 @@
 //! The columns that join a result to its input: the table's own IDs, its rows, and dates.
+//!
+//! # The columns that identify a job's row
+//!
+//! | Column | Contents | Present if the input |
+//! |---|---|---|
+//! | `input_id` | The job's own ID, with its type | is a table or `sacct` output with an ID column |
+//! | `input_row` | The position of its row, starting at 0. Skipped rows count too. | is a table or `sacct` output |
+//! | `input_index` | Its label in the index, named or not | is a pandas DataFrame |
+//! | `submitted_at`, `started_at`, `ended_at` | The simulated times as dates. `never_started` and `jobs().table` have only the first. | has dates |
+//!
+//! Dates are `datetime` objects in Python, and ISO 8601 strings in Rust and JavaScript. They have a time zone if
+//! the input has one. From a file, that is the first job's offset from UTC.
 
 use std::sync::Arc;
 

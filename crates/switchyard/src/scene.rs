@@ -1,4 +1,11 @@
 //! Links and scenario files that open a run on the page, in 3D.
+//!
+//! # Limits
+//!
+//! The page plays the run as a live cluster, so failures cost slightly more than in the replay. A link renumbers
+//! the jobs from 1. It holds about 1,000 listed jobs, but none that fail, form arrays or hold licenses. Neither a
+//! link nor a scenario can hold a comparison, a scheduler in Python, a script that reads your own columns, a trace
+//! of pods, or `overrun`.
 
 use std::sync::Arc;
 

@@ -1,4 +1,12 @@
 //! Decides which results deserve a warning. The readers and the replay report their own.
+//!
+//! # The warnings, by their names in Python
+//!
+//! - **`DroppedJobsWarning`:** The reader skipped jobs, for example because they have no runtime or hadn't ended,
+//!   or pods that fit no node or are outside the simulated queues. Job steps and repeated rows don't count.
+//! - **`NeverStartedWarning`:** Jobs never started, so the metrics leave them out. A `Cluster` warns in `finish()`.
+//!   Jobs that are pending at `stop_after` don't count.
+//! - **`PoorFitWarning`:** `replay`, `compare` or `what_if` doesn't reproduce the waits that the trace recorded.
 
 use std::sync::Arc;
 

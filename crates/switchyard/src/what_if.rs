@@ -1,4 +1,10 @@
 //! The same jobs and failures, with something changed.
+//!
+//! # The result
+//!
+//! `headline` is the answer as a sentence. `summary` has one row for each `metric` that matters to the question,
+//! with its `baseline` and `changed` means, the 95% interval of the difference from `low` to `high`, and
+//! `is_clear`. After a search, `change` is the value that was found.
 
 use std::sync::{Arc, OnceLock};
 

@@ -9,7 +9,7 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/open/", 4_650),
     ("docs/teach/", 9_150),
     ("docs/embed/", 9_050),
-    ("docs/cluster/", 11_350),
+    ("docs/cluster/", 8_166),
     ("docs/models/", 9_050),
     ("docs/reference/", 12_100),
     ("docs/evidence/", 7_900),

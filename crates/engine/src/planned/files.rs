@@ -1,4 +1,15 @@
 //! What the visitor's files contribute to a planned cluster.
+//!
+//! # What each file fills in
+//!
+//! - **`slurm.conf`, with the files around it:** Nodes, partitions and scheduler. Generated jobs go to the
+//!   partition with the most GPUs, and are shortened to its time limit.
+//! - **`kubectl` dump or snapshot:** Nodes, which scheduler it has, and the queues of Kueue, Volcano or KAI. Its
+//!   jobs and other settings are not used.
+//! - **Manifests or the ConfigMap of Kueue, Volcano or KAI (`--queues`):** The scheduler and its queues. They also
+//!   apply to a trace that you run without the form.
+//! - **Job trace:** The workload, with its recorded sizes and load.
+//! - **Hardware file:** The hardware.
 
 use std::sync::Arc;
 

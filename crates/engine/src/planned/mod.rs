@@ -1,4 +1,28 @@
 //! The run that the New cluster form or a link describes.
+//!
+//! # The service of the New cluster form
+//!
+//! The form adds a service whose replicas each take one node and 10 minutes to load, and which grows to half of the
+//! nodes that a training run leaves.
+//!
+//! To make room for it, the form also lowers the GPU load by the service's mean demand, and switches to KAI if the
+//! scheduler can't evict. If there are teams, the service gets a team of its own, and their quotas shrink to fit. A
+//! scheduler or queues from your files are left alone.
+//!
+//! # The fields of the form, and their options
+//!
+//! - **Hardware:** `--hardware`, `--profiles mixed`. A preset or your own file. Jobs get profiles, so their speed
+//!   depends on their placement. With Generic (`--fleet yard`), it doesn't.
+//! - **NIC failover:** Whether jobs survive a NIC or leaf switch that you fail in the scene. It is off by default,
+//!   and doesn't affect answers.
+//! - **Nodes:** `--nodes`, or `--resize` if files describe the cluster. 1 to 2,048.
+//! - **GPU load:** `--load 95%gpu`. The GPU time that jobs request, as a share of what the cluster has: 10% to
+//!   150%. The form starts at 90%. Without `--load`, and in a link without `load`, it is 104%, or 95% for the
+//!   training mix.
+//! - **Run size, Run length:** `--run-nodes`, `--run-days`. The training run: up to all nodes, for up to 120 days.
+//! - **Write time, Restart time:** `--checkpoint-write`, `--restart`. The form starts with 1 min and 10 min. Both
+//!   are assumed.
+//! - **Random seed:** `--seed` or `--seeds`. The first of the runs' seeds.
 
 mod checks;
 mod files;

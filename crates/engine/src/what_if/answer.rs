@@ -1,4 +1,26 @@
 //! The answer to a question, and its text form.
+//!
+//! # The answer in JSON
+//!
+//! - **Caveats:** `caveats`. That the replay fits the trace poorly, that holds make up most of the wait, that a run
+//!   was stopped early, that a side has a load of 100% or more, or that a setting isn't modeled.
+//! - **What got worse:** `worse`. Each of training time, mean, 95th percentile and maximum wait, wasted GPU-hours,
+//!   capacity out of service and utilization that got worse. With five runs or more, differences within the noise
+//!   are left out.
+//! - **Recorded waits:** `recorded`. For a trace that has them, how close the baseline is to what really happened.
+//!   A poor fit is the first caveat.
+//! - **Load:** `load`. The time that jobs request while they arrive, as a share of the nodes that aren't spares.
+//!   For a trace, it is the higher of the CPU and GPU loads. It is `null` if the jobs arrive as one batch.
+//! - **Down time:** `down_share`. The share of capacity that is under repair or held as spares.
+//!
+//! An answer shows metrics under the JSON keys `mean_wait_s`, `p95_wait_s`, `utilization`, `wasted_gpu_h`,
+//! `training_time_s` and `training_ettr`, each with its `metric_id` and `definition`. If failures or checkpoints
+//! interrupt jobs, the waits are the total *time pending*. A training run that hasn't finished after four times its
+//! length, or at `--stop-after`, is stopped. If `--stop-after` is shorter than the run, the answer has no training
+//! metrics.
+//!
+//! `--html` and `--metrics` both replay the two sides a second time. In JSON, the additional metrics are under
+//! `comparison`.
 
 use std::fmt;
 

@@ -1,4 +1,11 @@
 //! What a study assumes where the usual defaults would give a misleading answer. Both sides of a question get the same assumptions.
+//!
+//! # Tensor-parallel groups
+//!
+//! On GB200 NVL72, a group of eight GPUs takes two nodes, and a job that restarts on whichever nodes are free would
+//! have groups that straddle racks. What if runs such jobs as an operator would, with `topology/block` and
+//! `--segment`. Other jobs can still use any free nodes. This is off if either side sets `placement`, or has a
+//! Kubernetes policy or a policy that is named for its placement.
 
 use std::sync::Arc;
 

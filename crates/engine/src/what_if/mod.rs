@@ -1,6 +1,21 @@
 //! What-if questions: the same jobs and failures, replayed with something changed.
 //!
 //! Every front end gets a [`Study`] from a resolved run, and calls [`Study::answer`].
+//!
+//! # Runs, and how they are judged
+//!
+//! Each run draws new failures and new jobs. With a trace, each run after the first shifts the submit times by up
+//! to a minute instead, unless the whole trace lasts under ten minutes. With `--slices N`, each run is one slice of
+//! the trace.
+//!
+//! Runs start with all nodes healthy. If they end before repairs have piled up, the headline gives what failures
+//! cost in the long run.
+//!
+//! Utilization also rises when the same jobs take longer, as they do on slower GPUs. An answer counts that as
+//! neither a gain nor a cost.
+//!
+//! If an answer takes longer than a second, the page shows a preliminary one from the first run. The final answer
+//! is the same as the command's.
 
 mod answer;
 mod assumptions;

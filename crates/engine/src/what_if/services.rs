@@ -4,6 +4,12 @@
 //! GPU-hours that training gains and loses. The gain is what training holds on GPUs that a fixed split would reserve. A
 //! fixed split only delays that work, so the headline gives the change in the wait. Other questions also show the share
 //! that is served, and their load includes the GPUs that replicas hold.
+//!
+//! # The search for the latest scale-up
+//!
+//! The search gives all services the same `early`, and assumes that an earlier scale-up never serves less. It is
+//! exact to the minute, or to 2% beyond 100 minutes. If even a day isn't enough, the answer names the reason:
+//! demand above `max`, too few GPUs, node failures, or a scheduler that doesn't free the GPUs.
 
 use switchyard_format::{capital, count, counted};
 use switchyard_inputs::{Error, refuse};

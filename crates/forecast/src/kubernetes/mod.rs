@@ -15,6 +15,25 @@
 //! - **An earlier eviction:** Its time, and the job that needed the room, come from a Workload's `Evicted` condition or
 //!   a PodGroup's `Evict` event. The time pending counts from then.
 //! - **Eviction loops:** If a pod is evicted four times while no job ends, scheduling pauses until one does.
+//!
+//! # When a start is unknown or uncertain
+//!
+//! - **kube-scheduler reports an obstacle that the model doesn't find, or hasn't placed a pod that fits:** No start
+//!   time, only a lower bound. A modeled obstacle on less than a quarter of the nodes is assumed to be out of date.
+//! - **The pod has a scheduling gate, names a scheduler that has left no trace in the dump, or needs a
+//!   `ReadWriteOncePod` claim that is in use:** No start time.
+//! - **The dump has no nodes:** No start times.
+//! - **No node would take the pod, but an autoscaler is adding one, or a cluster on GKE, EKS or AKS has no GPU
+//!   nodes at all:** No start time.
+//! - **A new pod names a kind of class that the dump doesn't list, or falls under a quota that isn't modeled, such
+//!   as one on resource claims:** No start time.
+//! - **A pod uses Kueue, Volcano or KAI but the dump lacks its queues or jobs, or a pending pod names another
+//!   scheduler:** Every start is marked as uncertain.
+//! - **The pod is in a gang, shares a GPU by memory or percent, or has claims or volumes that can't be counted:**
+//!   Its start is marked as uncertain.
+//! - **Some nodes are missing, overcommitted or autoscaled, or a pod is stuck terminating:** The same.
+//! - **The pod waits for one without a deadline:** The same. That pod is assumed to run for one day, or twice its
+//!   runtime so far.
 
 mod causes;
 mod evidence;

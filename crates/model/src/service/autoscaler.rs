@@ -1,4 +1,12 @@
 //! Follows a [`ServicePlan`] through a run. A replay and the simulated cluster both use it.
+//!
+//! # Compared with Kubernetes
+//!
+//! Kubernetes'
+//! [HorizontalPodAutoscaler](https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/) scales to
+//! a target as a service does, and its default stabilization window matches `delay`. By default it also ignores
+//! changes under 10%, and grows by at most double or four pods every 15 seconds. Neither limit is modeled, nor is
+//! the lag of its metrics, so a real one reacts a little later.
 
 use std::sync::Arc;
 

@@ -1,4 +1,10 @@
 //! Puts a service's demand on the same clock as the jobs.
+//!
+//! # Matching the curve to the jobs
+//!
+//! If both the jobs and the demand have dates, the dates are matched, and the curve repeats before and after its
+//! own. Each slice of a trace starts at its own time. A trace without dates counts from midnight, and so do
+//! generated jobs.
 
 use super::Service;
 use super::demand::parse_offset;

@@ -1,4 +1,13 @@
 //! Decides how long services run, and lets their replicas run that long.
+//!
+//! # When a service ends
+//!
+//! In a replay, a service without `until` ends when the last job does, but not before every service has gone
+//! through its curve once. If the remaining jobs can't start for a whole period of the curve, it ends then and
+//! leaves them its GPUs.
+//!
+//! In the simulated cluster, it ends at the full hour after the last submission, or after one full curve if that is
+//! later. Set `until` to get the same schedule there as in a replay.
 
 use std::sync::Arc;
 

@@ -1,4 +1,10 @@
 //! Starts a world in the middle of a long trace, by replaying the earlier part with the scheduler alone.
+//!
+//! # Opening a moment of a comparison
+//!
+//! The scene can depart from the results of the Compare view. Its first jobs wait a few seconds for a leader, and
+//! it ignores a trace's date, which affects Slurm's backfill slightly. The `multifactor-v01` policies also charge
+//! accounts later.
 
 use std::sync::Arc;
 

@@ -1,4 +1,10 @@
 //! Inference services in a running world. The autoscaler is a client like any other, so its requests wait for a leader.
+//!
+//! # Without a leader
+//!
+//! In the simulated cluster, the service submits and cancels replicas through the leader. Without a leader, running
+//! replicas keep serving and no new ones start. Unlike other jobs, a replica keeps running when its node loses
+//! contact with the leader, so two copies may run at once. It stops counting as ready when the leader requeues it.
 
 use std::sync::Arc;
 

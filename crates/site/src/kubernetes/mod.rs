@@ -49,6 +49,11 @@
 //!
 //! In a manifest that you haven't applied, a missing queue, an unknown flavor or a cycle in the queue tree is an error
 //! that names the object and field.
+//!
+//! # Managed clusters
+//!
+//! On GKE, EKS and AKS, which are recognized by their node labels, a new pod tolerates the taints that are named
+//! after the resources that it requests, such as `nvidia.com/gpu`.
 
 mod conditions;
 mod configuration;

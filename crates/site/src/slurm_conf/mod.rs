@@ -8,6 +8,37 @@
 //! The result has three parts: [`SlurmConf::fleet`], [`SlurmConf::site`] and the scheduler's [`SlurmConf::settings`].
 //! All other keys are [reported](Note) with their lines, so nothing is ignored silently. [`TopologyConf`] and
 //! [`GresConf`] read the related files.
+//!
+//! # Files
+//!
+//! - `Include` paths are relative to the including file, and `%c` is the lowercase `ClusterName`. Unlike in Slurm
+//!   22.05, `*` and `?` include all matches in name order. The limits are 16 levels and 10,000 files.
+//! - If `/etc/slurm/conf.d/gpu.conf` is missing, the command tries `conf.d/gpu.conf` and `gpu.conf` next to
+//!   `slurm.conf`. The page matches files by name.
+//! - Curly quotes, typographic dashes, non-breaking spaces, spaces after commas and code fences are tolerated.
+//!
+//! # Nodes and partitions
+//!
+//! - **`CPUs`, `Boards`, `Sockets`, `SocketsPerBoard`, `CoresPerSocket`, `ThreadsPerCore`:** CPUs. If they
+//!   disagree, `CPUs` wins.
+//! - **`CoreSpecCount`, `CpuSpecList`, `MemSpecLimit`:** Whole cores and memory, excluded from jobs and totals.
+//! - **`RealMemory`:** Limits jobs, unless `SelectTypeParameters` doesn't track memory.
+//! - **`Gres`, `Features`, `NodeSet`, `Licenses`:** As in Slurm; `Gres` only for GPUs and their models. On a node
+//!   with several models or MIG profiles, such as `gpu:a100:1,gpu:1g.10gb:7`, a job that names one gets only that
+//!   one.
+//! - **`State=FUTURE`, `DOWN`, `DRAIN`, `FAIL` or `FAILING`; `DownNodes`:** The nodes are left out, with a note. If
+//!   every node is down or drained, they are all kept.
+//! - **`ReturnToService=2`:** Nodes with `State=DOWN` stay in, because Slurm returns them to service as soon as
+//!   their `slurmd` registers.
+//! - **`PartitionName`:** `Priority` overrides `PriorityTier` and `PriorityJobFactor`. Times round
+//!   up to minutes. The last `Default=YES` wins. The name `default`, in any case, only sets defaults.
+//! - **`DefaultTime`, `MaxTime`:** Jobs without a time limit get this one, and are killed when they reach it. The
+//!   page shows the jobs and work cut off.
+//! - **`SelectType=select/linear`:** Jobs get whole nodes. By default they share.
+//! - **A topology:** Placement follows `topology/block` or `topology/tree`, with `BlockSizes` and each node's
+//!   `Weight`. `TopologyParam=TopoOptional` turns the tree off.
+//! - **`Topology`:** A partition's own topology, or the block or switch that a node joins.
+//! - **`CR_LLN`:** Placement is `worst-fit`.
 
 mod error;
 mod gres;

@@ -1,4 +1,12 @@
 //! Results as text, HTML, charts and time series. All of it is made on demand, so programs that don't ask for it don't link it.
+//!
+//! # Charts and time series
+//!
+//! A live cluster has only the charts `utilization`, `queue` and `timeline`. Above 40 jobs, `gantt` has a row for
+//! each node, and above 128 nodes or 2,000 bars, it shades how busy they were.
+//!
+//! `series` has a row for each change, with `time_s`, `duration_s`, `pending_jobs`, `running_jobs`, `busy_gpus`,
+//! `gpu_utilization`, `busy_cpus` and `cpu_utilization`. Weight a mean by `duration_s`.
 
 mod results;
 mod series;

@@ -10,6 +10,30 @@
 //! assert_eq!(chat.demand.to_string(), "0s:100/12h:2000");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! # How a file is read
+//!
+//! - **A column named `replicas`:** Model replicas. All other values need `capacity`, in the file's unit, or
+//!   `peak`.
+//! - **Times such as `07:30`, `90min`, dates or Unix times, in any order:** Those times. Other numbers are seconds,
+//!   unless the column's name has a unit, as in `hour` or `time (ms)`.
+//! - **Cells such as `1.2K req/s`:** 1,200 requests per second.
+//! - **A column or a block of rows for each pod, model or region:** Their sum. A series counts as zero while it has
+//!   no samples.
+//! - **Several metrics, such as requests and latency:** The one that names requests or a total. If that is unclear,
+//!   rename one to `requests`.
+//! - **A counter, such as `requests_total`:** Its increase per second.
+//! - **The rate of a histogram's `_count`:** Requests, whatever the histogram measures.
+//! - **A series for each finish reason, such as `stop`, `length` and `abort`:** Their sum.
+//! - **Times in a column with an unusual name:** The column of numbers that is named after an arrival, or else the
+//!   first that keeps rising. A note names it.
+//! - **Empty cells or missing rows:** The previous value. CloudWatch leaves out periods without requests, so its
+//!   counts are zero there, and outside the export.
+//! - **The last 24 hours, or other whole days that don't start at midnight:** That many days.
+//! - **One row per request, or an access log in the Common Log Format:** Requests per second, counted every 1 to 60
+//!   minutes, and zero outside the log.
+//! - **JSON from a [Prometheus](https://prometheus.io) range query,
+//!   [CloudWatch](https://aws.amazon.com/cloudwatch/) or [Datadog](https://www.datadoghq.com):** The series in it.
 
 mod amount;
 mod curve;

@@ -2,6 +2,21 @@
 //!
 //! Such a dump rarely says when its jobs end. So besides the runs with sampled runtimes, there are runs in which no job
 //! ends by itself. They tell what happens right away, and which jobs have to end before another can start.
+//!
+//! # Names, and jobs that are stuck on a setting
+//!
+//! A job has the name of the object that owns it, such as `ml/train`, in every view. `now --job` and `explain` also
+//! take that name without its namespace. Except with `explain --at`, the name of one of its pods works too. Its
+//! queue takes the place of the user, so `--queue climate` lists one team's jobs.
+//!
+//! The forecast recognizes missing, stopped and closed queues, gates and admission checks, and rules that exclude
+//! every node. Kueue can also give quota to a job whose pods don't all fit, and the answer then gives
+//! kube-scheduler's reason. Under Volcano and KAI, host ports are modeled, but pod affinity and topology spread
+//! aren't, so the headline names a job's required rules.
+//!
+//! Some stuck jobs hold resources without running, such as a Workload that waits for an admission check, or an
+//! `Inqueue` PodGroup without pods. The forecast assumes that they stay that way, and names them in the answer for
+//! a job that they hold up. The scene doesn't release them either.
 
 mod evidence;
 mod placement;

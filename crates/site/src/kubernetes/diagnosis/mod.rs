@@ -2,6 +2,13 @@
 //!
 //! A *blocker* is something outside the scheduler's model that has to be fixed first, such as an unbound claim. A forecast
 //! leaves such a pod out. The other findings only put into words what the simulation finds by itself.
+//!
+//! # What the headline quotes
+//!
+//! The cluster's own words come first. The headline quotes the most informative warning event or failed condition
+//! of the pod or its owner, whatever its reason, and the autoscaler's latest decision. If the pod has to wait, it
+//! also quotes one about a node that the pod needs, that node's driver or device plugin, or a pod that holds its
+//! GPUs.
 
 mod admission;
 pub(super) mod autoscaling;

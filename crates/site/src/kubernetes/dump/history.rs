@@ -1,4 +1,13 @@
 //! A dump, or a series of dumps, as the jobs that were submitted and how long each ran.
+//!
+//! # What a replay makes of a dump
+//!
+//! - All nodes are in service. MIG slices, time-sliced GPUs, GPUs named by model (`nvidia.com/a100`) and other
+//!   accelerators count as one GPU each, but a pod only gets the kind that it requests. Other extended resources
+//!   and host ports are counted by name. The output names what isn't modeled, with the number of pods affected.
+//!
+//! A replay numbers a dump's jobs from 1. Their names are in the last column of `--starts`, and `explain --at`
+//! takes either.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -9,6 +9,28 @@
 //!   any release, Volcano, Kueue, KAI, Koordinator), JobSet, Kubeflow job, Ray cluster or Indexed Job. The gang runs as
 //!   long as its shortest pod, not counting pods that failed within that minute.
 //! - Racks come from a label that ends in `rack`, or else have four nodes. Each zone has a switch.
+//!
+//! # What each kind of object adds
+//!
+//! - **`jobs,deployments,statefulsets`:** The pods that a controller hasn't created. A Job's
+//!   `activeDeadlineSeconds` limits its pods, as do a pod's own and Kueue's `max-exec-time-seconds`.
+//! - **`pvc,pv,storageclasses`:** A bound volume limits its pod to the nodes in the volume's node affinity. An
+//!   unbound claim blocks its pod, unless its class has `WaitForFirstConsumer`.
+//! - **`resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates`:** Claims for a number of devices of a
+//!   class, on one node. The class may select by driver and by equal attributes. Without its DeviceClass, a class
+//!   is assumed to be all devices of the driver of that name.
+//! - **`pdb`:** Preemption avoids breaking disruption budgets.
+//! - **`events`:** The `FailedScheduling` message of a pod whose condition has none, warnings about pods, nodes,
+//!   claims and controllers, and an autoscaler's decisions.
+//! - **`priorityclasses`:** The priority of a manifest, including the `globalDefault`.
+//! - **A `KubeSchedulerConfiguration`, or its ConfigMap:** The profile that most pending pods name, which is then
+//!   used for all pods.
+//! - **`limitranges,resourcequotas,runtimeclasses`:** Defaults and limits for pods that don't exist yet.
+//! - **`namespaces`:** The labels that Kueue's queues select by.
+//! - **`hypernodes`, `topologies.kai.scheduler`:** The topology of Volcano or KAI.
+//!
+//! If several schedulers are installed, the one with the most jobs is simulated, and the others are named. If none
+//! has any, a replay takes the one with the most finished pods, and then the one with the most queues.
 
 mod history;
 

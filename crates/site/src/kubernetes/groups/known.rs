@@ -1,6 +1,12 @@
 //! The fields, labels and annotations of Kueue, Volcano and KAI that are modeled or known to be harmless.
 //!
 //! Any other one that touches a job is named in that job's headline. The manual's list is generated from [`KNOWN_SETTINGS`].
+//!
+//! # What is checked
+//!
+//! The check covers keys in `kueue.x-k8s.io`, `volcano.sh`, `kai.scheduler` and their subdomains, and the fields at
+//! the listed paths. They can be on the job, its pods, its Workload or PodGroup, its queue, or that queue's
+//! ancestors and flavors. A job that preempts others is also told about unknown settings of running jobs.
 
 use serde_json::Value;
 use switchyard_queues::Kind;

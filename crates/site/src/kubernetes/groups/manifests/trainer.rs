@@ -1,4 +1,9 @@
 //! Turns a TrainJob and its runtime into the JobSet that Kubeflow Trainer would create.
+//!
+//! # Without a runtime
+//!
+//! A TrainJob that has `resourcesPerNode` is assumed to have no other pods if its runtime is missing, and the
+//! headline says so.
 
 use std::collections::BTreeMap;
 
