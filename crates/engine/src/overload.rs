@@ -1,4 +1,10 @@
 //! Notices early that evictions overload a cluster under Kueue, Volcano or KAI, because such a replay gets ever slower.
+//!
+//! # The warning
+//!
+//! Evictions can overload a cluster without looping, because the evicted jobs repeat their work. If the jobs
+//! would fit without that work and at least 100 are pending, `switchyard replay` prints a warning while it runs.
+//! The replay continues, but it slows down as the queue grows. The load of inference services isn't counted.
 
 use switchyard_model::{Job, Outcome, SimDuration};
 use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime};

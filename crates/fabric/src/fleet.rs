@@ -1,4 +1,10 @@
 //! Builds a cluster from hardware, and turns MIG instances into the typed GPUs that a scheduler sees.
+//!
+//! # Applying hardware to an existing cluster
+//!
+//! - Its largest nodes must have the hardware's number of GPUs. Smaller nodes have only the first GPUs and NICs.
+//! - A multi-node NVLink domain lies within one rack, so at least one rack must be that large.
+//! - Racks under the same switch share leaves, up to `nodes_per_leaf` nodes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

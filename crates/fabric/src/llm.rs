@@ -16,6 +16,15 @@
 //! ```
 //!
 //! Pipeline and context traffic are ignored.
+//!
+//! # The keys of `--llm`
+//!
+//! `params`, `seq`, and `batch` are required, and tensor parallelism needs `layers` and `hidden`. `tp`, `pp`, and
+//! `cp` are the degrees of tensor, pipeline, and context parallelism, and `vp` is the number of interleaved stages;
+//! they and `micro_batch` default to 1. `efficiency` is the share of its peak that a GPU reaches while computing,
+//! 0.58 by default.
+//!
+//! You can also set `recompute`, `flops_per_token`, and `sharding` (`full_shard` or `shard_grad_op`).
 
 use std::str::FromStr;
 

@@ -1,4 +1,25 @@
 //! Multi-Instance GPU: the profiles, where their instances may lie, and static layouts.
+//!
+//! # Placements
+//!
+//! | profile on an 80 GB GPU | compute slices | memory slots | may start at |
+//! |---|---|---|---|
+//! | `1g.10gb` | 1 | 1 | 0 to 6 |
+//! | `1g.20gb` | 1 | 2 | 0, 2, 4, 6 |
+//! | `2g.20gb` | 2 | 2 | 0, 2, 4 |
+//! | `3g.40gb` | 3 | 4 | 0, 4 |
+//! | `4g.40gb` | 4 | 4 | 0 |
+//! | `7g.80gb` | 7 | 8 | 0 |
+//!
+//! These are the placements of the A100 and H100, and are assumed for every other `gpu.model` except two, which
+//! have four compute slices:
+//!
+//! | GPU | profiles | memory slots | may start at |
+//! |---|---|---|---|
+//! | `rtx-pro-6000`, as in the `pcie` preset | `1g.24gb`, `2g.48gb`, `4g.96gb` | 3, 6, 12 | any multiple of the profile's slots |
+//! | `a30` | `1g.6gb`, `2g.12gb`, `4g.24gb` | 1, 2, 4 | any multiple of the profile's slots |
+//!
+//! If you put another GPU model into the `pcie` preset, it has MIG only if you set `gpu.mig`.
 
 use std::fmt;
 

@@ -1,4 +1,15 @@
 //! Rules that give profiles to the jobs of a workload.
+//!
+//! # The mixed rule
+//!
+//! `mixed` is an assumed mix that depends only on a job's ID and size:
+//!
+//! | GPUs | none | data parallel | tensor parallel | mixture of experts |
+//! |---|---|---|---|---|
+//! | 1 | 100% | | | |
+//! | 2 to 7 | | 100% | | |
+//! | 8 to 15 | | 70% | 30% | |
+//! | 16 or more | | 50% | 30% | 20% |
 
 use std::fmt;
 use std::ops::RangeInclusive;

@@ -1,4 +1,12 @@
 //! Which NICs and uplinks the collectives of a job cross.
+//!
+//! # Which parts a job uses
+//!
+//! A ring crosses a spine only where its next domain has no GPU on the same leaf. An all-to-all crosses one for
+//! every receiver on a leaf where the sender's domain has no GPU.
+//!
+//! A job is assumed to use NVLink wherever it has two GPUs in one domain, unless its profile is `none`. It is
+//! assumed to use the NICs of all its GPUs if it spans domains, with the same exception.
 
 use switchyard_model::NodeId;
 

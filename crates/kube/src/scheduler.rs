@@ -1,5 +1,17 @@
 //! The scheduling cycle. One pod at a time is filtered, scored and bound. If no node fits, it preempts other pods or returns
 //! to the queue.
+//!
+//! # What is modeled
+//!
+//! - **Queues:** Active, backoff and unschedulable, with wake-ups and timed flushes. Scheduling gates exist only in
+//!   the library.
+//! - **Filters:** Resources (also named ones), pod count, host ports, cordon, taints, node selector and affinity,
+//!   pod affinity, topology spread (with `minDomains`, `matchLabelKeys` and both node policies).
+//! - **Scores:** `TaintToleration`, `NodeAffinity`, `NodeResourcesFit` (three strategies), `PodTopologySpread`,
+//!   `InterPodAffinity`, `NodeResourcesBalancedAllocation`.
+//! - **Choice:** One of the best nodes, at random. Beyond 100 nodes, only a sample is scored.
+//! - **Preemption:** `DefaultPreemption`, with nominated nodes and disruption budgets.
+//! - **Time:** 1.5 ms for a failed attempt and 5 ms for a binding, measured with 26 nodes.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;

@@ -2,6 +2,24 @@
 //!
 //! A node's failure times depend only on the seed, the rate and its number. They don't depend on the jobs, the policy, the size
 //! of the cluster or the repair times, so runs that are compared see the same failures.
+//!
+//! # Causes and seeds
+//!
+//! Causes are drawn in the proportions of Llama 3's interruptions: 35% faulty GPUs, 17% GPU memory, 13% software,
+//! 8% switches and cables, and so on.
+//!
+//! A node can't fail while it is down. The seed of a generated workload, or the number of a repeat or slice, is
+//! added to `--failure-seed`.
+//!
+//! # Repair times
+//!
+//! Random repair times follow a Weibull distribution of shape 0.43, fitted to the InfiniteHBD trace. Its tail is
+//! long:
+//!
+//! | hours | median | mean | 90th percentile |
+//! |---|---|---|---|
+//! | the trace | 20 | 133 | 311 |
+//! | `typical` | 20 | 129 | 326 |
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

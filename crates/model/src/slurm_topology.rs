@@ -1,4 +1,15 @@
 //! The blocks or switches that Slurm's topology plugins schedule by, and the weights of the nodes.
+//!
+//! # The `topology` key of a cluster file
+//!
+//! - **`block_sizes`:** The base size, then larger sizes, each 2, 4, 8, ... times the one before. With this key,
+//!   `units` are blocks. Without it, they are switches.
+//! - **`units`:** The base blocks or switches, in order. Each has a `name`, and optionally `nodes` (numbered
+//!   from 0) and `parent` (the index of the switch above it).
+//! - **`weights`:** One weight for each node. The default is 1.
+//! - **`by_partition`:** Topologies that some partitions use instead. Each has the names of its `partitions`, and
+//!   its own `block_sizes` and `units`. With this key, nothing is derived from the racks, and a topology without
+//!   `units` is flat.
 
 mod rows;
 

@@ -10,7 +10,7 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/teach/", 9_150),
     ("docs/embed/", 9_050),
     ("docs/cluster/", 8_166),
-    ("docs/models/", 9_050),
+    ("docs/models/", 6_995),
     ("docs/reference/", 12_100),
     ("docs/evidence/", 7_900),
 ];

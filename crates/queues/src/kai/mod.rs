@@ -38,6 +38,19 @@
 //! The search adds one victim at a time, and the first set that works wins, however many pods it evicts. A victim that
 //! still fits where it is gets spared. `preemptMinRuntime` and `reclaimMinRuntime` protect jobs that have just started,
 //! and `preemptionDelay` makes a job wait before it asks.
+//!
+//! # Differences from the real scheduler
+//!
+//! - The real scheduler runs every second, so it repeats a search that failed by chance until it succeeds. The
+//!   model repeats it 10 times, a second apart, and then waits for something to change.
+//! - `amd.com/gpu` counts toward a queue's GPU quota, but MIG devices don't. A forecast says so for the jobs of a
+//!   queue that uses them.
+//! - A forecast limits the search for victims by work instead of time.
+//! - All pods of a job that don't request whole GPUs share one request for a fraction.
+//! - Every recorded job had equal pods. For unequal ones, it is assumed that a topology domain fits if it covers
+//!   their total.
+//! - When a search takes several pods from one elastic job, KAI can list a pod twice and reject a set of victims
+//!   that the model accepts.
 
 mod allocate;
 mod amount;

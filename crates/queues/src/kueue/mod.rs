@@ -68,6 +68,25 @@
 //! A Workload's requests come from `status.resourceRequests` or its admission where those are present, since they
 //! include defaults that the files may lack. Without a `Configuration`, a resource that Kueue has admitted without a
 //! flavor is assumed to be excluded from quota.
+//!
+//! # Grace periods
+//!
+//! An evicted Job gives up its quota while its pods terminate, so grace periods overlap. Plain Pods keep theirs
+//! until they are gone. A victim returns to its queue when its pods are gone, which is later than in real Kueue.
+//!
+//! # Assumed rules
+//!
+//! No recording confirms these rules:
+//!
+//! - Cycles and bindings take no time, and a pod is ready as soon as it is bound. kube-scheduler uses its default
+//!   profile, and preempts nothing.
+//! - Ties in creation or admission time go by submission or admission order. Kueue breaks them by UID, which is
+//!   random.
+//! - The rules for several pod sets, several resource groups, resources other than GPUs, CPUs and memory, quota
+//!   during a grace period, and the settings that keep a job from being admitted.
+//! - A job that requests a topology level skips flavors that don't have it. If its pods differ, each needs room for
+//!   the largest.
+//! - An enabled v1beta1 `waitForPodsReady` has a default timeout of 5 minutes.
 
 mod admission;
 mod admitted;

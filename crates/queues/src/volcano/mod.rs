@@ -51,6 +51,26 @@
 //! | `volcano` | one such pod | 98 | 88 | 300 | 2.08 | 488.08 |
 //! | `volcano-binpack` | nothing | 98 | 94 | 300 | 102.08 | 594.08 |
 //! | `volcano-binpack` | one such pod | 98 | 88 | 300 | 204.17 | **690.17** |
+//!
+//! # Your own configuration and teams
+//!
+//! With your own scheduler ConfigMap, the model follows its actions, tiers, `enable...` switches and plugin
+//! arguments. `volcano-binpack` keeps your binpack weights if they already count GPUs. Teams become queues under
+//! the capacity plugin, with the quota as `deserved` and the quota plus the borrowing limit as `capability`.
+//! Turning reclaim on adds the reclaim action and makes every queue reclaimable.
+//!
+//! # Differences from the real scheduler
+//!
+//! - `capability` and `guarantee` apply to every resource by name when pods are allocated. Enqueuing only checks
+//!   CPU, memory and `nvidia.com/gpu`.
+//! - Pod affinity, topology spread, preferred node affinity and image locality are ignored. A forecast's headline
+//!   names the required affinity and spread rules that it ignores.
+//! - Above 100 nodes, Volcano scores only some of the nodes that fit. The model scores all of them.
+//! - Volcano runs a cycle every second. The model runs one when something changes. If other random draws might have
+//!   let a job go on, it tries again each second, up to 8 times.
+//!
+//! Configurations without the gang plugin, the enqueue action or a queue plugin, most `enable...` switches, and the
+//! arguments of overcommit and network-topology-aware weren't recorded. Their rules are assumed.
 
 mod allocate;
 mod config;

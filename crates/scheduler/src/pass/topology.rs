@@ -1,4 +1,13 @@
 //! What a pass knows of the topology: the layout, which jobs it can hold at all, and how long jobs wait for `--switches`.
+//!
+//! # Jobs that don't fit
+//!
+//! `sbatch` rejects a job whose node count is not a multiple of its segment size, or that would not fit even on the
+//! idle cluster. In a replay, such a job never starts and doesn't block other jobs.
+//!
+//! Reservations and predicted starts follow the topology, so a pending job reserves nodes in a block that will
+//! hold it. Preemption continues until the topology has room, not just until enough nodes are free. A job that
+//! can't fit until nodes return to service doesn't block other jobs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

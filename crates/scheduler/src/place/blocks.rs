@@ -1,6 +1,6 @@
 //! Slurm's `topology/block`: a job, or each of its segments, goes into the smallest block that holds it, or waits.
 //!
-//! These rules reproduce recordings of Slurm 26.05. `docs/models/slurm.md` lists the ones that are assumed.
+//! These rules reproduce recordings of Slurm 26.05. The last section lists the ones that are assumed.
 //!
 //! 1. The job needs a block of the smallest size that holds it, or the whole cluster if no size does. Larger blocks are
 //!    aligned runs of base blocks: with `BlockSizes=18,36,72`, a job of 19 nodes waits when only the second and third
@@ -19,6 +19,19 @@
 //! In Rust, set an option with `terms.set_option(JobOption::SEGMENT, 8)`, and read it from `terms.extras().options`.
 //! Set a cluster's topology with `FleetSpec::set_topology` once its classes are in place, and read it from
 //! `Fleet::topology`.
+//!
+//! # Rules that no recording confirms
+//!
+//! - Where block sizes skip a doubling (`18,72,144`), a job first fills the smaller blocks that it already uses.
+//! - A job that requests tasks is sized by the fewest nodes that could hold it, and free space is counted in tasks.
+//! - If the lowest-weight nodes are too scattered for rule 2, weights are ignored.
+//! - `--exclusive=topo` follows Slurm's manual, and so does the default wait for `--switches`. For a node that is
+//!   in several topologies, it applies to the node's block, or else to its leaf switch.
+//! - A job stays within one tree if the switches are disconnected. A switch with several parents belongs to the
+//!   first.
+//!
+//! Without `BlockSizes`, the first block that has nodes sets the base size, and larger blocks have 2, 4, 8 or 16
+//! base blocks. This follows Slurm's source, not a recording.
 
 use std::cmp::Reverse;
 

@@ -1,6 +1,6 @@
 //! Slurm's `topology/tree`: one leaf switch after the other, each as near as possible to those that the job already has.
 //!
-//! These rules reproduce recordings of Slurm 26.05. `docs/models/slurm.md` lists the ones that are assumed.
+//! These rules reproduce recordings of Slurm 26.05. `blocks.rs` lists the ones that are assumed.
 //!
 //! Slurm picks one leaf switch at a time, and takes its free nodes. It may therefore cross spines even though one spine
 //! could hold the whole job. For each pick, it goes through the leaves in order, and keeps the best so far:

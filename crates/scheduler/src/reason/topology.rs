@@ -1,4 +1,13 @@
 //! The pending reasons of `topology/block` and `topology/tree`.
+//!
+//! # The reasons in `squeue`
+//!
+//! | Why the job can't start | Reason in `squeue` |
+//! |---|---|
+//! | Too few nodes are free, or they span more than its `--switches` | `Resources` |
+//! | Enough nodes are free, but in the wrong blocks | `No suitable topology unit found` |
+//! | The same for a job with several segments | `No suitable topology unit found for segment` |
+//! | Enough nodes are in service, but in the wrong blocks | `ReqNodeNotAvail, May be reserved for other job` |
 
 use std::fmt;
 

@@ -3,6 +3,14 @@
 //! Within one instant, job ends come first, then submissions, and then one scheduling pass. Another pass follows if
 //! preemption freed nodes immediately. Under [`Conditions`], repairs and failures come between the ends and the
 //! submissions, and speeds are updated after the pass. Services scale down right after the ends.
+//!
+//! # Failures and checkpoints
+//!
+//! At one instant, nodes are repaired first, then nodes fail, and then parts fail or are repaired.
+//!
+//! The scheduler plans with each limit plus its checkpoint writes, up to the site's maximum time limits. It isn't
+//! told about restarts or slowdowns, and treats a job that is overdue as about to end. Such a job can delay a
+//! reservation, and end later than `explain` says.
 
 mod conditions;
 mod driver;

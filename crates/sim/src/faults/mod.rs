@@ -1,6 +1,27 @@
 //! Faults and their targets. `catalog.rs` defines every kind of fault, and is the place to add one.
 //!
 //! Conditions that take parameters are separate: see [`DiskFault`](crate::DiskFault) and the network's [`Command`]s.
+//!
+//! # How silent faults end and propagate
+//!
+//! At most 256 faults can be active. `driver_hang` and `gpu_remap_pending` end when their node loses power, and a
+//! job's faults end with the job.
+//!
+//! Slowdowns are sampled every 15 s. A job loses work for the whole interval according to its worst fault, and runs
+//! longer, up to its time limit.
+//!
+//! Faults only propagate in these ways:
+//!
+//! | from | to | after | source |
+//! |---|---|---|---|
+//! | `storage_stall` | database commits; slurmdbd | 30 s; 60 s | inferred in cluster-sre-agent |
+//! | `database_stall` | slurmdbd: `sacct` hangs, and records queue up | 5 s | measured in slurm-rca-bench |
+//! | `database_lock` | the same | 30 s | a slurm-rca-bench scenario |
+//! | a stalled slurmdbd, `rpc_flood` | the scheduler, which then runs every 30 s | immediately | assumed from a measured "tens of seconds" |
+//! | `driver_hang` | the health check, which drains the node | the next full minute | a slurm-rca-bench scenario |
+//! | `stale_keys` | leases, which expire, so nodes stop their jobs | the scenario's `timing` | slinky-gitops, with assumed times |
+//!
+//! The `freeze_database` command stalls only accounting, immediately.
 
 mod catalog;
 mod entry;

@@ -2,6 +2,18 @@
 //!
 //! The daemons' rules ([`reaper`], [`validator`], [`attribution`]) are plain functions of readings, so they can be used
 //! without a world.
+//!
+//! # What the daemons cost and save
+//!
+//! - **Failed jobs:** jobs that exited with an error, or lost a node and were not requeued.
+//! - **GPU-hours lost:** failed, interrupted and canceled attempts.
+//! - **GPU-hours wasted:** stalls, slowdowns, and the work of jobs that a bad GPU or a daemon killed.
+//! - **GPU-hours drained:** unused GPUs on nodes that a daemon drained.
+//! - **Healthy jobs affected:** healthy jobs that the reaper canceled, or whose nodes it drained.
+//! - **Checks without data:** missing, stale or unreadable readings that a daemon needed.
+//!
+//! Failed jobs and lost time come from the ledger, whose `down` time includes drained GPUs. Wasted and drained time
+//! are sampled every 15 s.
 
 pub mod attribution;
 mod automation;

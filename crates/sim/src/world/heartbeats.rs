@@ -3,6 +3,12 @@
 //! A heartbeat is skipped only if its outcome is certain: the link loses nothing, both clocks are right, the leader holds its quorum
 //! lease, and node and leader agree on what runs there. Only a command, an event on that node, or the leader's loss of its
 //! quorum can change that. Each of those first brings node and leader to where the skipped heartbeats would have left them.
+//!
+//! # When this applies
+//!
+//! With `hardware` or `reliability` and more than 64 nodes, heartbeats whose outcome is certain are skipped. Nodes
+//! still become suspect and leases still end at the usual times, to within the network's jitter, and the invariants
+//! are still checked.
 
 use switchyard_model::{NodeId, ReplicaId, SimTime};
 

@@ -1,5 +1,14 @@
 //! The topologies that a cluster uses: the default one and those that partitions name, with the nodes that join them on their
 //! own lines. Source: `Topology` in `slurm.conf(5)`, and `topology_g_add_rm_node` in `topology.c`.
+//!
+//! # Which topology applies
+//!
+//! A partition without `Topology=` uses the first topology with `cluster_default`, or else the first one.
+//! Partitions with different topologies can share nodes.
+//!
+//! `Topology=` on a `NodeName` line moves those nodes to a block or leaf switch, in each topology that it lists. A
+//! block must already exist, but missing switches in a path such as `tree:spine:leaf` are created. The topology in
+//! a `topology.conf` is named `default`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

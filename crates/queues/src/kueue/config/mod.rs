@@ -1,4 +1,11 @@
 //! Everything that is configured: the scheduler's settings, flavors, cohorts and ClusterQueues.
+//!
+//! # Versions of the configuration
+//!
+//! A `Configuration` or a Topology also applies to teams and to the single queue. In a v1beta1 `Configuration`,
+//! `fairSharing` and `waitForPodsReady` are ignored without `enable: true`, and `blockAdmission` defaults to true.
+//! Such a file most likely belongs to a release before 0.19, so it has no `waitForPodsReady` timeout unless it
+//! enables one.
 
 mod charge;
 mod flavor;

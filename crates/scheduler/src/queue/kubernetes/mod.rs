@@ -3,6 +3,21 @@
 //! [`switchyard_kube`] makes the decisions. As with a scheduling gate, a job has pods only while it is waiting for
 //! resources and nothing else. Attempts that would fail don't trigger a pass. The next pass catches up on them, against
 //! the cluster as it was then.
+//!
+//! # Whole jobs as pods
+//!
+//! A job has one pod per node. Single tasks are grouped into pods that fill the smallest node, or into smaller pods
+//! if the job wouldn't fit otherwise.
+//!
+//! Partially scheduled jobs can block each other forever, so Switchyard acts as an operator would. A job that is
+//! still incomplete after its time limit starts over. The third time, it is suspended until all its pods fit, one
+//! such job at a time.
+//!
+//! - The scheduler runs on the Raft leader, and bindings survive a change of leader. Leases and requeueing work as
+//!   under Slurm.
+//! - Dependencies, holds, limits and licenses keep a job from getting pods. Exclusive nodes, NVSwitch domains, node
+//!   counts for tasks, and reserved nodes have no effect. A job that needs more nodes than exist never starts.
+//! - A scenario can set another profile, as in `"discipline": {"kubernetes": {"seed": 7}}`.
 
 mod named;
 pub(super) mod pods;

@@ -3,6 +3,20 @@
 //! It sees a job only while the job is waiting for quota or resources and nothing else. A job starts once all its pods
 //! are bound, and losing one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until
 //! nothing more is decided.
+//!
+//! # How a job becomes pods
+//!
+//! - **Nodes:** One pod for each, in a gang that needs them all. Several pods can land on one node.
+//! - **QOS:** The priority: the value of the priority class with that name, the number in a name such as `p100`, or
+//!   else the QOS's own priority. KAI doesn't preempt jobs at 100 or above, and never lets them borrow.
+//! - **Shards:** A GPU fraction under KAI, and a whole GPU otherwise.
+//! - **Partitions, dependencies, licenses and Slurm's limits:** The scheduler doesn't see the job until they let it
+//!   start.
+//! - **Racks and the switches above them:** The labels `cloud.provider.com/topology-rack` and
+//!   `cloud.provider.com/topology-block`, and the two lowest levels of your own Topology. If all of Kueue's flavors
+//!   have that Topology, gangs prefer one rack.
+//! - **GPU models and features:** A flavor's `nodeLabels` match the nodes whose GPU model or feature they name. A
+//!   label that has one value in all flavors and names nothing matches every node.
 
 mod cycle;
 mod dump;

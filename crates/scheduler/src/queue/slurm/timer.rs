@@ -10,6 +10,20 @@
 //! - Slurm picks the tightest sufficient run of consecutive nodes, also when it chooses jobs to preempt (`_run_now`).
 //! - No pass follows an event immediately. The main and backfill loops each poll once a second. A job holds its nodes
 //!   0.05 to 0.2 s longer than it runs.
+//!
+//! # Assumed phases
+//!
+//! The loops are modeled only if `sched_interval` and, with backfill, `bf_interval` are 1 or 2. Otherwise a pass
+//! follows each event immediately. A trace doesn't record the following, so the model assumes them:
+//!
+//! - **The time of day, without timestamps:** The first batch extends 45 s, which is the mean.
+//! - **The phase of the loops:** Backfill polls 0.8 s after the first submission, then every 1.006 s. The main loop
+//!   polls 0.1 s later, then every second.
+//! - **The main loop without backfill:** A round takes 1.001 s and a job takes 0.03 s to leave, so the successor of
+//!   a job shorter than 30 s loses a second. This explains 12 of the 13 handovers in the recording without
+//!   backfill, and depends on the host.
+//!
+//! The last two are fitted to three recorded traces.
 
 use switchyard_model::{SimDuration, SimTime};
 
@@ -42,7 +56,7 @@ impl Loops {
 }
 
 /// A loop that sleeps for its period and then works. `first` is its phase at the first submission, and
-/// `longer` is each round's overhead. Traces record neither; docs/evidence/validation.md explains the values.
+/// `longer` is each round's overhead. Traces record neither; the module's comment explains the values.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loop {
     pub(super) first: SimDuration,
