@@ -2,6 +2,10 @@
 //!
 //! It retries each request, at another replica if necessary, until it gets a reply. Requests are numbered, so retries
 //! are idempotent.
+//!
+//! # Retries
+//!
+//! It starts with replica A, follows redirects, and tries the next voter after each `client_retry_micros`, forever.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

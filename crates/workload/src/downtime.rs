@@ -16,6 +16,25 @@
 //! | No name matches those of `slurm.conf` or `--fleet`, and there are only reservations without a `Cluster` column | Nothing, because they are probably another cluster's |
 //! | A reservation has no `NodeNames`, as in the default format | The first unreserved nodes with as many CPUs as its `TRES` |
 //! | A reservation has less than half of its nodes' CPUs | That share of its nodes, rounded up |
+//!
+//! # What each row does
+//!
+//! The table needs its header, `Start`, `End`, and a single cluster. The trace needs dates.
+//!
+//! A file of reservations is skipped if its `Cluster` column differs from the `ClusterName` in `slurm.conf`.
+//! Without that column, another cluster's reservations can be recognized only by their node names.
+//!
+//! - **Node event:** No job starts on the node until the event ends, and its idle time counts as down. The
+//!   scheduler doesn't see the event coming. Running jobs continue, because the trace already has the jobs that
+//!   were killed.
+//! - **Reservation:** Other jobs can use its nodes only if their time limits expire first. Each row is a period of
+//!   its own, so changed and repeating reservations are followed.
+//! - **`End` is `Unknown`:** It lasts until the last job of the trace ends.
+//! - **Skipped and counted:** Cluster events, nodes in power saving, reservations without nodes, floating
+//!   reservations, and rows outside the period of the trace.
+//!
+//! In a saved site, an event is a reservation named `outage:NUMBER`, and a past reservation is named
+//! `recorded:NAME#NUMBER`.
 
 use std::sync::Arc;
 

@@ -1,4 +1,15 @@
 //! Infers the cluster that a trace was recorded on.
+//!
+//! # The cluster for each kind of trace
+//!
+//! - **SWF:** The header's `MaxProcs`, divided among its `MaxNodes`. Without `MaxNodes`, or above 16,384, each node
+//!   has 8 CPUs.
+//! - **Node counts and start times:** Nodes as large as the largest request per node, enough for the recorded peak.
+//! - **Node counts and GPUs, without start times:** The same nodes, enough for 80% mean GPU utilization.
+//! - **GPUs without node counts:** 8-GPU nodes, enough for 80% mean GPU utilization.
+//!
+//! A scenario without a `fleet` uses simpler rules, so that stored ones keep their results: it ignores `MaxNodes`
+//! next to `MaxProcs`, and doesn't size a trace with node counts for 80%.
 
 use switchyard_model::{
     FleetSpec, Job, NodeClass, Oracle, Resources, Shape, SharedSort, SimDuration, SimTime,

@@ -1,6 +1,29 @@
 //! Workload statistics: job counts, sizes, runtimes, load and the accuracy of time limits.
 //!
 //! They use true runtimes, which is safe because no policy sees them.
+//!
+//! # The output of `inspect --json`
+//!
+//! Every result has `file` and `kind` (`jobs`, `pods`, `pod_nodes`, `fleet`, `slurm_conf`, `topology_conf`,
+//! `gres_conf`, `kubernetes`).
+//!
+//! A `kubectl` dump adds `nodes`, `nodes_out_of_service`, `running`, `pending`, `ended`, `services`, `gangs`,
+//! `namespaces`, `schedulers` and `notes`. `allocatable`, `requested` (by running pods) and `waiting` map each
+//! resource to an amount, with `cpu` in millicores and `memory` in bytes.
+//!
+//! A trace adds `format`, `rows`, `rows_promised` (the header's count, if different), `jobs`, `first_submit_s`,
+//! `unix_start_s`, `not_used` and `notes`. `skipped`, `changed` and `quirks` map reasons to a `count`, a
+//! `first_line`, `first_entry` or `first_job`, and sometimes an `example`. `profile` contains:
+//!
+//! - `span_s` (first to last submission), `processors`, `processors_declared`, `cpu_hours`, `gpu_hours`, `serial`,
+//!   `power_of_two`, `without_limit`, `over_limit`, `over_limit_by_a_minute`, `zero_runtime`, `statuses`.
+//! - `limit_accuracy`: total runtime / total limit.
+//! - `offered_load`: CPU time / (processors × span).
+//! - `recorded_utilisation`: the same for allocated processors, from first start to last end.
+//! - `recorded_bounded_slowdown`: the mean of max(1, (wait + runtime) / max(runtime, 10 s)).
+//! - `cpus`, `nodes`, `gpus`, `runtime_s`, `limit_s`, `gap_s`, `wait_s`: `null`, or `count`, `min`, `p25`,
+//!   `median`, `p75`, `p95` (nearest rank), `max`, `mean`.
+//! - `users`, `accounts`, `partitions`, `qos`: a `count` and the five `largest` (`name`, `jobs`, `cpu_share`).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -11,7 +11,7 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/embed/", 9_050),
     ("docs/cluster/", 8_166),
     ("docs/models/", 6_995),
-    ("docs/reference/", 12_100),
+    ("docs/reference/", 9_223),
     ("docs/evidence/", 7_900),
 ];
 

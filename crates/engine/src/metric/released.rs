@@ -2,6 +2,11 @@
 //!
 //! Several of them switch definitions when a replay has failures, checkpoints, spares or a restart time. Scripts rely on their values, so they stay
 //! as they are, and every result says which metric it reported.
+//!
+//! # Where the older keys appear
+//!
+//! In the full text tables, the older rows follow these keys, and a metric that isn't the usual one gets a second
+//! row under its own name. The one-screen summary, the page and the HTML report show the metric's own name.
 
 use super::Metric::{self, *};
 use crate::trial::Trial;

@@ -1,4 +1,19 @@
 //! Recorded waits next to replayed ones: overall, over time and by job size.
+//!
+//! # The `recorded` object in JSON
+//!
+//! - **`mean_wait_s`, `replayed_mean_wait_s`:** The recorded mean wait, and the mean under `policy`.
+//! - **`fit`, `headline`:** `good`, `partial` or `poor`, and a sentence on it.
+//! - **`missing_input`:** `cluster_size`, `outages`, `limits` or `scheduler`; `null` for a good fit.
+//! - **`inferred_limits`:** The limits that the replay exceeds. Each has a `resource`, its `max`, what it is `per`,
+//!   a `name` unless it applies to all, the QOS or partition that it is `within`, and its number of `delayed_jobs`.
+//! - **`margin_s`:** The error to allow for in a predicted mean wait; `null` unless the fit is good.
+//! - **`jobs`, `not_started`:** The jobs with a recorded wait, and how many of them didn't start in the replay.
+//! - **`weekly_error`, `cluster_is_guess`:** The weekly error, and whether the cluster's size was guessed.
+//! - **`by_week`, `by_size`:** Rows with `label`, `jobs` and both means. A week also has `start_s`, counted from
+//!   the first submission.
+//! - **`calibration`:** `null` without `--calibrate`. If `used` is true, it has `stops`, `held_jobs`, `held_share`
+//!   and `uncalibrated_mean_wait_s`. Otherwise, `reason` is `not_needed`, `worse` or `unsupported_policy`.
 
 use std::ops::RangeInclusive;
 

@@ -12,6 +12,11 @@
 //!   error if its column is used.
 //! - **JSON records:** An array of objects, or one object per line (JSON Lines). Records can have different keys.
 //! - **[zstd](https://facebook.github.io/zstd/):** Any input file, including snapshots and dumps.
+//!
+//! # Nested fields and line numbers
+//!
+//! A nested field becomes a column such as `resources.gpus`, which you can choose with `--columns`. Lists aren't
+//! read. In messages, line 2 is the first record or Parquet row, and a sheet's rows keep their numbers.
 
 #[cfg(feature = "parquet")]
 mod arrow_schema;

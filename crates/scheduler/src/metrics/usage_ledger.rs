@@ -1,4 +1,12 @@
 //! The ledger of where every GPU-hour went. Replays and the simulated cluster both report through this one type.
+//!
+//! # The last columns of the page's metrics CSV
+//!
+//! - **`ledger_resource`:** `gpus` or `cpus`.
+//! - **`capacity_h`, `completed_h` to `down_h`:** the capacity and its parts, in hours.
+//! - **`cut_off_h`, `cut_off_share`:** hours; 0 to 1.
+//! - **`jobs_completed`, `jobs_failed`, `jobs_timed_out`, `jobs_canceled`, `jobs_preempted`, `requeues`:** counts.
+//!   A job that isn't requeued counts as preempted, or as failed if it lost a node.
 
 use switchyard_model::{Outcome, SimDuration};
 

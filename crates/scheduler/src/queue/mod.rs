@@ -14,6 +14,17 @@
 //! - **Slurm:** Backfill still reserves whole nodes, but finds start times from exact job ends, without the rounding of
 //!   `select/cons_tres`. Preemption frees named resources.
 //! - **Kubernetes:** They are extended resources of each pod, and `millicpu` adds to its CPU request.
+//!
+//! # Which jobs block others
+//!
+//! | a job that is waiting for | under every discipline except `slurm` |
+//! |---|---|
+//! | a begin time, dependency, array throttle, limit, or its own advance reservation | blocks no job, and has no reservation |
+//! | out-of-service nodes | blocks no job, because their return can't be predicted |
+//! | licenses, or nodes in another advance reservation | keeps its place, and later jobs may not delay its planned start |
+//!
+//! Under conservative backfill, an array gets as many reservations as it may have running tasks. Another task
+//! starts only if its time limit expires before those begin.
 
 mod conservative;
 mod easy;

@@ -5,6 +5,16 @@
 //! The scene can depart from the results of the Compare view. Its first jobs wait a few seconds for a leader, and
 //! it ignores a trace's date, which affects Slurm's backfill slightly. The `multifactor-v01` policies also charge
 //! accounts later.
+//!
+//! # Differences from a full run
+//!
+//! - The skipped part has no latencies and no log, so the digest differs from that of a full run.
+//! - The scheduler starts as after a change of leader. Without latencies, `fcfs`, `easy` and `easy-machine`
+//!   continue exactly like the replay. Conservative reservations, Slurm's timers and fair-share usage are rebuilt,
+//!   so later starts may differ, unless the run is `instant`.
+//! - Earlier interventions and expectations are refused, except `set_limits` at 0.
+//! - A time within eight election timeouts (about 30 s) is simulated from 0, and so is a scenario with `hardware`
+//!   or `reliability`.
 
 use std::sync::Arc;
 

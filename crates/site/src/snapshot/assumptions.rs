@@ -1,4 +1,61 @@
 //! Collects the assumptions made while reading a snapshot. Each is recorded once, with what it applies to.
+//!
+//! # Time
+//!
+//! - **Snapshot time:** From the script, `last_update`, the date in `squeue -l`, or a job's start plus runtime.
+//!   Otherwise the latest event, or when the files were saved.
+//! - **Time zone:** From the script, or from one job in both text and JSON. Otherwise text keeps its times, and
+//!   JSON uses your zone or UTC. Daylight saving changes are ignored.
+//! - **Simulated time 0:** Local midnight before the first submission.
+//! - **`UNLIMITED`:** Another year.
+//! - **No time limit listed:** The partition's default or maximum. Otherwise a day, or twice the runtime so far.
+//! - **Past its limit:** Ends in a minute, or after `OverTimeLimit`.
+//!
+//! # Running jobs and nodes
+//!
+//! - **Only totals listed:** They are divided to match what the nodes report.
+//! - **No size listed:** A node's jobs share what is in use.
+//! - **More in use than jobs hold (`PrivateData`, `squeue --me`):** A placeholder, `hidden1`, holds the rest for
+//!   the partition's maximum time or a day, except for what jobs freed in the last two minutes. Hidden pending jobs
+//!   make real starts later.
+//! - **Jobs hold more than a node has:** Later jobs get what is left, and are skipped if no CPU is.
+//! - **Ended or completing:** Skipped.
+//! - **Suspended:** Holds nothing. It stays held if suspended manually, and is pending with its remaining limit if
+//!   preempted.
+//! - **Drained, failing or rebooting node:** Stays drained.
+//! - **Down, unresponsive, invalid or future node:** Stays down, or drained if it runs jobs.
+//! - **Powered-down node:** Boots instantly.
+//! - **No node list:** No start time is given. In the scene, nodes are those that run jobs, plus enough for the
+//!   widest pending job, sized by the jobs on similarly named nodes.
+//! - **Several GPU models, MIG, shards or other GRES:** Each is a named resource. Other GRES count only if a
+//!   pending job requests them.
+//! - **`OverSubscribe=FORCE:N`:** The node has N times its CPUs, but one job gets no more than it really has.
+//! - **`BLOCKED` node:** It belongs to the job with `--exclusive=topo` in its block until that job ends.
+//! - **Reserved node, without a list of reservations:** Stays drained.
+//! - **Licenses in use outside Slurm:** They stay in use.
+//!
+//! # Pending jobs
+//!
+//! - **`4711_[0-99%4]`:** One job per task, four at a time.
+//! - **Held, or has a failed dependency:** Held.
+//! - **Depends on an unlisted job:** Held if marked `(unfulfilled)`, otherwise satisfied.
+//! - **Alternative dependencies (`?`):** Only the one that is likely to be satisfied first counts.
+//! - **Several partitions:** It starts in whichever allows it and has room first, and is ranked in the one with the
+//!   highest tier.
+//! - **`--nodes=2-4`, `--nodes=2,4`:** It gets the fewest nodes that hold it, with an equal share on each.
+//! - **`--threads-per-core`, `--ntasks-per-core`:** It holds the unused threads of its cores too.
+//! - **`--time-min`:** Backfill may lower its limit this far.
+//! - **`--exclusive`:** `OverSubscribe=NO` means exclusive only before Slurm 26.05, which has a separate
+//!   `Exclusive` key. The `squeue --json` of 26.05 has neither, so only the submit line can tell.
+//! - **`--segment`, `--spread-segments`, `--consolidate-segments`, `--switches`, `--exclusive=topo`:** They apply
+//!   if the files have the topology.
+//! - **`--nodelist`, `--exclude`:** Eligible nodes get a feature like `only:n1`, for up to 200 lists.
+//! - **Uneven CPUs or GPUs per node:** Rounded up, CPUs to whole cores. `--gpus=10` alone becomes ten one-GPU
+//!   tasks.
+//! - **No size listed:** Per node, the median of the partition's running jobs, or all CPUs.
+//! - **Heterogeneous job:** Its components start together.
+//! - **Reservations:** Daily and weekly ones repeat for two weeks. A job tries the first magnetic reservation that
+//!   admits it before other nodes.
 
 use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;

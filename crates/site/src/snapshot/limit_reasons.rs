@@ -1,4 +1,10 @@
 //! Decodes Slurm's pending reasons about limits, such as `QOSMaxGRESPerUser`, into the setting that they refer to.
+//!
+//! # What the answer says
+//!
+//! For a reason such as `QOSMinGRES` or `AssocGrpBillingMinutes`, the answer names the setting, and its value if
+//! the files have it. A job that breaks a minimum, or a limit per job or per node, will not start unless something
+//! changes. Behind any other limit that the simulation doesn't reproduce, it has no reliable start time.
 
 /// Where a limit is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 //! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/reference/snapshots.md` lists the
-//! inputs and assumptions.
+//! inputs, and `assumptions.rs` what is assumed.
+//!
 //!
 //! `input` converts every form to records with the keys of `scontrol show`, and the other modules only read those.
 //!

@@ -3,6 +3,13 @@
 //!
 //! `TopologyPlugin` doesn't decide whether they apply, because Slurm ignores it if there is a `topology.yaml`
 //! (`topology_g_init` in `topology.c`), and only prints blocks or switches that it uses.
+//!
+//! # Which topology applies
+//!
+//! The `Topology=` of each node takes precedence over both the file and the printed topology.
+//!
+//! If a partition or node names a topology that the files don't describe, the headline of each job with several
+//! nodes says so.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,19 @@
 //! What one row of sacct means: a job, or a reason why there is none.
+//!
+//! # Arrays, repeats and requests
+//!
+//! - **Steps:** Skipped. Those without a job are counted separately.
+//! - **Arrays:** One job per task. The throttle (`%2`) comes from any of the array's rows, or from `SubmitLine`.
+//! - **Repeats:** Duplicates count once. Earlier attempts (`REQUEUED`, or a retried `NODE_FAIL`, `PREEMPTED` or
+//!   `BOOT_FAIL`) are skipped, and their CPU-hours reported.
+//! - **`Eligible`:** A job doesn't start earlier, except in a throttled array. `Unknown` and `None` mean no delay.
+//!   `--load` keeps the delay after the submission.
+//!
+//! Other requests become `terms`, and are removed and counted if the cluster can't satisfy them:
+//!
+//! - The reservation, and the GPU model from `ReqTRES`, else `AllocTRES` (which the job may not have requested).
+//! - `Constraints` such as `(ib|opa)&avx`, but not counts or brackets.
+//! - `--dependency` in `SubmitLine`, on single jobs in the file. The job waits for their end, whatever the outcome.
 
 use switchyard_model::{Dependency, Shape, SimDuration, SimTime};
 use switchyard_site::parse::constraints;

@@ -23,6 +23,21 @@
 //!
 //! The file's other values resolve ambiguities: `3.600` next to `60` (or in SWF) is 3600 if nothing has decimals and
 //! the separator is a tab or semicolon.
+//!
+//! # Values with two readings
+//!
+//! If the file's other values don't decide, a first line can:
+//!
+//! | value | default | line |
+//! |---|---|---|
+//! | `05/01/2026` | rejected; day first with periods | `dates=day-first`, `dates=month-first` |
+//! | `1,500` | rejected; 1500 if comma-separated | `decimal=point`, `decimal=comma` |
+//! | `1.500` | 1.5; rejected if semicolon-separated | the same |
+//! | `46027` | rejected if all times fit three years between 2010 and 2035, else seconds | `dates=serial`, `dates=seconds` |
+//! | `20260105` | a date | `dates=yyyymmdd`, `dates=seconds` |
+//!
+//! If standard names or `--columns` give the submit time, runtime and size, `46027` and `20260105` are seconds, and
+//! `3.600` is 3.6 unless another cell has a decimal comma.
 
 mod cells;
 pub(crate) mod date;

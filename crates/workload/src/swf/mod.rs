@@ -6,6 +6,11 @@
 //! Numbers of users, groups and partitions become names where the header has lines `; User: 3 ann`, `; Group: 1 bio`,
 //! `; Partition: 2 gpu`, and queues become qualities of service where it has `; QOS: 1 high`. [`write`] makes such lines; only
 //! those of partitions are part of the format.
+//!
+//! # Extra columns
+//!
+//! SWF columns after the 18th are ignored, except in MetaCentrum's logs: their queue becomes the partition, and
+//! without `MaxProcs` the cluster size is the peak use.
 
 mod header;
 mod saved;

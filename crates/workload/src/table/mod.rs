@@ -37,6 +37,21 @@
 //! | any | a runtime over a year, a wait over two years, or a submission over 25 years after the first |
 //! | most | a time limit over two years, or over 31 days and 1,000 times the runtime; over 8 TiB of memory per node or task |
 //! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second (under 32 seconds if the trace spans hours or has dates, and under 168 if it has dates and fractions) |
+//!
+//! # Sizes, and Slurm's columns
+//!
+//! - Slurm's columns keep their meaning. `ReqGRES`, `GRES` and `TresPerNode` are per node, `AllocGRES` and
+//!   `TresPerJob` are per job, and `16Gn` and `4Gc` are memory per node and per CPU. In `sacct` output without job
+//!   IDs, a row without a user is skipped as a step.
+//! - Slurm's database table (`id_job`, `time_submit`) has limits in minutes and numeric states. Its TRES lists have
+//!   numeric IDs, and those of GPUs differ by site. Look them up with `sacctmgr show tres`, and pass them as
+//!   `--columns gpu_tres=1001`. Several IDs, as in `1001+1002`, are added up, so name either `gres/gpu` or its
+//!   models.
+//! - A table without CPU counts gets 1 CPU per node or task. If one of your Kueue, Volcano or KAI queues has quota
+//!   for GPUs but none for CPUs, the GPU jobs request no CPUs instead.
+//! - Without `nodes` or `tasks`, a job's GPUs go on the fewest nodes of its partition that hold them. Each node
+//!   gets the same share, so 20 GPUs on three nodes become 21, with a note. `convert` writes such a job as one task
+//!   per GPU, and sets the column `fewest_nodes` to `true`. To let a job use any free GPUs, give it `tasks`.
 
 mod columns;
 mod job;

@@ -4,6 +4,11 @@
 //! change. A replica being replaced leaves the group while its disk is still intact. Then the disk is
 //! formatted, and the new replica joins as a learner and becomes a voter once it has caught up. Other changes
 //! wait for this until a timeout. After that they proceed, except for replacing a voter that still responds.
+//!
+//! # Limits
+//!
+//! A voter is removed only if a majority of the rest responds. A learner delays other membership changes by at most
+//! 10 s plus twice `election_ticks` under one leader.
 
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::{MemberChange, PeerId, Status};

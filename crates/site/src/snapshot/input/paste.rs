@@ -1,4 +1,12 @@
 //! Recognizes what surrounds Slurm's output in text that was copied from a terminal.
+//!
+//! # What a paste may contain
+//!
+//! Other output and remarks between the tables are skipped. After a command such as `squeue | grep ann`, rows in
+//! the default format need no header. Columns can be aligned with spaces, tabs or both.
+//!
+//! If a skipped line looks like a pending or running job, the headline quotes it. It says that no jobs are pending
+//! only if the files have a queue and all of it was read.
 
 use std::borrow::Cow;
 
