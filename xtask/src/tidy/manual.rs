@@ -12,7 +12,7 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/cluster/", 8_166),
     ("docs/models/", 6_995),
     ("docs/reference/", 9_223),
-    ("docs/evidence/", 7_900),
+    ("docs/evidence/", 7_073),
 ];
 
 /// How the first and last lines of examples and generated tables begin.

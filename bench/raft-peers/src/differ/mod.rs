@@ -11,6 +11,12 @@
 //!
 //! `--batch` shows a bug in the crate's `batch_append` option: entries to resend are added to an empty append with a
 //! later index, which the follower rejects.
+//!
+//! # What is compared
+//!
+//! A seed generates 3 or 5 replicas and 5 to 39 steps: commands, elections, transfers, reads, partitions, crashes
+//! and restarts. Messages are dropped, delayed and duplicated. After each step and a final heal, every replica must
+//! match in role, term, vote, leader, commit index, log, applied entries and answered reads.
 
 mod cluster;
 mod core;

@@ -1,4 +1,23 @@
 //! Infers two things that a trace doesn't record: when the whole cluster stopped, and how long jobs were held.
+//!
+//! # Method
+//!
+//! Calibration adds two things to a replay:
+//!
+//! - **Outages.** A stretch of at least an hour in which jobs were pending, but at most 5% of the cluster was in
+//!   use, becomes a maintenance reservation. Downtime that you supplied isn't inferred again.
+//! - **Holds.** A job was held if it stayed pending while it would have fit for its whole time limit plus an hour.
+//!   Jobs are grouped by size (up to 1/32 of the cluster, up to 1/4, larger) and by time limit (up to 1 h, up to 6
+//!   h, longer). Each job gets the hold of a different job in its group, and that time counts as waiting. Giving a
+//!   job its own hold would only repeat its recorded start, and predict nothing.
+//!
+//! Calibration isn't used in these cases, and the output says why:
+//!
+//! - The plain replay's mean wait is already within 5% of the record. A log that Switchyard produced is therefore
+//!   left unchanged if you replay it with the same policy and cluster.
+//! - It would make the fit worse.
+//! - One of the policies would ignore it. Kubernetes has no reservations, so none of its schedulers model the
+//!   outages, and the per-pod policies don't model holds either.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Compares a replay with the waits that its trace recorded, and calibrates it.
 //!
 //! A [`History`] holds what a trace recorded. [`History::check`] puts a replay's [`Waits`] next to it, and [`History::verify`]
-//! decides whether the replay fits better with a [`Calibration`]. docs/evidence/predictions.md describes the method.
+//! decides whether the replay fits better with a [`Calibration`]. docs/evidence/predictions.md has the results.
 
 mod calibration;
 mod ceilings;

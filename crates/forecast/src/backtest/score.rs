@@ -1,4 +1,17 @@
 //! How close guesses came to the real starts.
+//!
+//! # What is scored
+//!
+//! The *naive guess* is that a job waits as long as the median of the last 100 jobs that started, and no longer
+//! than the longest of them. Its range runs from the 10th to the 90th percentile of their waits. It is never
+//! earlier than the moment itself.
+//!
+//! A job counts once for each moment at which it is pending, so long waits weigh more. Both scores cover only the
+//! jobs for which the forecast gave a time. It gives none if the job can't start on the simulated cluster, lies
+//! beyond the end of the forecast, or has been pending for five minutes although it could start immediately.
+//!
+//! In JSON, `forecast` and `naive` each have the fields of a score, and `with_range` counts the jobs that have a
+//! range.
 
 use serde::Serialize;
 use switchyard_model::{JobId, SharedSort, SimTime};

@@ -3,6 +3,14 @@
 //! A run has two phases. In the first, faults are injected, and no invariant may be violated. In the second, a core is
 //! healed (a majority of the replicas, the nodes and the login host) while the other replicas stay broken, and all jobs
 //! must end within a time bound. A failing run is an ordinary [`Scenario`], which can be [minimized](shrink).
+//!
+//! # What the seeds cover
+//!
+//! One seed in five has silent faults and daemons. One in four has inference services, about one in seven has
+//! hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that borrow and reclaim.
+//!
+//! Some failures need several faults in order, such as isolating the leader and then reading from it after a new
+//! one is elected, so seeds also include such sequences.
 
 mod draw;
 mod fault_patterns;
