@@ -9,9 +9,9 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/open/", 4_650),
     ("docs/teach/", 9_150),
     ("docs/embed/", 9_050),
-    ("docs/cluster/", 8_166),
+    ("docs/cluster/", 9_068),
     ("docs/models/", 6_995),
-    ("docs/reference/", 9_223),
+    ("docs/reference/", 8_310),
     ("docs/evidence/", 7_073),
 ];
 
