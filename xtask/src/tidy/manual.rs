@@ -9,10 +9,10 @@ const BUDGETS: [(&str, usize); 8] = [
     ("docs/open/", 4_650),
     ("docs/teach/", 9_150),
     ("docs/embed/", 9_050),
-    ("docs/cluster/", 11_350),
-    ("docs/models/", 9_050),
-    ("docs/reference/", 12_100),
-    ("docs/evidence/", 7_900),
+    ("docs/cluster/", 9_068),
+    ("docs/models/", 6_995),
+    ("docs/reference/", 8_310),
+    ("docs/evidence/", 7_073),
 ];
 
 /// How the first and last lines of examples and generated tables begin.
