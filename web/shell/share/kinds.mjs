@@ -18,7 +18,7 @@ const CARD = { surface: 'Background' };
 export function downloadOf(attributes) {
   if (attributes.figure) return 'Readers download about 5 MB as the figure nears the screen. Figures with a list of jobs use a separate download of about 2 MB.';
   if (!('hero' in attributes)) return 'Readers download about 6 MB when they press Start.';
-  return `Readers download ${attributes.state ? 'up to 6' : 'about 3'} MB after your page has loaded.`;
+  return `Readers download ${attributes.state ? 'up to 6' : 'about 2'} MB after your page has loaded.`;
 }
 
 /** @param {string} state the fragment of the run's link @returns {Kind[]} */

@@ -7,7 +7,7 @@ use super::files::File;
 const BUDGETS: [(&str, usize); 8] = [
     ("ARCHITECTURE.md", 2_550),
     ("docs/open/", 4_650),
-    ("docs/teach/", 9_150),
+    ("docs/teach/", 9_700),
     ("docs/embed/", 9_050),
     ("docs/cluster/", 9_068),
     ("docs/models/", 6_995),

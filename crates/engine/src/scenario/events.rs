@@ -1,15 +1,4 @@
 //! The names of the kinds of events.
-//!
-//! # The kinds of events
-//!
-//! A repeating refusal appears once after each intervention, and routine retries of overtaken or lost appends are
-//! left out. `kind` is one of `intervention`, `leader_elected`, `leader_stepped_down`, `candidate_stepped_down`,
-//! `vote_refused`, `append_rejected`, `membership_changed`, `read_answered`, `disk_failed`, `log_truncated`,
-//! `disk_corrupt`, `job_accepted`, `job_started`, `job_finished`, `job_preempted`, `job_requeued`, `pods_bound`,
-//! `job_admitted`, `admission_revoked`, `eviction_loop`, `node_fenced`, `node_up`, `node_suspect`, `node_down`,
-//! `gpus_changed`, `order_committed`, `backfill_set`, `policy_set`, `queues_set`, `reclaim_set`,
-//! `accounting_silent`, `accounting_caught_up`, `submission_refused`, `daemon_finding`, `node_failed`,
-//! `node_repaired`.
 
 use switchyard_sim::Event;
 
