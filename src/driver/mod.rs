@@ -10,7 +10,7 @@ mod job_table;
 mod memory;
 mod new_run;
 mod playback;
-mod raft_by_hand;
+pub(crate) mod raft_by_hand;
 mod reading;
 mod retake;
 mod scene_update;

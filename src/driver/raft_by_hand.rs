@@ -3,6 +3,8 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::raft_by_hand::{Move, Selection, Session};
+use switchyard_actions::thing::Thing;
+use switchyard_sim::Endpoint;
 
 use super::{Notice, Simulation};
 
@@ -15,9 +17,15 @@ pub(super) fn is_open(simulation: Res<Simulation>) -> bool {
 
 /// Returns `None` for an intent that means the same as in any other scene.
 pub(super) fn carry_out(intent: &Intent, simulation: &mut Simulation) -> Option<Result<(), String>> {
-    let session = simulation.raft.as_mut()?;
+    let result = apply(intent, simulation.raft.as_mut()?)?;
+    // Otherwise the next step would replace the visitor's result before it has been read.
+    simulation.playback.playing = false;
+    Some(result)
+}
+
+pub(crate) fn apply(intent: &Intent, session: &mut Session) -> Option<Result<(), String>> {
     let selected = if let Some(Selection::Replica(peer)) = session.selection { Some(peer) } else { None };
-    let result = match intent {
+    Some(match intent {
         Intent::Raft(intent) => session.apply(intent),
         Intent::RunTo(_) => session.apply(&RaftIntent::Next),
         Intent::Undo => session.undo(),
@@ -25,6 +33,13 @@ pub(super) fn carry_out(intent: &Intent, simulation: &mut Simulation) -> Option<
         Intent::Heal | Intent::RepairAll => session.make(Move::Heal),
         Intent::PartitionNetwork | Intent::PartitionDuringWrite | Intent::CutSelected => {
             session.make(Move::Partition(selected.map_or_else(|| minority(session), |peer| 1 << peer)))
+        }
+        Intent::Kill(Thing::Replica(id)) => session.apply(&RaftIntent::Do(format!("kill:{}", id.letter()))),
+        Intent::Restart(Thing::Replica(id)) => {
+            session.apply(&RaftIntent::Do(format!("restart:{}", id.letter())))
+        }
+        Intent::Partition(hosts) if let Some(side) = letters(hosts) => {
+            session.apply(&RaftIntent::Do(format!("partition:{side}")))
         }
         Intent::KillLeader => match session.group().leader() {
             Some(leader) => session.make(Move::Kill(leader)),
@@ -45,7 +60,7 @@ pub(super) fn carry_out(intent: &Intent, simulation: &mut Simulation) -> Option<
         }
         Intent::Select(_) | Intent::OpenNode(_) | Intent::Home => {
             session.select(None);
-            return Some(Ok(()));
+            Ok(())
         }
         Intent::KillNode
         | Intent::Kill(_)
@@ -59,10 +74,12 @@ pub(super) fn carry_out(intent: &Intent, simulation: &mut Simulation) -> Option<
         | Intent::SwapBaseline
         | Intent::Frame => Err("That needs a cluster. Choose one in Scenes.".to_owned()),
         _ => return None,
-    };
-    // Otherwise the next step would replace the visitor's result before it has been read.
-    simulation.playback.playing = false;
-    Some(result)
+    })
+}
+
+/// `None` unless all the hosts are replicas.
+fn letters(hosts: &[Endpoint]) -> Option<String> {
+    hosts.iter().map(|host| if let Endpoint::Replica(id) = host { Some(id.letter()) } else { None }).collect()
 }
 
 /// The largest minority of neighbors that includes the leader, as a bit set.

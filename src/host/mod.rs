@@ -7,7 +7,7 @@ use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostS
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::Simulation;
+use crate::driver::{Simulation, raft_by_hand};
 use crate::intents::IntentMessage;
 use crate::intents::reactions::TimeJump;
 use crate::link::{self, Opener};
@@ -41,6 +41,17 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
     (!link::is_private()).then(|| simulation.world())
 }
 
+/// In Raft by hand, a command is tried on its replicas instead of the cluster.
+fn admit<'a>(line: &'a str, simulation: &Simulation) -> Result<Request<'a>, Refusal> {
+    if let Some(session) = &simulation.raft
+        && let Some(Request::Act(intent)) = Request::read(line)
+        && let Some(result) = raft_by_hand::apply(&intent, &mut session.clone())
+    {
+        return result.map(|()| Request::Act(intent)).map_err(|why| Refusal::new("refused", &why));
+    }
+    Request::admit(line, public_world(simulation))
+}
+
 fn take(
     browser: Res<Browser>,
     mut host: ResMut<Host>,
@@ -55,7 +66,7 @@ fn take(
         simulation.playback.goal = None;
         opener.cancel();
     }
-    let due = Request::admit(&line, public_world(&simulation)).and_then(|request| match request {
+    let due = admit(&line, &simulation).and_then(|request| match request {
         Request::State => Ok(Due::ThisFrame),
         Request::Act(intent) => {
             intents.write(IntentMessage(intent));

@@ -37,7 +37,7 @@ impl PriorityColumn {
     pub fn unused<'a>(self, mut policies: impl Iterator<Item = &'a Policy>) -> Option<Unused> {
         let uses_qos = |policy: &Policy| {
             weighs_qos(policy)
-                || policy.order.custom().is_some()
+                || policy.order.custom().is_some() && (policy.textbook().is_none() || policy.reads_columns())
                 || policy.preempt.is_some()
                 || policy.discipline.binds_pods()
         };

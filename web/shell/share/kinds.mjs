@@ -28,8 +28,9 @@ export function kindsFor(state) {
     { name: '3D cluster', attributes: { state }, colors: { ...JOBS, ...CARD } },
     { name: 'Hero for a front page', attributes: { hero: '' }, colors: HERO },
   ];
-  // Only the app can ask its reader for files, or show a very large cluster.
+  // Only the app can ask its reader for files, or show Raft by hand or a very large cluster.
   const keys = new URLSearchParams(state);
+  if (keys.get('scene') === 'raft') return [{ ...always[0], name: 'Raft by hand' }];
   if ([...keys.keys()].some((key) => /^(trace|incident)/.test(key)) || Number(keys.get('nodes')) > FIGURE_NODES) return always;
   return [
     ...always,

@@ -5,7 +5,10 @@ use super::{Column, JobTable, Row, Rule};
 
 /// The words that identify a heading. The first match wins.
 const HEADINGS: [(Column, &[&str]); 5] = [
-    (Arrival, &["arrival", "arrive", "arrives", "submit", "at"]),
+    (
+        Arrival,
+        &["arrival", "arrive", "arrives", "arrived", "submit", "submitted", "submission", "release", "at"],
+    ),
     (Limit, &["limit", "timelimit", "walltime"]),
     (Priority, &["priority", "prio"]),
     (Nodes, &["nodes", "size"]),
@@ -36,6 +39,7 @@ impl JobTable {
         let columns = match header {
             Some(header) if separator.is_some() => header.into_iter().map(column_named).collect(),
             Some(words) => columns_in_words(&words, &lines[0])?,
+None if is_numbered(&lines) => return Err("the first column could be IDs or arrivals, so add a row of headings, such as ID, Arrival and Burst".to_owned()),
             None => self.guess_columns(&lines[0]),
         };
         if !columns.contains(&Some(Runtime)) {
@@ -78,6 +82,12 @@ fn cells(line: &str, separator: Option<char>) -> Vec<&str> {
         }
         None => line.split_whitespace().collect(),
     }
+}
+
+/// Whether the rows start with 1, 2, 3 and so on, and would still describe jobs without that.
+fn is_numbered(lines: &[Vec<&str>]) -> bool {
+    lines.len() > 1
+        && lines.iter().zip(1u32..).all(|(line, number)| line.len() > 1 && line[0].parse() == Ok(number))
 }
 
 fn is_number(cell: &str) -> bool {

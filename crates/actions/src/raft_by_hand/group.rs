@@ -7,7 +7,7 @@ use switchyard_raft::{
     Config, Decision, Entry, HardState, Index, Message, Payload, PeerId, RawNode, Restored, Role, Rule,
     Rules, StepError, Term,
 };
-use switchyard_sim::RaftChecker;
+use switchyard_sim::{Invariant, RaftChecker, Violation};
 
 use super::logs::{Logs, MOST_ENTRIES};
 use super::moves::{Move, Slot};
@@ -66,6 +66,8 @@ impl Member {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Report {
     pub(super) decisions: Vec<Decision>,
+    /// The worst one, if there were any.
+    pub(super) violation: Option<Violation>,
     pub(super) error: Option<StepError>,
     /// The replica whose timer fired.
     pub(super) fired: PeerId,
@@ -79,8 +81,19 @@ pub struct Group {
     /// Oldest first.
     pub in_flight: Vec<Message>,
     pub checker: RaftChecker,
+    worst: Option<Violation>,
     broken: Rules,
     pub(super) report: Report,
+}
+
+/// Harm comes before the broken rule that leads to it.
+const fn rank(violation: &Violation) -> u8 {
+    match violation.invariant {
+        Invariant::CommittedStays => 0,
+        Invariant::LeaderCompleteness => 1,
+        Invariant::ElectionSafety => 2,
+        _ => 3,
+    }
 }
 
 impl Group {
@@ -105,6 +118,7 @@ impl Group {
             in_flight: Vec::new(),
             checker: RaftChecker::new(logs.rows().len() as u32),
             broken: Rules::NONE.with(Rule::PreVote).with(Rule::LeaderStickiness).with(Rule::CheckQuorum),
+            worst: None,
             report: Report::default(),
         };
         group.peers().for_each(|peer| group.start(peer));
@@ -128,6 +142,11 @@ impl Group {
         self.peers()
             .filter(|peer| self.member(*peer).role() == Some(Role::Leader))
             .max_by_key(|peer| self.member(*peer).term())
+    }
+
+    /// The violation that matters most so far.
+    pub const fn worst_violation(&self) -> Option<&Violation> {
+        self.worst.as_ref()
     }
 
     pub const fn enforces(&self, rule: Rule) -> bool {
@@ -167,6 +186,8 @@ impl Group {
     pub fn after(&self, step: Move) -> Result<Group, String> {
         let mut next = Group { report: Report::default(), ..self.clone() };
         next.apply(step)?;
+        next.report.violation = next.checker.take_violations().into_iter().min_by_key(rank);
+        next.worst = next.worst.into_iter().chain(next.report.violation.clone()).min_by_key(rank);
         if next.in_flight.len() > MOST_IN_FLIGHT.max(self.in_flight.len())
             && !matches!(step, Move::Deliver(_))
         {
@@ -181,8 +202,9 @@ impl Group {
         match step {
             Move::TimeOut(peer) => {
                 let node = self.running(peer)?;
-                node.campaign();
-                while node.role() == Role::Leader && !node.has_ready() {
+                // Its clock has to advance too, or it would still stick to its leader.
+                let role = node.role();
+                while node.role() == role && !node.has_ready() {
                     node.tick();
                 }
                 self.report.fired = peer;

@@ -157,19 +157,29 @@ impl Session {
         Ok(())
     }
 
-    pub const fn can_undo(&self) -> bool {
-        !self.earlier.is_empty() || !self.script.moves.is_empty()
+    /// After opening a link, its moves can be undone too, but not those that set up an example.
+    pub fn can_undo(&self) -> bool {
+        !self.earlier.is_empty()
+            || self.script.position > self.script.chapters().first().map_or(0, |(moves, _)| moves.len())
     }
 
     /// # Errors
     /// When there is nothing to undo.
     pub fn undo(&mut self) -> Result<(), String> {
-        if let Some(script) = self.earlier.pop().flatten() {
-            return self.load(script);
+        if !self.can_undo() {
+            return Err("There is nothing to undo.".to_owned());
         }
-        let mut script = self.script.clone();
-        script.moves.pop().ok_or("There is nothing to undo.")?;
-        self.load(Script { position: script.moves.len(), ..script })
+        // After a rewind, the last action is out of view, so this goes further back and keeps the later moves.
+        if self.script.position < self.script.moves.len() && self.script.position > 0 {
+            self.back();
+            return Ok(());
+        }
+        let script = self.earlier.pop().flatten().unwrap_or_else(|| {
+            let mut script = self.script.clone();
+            script.moves.pop();
+            Script { position: script.position.min(script.moves.len()), ..script }
+        });
+        self.load(script)
     }
 
     /// Returns to the logs or the example that it started with.

@@ -116,6 +116,18 @@ fn each_refusal_and_step_down_has_its_reason() {
 }
 
 #[test]
+fn with_pre_vote_a_majority_that_has_timed_out_replaces_a_dead_leader() {
+    let session = fresh("on:pre_vote timeout:A deliver kill:A timeout:B timeout:C drop timeout:D deliver");
+    assert_eq!(session.group().leader(), Some(3));
+}
+
+#[test]
+fn every_violation_is_reported() {
+    let session = fresh(&format!("timeout:A deliver off:commit_majority{}", " request:A".repeat(8)));
+    assert!(session.outcomes()[3..].iter().all(|outcome| outcome.is_violation));
+}
+
+#[test]
 fn a_late_win_in_an_old_term_is_no_violation() {
     let votes_wait = "timeout:A deliver:AB deliver:AC partition:A drop:AD drop:AE";
     let b_commits = "timeout:B deliver:BC deliver:BD deliver:CB deliver:DB request:B deliver:BC2 deliver:BD2 deliver:CB deliver:DB";
@@ -151,7 +163,10 @@ fn undo_brings_back_moves_that_a_restart_or_another_move_replaced() {
     session.seek(2);
     session.make(Move::Kill(0)).unwrap();
     session.undo().unwrap();
-    assert_eq!(*play(session, "next next").script(), whole);
+    session.undo().unwrap();
+    assert_eq!(session.script().position, 1);
+    assert_eq!(*play(session, "next next next").script(), whole);
+    assert!(!example("figure-8").can_undo());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Says what a move does, from the group before it and after it. A preview uses the same words in the future tense.
 
 use switchyard_raft::{AppendOutcome, Body, DecisionKind, Message, PeerId, Role, Status, StepError};
-use switchyard_sim::{Invariant, Violation};
+use switchyard_sim::Violation;
 
 use super::group::Group;
 use super::moves::{Move, letters};
@@ -39,7 +39,7 @@ impl Outcome {
         if after.report.unreached != 0 && step != Move::DeliverAll {
             body += &format!(" Messages can't reach {}.", listed(after.report.unreached));
         }
-        let violation = worst(&after.checker.violations()[before.checker.violations().len()..]);
+        let violation = &after.report.violation;
         if let Some(Violation { invariant, seen, .. }) = violation {
             body = format!("{}.", capitalised(seen));
             title = if is_preview {
@@ -57,21 +57,6 @@ impl Outcome {
             is_violation: violation.is_some(),
         }
     }
-}
-
-impl Group {
-    /// The violation that matters most so far.
-    pub fn worst_violation(&self) -> Option<&Violation> {
-        worst(self.checker.violations())
-    }
-}
-
-fn worst(violations: &[Violation]) -> Option<&Violation> {
-    let ranking = [Invariant::CommittedStays, Invariant::LeaderCompleteness, Invariant::ElectionSafety];
-    ranking
-        .into_iter()
-        .find_map(|invariant| violations.iter().find(|violation| violation.invariant == invariant))
-        .or(violations.first())
 }
 
 fn listed(set: u8) -> String {

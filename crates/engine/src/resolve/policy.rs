@@ -87,6 +87,11 @@ pub(super) fn textbook_note(policy: &Policy, workload: &Workload) -> Option<&'st
         {
             Some("The jobs have no priority column, so they run in order of arrival.")
         }
+        policy @ Textbook::Priority { .. } if policy.column(workload.input_table().names()).is_none() => {
+            Some(
+                "These jobs are ranked by QOS factor, where higher is more important. The lowest runs first unless you set --param first=highest.",
+            )
+        }
         _ => None,
     }
 }

@@ -53,8 +53,8 @@ impl RaftChecker {
         self.consensus.committed()
     }
 
-    /// The first few violations of each invariant, oldest first.
-    pub fn violations(&self) -> &[Violation] {
-        &self.findings.violations
+    /// The first few violations of each invariant since the last call, oldest first.
+    pub fn take_violations(&mut self) -> Vec<Violation> {
+        std::mem::take(&mut self.findings.violations)
     }
 }

@@ -64,7 +64,8 @@ impl<'a> Request<'a> {
         }
     }
 
-    fn read(line: &'a str) -> Option<Self> {
+    /// The same without any check.
+    pub fn read(line: &'a str) -> Option<Self> {
         match line.split_once(' ').unwrap_or((line, "")) {
             ("state", _) => Some(Self::State),
             ("seek", micros) => Some(Self::Seek(SimTime::from_micros(micros.parse().ok()?))),

@@ -104,7 +104,9 @@ impl RaftStage {
                 == (Some(Role::Candidate), member.term())
         };
         let vote = match member.node.as_ref().map(switchyard_raft::RawNode::status) {
-            Some(status) if status.granted == [peer] => Some("Voted for itself".to_owned()),
+            Some(status) if status.granted == [peer] && status.role == Role::Candidate => {
+                Some("Voted for itself".to_owned())
+            }
             Some(status) if !status.granted.is_empty() => Some(format!(
                 "{} from {}",
                 if status.role == Role::Candidate { "Votes" } else { "Pre-votes" },
