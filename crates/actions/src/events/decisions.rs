@@ -32,12 +32,11 @@ pub const fn kind(decision: &Decision) -> &'static str {
 /// What the replica did and why, starting with its letter.
 pub fn sentence(decision: &Decision) -> String {
     let what = match decision.kind {
-        DecisionKind::RefusedVote { candidate, term, is_pre_vote } => {
-            format!(
-                "refused {} its {}vote for term {term}",
-                letter(candidate),
-                if is_pre_vote { "pre-" } else { "" }
-            )
+        DecisionKind::RefusedVote { candidate, term, is_pre_vote: true } => {
+            format!("rejected {}'s pre-vote request for term {term}", letter(candidate))
+        }
+        DecisionKind::RefusedVote { candidate, term, .. } => {
+            format!("refused to vote for {} in term {term}", letter(candidate))
         }
         DecisionKind::RejectedAppend { leader } => format!("rejected an append from {}", letter(leader)),
         DecisionKind::SteppedDown { role: Role::Leader, term } => {
@@ -92,13 +91,13 @@ pub fn reason(decision: &Decision) -> String {
             )
         }
         DecisionReason::MissingEntry(index) => {
-            format!("The append continues after entry {index}, which {by} doesn't have.")
+            format!("{by} doesn't have entry {index}, which comes just before the new entries.")
         }
         DecisionReason::ConflictingEntry { index, ours, theirs } => {
             format!("Entry {index} has term {theirs} on {other}, but term {ours} on {by}.")
         }
         DecisionReason::HigherTerm(term) => format!("{by} sees that term {term} has begun."),
-        DecisionReason::LostElection => "Too many replicas have refused their votes.".to_owned(),
+        DecisionReason::LostElection => format!("Too many replicas refused to vote for {by}."),
         DecisionReason::LostQuorum => format!("{by} hasn't heard from a majority for an election timeout."),
         DecisionReason::DiskStalled => format!("{by}'s disk has stalled."),
         DecisionReason::Removed => format!("{by} is no longer a voter."),

@@ -69,7 +69,7 @@ const FIGURE_8_C: Chapter = chapter(
 const FIGURE_8_D: Chapter = chapter(
     "kill:A restart:E timeout:E deliver timeout:E deliver restart:A timeout:E deliver",
     "(d) E wins term 5 and overwrites entry 2 everywhere.",
-    "While A was down, E's term 3 beat every other log. No committed entry was lost.",
+    "A was down, and E's log was more up to date than the others. No committed entry was lost.",
 );
 
 pub static EXAMPLES: [Example; 6] = [

@@ -36,7 +36,7 @@ impl Logs {
     pub fn read(text: &str) -> Result<Self, String> {
         let lines: Vec<&str> = text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty()).collect();
         if !REPLICAS.contains(&lines.len()) {
-            return Err(format!("Type 3 to 7 logs, one on each line. There are {} now.", lines.len()));
+            return Err(format!("Type 3 to 7 logs, one on each line. You typed {}.", lines.len()));
         }
         let mut rows: Vec<Vec<Term>> = Vec::new();
         for (line, name) in lines.into_iter().zip('A'..) {

@@ -103,7 +103,7 @@ fn each_refusal_and_step_down_has_its_reason() {
         ("timeout:B timeout:A deliver:AB", "from term 1, and B is already in term 2"),
         (
             "request:A deliver:AB drop timeout:B deliver:BC deliver:BD deliver:CB deliver:DB deliver:BC",
-            "after entry 1, which C doesn't have",
+            "C doesn't have entry 1",
         ),
         ("timeout:B deliver:BA", "A sees that term 2 has begun. A steps down."),
         ("on:pre_vote timeout:B deliver:BC", "C heard from leader A"),

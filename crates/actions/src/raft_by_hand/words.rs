@@ -192,11 +192,11 @@ impl Change<'_> {
             ),
             Some(leader) => (
                 format!("{name} redirects you to {}", letter(leader)),
-                "Only a leader appends jobs.".to_owned(),
+                "Only a leader can append jobs.".to_owned(),
             ),
             None => (
                 format!("{name} turns your job away"),
-                "Only a leader appends jobs, and it knows of none.".to_owned(),
+                format!("Only a leader can append jobs, and {name} doesn't know of one."),
             ),
         }
     }
@@ -241,7 +241,7 @@ impl Change<'_> {
             [] => String::new(),
             [only] => sentence(only),
             [first, rest @ ..] => {
-                format!("{} Details has {}.", sentence(first), counted(rest.len() as u64, "more reason"))
+                format!("{} See Details for {}.", sentence(first), counted(rest.len() as u64, "more reason"))
             }
         };
         (title.unwrap_or_else(|| "No more messages are in flight".to_owned()), body)
@@ -285,7 +285,7 @@ impl Change<'_> {
             }
             (Body::PreVote { .. }, _) => (
                 format!("{} that it would vote for {from}", self.does(peer, "say")),
-                "This is no promise, and changes no term.".to_owned(),
+                "A pre-vote isn't binding, and doesn't change any replica's term.".to_owned(),
             ),
             (Body::Vote { .. }, _) => (
                 format!("{} for {from}", self.does(peer, "vote")),
@@ -308,7 +308,7 @@ impl Change<'_> {
         let (peer, from) = (message.to, letter(message.from));
         let (before, after) = (self.before.member(peer), self.after.member(peer));
         let (kept, length) = (before.shared_with(after) as u64, after.disk.entries.len() as u64);
-        let commit = self.commit(peer).map(|commit| format!("Going by leaderCommit, {commit}."));
+        let commit = self.commit(peer).map(|commit| format!("Based on leaderCommit, {commit}."));
         if let Some(title) = self.erasure(peer) {
             (
                 title,
@@ -382,7 +382,7 @@ impl Change<'_> {
                 Some(term)
                     if *term < after.term && self.after.enforces(switchyard_raft::Rule::OwnTermCommits) =>
                 {
-                    "That entry is from an earlier term, so no number of copies commits it."
+                    "That entry is from an earlier term, so the leader can't commit it by counting replicas."
                 }
                 _ => "Too few replicas have confirmed that entry to commit it.",
             };

@@ -153,7 +153,7 @@ fn events_say_why_a_stale_candidate_gets_no_vote() {
         interventions,
         &["--events", "--until", "40"],
     );
-    let refusal = "Replica B refused C its pre-vote for term 2. C's log is behind";
+    let refusal = "Replica B rejected C's pre-vote request for term 2. C's log is behind";
     assert_eq!(said.out.matches(refusal).count(), 1, "{}", said.out);
 }
 

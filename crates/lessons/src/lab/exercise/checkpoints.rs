@@ -187,17 +187,17 @@ impl Problem for Checkpoints {
         picture.verdict = if self.wins(answer) {
             (
                 format!("On average, {useful} of the time is useful work."),
-                "Neither checkpoints nor lost work take much more time than they must.",
+                "This interval balances the time spent on checkpoints against lost work.",
             )
         } else if interval < self.best {
             (
                 format!("On average, checkpoints take {writing} of the time."),
-                "Little work is lost, but saving it costs too much. The long-run average counts, so luck doesn't decide.",
+                "Little work is lost, but saving it costs too much. You are scored on the long-run average.",
             )
         } else {
             (
                 format!("On average, lost work takes {lost} of the time."),
-                "Each failure erases the work since the last checkpoint. The long-run average counts, so luck doesn't decide.",
+                "Each failure erases the work since the last checkpoint. You are scored on the long-run average.",
             )
         };
         Ok(picture)

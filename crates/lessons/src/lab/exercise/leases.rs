@@ -163,7 +163,7 @@ impl Problem for Leases {
         } else if interrupted.is_some() {
             (
                 "A short glitch killed a healthy job.",
-                "At first, a glitch looks just like a long cut. How long should the node hold on?",
+                "At first, a glitch looks just like a long partition. How long should the node wait?",
             )
         } else if restarted > self.restart_by {
             (
