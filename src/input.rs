@@ -7,7 +7,7 @@ use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
 use switchyard_actions::intent::{Intent, MenuPlace, PresentIntent};
-use switchyard_actions::keymap::{Key, intent_of};
+use switchyard_actions::keymap::{Key, intent_of, key_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
@@ -86,7 +86,7 @@ fn read_keys(
     mut intents: MessageWriter<IntentMessage>,
 ) {
     for input in keyboard.read() {
-        if !input.state.is_pressed() || input.repeat || held.any_pressed(OTHERS) {
+        if !input.state.is_pressed() || input.repeat {
             continue;
         }
         let key = match &input.logical_key {
@@ -98,6 +98,16 @@ fn read_keys(
                 written => written.chars().next().map(|c| Key::Char(c.to_ascii_lowercase())),
             },
             _ => None,
+        };
+        let key = match key {
+            _ if !held.any_pressed(OTHERS) => key,
+            // Ctrl + Z undoes, as U does.
+            Some(Key::Char('z'))
+                if !held.any_pressed([KeyCode::AltLeft, KeyCode::ShiftLeft, KeyCode::ShiftRight]) =>
+            {
+                key_of(&Intent::Undo)
+            }
+            _ => continue,
         };
         if page.0.is_blank {
             intents.write(IntentMessage(Intent::Present(PresentIntent::ToggleBlank)));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{EXAMPLES, JobTable, TableIntent};
+use switchyard_actions::job_table::{EXAMPLES, JobTable, Rule, TableIntent};
 use switchyard_actions::words::capitalised;
 use switchyard_actions::words::{counted, listed};
 use switchyard_model::SimTime;
@@ -35,10 +35,10 @@ impl Simulation {
             Intent::JobTable(_) => true,
             // An action on the cluster is undone first.
             Intent::Undo if !self.world().interventions().is_empty() => false,
-            Intent::Undo | Intent::EditSetting { .. } | Intent::SameStartAgain => {
+            Intent::Undo | Intent::EditSetting { .. } | Intent::SameStartAgain | Intent::ToggleBackfill => {
                 JobTable::of(&self.source).is_some()
             }
-            _ => false,
+            _ => is_fault_key(intent) && JobTable::of(&self.source).is_some(),
         }
     }
 
@@ -57,6 +57,14 @@ impl Simulation {
         self.table_edits = edits;
         result.unwrap_or_else(Some).map(|clause| Notice(format!("{}.", capitalised(&clause))))
     }
+}
+
+/// A fault would replace the table with the ordinary cluster, which one stray key must not do.
+const fn is_fault_key(intent: &Intent) -> bool {
+    matches!(
+        intent,
+        Intent::KillNode | Intent::KillLeader | Intent::KillOrRestartSelected | Intent::PartitionDuringWrite
+    )
 }
 
 struct Editor<'a> {
@@ -80,7 +88,23 @@ impl Editor<'_> {
                 self.show(&table, at)?;
             }
             Intent::SameStartAgain => self.show(&table, SimTime::ZERO)?,
-            Intent::EditSetting { key, value } => self.change(&table.with(key, value)?, self.now)?,
+            Intent::EditSetting { key, value } => {
+                let edited = table.with(key, value)?;
+                self.change(&edited, self.now)?;
+                if self.table.rows.iter().any(|row| row.nodes > edited.nodes) {
+                    return Ok(Some(format!(
+                        "jobs that no longer fit now ask for {}",
+                        counted(edited.nodes.into(), "node")
+                    )));
+                }
+            }
+            Intent::ToggleBackfill => self.change(
+                &table.under(if table.rule == Rule::Backfill { Rule::Fcfs } else { Rule::Backfill }),
+                self.now,
+            )?,
+            _ if is_fault_key(intent) => {
+                return Err("this scene has no failures. Choose another one in Scenes".to_owned());
+            }
             Intent::JobTable(TableIntent::Add) => self.change(&table.with_another_job()?, self.now)?,
             Intent::JobTable(TableIntent::Remove(row)) => self.change(&table.without(*row)?, self.now)?,
             Intent::JobTable(TableIntent::Example(index)) => {

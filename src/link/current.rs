@@ -91,7 +91,8 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
 pub(crate) fn share_table(browser: &Browser, table: &JobTable) -> Result<(), String> {
     let origin = Origin { base: Base::LabFile(Arc::new(Lab::of_table(table)?)), ..default() };
     let about = "The link asks students to schedule these jobs themselves, on the board of the Backfill lab. It numbers the jobs \
-        in order of arrival, uses exact time limits, and has no preemption.";
+        in order of arrival, uses exact time limits, and has no preemption. To set an exercise on another policy, such as round robin, \
+        turn on Hide answers and choose Share instead.";
     share(browser, &Link { origin, questions: true, ..default() }, about, "");
     Ok(())
 }

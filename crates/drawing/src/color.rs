@@ -99,12 +99,13 @@ impl Color {
         }
     }
 
-    /// The name and the values. Outside the page, accounts use the series colors.
+    /// The name and the values.
     const fn css(self) -> (&'static str, Themed) {
         match self {
             Color::Ink => ("ink", palette::INK),
             Color::Muted => ("muted", palette::MUTED),
-            Color::Surface | Color::OnAccount(_) => ("surface", palette::SURFACE),
+            Color::OnAccount(_) => Color::OnTerm.css(),
+            Color::Surface => ("surface", palette::SURFACE),
             Color::OnTerm => ("on-term", palette::ON_TERM),
             Color::Yours => ("yours", palette::YOURS),
             Color::Running => ("running", palette::RUNNING),
@@ -117,7 +118,13 @@ impl Color {
             Color::Good => SERIES[2],
             Color::Warning => SERIES[1],
             Color::Series(index) => SERIES[index % Color::SERIES],
-            Color::Account(number) => SERIES[number as usize % Color::SERIES],
+            Color::Account(number) => {
+                let index = number as usize % palette::ACCOUNTS.len();
+                (
+                    ["a0", "a1", "a2", "a3", "a4", "a5", "a6", "a7"][index],
+                    themed(palette::ACCOUNTS[index], palette::ACCOUNTS[index]),
+                )
+            }
             Color::Term(term) => {
                 let index = (term.saturating_sub(1) % Color::TERMS) as usize;
                 (["t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8", "t9"][index], palette::TERMS[index])

@@ -51,6 +51,11 @@ pub(crate) fn help_ui(ctx: &Context, view: &LegendView) {
         .show(ctx, vec![group("div.scroller", columns).set("tabindex", 0)]);
 }
 
+pub(crate) fn raft_help_ui(ctx: &Context) {
+    Dialog::new("raft help", "Shortcuts", Intent::ToggleHelp)
+        .show(ctx, vec![keys(crate::raft_by_hand::KEYS.into_iter())]);
+}
+
 fn keys<'a>(rows: impl Iterator<Item = (impl Into<String>, &'a str)>) -> Element {
     group("dl", rows.flat_map(|(key, words)| [text("dt", key), text("dd.muted", words)]))
 }

@@ -35,7 +35,7 @@ use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::header::{header_ui, navigation_rect, scene_name};
-use crate::help::help_ui;
+use crate::help::{help_ui, raft_help_ui};
 use crate::html::measured_height;
 use crate::import::import_ui;
 use crate::incident::IncidentUi;
@@ -365,7 +365,9 @@ impl PageUi {
 
 /// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
-    if view.state.help {
+    if view.state.help && view.scene.raft.is_some() {
+        raft_help_ui(ctx);
+    } else if view.state.help {
         help_ui(ctx, &view.legend);
     }
     if let Some(import) = &view.import {

@@ -2,7 +2,7 @@
 
 use egui::{Context, Frame, Rect, Ui, vec2};
 use switchyard_actions::intent::{Intent, RaftIntent};
-use switchyard_actions::raft_by_hand::{Logs, Move, Selection};
+use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::StripChart;
 use switchyard_view::scenes::raft::{Card, RaftStage, Target};
@@ -13,7 +13,7 @@ use crate::page::area;
 use crate::ui_colours::UiColours;
 
 /// Narrower than this, the messages are listed below the logs.
-const NARROW: f32 = 640.0;
+const NARROW: f32 = 560.0;
 /// From this width on, the leading number has a column.
 const WIDE: f32 = 1_000.0;
 const LOGS: &str = "Logs";
@@ -49,7 +49,8 @@ pub(crate) fn stage_area(
             (is_wide || is_narrow && is_interactive).then(|| column(stage, is_interactive))
         });
         let content = group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
-            .set("--replicas", stage.group.members.len());
+            .set("--replicas", stage.group.members.len())
+            .set("data-focus-group", "raft");
         // The timeline reaches into the bottom of the room.
         html::show(ui, "raft", room.with_max_y(room.bottom() - 9.0), content);
     });
@@ -147,18 +148,17 @@ fn selection(ui: &Ui, card: Card) -> Element {
             .sends(&step.intent())
     });
     let links = (!card.links.is_empty()).then(|| field("Cut the link to", group("dd.links", links)));
-    let heading = group("div", [text("h3", &card.title), text("p.muted", card.subtitle)]);
-    let parts = [
-        heading,
-        group("dl", fields).with(entries).with(links),
-        group("div.moves", card.buttons.into_iter().map(move_button)),
-    ];
+    // Selecting something with the keyboard moves the focus to its first button.
+    let subject = if card.links.is_empty() { &card.subtitle } else { &card.title };
+    let buttons = card.buttons.into_iter().map(|button| move_button(button).set("data-takes-focus", subject));
+    let heading = group("div", [text("h3", &card.title), text("p.muted", &card.subtitle)]);
+    let parts = [heading, group("dl", fields).with(entries).with(links), group("div.moves", buttons)];
     group("div.selection", parts).set("role", "group").set("aria-label", "Selection")
 }
 
 fn column(stage: &RaftStage, has_link: bool) -> Element {
     let note = match stage.group.worst_violation() {
-        Some(violation) => text("p.violation", format!("{}.", violation.invariant.violation()))
+        Some(violation) => text("p.violation", format!("{}.", violation_title(violation.invariant)))
             .set("title", capitalised(&violation.seen)),
         None => text("p.muted", stage.next_commit()),
     };
@@ -204,6 +204,19 @@ fn history(stage: &RaftStage) -> Element {
     )
     .with(steps)
 }
+
+/// For the help dialog.
+pub(crate) const KEYS: [(&str, &str); 9] = [
+    ("M", "Next message, timer or step"),
+    ("Space", "Play or pause"),
+    ("U, Ctrl + Z", "Undo"),
+    ("Tab, Enter", "Select a replica or a message, and use its buttons"),
+    ("K, X", "Kill the leader, or kill or restart the selected replica"),
+    ("P, H", "Partition or heal the network"),
+    ("D", "List the steps and their reasons"),
+    ("R", "Start over"),
+    ("Z", "Start or stop presenting"),
+];
 
 fn editor_ui(ctx: &Context, initial: &str) {
     let typed = html::value(ctx, LOGS).unwrap_or_else(|| initial.to_owned());

@@ -169,8 +169,10 @@ fn a_cell_is_one_change_and_an_invalid_one_is_none() {
     assert_eq!((visit.scene().table.unwrap().solved.table.rows[1].nodes, &*wait_of_d(&visit)), (4, "0"));
 
     visit.go_to(1_680.0);
+    visit.press(Intent::KillNode);
+    assert!(visit.scene().table.is_some());
     // The claims about faults only know jobs by number, so this frame isn't checked.
-    visit.app.act([Intent::KillNode]);
+    visit.app.act([Intent::Kill(switchyard_actions::thing::Thing::Node(switchyard_model::NodeId(0)))]);
     assert!(visit.scene().table.is_none());
     visit.press(Intent::Undo);
     assert_eq!(wait_of_d(&visit), "0");

@@ -50,7 +50,11 @@ None if is_numbered(&lines) => return Err("the first column could be IDs or arri
             // In this order, a runtime can't overwrite a limit.
             for column in Column::ALL {
                 if let Some(place) = columns.iter().position(|found| *found == Some(column)) {
-                    self.rows[index].set(index, column, line.get(place).unwrap_or(&""))?;
+                    let advice =
+                        if has_header { "" } else { ". If the columns were misread, add a row of headings" };
+                    self.rows[index]
+                        .set(index, column, line.get(place).unwrap_or(&""))
+                        .map_err(|why| why + advice)?;
                 }
             }
         }

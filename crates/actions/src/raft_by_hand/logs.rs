@@ -34,10 +34,14 @@ impl Logs {
     /// # Errors
     /// A sentence that names the typo, the limit or the invariant.
     pub fn read(text: &str) -> Result<Self, String> {
-        let lines: Vec<&str> = text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty()).collect();
+        let mut lines: Vec<&str> =
+            text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty()).collect();
         if !REPLICAS.contains(&lines.len()) {
             return Err(format!("Type 3 to 7 logs, one on each line. You typed {}.", lines.len()));
         }
+        // Names decide the order if every replica has one.
+        let by_name = (0..lines.len()).map(|place| lines.iter().copied().find(|line| is_named(line, place)));
+        lines = by_name.collect::<Option<_>>().unwrap_or(lines);
         let mut rows: Vec<Vec<Term>> = Vec::new();
         for (line, name) in lines.into_iter().zip('A'..) {
             let row = read_row(line, name)?;
@@ -73,6 +77,12 @@ impl Logs {
 
 fn joined(terms: &[Term], separator: &str) -> String {
     terms.iter().map(Term::to_string).collect::<Vec<_>>().join(separator)
+}
+
+/// Whether the line starts with a name for this replica, such as `B` or `S2` for the second.
+fn is_named(line: &str, place: usize) -> bool {
+    let name = line.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default();
+    [letter(place as u64).to_string(), format!("S{}", place + 1)].contains(&name.to_ascii_uppercase())
 }
 
 fn read_row(line: &str, name: char) -> Result<Vec<Term>, String> {

@@ -19,7 +19,7 @@ pub use self::group::{Group, Member};
 pub use self::logs::{Logs, REPLICAS};
 pub use self::moves::{Move, RULES, Slot};
 pub use self::session::{Script, Session};
-pub use self::words::{Outcome, message_name};
+pub use self::words::{Outcome, message_name, violation_title};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -138,9 +138,13 @@ fn a_late_win_in_an_old_term_is_no_violation() {
 
 #[test]
 fn typed_logs_are_read_however_they_are_spelled_or_refused_with_a_rule() {
-    for text in
-        ["1 1 2\n1\n-", "S1: [1, 1, 2]\r\nS2: [1]\r\nS3: []\r\n", "(a)\t1\t1\t2\n\n(b) 1\n(c)", "1,1,2; 1; 0"]
-    {
+    for text in [
+        "1 1 2\n1\n-",
+        "S1: [1, 1, 2]\r\nS2: [1]\r\nS3: []\r\n",
+        "(a)\t1\t1\t2\n\n(b) 1\n(c)",
+        "1,1,2; 1; 0",
+        "C:\nA: 1 1 2\nB: 1",
+    ] {
         assert_eq!(Logs::read(text).unwrap().to_link(), "1.1.2,1,0", "{text}");
     }
     for (text, rule) in [

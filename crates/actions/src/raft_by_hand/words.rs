@@ -1,9 +1,11 @@
 //! Says what a move does, from the group before it and after it. A preview uses the same words in the future tense.
 
-use switchyard_raft::{AppendOutcome, Body, DecisionKind, Message, PeerId, Role, Status, StepError};
-use switchyard_sim::Violation;
+use switchyard_raft::{
+    AppendOutcome, Body, Decision, DecisionKind, DecisionReason, Message, PeerId, Role, Status, StepError,
+};
+use switchyard_sim::{Invariant, Violation};
 
-use super::group::Group;
+use super::group::{Group, Member};
 use super::moves::{Move, letters};
 use crate::events::decisions::{letter, reason, sentence};
 use crate::words::{capitalised, counted};
@@ -37,7 +39,10 @@ impl Outcome {
         let change = Change { before, after, is_preview };
         let (mut title, mut body) = change.describe(step);
         if after.report.unreached != 0 && step != Move::DeliverAll {
-            body += &format!(" Messages can't reach {}.", listed(after.report.unreached));
+            body += &format!(
+                " Its messages can't reach {}.",
+                switchyard_format::listed_up_to(8, letters(after.report.unreached), "or")
+            );
         }
         let violation = &after.report.violation;
         if let Some(Violation { invariant, seen, .. }) = violation {
@@ -45,7 +50,7 @@ impl Outcome {
             title = if is_preview {
                 "This message will break one of Raft's guarantees".to_owned()
             } else {
-                invariant.violation().to_owned()
+                violation_title(*invariant)
             };
         }
         let decisions =
@@ -57,6 +62,12 @@ impl Outcome {
             is_violation: violation.is_some(),
         }
     }
+}
+
+/// "A leader" at the start of a sentence would read as replica A.
+pub fn violation_title(invariant: Invariant) -> String {
+    let (first, rest) = invariant.violation().split_at(1);
+    format!("Unsafe: {}{rest}", first.to_ascii_lowercase())
 }
 
 fn listed(set: u8) -> String {
@@ -222,6 +233,11 @@ impl Change<'_> {
 
     fn summary(&self) -> Words {
         let Change { before, after, .. } = self;
+        let changed = |value: fn(&Member) -> u64| {
+            let peers =
+                before.peers().filter(|peer| value(before.member(*peer)) != value(after.member(*peer)));
+            peers.map(|peer| 1 << peer).reduce(|set, bit| set | bit).map(listed)
+        };
         let loss = || {
             let asked = before.peers().filter(|peer| {
                 matches!(before.member(*peer).role(), Some(Role::Candidate | Role::PreCandidate))
@@ -236,9 +252,25 @@ impl Change<'_> {
         let title = (after.peers().find_map(|peer| self.win(peer)))
             .or_else(|| self.commit(after.leader()?))
             .or_else(|| after.peers().find_map(|peer| self.erasure(peer)))
-            .or_else(loss);
+            .or_else(loss)
+            .or_else(|| {
+                Some(format!("New entries reach {}", changed(|member| member.disk.entries.len() as u64)?))
+            })
+            .or_else(|| Some(format!("The commit index advances on {}", changed(Member::commit)?)));
         let body = match &after.report.decisions[..] {
             [] => String::new(),
+            // By now the picture shows the repaired log, so the reason alone would contradict it.
+            [
+                Decision {
+                    by,
+                    reason: DecisionReason::MissingEntry(_) | DecisionReason::ConflictingEntry { .. },
+                    ..
+                },
+                ..,
+            ] => format!(
+                "{}'s log didn't match at first, so it rejected an append. See Details for the reason.",
+                letter(*by)
+            ),
             [only] => sentence(only),
             [first, rest @ ..] => {
                 format!("{} See Details for {}.", sentence(first), counted(rest.len() as u64, "more reason"))

@@ -57,7 +57,10 @@ impl Entry {
         let tags = format!("{} {state}", if is_yours { "yours" } else { "entry" });
         let shape = canvas.rect(key, rect, 3.0).tag(&tags);
         let (fill, opacity, ink) = match self.safety {
-            None if is_term => (color, 0.22, Color::Muted),
+            None if is_term => {
+                shape.stroke(color, 2.0, 0.55);
+                (color, 0.06, Color::Muted)
+            }
             Some(Safety::Committed) if is_term => (color, 1.0, Color::OnTerm),
             Some(Safety::Durable) if is_term => {
                 shape.stroke(color, (rect.height.min(rect.width) / 15.0).clamp(1.5, 3.0), 1.0);

@@ -61,7 +61,7 @@ fn is_instructive(puzzle: &Puzzle, level: usize) -> bool {
     let ahead = || movable.iter().filter(|slot| slot.start < due);
     let rival = if level == 3 { &puzzle.backfill } else { &puzzle.fcfs };
     (level + 1..movable.len()).contains(&ahead().count())
-        && puzzle.mean_wait(&puzzle.goal) + 5 <= puzzle.mean_wait(rival)
+        && puzzle.mean_wait(&puzzle.goal).0 + 500 <= puzzle.mean_wait(rival).0
         && (level != 2 || ahead().any(|slot| slot.end > due))
 }
 

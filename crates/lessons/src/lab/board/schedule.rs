@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::job_table::Minutes;
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::Command;
@@ -53,6 +54,8 @@ pub(super) struct Puzzle {
     pub goal: Vec<Slot>,
     /// Shortest job first, on a board where backfill doesn't help. No job has a reservation there, and `head` is 0.
     pub shortest: Option<Vec<Slot>>,
+    /// Mean waits are rounded to a multiple of this, which is at most a minute.
+    pub precision: Minutes,
 }
 
 impl Puzzle {
@@ -81,6 +84,7 @@ impl Puzzle {
             backfill,
             minutes_per_column: MINUTES_PER_COLUMN,
             shortest: None,
+            precision: Minutes(100),
         })
     }
 
@@ -192,11 +196,12 @@ impl Puzzle {
         self.plan(choices).into_iter().map(submit).collect()
     }
 
-    /// The mean wait of the pending jobs, in whole minutes.
-    pub(super) fn mean_wait(&self, slots: &[Slot]) -> u32 {
+    /// The mean wait of the pending jobs.
+    pub(super) fn mean_wait(&self, slots: &[Slot]) -> Minutes {
         let count = (self.jobs.len() - self.head) as u32;
         let columns: u32 = slots.iter().zip(&self.jobs).map(|(slot, job)| slot.start - job.arrival).sum();
-        (columns * self.minutes_per_column + count / 2) / count
+        let total = columns * self.minutes_per_column * (100 / self.precision.0);
+        Minutes((total + count / 2) / count * self.precision.0)
     }
 
     /// How many minutes later than under FCFS the first pending job starts.
@@ -205,9 +210,9 @@ impl Puzzle {
         if self.reserves() { columns * self.minutes_per_column } else { 0 }
     }
 
-    pub(super) fn goal_wait(&self) -> u32 {
-        let enough = if self.reserves() { self.mean_wait(&self.backfill).saturating_sub(1) } else { 0 };
-        self.mean_wait(&self.goal).max(enough)
+    pub(super) fn goal_wait(&self) -> Minutes {
+        let enough = if self.reserves() { self.mean_wait(&self.backfill).0.saturating_sub(100) } else { 0 };
+        self.mean_wait(&self.goal).max(Minutes(enough))
     }
 
     pub(super) fn meets_goal(&self, slots: &[Slot]) -> bool {

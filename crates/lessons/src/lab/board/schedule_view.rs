@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use switchyard_actions::job_table::Minutes;
 use switchyard_actions::words::{counted, listed, minute};
 use switchyard_model::SimTime;
 
@@ -20,8 +21,8 @@ pub struct ScheduleView {
     pub head: (usize, u32),
     /// Whether that job has a reservation. Otherwise, every job can move.
     pub reserves: bool,
-    /// The mean wait to reach, in minutes.
-    pub goal: u32,
+    /// The mean wait to reach.
+    pub goal: Minutes,
     /// The clock of a run that is being watched, in columns.
     pub now: Option<f64>,
     pub held: Option<usize>,
@@ -44,8 +45,8 @@ pub struct Chart {
     pub blocks: Vec<Block>,
     /// The row with the longest idle time before the first pending job, and the columns of that gap.
     pub gap: Option<(u32, Range<u32>)>,
+    pub mean_wait: Minutes,
     /// In minutes.
-    pub mean_wait: u32,
     pub delay: u32,
     /// For screen readers.
     pub description: String,
@@ -112,7 +113,8 @@ impl Puzzle {
                 self.slot_at((job.index, place_of(&choices, job.index))).map(|slot| self.describe(slot));
         }
 
-        let (head, wait, goal) = (self.head + 1, counted(self.mean_wait(&slots).into(), "minute"), view.goal);
+        let (head, wait, goal) = (self.head + 1, self.mean_wait(&slots), view.goal);
+        let wait = format!("{wait} {}", if wait == Minutes(100) { "minute" } else { "minutes" });
         let headline = match (culprit, wanted) {
             (Some(job), _) if slots[job].start < view.head.1 => {
                 let earliest = self.slot_at((job, self.slide_left(&choices, (job, place_of(&choices, job)))));

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::job_table::JobTable;
+use switchyard_actions::job_table::{JobTable, Minutes};
 use switchyard_model::{Fleet, SharedSort};
 
 use super::schedule::{BACKFILL, Puzzle, Size, simulate};
@@ -52,6 +52,7 @@ impl Puzzle {
             goal: backfill.clone(),
             backfill,
             shortest: None,
+            precision: Minutes(1),
         };
         if puzzle.meets_goal(&puzzle.fcfs) {
             let shortest = simulate(fleet, &puzzle.jobs, "sjf", &[])?;

@@ -19,7 +19,7 @@ fn backfill() -> Page {
 /// The mean wait and the delay of the student, FCFS and backfill.
 fn scores(page: &Page) -> Vec<(u32, u32)> {
     let BoardContent::Schedule(view) = page.view().board.unwrap().content else { panic!() };
-    view.charts.iter().map(|chart| (chart.mean_wait, chart.delay)).collect()
+    view.charts.iter().map(|chart| (chart.mean_wait.0 / 100, chart.delay)).collect()
 }
 
 #[test]
@@ -216,6 +216,12 @@ fn any_table_can_be_handed_out() {
         let scores = scores(handed_out(keys).press("Compare my schedule"));
         assert_eq!(scores[0], scores[1], "an untouched board is FCFS: {keys}");
     }
+}
+
+#[test]
+fn a_handout_keeps_the_decimals_of_its_goal() {
+    let board = handed_out("nodes=1&jobs=0:1:2,0:1:1,0:1:4").view().board.unwrap();
+    assert!(matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "1.33"));
 }
 
 #[test]

@@ -13,9 +13,15 @@ pub(super) fn board(view: &FaultsView, is_open: bool) -> Element {
     let position = |index| position(index, view.hosts.len());
     for (index, host) in view.hosts.iter().enumerate() {
         let tag = if host.down.flip.is_some() { "button.host" } else { "div.host" };
-        let element = group(tag, [text("b", &host.name), text("span", &host.status)])
-            .with(host.has_job.then(|| text("em", "Stored your job")))
-            .set("data-leader", host.is_leader);
+        let element = group(
+            tag,
+            [
+                text(if host.name.len() == 1 { "b.letter" } else { "b" }, &host.name),
+                text("span", &host.status),
+            ],
+        )
+        .with(host.has_job.then(|| text("em", "Stored your job")))
+        .set("data-leader", host.is_leader);
         parts.push(toggle(at(element, position(index)), &host.down, &format!("Kill {}", host.name)));
     }
     for ((one, other), cut) in &view.links {

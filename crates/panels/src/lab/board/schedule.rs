@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use egui::Ui;
 use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
+use switchyard_actions::job_table::Minutes;
 use switchyard_actions::words::counted;
 use switchyard_lessons::lab::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 
@@ -19,7 +20,9 @@ pub(super) fn editor(ui: &Ui, view: &ScheduleView) -> Element {
     };
     let wait =
         score(view, &format!("Mean wait of jobs {head} to {last}"), view.goal, |chart| chart.mean_wait);
-    let delay = view.reserves.then(|| score(view, &format!("Delay to job {head}"), 0, |chart| chart.delay));
+    let delay = view.reserves.then(|| {
+        score(view, &format!("Delay to job {head}"), Minutes(0), |chart| Minutes(100 * chart.delay))
+    });
     let parts = [
         group("div.queue", [text("p", "Queue"), jobs]),
         gantt(ui, view, &view.charts[0], true),
@@ -69,8 +72,9 @@ fn queued_job(ui: &Ui, view: &ScheduleView, job: &QueuedJob) -> Element {
         .set(
             "aria-label",
             format!(
-                "Job {}: {nodes} for {minutes} minutes{arrival}, {}",
+                "Job {}: {nodes} for {}{arrival}, {}",
                 job.index + 1,
+                counted(minutes.into(), "minute"),
                 job.place.as_deref().unwrap_or("in the queue")
             ),
         )
@@ -140,9 +144,9 @@ fn job_block(ui: &Ui, view: &ScheduleView, block: &Block, is_open: bool) -> Elem
 }
 
 /// A card with the student's result in minutes, and a bar for each schedule.
-fn score(view: &ScheduleView, title: &str, goal: u32, of: fn(&Chart) -> u32) -> Element {
-    let longest = view.charts.iter().map(|chart| chart.mean_wait.max(of(chart))).max().unwrap_or(0).max(1);
-    let share = |minutes: u32| format!("{}%", 100 * minutes / longest);
+fn score(view: &ScheduleView, title: &str, goal: Minutes, of: fn(&Chart) -> Minutes) -> Element {
+    let longest = view.charts.iter().map(|chart| chart.mean_wait.max(of(chart)).0).max().unwrap_or(0).max(1);
+    let share = |minutes: Minutes| format!("{}%", 100 * minutes.0 / longest);
     let row = |chart: &Chart| {
         group(
             "div.row",
@@ -154,7 +158,7 @@ fn score(view: &ScheduleView, title: &str, goal: u32, of: fn(&Chart) -> u32) -> 
         )
     };
     let own = of(&view.charts[0]);
-    let goal_text = if goal == 0 { "Goal: no delay".to_owned() } else { format!("Goal: {goal} min") };
+    let goal_text = if goal.0 == 0 { "Goal: no delay".to_owned() } else { format!("Goal: {goal} min") };
     group(
         "div.score",
         [text("h3", title), group("p", [text("b", format!("{own} min")), text("span.good", goal_text)])],

@@ -4,7 +4,7 @@ use switchyard_actions::events::decisions::letter;
 use switchyard_actions::intent::RaftIntent;
 use switchyard_actions::raft_by_hand::{Member, Selection};
 use switchyard_drawing::raft::{self, Diagram, Entry, Grid, Replica, Safety};
-use switchyard_drawing::{Canvas, Color, Dash, Rect, point};
+use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
 use switchyard_raft::{Body, Message, PeerId, Role, Term};
 
 use super::RaftStage;
@@ -173,19 +173,23 @@ impl RaftStage {
         let names = Grid::names_width(canvas, stack.height / rows as f64);
         let longest = self.group.members.iter().map(|member| member.disk.entries.len()).max().unwrap_or(0);
         let fitting = ((stack.width - names) / NARROWEST_ENTRY).max(1.0) as usize;
-        let columns = longest.max(if canvas.is_narrow() { 6 } else { 8 }).min(fitting);
+        let columns = longest.max(if stack.width < 400.0 { 6 } else { 8 }).min(fitting);
         let first =
             longest.saturating_sub(columns).min(self.compared_index().checked_sub(1).unwrap_or(usize::MAX));
         let (grid, shown) = (Grid::new(stack, names, rows, columns), first..first + columns);
+        if let Some(Selection::Replica(peer)) = self.selection {
+            canvas.rect("selection", grid.face(peer as usize).inset(-1.0, -1.0), 4.0).stroke(
+                Color::Ink,
+                2.5,
+                1.0,
+            );
+        }
         self.diagram(&shown).draw_rows(canvas, &grid);
         self.draw_preview(canvas, &grid, &shown);
         let mut places = self.draw_routes(canvas, &grid);
         for peer in self.group.peers() {
             let (rect, is_selected) =
                 (grid.face(peer as usize), self.selection == Some(Selection::Replica(peer)));
-            if is_selected {
-                canvas.rect("selection", rect, 4.0).stroke(Color::Ink, 2.0, 1.0);
-            }
             places.replicas.push(Target {
                 rect,
                 name: format!("Replica {}", letter(peer)),
@@ -225,7 +229,12 @@ impl RaftStage {
 
 impl StripChart for RaftStage {
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
-        self.draw_diagram(canvas, if self.group.in_flight.is_empty() { 0.0 } else { 0.38 });
+        let places = self.draw_diagram(canvas, if self.group.in_flight.is_empty() { 0.0 } else { 0.38 });
+        if !places.hidden.is_empty() {
+            let label = Label::end(canvas.bounds.right(), canvas.bounds.top + 14.0).size(canvas.font);
+            canvas
+                .label("more", label.plain(&format!("{} more in flight", places.hidden.len()), Color::Muted));
+        }
         StripPlaces::default()
     }
 

@@ -73,7 +73,7 @@ fn caption(session: &Session, predicted: Option<&Outcome>) -> Caption {
         },
         _ => Caption::new(
             Topic::RaftStep,
-            "There is no leader yet. Who should time out first?",
+            "There is no leader yet. Which replica should time out first?",
             "Nothing happens until you make it happen. Each ring is an election timer.",
         ),
     };
