@@ -66,9 +66,12 @@ pub(super) fn take_input(
         }
     }
     let labs = &mut *labs;
+    let may_ask = !std::mem::take(&mut labs.is_restart_scripted);
     for message in messages.read() {
-        labs.is_confirming =
-            matches!(message, LabMessage::Restart) && !labs.is_confirming && labs.must_confirm_restart();
+        labs.is_confirming = matches!(message, LabMessage::Restart)
+            && may_ask
+            && !labs.is_confirming
+            && labs.must_confirm_restart();
         match (message, &mut labs.current) {
             (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
             (LabMessage::Intent(LabIntent::CloseList), _) => {

@@ -70,6 +70,8 @@ pub(crate) struct Labs {
     is_problem_told: bool,
     /// Whether the visitor is being asked to confirm a restart.
     is_confirming: bool,
+    /// Whether a script asked for a restart in this frame. It has no way to confirm one.
+    pub(crate) is_restart_scripted: bool,
     last: Option<(Base, Arc<Lab>)>,
     /// The path of the lab file that a link is waiting for.
     link_path: Option<String>,
@@ -99,6 +101,7 @@ impl FromWorld for Labs {
             problem: None,
             is_problem_told: false,
             is_confirming: false,
+            is_restart_scripted: false,
             last: None,
             link_path: None,
             for_link: None,

@@ -19,6 +19,7 @@ use crate::app::{AppSystems, InputSource};
 use crate::driver::{Notice, Simulation};
 use crate::idle::{REQUESTED_FRAMES, request_frames};
 use crate::intents::IntentMessage;
+use crate::labs::Labs;
 use crate::scene::Selected;
 
 thread_local! {
@@ -95,7 +96,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn take_intents(
     mut simulation: ResMut<Simulation>,
-    mut intents: MessageWriter<IntentMessage>,
+    (mut intents, mut labs): (MessageWriter<IntentMessage>, ResMut<Labs>),
     mut scripted: Local<bool>,
 ) {
     // Hold requests until the initial link's run is ready.
@@ -116,6 +117,7 @@ fn take_intents(
             Intent::Import(_) => true,
             _ => false,
         };
+        labs.is_restart_scripted |= intent == Intent::SameStartAgain;
         intents.write(IntentMessage(intent));
     }
     if waits {

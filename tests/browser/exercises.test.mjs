@@ -85,7 +85,6 @@ test('an incident keeps its cards and pins across a reload, until it is restarte
   await reload(visited);
   await pin.waitFor();
   await visited.act('same_start_again');
-  await visited.press('Discard and restart');
   await pin.waitFor({ state: 'detached' });
   assertNoErrors(visited);
 });
