@@ -170,9 +170,12 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   assert.doesNotMatch(await desk.page.locator('#class-slide').innerHTML(), /s1|s2|李明/);
   await teacher.click('Back to summary');
   await teacher.click('Export 2 grades');
-  await teacher.upload('Choose roster', 'Student,ID,SIS Login ID,Section\n"李, 明",71,s1,A\n');
+  await teacher.upload('Choose roster', 'Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,50\n"李, 明",71,s1,A,\n');
   await teacher.sees('<img src=x> (=s2) isn\'t in the roster');
-  assert.equal(await teacher.download('Download 1 grade'), '"Student","ID","SIS Login ID","Section","第一周"\n"Points Possible","","","","1"\n"李, 明","71","s1","A","1"\n');
+  await teacher.click('Download 1 grade');
+  await teacher.sees('Choose the Canvas assignment');
+  await desk.page.getByLabel('Assignment in Canvas').selectOption('Homework (9)');
+  assert.equal(await teacher.download('Download 1 grade'), '"Student","ID","SIS Login ID","Section","Homework (9)"\n"Points Possible","","","","50"\n"李, 明","71","s1","A","50"\n');
   assertNoErrors(desk);
 });
 

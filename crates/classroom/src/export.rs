@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::csv::quoted_line;
 use switchyard_workload::text_cell;
 
-use crate::class::{Class, Student};
-use crate::roster::{POINTS_POSSIBLE, Roster};
+use crate::class::{Class, Student, folded};
+use crate::roster::{Column, POINTS_POSSIBLE, Roster};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -27,6 +27,10 @@ pub struct Export {
     pub absent: Vec<String>,
     /// The maximum score of the course site's assignment, if the scores were scaled to it.
     pub scaled_to: Option<f64>,
+    /// The assignments in a Canvas roster.
+    pub columns: Vec<Column>,
+    /// The index of the one with this assignment's title.
+    pub same_title: Option<usize>,
 }
 
 /// Each exported student, after the cells that identify them.
@@ -48,12 +52,28 @@ impl Class {
     /// When the roster isn't one of that site's.
     pub fn export(&self, format: Format, roster: Option<&[u8]>) -> Result<Export, String> {
         Ok(match format {
-            Format::Canvas => {
-                self.for_canvas(roster.map(|bytes| Roster::of_canvas(bytes, &self.title)).transpose()?)
-            }
+            Format::Canvas => self.export_to_canvas(roster, None)?,
             Format::Moodle => self.for_moodle(roster.map(Roster::of_moodle).transpose()?),
             Format::Csv => Export { csv: self.csv(), grades: self.students.len(), ..Export::default() },
         })
+    }
+
+    /// Scales the scores to the points of `column`. The default is the roster's column with the same title, or else a new one.
+    ///
+    /// # Errors
+    /// When the roster isn't Canvas's, or the column is invalid.
+    pub fn export_to_canvas(&self, roster: Option<&[u8]>, column: Option<Column>) -> Result<Export, String> {
+        if let Some(Column { header, points }) = &column {
+            if header.trim().is_empty() {
+                return Err("Enter the assignment's name in Canvas.".to_owned());
+            }
+            if !points.is_some_and(|points| points > 0.0 && points <= 1e6) {
+                return Err(
+                    "Enter the assignment's points in Canvas, above 0 and up to 1,000,000.".to_owned()
+                );
+            }
+        }
+        Ok(self.for_canvas(roster.map(Roster::of_canvas).transpose()?, column))
     }
 
     /// With a byte order mark, for Excel.
@@ -75,15 +95,19 @@ impl Class {
     }
 
     /// Canvas looks a student up by its own ID, then by either SIS column, and then by name.
-    fn for_canvas(&self, roster: Option<Roster>) -> Export {
+    fn for_canvas(&self, roster: Option<Roster>, column: Option<Column>) -> Export {
         let (students, export) = self.identify(roster.as_ref(), |Student { id, name, .. }| {
             owned([&name.replace(POINTS_POSSIBLE, &POINTS_POSSIBLE.to_lowercase()), "", id, id, ""])
         });
-        let (mut header, assignment) = roster.map_or_else(
-            || (owned(["Student", "ID", "SIS User ID", "SIS Login ID", "Section"]), None),
-            |roster| (roster.header, roster.assignment),
+        let (mut header, columns) = roster.map_or_else(
+            || (owned(["Student", "ID", "SIS User ID", "SIS Login ID", "Section"]), Vec::new()),
+            |roster| (roster.header, roster.columns),
         );
-        let (title, most) = assignment.unwrap_or_else(|| (self.title.clone(), None));
+        let same_title =
+            columns.iter().position(|column| column.title().map(folded) == Some(folded(&self.title)));
+        let column = column.or_else(|| columns.get(same_title?).cloned());
+        let (title, most) =
+            column.map_or_else(|| (self.title.clone(), None), |column| (column.header, column.points));
         let scaled_to = most.filter(|most| (most - self.possible as f64).abs() > f64::EPSILON);
         let most = scaled_to.unwrap_or(self.possible as f64);
         let mut points = owned([POINTS_POSSIBLE]);
@@ -92,7 +116,13 @@ impl Class {
         header.push(title);
         let rows =
             students.into_iter().map(|(cells, student)| [cells, vec![Self::scaled(student, most)]].concat());
-        Export { csv: csv([header, points].into_iter().chain(rows)), scaled_to, ..export }
+        Export {
+            csv: csv([header, points].into_iter().chain(rows)),
+            scaled_to,
+            columns,
+            same_title,
+            ..export
+        }
     }
 
     /// The teacher maps the columns while importing. A grade item is out of 100 by default, so there is a percentage too.

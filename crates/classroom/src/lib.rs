@@ -47,6 +47,7 @@ pub use gradebook::{COLUMNS, Gradebook, Row, Status};
 pub use hand_in::{HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link};
 pub use recording::{Listed, Recorded, Recording, Stop, check_start};
 pub use replays::Replays;
+pub use roster::Column;
 pub use score::{Kind, Standing};
 
 /// Said wherever submissions are written or checked.

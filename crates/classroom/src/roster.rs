@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
 use switchyard_format::csv::rows;
 use switchyard_model::CollectTree;
 use switchyard_workload::text_of;
@@ -17,8 +18,8 @@ pub(crate) struct Roster {
     /// The headers of the columns that identify a student. The site's other columns are dropped.
     pub(crate) header: Vec<String>,
     pub(crate) people: Vec<Person>,
-    /// Canvas's header for the assignment and its maximum score, if the course already has it.
-    pub(crate) assignment: Option<(String, Option<f64>)>,
+    /// Canvas's assignments.
+    pub(crate) columns: Vec<Column>,
     /// The people that each ID or name can mean, in order of preference.
     lookups: Vec<BTreeMap<String, BTreeSet<usize>>>,
 }
@@ -27,6 +28,22 @@ pub(crate) struct Roster {
 pub(crate) struct Person {
     pub(crate) name: String,
     pub(crate) cells: Vec<String>,
+}
+
+/// An assignment in a Canvas gradebook.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Column {
+    pub header: String,
+    /// Its maximum score, if that is known.
+    pub points: Option<f64>,
+}
+
+impl Column {
+    /// Canvas adds its own number to an assignment's title, as in "Week 3 (1234)". Totals have none.
+    pub(crate) fn title(&self) -> Option<&str> {
+        let (title, number) = self.header.trim_end().strip_suffix(')')?.rsplit_once(" (")?;
+        number.parse::<u64>().is_ok().then_some(title)
+    }
 }
 
 /// The header, and the other rows.
@@ -49,7 +66,7 @@ fn name_key(name: &str) -> String {
 }
 
 impl Roster {
-    pub(crate) fn of_canvas(bytes: &[u8], title: &str) -> Result<Roster, String> {
+    pub(crate) fn of_canvas(bytes: &[u8]) -> Result<Roster, String> {
         let (header, mut rows) = table(bytes)?;
         let column = |name: &str| header.iter().position(|cell| cell.trim() == name);
         let Some((id @ 1..=2, section)) =
@@ -61,18 +78,16 @@ impl Roster {
             );
         };
         let points = rows.iter().find(|row| row[0].contains(POINTS_POSSIBLE));
-        // Canvas adds its own number, as in "Week 3 (1234)".
-        let own = header
-            .iter()
-            .position(|cell| cell.rsplit_once(" (").is_some_and(|(name, _)| folded(name) == folded(title)));
         let most = |column: usize| points?.get(column)?.trim().replace(',', ".").parse::<f64>().ok();
-        let assignment = own.map(|column| {
-            (header[column].clone(), most(column).filter(|most| most.is_finite() && *most > 0.0))
+        let columns = header.iter().enumerate().skip(section + 1).map(|(index, header)| Column {
+            header: header.clone(),
+            points: most(index).filter(|most| most.is_finite() && *most > 0.0),
         });
+        let columns = columns.filter(|column| column.title().is_some()).collect();
         rows.retain(|row| row.get(id).is_some_and(|cell| !cell.trim().is_empty()));
         // Students don't know Canvas's own ID, so a mistyped number must not match it while there are other IDs.
         let ids: Vec<usize> = if section > id + 1 { (id + 1..section).collect() } else { vec![id] };
-        Ok(Roster { assignment, ..Roster::new(&header[..=section], rows, &Vec::from_iter(0..id), &ids) })
+        Ok(Roster { columns, ..Roster::new(&header[..=section], rows, &Vec::from_iter(0..id), &ids) })
     }
 
     /// Moodle translates its headers. By default, two names and the ID number come first, and the email address comes last.
@@ -111,7 +126,7 @@ impl Roster {
             cells.truncate(header.len());
             people.push(Person { name, cells });
         }
-        Roster { header: header.to_vec(), people, assignment: None, lookups }
+        Roster { header: header.to_vec(), people, columns: Vec::new(), lookups }
     }
 
     /// The index of a student, or why there is none. Only a submission without an ID is matched by name.

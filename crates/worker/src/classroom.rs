@@ -3,8 +3,8 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 use switchyard_classroom::{
-    Assignment, COLUMNS, Checked, Checker, Class, DISCLAIMER, Format, Gradebook, HandIn, Recording, Row,
-    Work, check_start, lab_link, work_in_link, work_link,
+    Assignment, COLUMNS, Checked, Checker, Class, Column, DISCLAIMER, Format, Gradebook, HandIn, Recording,
+    Row, Work, check_start, lab_link, work_in_link, work_link,
 };
 use switchyard_lessons::lab::{Lab, PHRASES};
 
@@ -35,8 +35,8 @@ enum Request {
         problem: Option<String>,
     },
     Summarize(Vec<Checked>),
-    /// Exports a class of the last summary.  The flag says whether a roster is attached.
-    Export(usize, Format, bool),
+    /// Exports a class of the last summary. The flag says whether a roster is attached, and the column is Canvas's.
+    Export(usize, Format, bool, Option<Column>),
 }
 
 /// What the worker keeps between requests.
@@ -92,13 +92,13 @@ fn answer(
             let summary = format!("{} {DISCLAIMER}", book.summary());
             json!({ "classes": classes, "problems": book.problems(), "summary": summary, "columns": COLUMNS, "rows": rows, "csv": book.csv() })
         }
-        Request::Export(class, format, has_roster) => {
-            json!(
-                classes
-                    .get(class)
-                    .ok_or("Add the submissions again.")?
-                    .export(format, has_roster.then_some(file).transpose()?)?
-            )
+        Request::Export(class, format, has_roster, column) => {
+            let class = classes.get(class).ok_or("Add the submissions again.")?;
+            let roster = has_roster.then_some(file).transpose()?;
+            json!(match format {
+                Format::Canvas => class.export_to_canvas(roster, column)?,
+                _ => class.export(format, roster)?,
+            })
         }
     })
 }

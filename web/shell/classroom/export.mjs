@@ -5,7 +5,7 @@ import { options } from '../options.mjs';
 import { ask } from './service.mjs';
 import { counted } from './summary.mjs';
 import { MOST_BYTES } from './uploads.mjs';
-import { button, buttons, copyField, download, hint, MAIN, onDrop, pick, showDialog } from './widgets.mjs';
+import { button, buttons, copyField, download, field, hint, MAIN, onDrop, pick, showDialog } from './widgets.mjs';
 
 /** @import { Book, Class } from './types.js' */
 
@@ -22,6 +22,8 @@ const SITES = {
     upload: 'In Moodle, open Grades and import this CSV file. Identify users by ID number or email address, and map the points or the percentage to your grade item.',
   },
 };
+
+/** @typedef {{ header: string, points: number | null }} Column an assignment in Canvas */
 
 let format = 'Canvas';
 
@@ -43,11 +45,41 @@ export function exportControls(shown, index) {
   ];
 }
 
+/**
+ * Canvas imports scores into an existing assignment without scaling them, so the teacher has to say which one it is.
+ * @param {Class} shown @param {Column[]} columns of the roster @param {number | null} sameTitle the index of the default
+ */
+function columnFields({ title, possible }, columns, sameTitle) {
+  const points = make('input', { type: 'number', min: '0', step: 'any', value: String(possible) });
+  const name = columns.length > 0 ? make('select', {}, new Option('Choose…', '')) : make('input', { value: title });
+  if (name instanceof HTMLSelectElement) {
+    name.append(...columns.map(({ header }) => new Option(header, header)));
+    if (sameTitle === null) name.append(new Option(`New assignment: ${title}`, title));
+    else name.selectedIndex = sameTitle + 1;
+    const showPoints = () => {
+      const column = columns[name.selectedIndex - 1];
+      points.value = String(column ? column.points ?? '' : possible);
+      points.readOnly = Boolean(column?.points);
+    };
+    name.onchange = showPoints;
+    showPoints();
+  }
+  return {
+    fields: [make('div', { className: 'pair' }, field('Assignment in Canvas', name), field('Points in Canvas', points)), hint('Scores are scaled to these points.')],
+    chosen() {
+      if (!name.value && columns.length > 0) throw new Error('Choose the Canvas assignment that gets these grades.');
+      return { header: name.value, points: points.valueAsNumber };
+    },
+  };
+}
+
 /** @param {Class} shown @param {number} index @param {File} [roster] */
 async function showExport(shown, index, roster) {
-  const { csv, grades, unmatched, absent, scaled_to: scaledTo } = await ask({ export: [index, format.toLowerCase(), Boolean(roster)] }, roster?.slice(0, MOST_BYTES + 1));
+  const write = (/** @type {Column | undefined} */ column) => ask({ export: [index, format.toLowerCase(), Boolean(roster), column] }, roster?.slice(0, MOST_BYTES + 1));
+  const { csv, grades, unmatched, absent, columns, same_title: sameTitle } = await write(undefined);
+  const canvas = format === 'Canvas' ? columnFields(shown, columns, sameTitle) : undefined;
   const site = SITES[format];
-  const saveGrades = () => save(`${shown.title} ${site ? format : ''} grades`, csv);
+  const saveGrades = async () => save(`${shown.title} ${site ? format : ''} grades`, canvas ? (await write(canvas.chosen())).csv : csv);
   if (!site) return saveGrades();
   const useRoster = (/** @type {File[]} */ [file]) => showExport(shown, index, file);
   const choose = () => pick({ multiple: false, accept: '.csv,.txt' }, useRoster);
@@ -57,14 +89,16 @@ async function showExport(shown, index, roster) {
     make('ul', { className: 'rows table', tabIndex: 0 }, ...lines.map((line) => make('li', {}, make('span', {}, line))))));
   const hasIds = shown.version > 1;
   const contents = roster ? [
-    make('p', {}, `Matched ${grades} of ${counted(shown.students.length, 'student')} in ${roster.name}.${scaledTo ? ` Scores are scaled to the assignment’s ${counted(scaledTo, 'point')}.` : ''}`),
+    make('p', {}, `Matched ${grades} of ${counted(shown.students.length, 'student')} in ${roster.name}.`),
     list('Not matched, so enter these grades by hand', unmatched, true),
     list('In the roster, with no matching submission', absent, false),
+    ...canvas?.fields ?? [],
     hint(site.upload),
     buttons(grades > 0 ? button(`Download ${counted(grades, 'grade')}`, saveGrades, MAIN) : '', button('Choose another roster', choose)),
   ] : [
     make('p', {}, `Add your roster, so that each grade gets ${format}’s own ID. ${site.roster} Then choose or drop that file here.`),
     hint(hasIds ? site.without : 'These submissions have no IDs, so they are matched by name.'),
+    ...(hasIds && canvas?.fields) || [],
     buttons(button('Choose roster', choose, MAIN), hasIds ? button('Download without a roster', saveGrades) : ''),
   ];
   onDrop(showDialog(`Export for ${format}`, ...contents), useRoster);

@@ -1,6 +1,6 @@
 //! Version 2: scores, the class summary and the exports.
 
-use switchyard_classroom::{Class, Format, HandIn, Replays, Solution, Status, Work};
+use switchyard_classroom::{Class, Column, Format, HandIn, Replays, Solution, Status, Work};
 use switchyard_lessons::testing::text_of;
 
 use super::{LAB, checked, moves, with_new_checksum};
@@ -179,4 +179,21 @@ fn a_sliders_goal_has_to_be_tried() {
     let played = |path| Work { file: text_of("traces/labs/checkpoints.2.json"), ..work(&[path]) };
     assert!(!standing(&played("n,b0,n,n,n,a0")).2);
     assert!(standing(&played("s100.1,n,b0,n,n,n,a0")).2);
+}
+
+#[test]
+fn scores_are_scaled_to_the_chosen_canvas_column() {
+    let class = class();
+    let roster = "Student,ID,SIS Login ID,Section,Homework 3 (7),Labs (all) Final Score\n\
+        Points Possible,,,,100.00,(read only)\nBo,12,s2,A,,\n";
+    let export = class.export(Format::Canvas, Some(roster.as_bytes())).unwrap();
+    let column = |points| Column { header: "Homework 3 (7)".to_owned(), points };
+    assert_eq!((export.columns, export.same_title), (vec![column(Some(100.0))], None));
+    for (roster, row) in [(Some(roster.as_bytes()), 2), (None, 3)] {
+        let rows = lines(&class.export_to_canvas(roster, Some(column(Some(100.0)))).unwrap().csv);
+        assert!(rows[0].ends_with("|Homework 3 (7)") && rows[row].ends_with("|100"), "{rows:?}");
+    }
+    for points in [None, Some(0.0), Some(f64::NAN)] {
+        assert!(class.export_to_canvas(None, Some(column(points))).is_err());
+    }
 }
