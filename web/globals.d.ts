@@ -27,6 +27,8 @@ interface Window {
   };
   /** Defined by encoders.js, which loads with the first clip. */
   switchyardEncoders?: typeof import('./encoders/main.mjs');
+  /** Defined by unzip.js, which loads with the first zip. */
+  switchyardUnzip?: typeof import('./unzip/main.mjs');
   switchyardShell: {
     classroom: typeof import('./shell/classroom/main.mjs');
     fail: typeof import('./shell/failure.mjs').fail;

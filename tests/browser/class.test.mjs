@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { mergeAttempts } from '../../web/shell/classroom/attempts.mjs';
 import { listUploads } from '../../web/shell/classroom/uploads.mjs';
+import { listZip } from '../../web/unzip/main.mjs';
 import { zip } from '../../xtask/publish/zip.mjs';
 import { useBrowser } from './harness/browser.mjs';
 import { deferDrawing } from './harness/drawing.mjs';
@@ -203,11 +204,14 @@ test('attempts merge in any order, and nothing replaces or precedes the first on
 });
 
 test('a zip over the limits is refused, and a damaged one or a large file is only listed', async () => {
-  const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }]);
+  const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }], listZip);
   await assert.rejects(list(zipOf(Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [index, ''])))), /up to 2,000 files/);
   const bytes = zipOf({ large: ' '.repeat(5 << 20), small: 'x', '__MACOSX/small': '', '.DS_Store': '' });
   const entries = await list(bytes);
   assert.deepEqual(entries.map(({ name }) => name), ['week/large', 'week/small']);
   await assert.rejects(entries[0].read(), /larger than 4 MiB/);
   await assert.rejects((await list(bytes.subarray(0, -30)))[0].read(), /damaged or incomplete/);
+  const understated = zipOf({ large: ' '.repeat(5 << 20) });
+  understated.writeUInt32LE(10, understated.lastIndexOf('PK\x01\x02') + 24);
+  await assert.rejects((await list(understated))[0].read(), /damaged inside/);
 });

@@ -1,4 +1,4 @@
-// Turns the frames on a canvas into a video or a GIF. xtask/publish/encoders.mjs bundles this with its libraries.
+// Turns the frames on a canvas into a video or a GIF. xtask/publish/libraries.mjs bundles this with its libraries.
 
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import { BufferTarget, CanvasSource, getFirstEncodableVideoCodec, Mp4OutputFormat, Output, WebMOutputFormat } from 'mediabunny';

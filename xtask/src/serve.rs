@@ -63,7 +63,7 @@ fn build_site(release: bool, url: &str, status: &Status) {
     status.enter(Stage::Library);
     warn(engine::build(release), "Light figures and the JavaScript library won't work.");
     status.enter(Stage::Encoders);
-    warn(build_encoders(), "Exporting clips won't work.");
+    warn(build_encoders(), "Exporting clips and opening zips won't work.");
     status.finish(Ok(()));
     println!("\n== The build has finished. The app is at {url}");
 }
@@ -83,10 +83,10 @@ fn build_worker(release: bool) -> Outcome {
     })
 }
 
-/// The encoders come from npm, which nothing else here needs.
+/// The encoders and the zip reader come from npm, which nothing else here needs.
 fn build_encoders() -> Outcome {
     node::ensure_packages()?;
-    run(command("node").arg("xtask/publish/encoders.mjs").arg(paths::site()))
+    run(command("node").arg("xtask/publish/libraries.mjs").arg(paths::site()))
 }
 
 fn warn(outcome: Outcome, consequence: &str) {

@@ -20,13 +20,13 @@ export const isZip = (/** @type {{ name: string }} */ { name }) => /\.zip$/i.tes
 /** @param {string} name @param {string} problem @returns {Entry} */
 const unreadable = (name, problem) => ({ name, size: 0, read: () => Promise.reject(new Error(problem)) });
 
-/** @param {Named} given @returns {Promise<Entry[]>} */
-async function entriesOf({ name, file }) {
+/** @param {Named} given @param {typeof listZip} unzip @returns {Promise<Entry[]>} */
+async function entriesOf({ name, file }, unzip) {
   if (!isZip({ name })) return [{ name, size: file.size, read: async () => new Blob([await file.arrayBuffer()]) }];
   try {
-    return (await listZip(file)).map((entry) => (isZip(entry) ? unreadable(entry.name, 'This is a zip inside a zip. Extract it, and add it separately.') : entry));
+    return (await unzip(file)).map((entry) => (isZip(entry) ? unreadable(entry.name, 'This is a zip inside a zip. Extract it, and add it separately.') : entry));
   } catch (error) {
-    return [unreadable(name, error instanceof RangeError ? 'The zip is damaged or incomplete. Download it again.' : Object(error).message)];
+    return [unreadable(name, Object(error).message)];
   }
 }
 
@@ -34,12 +34,12 @@ async function entriesOf({ name, file }) {
  * Rejects if the files are over the limits. A problem with one file only shows when it is read.
  * @param {Named[]} files
  */
-export async function listUploads(files) {
+export async function listUploads(files, unzip = listZip) {
   /** @type {Entry[]} */
   const entries = [];
   let bytes = 0;
   for (const file of files) {
-    for (const entry of (await entriesOf(file)).filter(({ name }) => !IGNORED.test(name))) {
+    for (const entry of (await entriesOf(file, unzip)).filter(({ name }) => !IGNORED.test(name))) {
       const kept = entry.size > MOST_BYTES ? unreadable(entry.name, 'The file is larger than 4 MiB, the limit for a submission.') : entry;
       bytes += kept.size;
       if (Math.max(entries.push(kept), files.length) > MOST_HAND_INS || bytes > MOST_TOTAL_BYTES) throw new Error(`${LIMITS} For more, use the command line.`);

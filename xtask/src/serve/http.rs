@@ -60,7 +60,7 @@ fn stage_of(path: &str) -> Stage {
     match path.split('/').next() {
         Some(page::WORKER) => Stage::Worker,
         Some("engine") => Stage::Library,
-        Some("encoders.js") => Stage::Encoders,
+        Some("encoders.js" | "unzip.js") => Stage::Encoders,
         _ => Stage::Assemble,
     }
 }
