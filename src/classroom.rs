@@ -8,9 +8,11 @@ use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::driver::Simulation;
 use crate::labs::Labs;
+use crate::modes::Lesson;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, tell_shell.in_set(AppSystems::Publish));
+    app.add_systems(OnExit(Lesson::Lab), |browser: Res<Browser>| browser.run(Command::LeftLab));
 }
 
 /// The challenge of the current step. In an assignment, it starts with the student's best script from earlier attempts.

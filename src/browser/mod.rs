@@ -200,6 +200,8 @@ pub(crate) enum Command<'a> {
         step: &'a str,
         is_finished: bool,
     },
+    /// Tells the assignment that no lab is open anymore.
+    LeftLab,
 
     /// Claims scrolling over these lists, and dragging while the pen is in use, from the host page.
     ClaimInput {

@@ -11,7 +11,7 @@ use serde_json::json;
 use switchyard_actions::intent::{FullPage, Intent, LabIntent};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Investigation, Library};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session, base_name};
+use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Phrase, Session, base_name};
 use switchyard_link::{Base, Display};
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
@@ -294,6 +294,13 @@ fn direct(
                 .map(IntentMessage),
         );
     }
+    if let Some(current) = &mut labs.current {
+        // In an assignment, a classmate's answers or those of an earlier attempt must not win the rounds.
+        let browser = &labs.browser;
+        current
+            .session
+            .deal_rounds(|lab| browser.is_assigned(&lab.text).then(|| (browser.random() % 1_000_000) as u32));
+    }
     let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
         (Some(current), _) => match current.session.update(world) {
             Ok(effects) => (effects, current.session.is_ready(), current.run.get_or_insert(simulation.run)),
@@ -369,6 +376,10 @@ fn show(
         // An assignment's bar leads to its own next lab, and another edition wouldn't count.
         if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
+        }
+        // Skipping the closing question would forfeit its point.
+        if view.quiz.is_some() && browser.is_assigned(&current.session.lab().text) {
+            view.buttons.retain(|button| button.phrase != Some(Phrase::SkipQuestion));
         }
         // The list may only arrive after the last step has begun, when a link leads there.
         let is_finished = |view: &LabView| view.is_last && view.is_listed;

@@ -133,6 +133,8 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await later.page.addInitScript(deferDrawing);
   await later.page.goto(page.url());
   await later.ready();
+  await user(later).click('Continue without a name');
+  await user(later).sees('first answer counts');
   await later.press('两个');
   await user(later).sees('1 of 1 finished');
   await later.page.close();
@@ -164,9 +166,9 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await teacher.sees('week/c/work.html: The file was changed');
   await teacher.sees('week/d/essay.pdf: This file isn\'t a submission');
   const rows = () => desk.page.locator('#class tbody tr').allTextContents();
-  assert.deepEqual(await rows(), ['=s20 of 1', 's1 2 files1 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1', 's1 2 files李明1 of 1']);
   await teacher.click('Incorrect 三个 1');
-  assert.deepEqual(await rows(), ['=s20 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1']);
   await teacher.click('Show in class: 选举');
   assert.doesNotMatch(await desk.page.locator('#class-slide').innerHTML(), /s1|s2|李明/);
   await teacher.click('Back to summary');
@@ -201,6 +203,7 @@ test('attempts merge in any order, and nothing replaces or precedes the first on
   }
   const many = Array.from({ length: 80 }, (_, time) => ({ moves: [`t${time}`], time, hasEnded: time >= 60 }));
   assert.deepEqual(mergeAttempts(many, 2).slice(47).map(({ time }) => time), [47, 60, 79]);
+  assert.deepEqual(mergeAttempts(many, 3, [['t70']]).slice(47).map(({ time }) => time), [60, 70, 79]);
 });
 
 test('a zip over the limits is refused, and a damaged one or a large file is only listed', async () => {

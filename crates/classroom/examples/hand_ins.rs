@@ -33,6 +33,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         });
         let mut hand_in = HandIn {
             version: VERSION,
+            partner: None,
             id: format!("s{}", 1000 + student),
             date: "2026-03-01T12:00:00Z".to_owned(),
             name: format!("Student {student}"),
@@ -48,7 +49,9 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn play(lab: &str, work: &mut Work, draws: &mut Stream) {
     let mut page = Page::open(lab);
     for _ in 0..MAX_MOVES {
-        let view = page.watch(15.0).view();
+        page.watch(15.0).session.deal_rounds(|_| Some(draws.random_range(0..1_000_000)));
+        page.settle();
+        let view = page.view();
         for _ in 0..draws.random_range(1..8) {
             match view.board.as_ref().filter(|board| board.is_open).map(|board| &board.content) {
                 Some(BoardContent::Faults(_)) => page.send(&place_piece(draws.random_range(0..5), 1)),

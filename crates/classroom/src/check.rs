@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::gradebook::{Row, Status};
-use crate::hand_in::{HandIn, outcomes};
+use crate::hand_in::{Author, HandIn, outcomes};
 use crate::replays::{Grades, Replayed, Replays, verdict};
 use crate::score::{Kind, LabScore};
 
@@ -13,7 +13,7 @@ pub struct Checked {
     /// Never empty.
     pub(crate) rows: Vec<Row>,
     pub(crate) version: u64,
-    pub(crate) id: String,
+    pub(crate) authors: Vec<Author>,
     pub(crate) date: String,
     /// Empty unless the file is verified.
     pub(crate) labs: Vec<LabScore>,
@@ -31,7 +31,7 @@ impl Checker {
         let mut row = Row { file: file.to_owned(), ..Row::default() };
         let checked = bytes.and_then(HandIn::read).and_then(|(hand_in, is_intact)| {
             (row.labs_id, row.status) = (hand_in.labs_id(), Status::Altered);
-            (row.name, row.assignment) = (hand_in.name.clone(), hand_in.title.clone());
+            (row.name, row.assignment) = (hand_in.credit(|author| author.name), hand_in.title.clone());
             if !is_intact {
                 return Err("The file was changed after it was saved.".to_owned());
             }
@@ -40,12 +40,9 @@ impl Checker {
         checked.unwrap_or_else(|problem| Checked { rows: vec![Row { problem, ..row }], ..Checked::default() })
     }
 
-    fn replay(
-        &mut self,
-        HandIn { version, id, date, labs, .. }: HandIn,
-        file: &Row,
-    ) -> Result<Checked, String> {
-        let mut checked = Checked { version, id, date, ..Checked::default() };
+    fn replay(&mut self, hand_in: HandIn, file: &Row) -> Result<Checked, String> {
+        let (authors, HandIn { version, date, labs, .. }) = (hand_in.authors(), hand_in);
+        let mut checked = Checked { version, authors, date, ..Checked::default() };
         for work in &labs {
             let lab = self
                 .replays
@@ -60,7 +57,7 @@ impl Checker {
             let score = if version == 1 {
                 LabScore::of_version_1(&lab, &mut self.grades)
             } else {
-                LabScore::of(&lab)
+                LabScore::of(&lab, version)
             };
             checked.rows.push(self.row(file, &lab, &score, version));
             checked.labs.push(score);
@@ -98,7 +95,9 @@ impl Checker {
             progress: score.progress(lab.attempts.len()).to_owned(),
             counts: Some([lab.attempts.len(), correct, questions]),
             answers: answers.collect::<Vec<_>>().join("; "),
-            results: lab.attempts.last().map(|attempt| attempt.results.join("; ")).unwrap_or_default(),
+            results: [&score.goals[..], lab.attempts.last().map_or(&[], |attempt| &attempt.results)]
+                .concat()
+                .join("; "),
             challenges: (!scripts.is_empty()).then_some([met, scripts.len()]),
             scripts: scripts.join("; "),
             ..file.clone()

@@ -8,6 +8,7 @@ use switchyard_actions::words::counted;
 use switchyard_model::SharedSort;
 
 use crate::check::Checked;
+use crate::hand_in::Author;
 use crate::score::{Kind, LabScore, Response};
 
 #[derive(Debug, Serialize)]
@@ -16,6 +17,8 @@ pub struct Class {
     pub version: u64,
     pub headline: String,
     pub possible: usize,
+    /// A pair's file counts once.
+    pub files: usize,
     pub students: Vec<Student>,
     pub labs: Vec<LabSummary>,
     /// The index of the lab that the headline suggests reviewing.
@@ -29,6 +32,8 @@ pub struct Student {
     /// Empty in version 1.
     pub id: String,
     pub name: String,
+    /// The name of the latest partner, if any.
+    pub partner: Option<String>,
     pub files: usize,
     /// Of the latest file.
     pub date: String,
@@ -55,6 +60,8 @@ pub struct Chart {
     pub kind: Kind,
     pub text: String,
     pub bars: Vec<Bar>,
+    /// The most common wrong boards.
+    pub mistakes: Vec<Bar>,
     /// The indexes of the students who didn't answer.
     pub missing: Vec<usize>,
 }
@@ -98,8 +105,19 @@ impl Class {
     fn of(mut files: Vec<&Checked>) -> Class {
         files.shared_sort_by_key(|file| (&file.date, &file.rows[0].file));
         let first = files[0];
-        let owners = grouped(files.iter().copied(), |file| {
-            folded(if file.version > 1 { &file.id } else { &file.rows[0].name })
+        // Each student of a pair gets a copy of the file, as its first author.
+        let copies: Vec<Checked> = files
+            .iter()
+            .flat_map(|&file| {
+                (0..file.authors.len()).map(move |author| {
+                    let mut copy = file.clone();
+                    copy.authors.swap(0, author);
+                    copy
+                })
+            })
+            .collect();
+        let owners = grouped(copies.iter(), |file| {
+            folded(if file.version > 1 { &file.authors[0].id } else { &file.authors[0].name })
         });
         let students: Vec<Student> = owners.iter().map(|files| Student::of(files)).collect();
         // The charts take their wording and correct answers from the most common lab files.
@@ -112,6 +130,7 @@ impl Class {
         Class {
             title: first.rows[0].assignment.clone(),
             version: first.version,
+            files: files.len(),
             possible: labs.iter().map(|lab| lab.possible).sum(),
             warnings: owners.iter().filter_map(|files| warning(files)).collect(),
             headline,
@@ -124,14 +143,14 @@ impl Class {
 
 /// Whether files that count as one student's may come from two.
 fn warning(files: &[&Checked]) -> Option<String> {
-    let (Checked { id, version, .. }, name) = (files[0], &files[0].rows[0].name);
-    if *version == 1 && files.len() > 1 {
+    let Author { id, name } = &files[0].authors[0];
+    if files[0].version == 1 && files.len() > 1 {
         return Some(format!(
             "{} files have the name {name} and no ID or date. They count as one student, in order of file name.",
             files.len()
         ));
     }
-    let other = files.iter().map(|file| &file.rows[0].name).find(|other| folded(other) != folded(name))?;
+    let other = files.iter().map(|file| &file.authors[0].name).find(|other| folded(other) != folded(name))?;
     Some(format!("{name} and {other} both entered the ID {id}, so they count as one student."))
 }
 
@@ -146,8 +165,9 @@ impl Student {
             lab.responses.iter().any(|one| one.kind != Kind::Prediction && one.chosen.is_some())
         };
         Student {
-            id: last.id.trim().to_owned(),
-            name: last.rows[0].name.clone(),
+            id: last.authors[0].id.trim().to_owned(),
+            name: last.authors[0].name.clone(),
+            partner: files.iter().rev().find_map(|file| Some(file.authors.get(1)?.name.clone())),
             files: files.len(),
             date: last.date.clone(),
             points: labs.iter().map(|lab| is_tried(lab).then(|| lab.points())).collect(),
@@ -188,8 +208,31 @@ impl Chart {
             .map(|(index, (text, is_correct))| Bar { text, is_correct, students: who_chose(Some(index)) })
             .collect();
         bars.shared_sort_by_key(|bar| Reverse((bar.is_correct, bar.students.len())));
-        Chart { kind: question.kind, text: question.text.clone(), bars, missing: who_chose(None) }
+        Chart {
+            kind: question.kind,
+            text: question.text.clone(),
+            bars,
+            mistakes: common_mistakes(question, scores),
+            missing: who_chose(None),
+        }
     }
+}
+
+fn common_mistakes(goal: &Response, scores: &[&LabScore]) -> Vec<Bar> {
+    const SHOWN: usize = 3;
+    let mut boards = BTreeMap::<String, Vec<usize>>::new();
+    for (student, score) in scores.iter().enumerate() {
+        if let Some(board) =
+            score.responses.iter().find(|one| one.is_to_same(goal)).and_then(|one| one.mistake.clone())
+        {
+            boards.entry(board).or_default().push(student);
+        }
+    }
+    let mut bars: Vec<Bar> =
+        boards.into_iter().map(|(text, students)| Bar { text, is_correct: false, students }).collect();
+    bars.shared_sort_by_key(|bar| Reverse(bar.students.len()));
+    bars.truncate(SHOWN);
+    bars
 }
 
 /// Names the most common mistake, if at least a quarter of the class made it.

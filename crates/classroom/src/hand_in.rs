@@ -6,6 +6,7 @@ use switchyard_link::{LinkError, pack, unpack};
 use switchyard_workload::text_of;
 
 use crate::assignment::{MOST_LABS, VERSION, check_name, first_version, is_first_version};
+use crate::class::folded;
 use crate::replays::{Replayed, Replays};
 use crate::{pasted, report};
 
@@ -28,9 +29,18 @@ pub struct HandIn {
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub date: String,
     pub name: String,
+    /// The other student of a pair, since version 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub partner: Option<Author>,
     /// The assignment's title.
     pub title: String,
     pub labs: Vec<Work>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Author {
+    pub name: String,
+    pub id: String,
 }
 
 /// A student's attempts at one lab.
@@ -91,13 +101,13 @@ impl HandIn {
     /// Replays the attempts, and returns the page.
     ///
     /// # Errors
-    /// When the name is missing, or an attempt can't be replayed.
+    /// When the name is missing, or a lab is invalid.
     pub fn write(&mut self, replays: &mut Replays) -> Result<String, String> {
         self.check()?;
         let mut replayed = Vec::new();
         for work in &mut self.labs {
             let lab = replays
-                .replay(work)
+                .salvage(work)
                 .map_err(|problem| format!("The submission can't be written because {problem}."))?;
             work.outcomes = outcomes(&lab);
             work.scripts = lab.best.iter().map(|(solution, _)| solution.clone()).collect();
@@ -159,6 +169,13 @@ impl HandIn {
             }
         }
         check_name("name", &self.name)?;
+        if let [own, partner] = &self.authors()[..] {
+            check_name("partner's name", &partner.name)?;
+            check_name("partner's ID", &partner.id)?;
+            if folded(&own.id) == folded(&partner.id) {
+                return Err("A student and their partner can't have the same ID.".to_owned());
+            }
+        }
         check_name("title", &self.title)?;
         if !(1..=MOST_LABS).contains(&self.labs.len())
             || self.labs.iter().any(|work| work.attempts.len() > MOST_ATTEMPTS)
@@ -168,6 +185,16 @@ impl HandIn {
             ));
         }
         Ok(())
+    }
+
+    pub(crate) fn authors(&self) -> Vec<Author> {
+        let own = Author { name: self.name.clone(), id: self.id.clone() };
+        [own].into_iter().chain(self.partner.clone().filter(|_| self.version > 2)).collect()
+    }
+
+    /// The student's name or ID, or both of a pair's.
+    pub(crate) fn credit(&self, part: fn(Author) -> String) -> String {
+        self.authors().into_iter().map(part).collect::<Vec<_>>().join(" and ")
     }
 
     /// Identifies the assignment's lab files, so that a submission with an edited lab stands out.

@@ -8,14 +8,14 @@
 //! compressed in the same way.
 //!
 //! A submission has its format version in the attribute `data-switchyard-hand-in`. Its only `<script>` element holds
-//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Each lab has these
-//! keys:
+//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Version 3 may have
+//! a `partner` with a `name` and an `id`. Each lab has these keys:
 //!
 //! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs.
 //! - **`attempts`:** Lists of moves, as in a link's `path`.
 //! - **`outcomes`:** For each attempt, its digest and its number of correct answers.
-//! - **`times`:** Version 2: when each attempt was last played, in milliseconds since 1970.
-//! - **`scripts`:** Version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
+//! - **`times`:** Since version 2: when each attempt was last played, in milliseconds since 1970.
+//! - **`scripts`:** Since version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
 //!   the goal. A script that missed isn't run again.
 //!
 //! The last line is a checksum of everything before `</script>`. A change of line endings or encoding doesn't affect
@@ -44,7 +44,9 @@ pub use check::{Checked, Checker};
 pub use class::{Bar, Chart, Class, LabSummary, Student};
 pub use export::{Export, Format};
 pub use gradebook::{COLUMNS, Gradebook, Row, Status};
-pub use hand_in::{HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link};
+pub use hand_in::{
+    Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
+};
 pub use recording::{Listed, Recorded, Recording, Stop, check_start};
 pub use replays::Replays;
 pub use roster::Column;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_lessons::lab::{Grade, Lab, Question, RunCache, Task, Transcript};
+use switchyard_lessons::lab::{Grade, Lab, Move, Question, RunCache, Task, Transcript};
 use switchyard_link::read_moves;
 
 use crate::hand_in::{Solution, Work};
@@ -12,7 +12,41 @@ const MOST_SCRIPTS: usize = 200;
 
 /// The labs that have been read, each with its replayed attempts.
 #[derive(Default)]
-pub struct Replays(Vec<(String, RunCache, Vec<Transcript>)>);
+pub struct Replays(Vec<KnownLab>);
+
+struct KnownLab {
+    file: String,
+    cache: RunCache,
+    transcripts: Vec<Transcript>,
+    /// The attempts that failed, each with its number of valid moves. Finding that can take seconds.
+    failed: Vec<(Vec<Move>, usize)>,
+}
+
+impl KnownLab {
+    fn transcript(&mut self, moves: &[Move]) -> Result<Transcript, String> {
+        if let Some(same) = self.transcripts.iter().find_map(|other| other.for_same_run(moves)) {
+            return Ok(same);
+        }
+        let transcript = Transcript::replay_with(&mut self.cache, moves)?;
+        self.transcripts.push(transcript.clone());
+        Ok(transcript)
+    }
+
+    fn valid_moves(&mut self, written: &[String]) -> usize {
+        let readable =
+            Vec::from_iter(1..=written.len()).partition_point(|end| read_moves(&written[..*end]).is_ok());
+        let moves = read_moves(&written[..readable]).unwrap_or_default();
+        if let Some((_, valid)) = self.failed.iter().find(|(other, _)| *other == moves) {
+            return *valid;
+        }
+        if self.transcript(&moves).is_ok() {
+            return readable;
+        }
+        let valid = Transcript::valid_moves(&mut self.cache, &moves);
+        self.failed.push((moves, valid));
+        valid
+    }
+}
 
 /// One student's attempts at one lab.
 #[derive(Debug)]
@@ -27,15 +61,33 @@ pub(crate) struct Replayed {
 }
 
 impl Replays {
-    pub(crate) fn replay(&mut self, work: &Work) -> Result<Replayed, String> {
-        let index = self.0.iter().position(|(file, ..)| *file == work.file).unwrap_or(self.0.len());
+    fn lab(&mut self, file: &str) -> Result<&mut KnownLab, String> {
+        let index = self.0.iter().position(|known| known.file == file).unwrap_or(self.0.len());
         if index == self.0.len() {
-            let lab =
-                Lab::read(work.file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
-            self.0.push((work.file.clone(), RunCache::new(Arc::new(lab)), Vec::new()));
+            let lab = Lab::read(file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
+            let cache = RunCache::new(Arc::new(lab));
+            self.0.push(KnownLab {
+                file: file.to_owned(),
+                cache,
+                transcripts: Vec::new(),
+                failed: Vec::new(),
+            });
         }
-        let (_, cache, known) = &mut self.0[index];
-        let lab = Arc::clone(cache.lab());
+        Ok(&mut self.0[index])
+    }
+
+    /// Cuts each attempt off before its first move that can't be replayed, so that the rest of the work still counts.
+    pub(crate) fn salvage(&mut self, work: &mut Work) -> Result<Replayed, String> {
+        let known = self.lab(&work.file)?;
+        for moves in &mut work.attempts {
+            moves.truncate(known.valid_moves(moves));
+        }
+        self.replay(work)
+    }
+
+    pub(crate) fn replay(&mut self, work: &Work) -> Result<Replayed, String> {
+        let known = self.lab(&work.file)?;
+        let lab = Arc::clone(known.cache.lab());
         if work.scripts.len() > MOST_SCRIPTS {
             return Err(format!("\"{}\" has more than {MOST_SCRIPTS} scripts", lab.title));
         }
@@ -45,26 +97,23 @@ impl Replays {
                 |why: &str| format!("attempt {} at \"{}\" can't be replayed: {why}", number + 1, lab.title);
             let moves = read_moves(moves)
                 .map_err(|_| failed("its recorded actions are malformed, or there are too many"))?;
-            attempts.push(if let Some(same) = known.iter().find_map(|other| other.for_same_run(&moves)) {
-                same
-            } else {
-                let transcript = Transcript::replay_with(cache, &moves).map_err(|why| failed(&why))?;
-                known.push(transcript.clone());
-                transcript
-            });
+            attempts.push(known.transcript(&moves).map_err(|why| failed(&why))?);
         }
         Ok(Replayed {
             title: lab.title.clone(),
             attempts,
             questions: lab.graded_steps().count(),
-            best: lab.challenge_steps().filter_map(|step| best_script(cache, step, &work.scripts)).collect(),
+            best: lab
+                .challenge_steps()
+                .filter_map(|step| best_script(&mut known.cache, step, &work.scripts))
+                .collect(),
             lab: Arc::clone(&lab),
         })
     }
 
     /// How many attempts were replayed. The others repeated one of those runs.
     pub fn count(&self) -> usize {
-        self.0.iter().map(|(.., known)| known.len()).sum()
+        self.0.iter().map(|known| known.transcripts.len()).sum()
     }
 }
 

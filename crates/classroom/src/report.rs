@@ -21,22 +21,23 @@ th, td { padding: .4rem .8rem .4rem 0; border-bottom: 1px solid #dad7ce; text-al
 "#;
 
 pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
-    let (name, title) = (escaped(&hand_in.name), escaped(&hand_in.title));
+    let (name, title) = (escaped(&hand_in.credit(|author| author.name)), escaped(&hand_in.title));
     let mut page = format!(
         "{HEAD}<title>{name}: {title}</title>\n<h1>{title}</h1>\n<p>Handed in by <b>{name}</b></p>\n"
     );
     if hand_in.version > 1 {
-        let scores: Vec<LabScore> = labs.iter().map(LabScore::of).collect();
+        let scores: Vec<LabScore> = labs.iter().map(|lab| LabScore::of(lab, hand_in.version)).collect();
         page += &format!(
             "<p>Student ID: <b>{}</b></p>\n<p>Saved {}</p>\n<p>Score: <b>{} of {}</b></p>\n",
-            escaped(&hand_in.id),
+            escaped(&hand_in.credit(|author| author.id)),
             hand_in.date.replace('T', " at ").replace('Z', " UTC"),
             scores.iter().map(LabScore::points).sum::<usize>(),
             scores.iter().map(|score| score.possible).sum::<usize>()
         );
     }
     for lab in labs {
-        page += &if hand_in.version > 1 { score_html(lab) } else { version_1_score_html(lab) };
+        page +=
+            &if hand_in.version > 1 { score_html(lab, hand_in.version) } else { version_1_score_html(lab) };
         for (index, attempt) in lab.attempts.iter().enumerate() {
             page += &format!(
                 "<h3>Attempt {}{}</h3>\n",
@@ -52,8 +53,8 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
     )
 }
 
-fn score_html(lab: &Replayed) -> String {
-    let score = LabScore::of(lab);
+fn score_html(lab: &Replayed, version: u64) -> String {
+    let score = LabScore::of(lab, version);
     let mut html = format!(
         "<h2>{}</h2>\n<p>Progress: {}. Score: <b>{} of {}</b>.</p>\n",
         escaped(&lab.title),
@@ -61,6 +62,9 @@ fn score_html(lab: &Replayed) -> String {
         score.points(),
         score.possible
     );
+    for goal in &score.goals {
+        html += &format!("<p>{}</p>\n", escaped(goal));
+    }
     for (solution, grade) in &lab.best {
         html += &format!(
             "<h3>Challenge \"{}\": {}</h3>\n<p>Result: {}.</p>\n<pre>{}</pre>\n",

@@ -1,10 +1,11 @@
 //! What a student's work on one lab is worth.
 //!
 //! In version 2, the closing question and each challenge are worth a point, and a lab with neither is worth one for finishing.
+//! Version 3 adds a point for each goal on a board or in rounds.
 //! Version 1 also grades predictions, and scores the latest script on hidden seeds.
 
 use serde::{Deserialize, Serialize};
-use switchyard_lessons::lab::Question;
+use switchyard_lessons::lab::{GoalResult, Question};
 
 use crate::hand_in::{Solution, Work};
 use crate::replays::{Grades, Replayed, Replays};
@@ -16,7 +17,7 @@ pub enum Kind {
     Prediction,
     /// The first answer counts.
     Question,
-    /// A challenge, or finishing the lab. The best try counts.
+    /// A challenge, a board, a set of rounds, or finishing the lab. The best try counts.
     Goal,
 }
 
@@ -30,6 +31,8 @@ pub(crate) struct Response {
     pub options: Vec<(String, bool)>,
     /// None if it was skipped.
     pub chosen: Option<usize>,
+    /// The student's first wrong board.
+    pub mistake: Option<String>,
 }
 
 impl Response {
@@ -44,6 +47,7 @@ impl Response {
                 .map(|answer| (answer.text.clone(), answer.is_correct()))
                 .collect(),
             chosen: question.chosen,
+            mistake: None,
         }
     }
 
@@ -55,6 +59,7 @@ impl Response {
             text,
             options,
             chosen: is_met.map(|met| usize::from(!met)),
+            mistake: None,
         }
     }
 
@@ -73,16 +78,32 @@ impl Response {
 pub(crate) struct LabScore {
     pub title: String,
     pub responses: Vec<Response>,
+    /// The result of each board and set of rounds, in words.
+    #[serde(skip)]
+    pub goals: Vec<String>,
     pub possible: usize,
     pub is_finished: bool,
 }
 
 impl LabScore {
-    pub(crate) fn of(lab: &Replayed) -> LabScore {
+    pub(crate) fn of(lab: &Replayed, version: u64) -> LabScore {
         let best = |step: &str| lab.best.iter().find(|(solution, _)| solution.step == step);
         let mut responses = challenges(
             lab.lab.challenge_steps().map(|step| (step, best(step).map(|(_, grade)| grade.is_met))),
         );
+        let mut goals = Vec::new();
+        for (goal, number) in graded_goals(lab, version).iter().zip(1..) {
+            let text = format!("Goal {number} ({})", if goal.has_rounds { "rounds" } else { "puzzle" });
+            let is_met = goal.is_tried.then_some(goal.met_in.is_some());
+            goals.push(format!(
+                "{text}: {}",
+                is_met.map_or("not tried", |met| if met { "met" } else { "not met" })
+            ));
+            responses.push(Response {
+                mistake: goal.mistake.map(str::to_owned),
+                ..Response::for_goal(goal.step, text, is_met)
+            });
+        }
         let possible = responses.len() + usize::from(lab.lab.has_closing_question());
         let is_finished = responses.iter().all(Response::earns_point)
             && lab.attempts.iter().any(|attempt| {
@@ -90,7 +111,8 @@ impl LabScore {
                 let mut required =
                     attempt.questions.iter().filter(|question| question.is_closing || possible == 0);
                 attempt.is_finished
-                    && !attempt.skips_goal
+                    // A graded goal may have been met in another attempt.
+&& (!attempt.skips_goal || !goals.is_empty())
                     && required.all(|question| question.chosen.is_some())
             });
         responses.extend(
@@ -100,7 +122,7 @@ impl LabScore {
             let result = (!lab.attempts.is_empty()).then_some(is_finished);
             responses.push(Response::for_goal("", "Finish the lab".to_owned(), result));
         }
-        LabScore { title: lab.title.clone(), responses, possible: possible.max(1), is_finished }
+        LabScore { title: lab.title.clone(), responses, goals, possible: possible.max(1), is_finished }
     }
 
     pub(crate) fn of_version_1(lab: &Replayed, grades: &mut Grades) -> LabScore {
@@ -111,7 +133,13 @@ impl LabScore {
         responses.extend(
             lab.first_answers().iter().map(|question| Response::for_question(question, question.is_graded())),
         );
-        LabScore { title: lab.title.clone(), responses, possible, is_finished: lab.is_finished() }
+        LabScore {
+            title: lab.title.clone(),
+            responses,
+            goals: Vec::new(),
+            possible,
+            is_finished: lab.is_finished(),
+        }
     }
 
     pub(crate) fn points(&self) -> usize {
@@ -125,6 +153,7 @@ impl LabScore {
                 None => self.responses.push(response.clone()),
                 Some(own) if own.kind == Kind::Goal && !own.earns_point() => {
                     own.chosen = response.chosen.or(own.chosen);
+                    own.mistake = own.mistake.take().or_else(|| response.mistake.clone());
                 }
                 Some(_) => {}
             }
@@ -155,6 +184,10 @@ impl LabScore {
     }
 }
 
+fn graded_goals(lab: &Replayed, version: u64) -> Vec<GoalResult<'_>> {
+    if version > 2 { lab.lab.goal_results(&lab.attempts) } else { Vec::new() }
+}
+
 fn challenges<'a>(results: impl Iterator<Item = (&'a str, Option<bool>)>) -> Vec<Response> {
     results
         .zip(1..)
@@ -162,7 +195,7 @@ fn challenges<'a>(results: impl Iterator<Item = (&'a str, Option<bool>)>) -> Vec
         .collect()
 }
 
-/// What a student sees of one lab before submitting, by the rules of version 2.
+/// What a student sees of one lab before submitting, by the rules of version 2 or later.
 #[derive(Debug, Serialize)]
 pub struct Standing {
     pub points: usize,
@@ -171,17 +204,30 @@ pub struct Standing {
     pub remark: String,
     /// For each attempt, whether it reached the last step.
     pub ended: Vec<bool>,
+    /// For each attempt, how many of its moves can be replayed. The others don't count.
+    pub valid_moves: Vec<usize>,
+    /// The indexes of the attempts that earned a goal's point.
+    pub winners: Vec<usize>,
+    /// The steps that are worth a point.
+    pub graded: Vec<(String, Kind)>,
     /// The best script for each challenge.
     pub scripts: Vec<Solution>,
 }
 
 impl Replays {
     /// # Errors
-    /// When an attempt can't be replayed.
-    pub fn standing(&mut self, work: &Work) -> Result<Standing, String> {
-        let lab =
-            self.replay(work).map_err(|problem| format!("The work can't be scored because {problem}."))?;
-        let score = LabScore::of(&lab);
+    /// When the lab is invalid.
+    pub fn standing(&mut self, mut work: Work, version: u64) -> Result<Standing, String> {
+        let lab = self
+            .salvage(&mut work)
+            .map_err(|problem| format!("The work can't be scored because {problem}."))?;
+        let score = LabScore::of(&lab, version);
+        let goals = score.responses.iter().filter(|response| response.kind == Kind::Goal);
+        let question = lab.lab.graded_steps().last().filter(|_| lab.lab.has_closing_question());
+        let graded = goals
+            .map(|goal| (goal.step.clone(), Kind::Goal))
+            .chain(question.map(|step| (step.to_owned(), Kind::Question)))
+            .collect();
         Ok(Standing {
             points: score.points(),
             possible: score.possible,
@@ -198,6 +244,9 @@ impl Replays {
                 remark => remark,
             },
             ended: lab.attempts.iter().map(|attempt| attempt.is_finished).collect(),
+            valid_moves: work.attempts.iter().map(Vec::len).collect(),
+            winners: graded_goals(&lab, version).iter().filter_map(|goal| goal.met_in).collect(),
+            graded,
             scripts: lab.best.into_iter().map(|(solution, _)| solution).collect(),
         })
     }

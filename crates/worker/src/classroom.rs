@@ -23,7 +23,8 @@ enum Request {
     Record(Recording),
     /// Lists the phrases that a lab can replace.
     Phrases,
-    Score(Work),
+    /// Scores a lab by the rules of this version.
+    Score(Work, u64),
     PackWork(Vec<Work>),
     UnpackWork(String),
     HandIn(HandIn),
@@ -72,7 +73,7 @@ fn answer(
             json!({ "lab": lab(recorded.file.as_bytes())?, "steps": recorded.steps })
         }
         Request::Phrases => PHRASES.iter().map(|(_, key, english)| json!([key, english])).collect(),
-        Request::Score(work) => json!(checker.replays.standing(&work)?),
+        Request::Score(work, version) => json!(checker.replays.standing(work, version)?),
         Request::PackWork(labs) => work_link(labs)?.into(),
         Request::UnpackWork(link) => json!(work_in_link(&link)?),
         Request::HandIn(mut hand_in) => {

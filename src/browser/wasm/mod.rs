@@ -121,6 +121,7 @@ impl Platform for Shell {
             Command::ResetProgress => shell::reset_progress(),
             Command::OpenAssignDialog => shell::assign(),
             Command::OpenRecorder => shell::record(),
+            Command::LeftLab => shell::left_lab(),
             Command::RecordMoves { lab_file, moves, step, is_finished } => {
                 shell::played(lab_file, moves, step, is_finished);
             }

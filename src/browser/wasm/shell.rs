@@ -84,6 +84,8 @@ extern "C" {
     pub(super) fn is_assigned(file: &str) -> bool;
     #[wasm_bindgen(js_name = assignedScript)]
     pub(super) fn assigned_script(file: &str, step: &str) -> Option<String>;
+    #[wasm_bindgen(js_name = leftLab)]
+    pub(super) fn left_lab();
     pub(super) fn played(file: &str, moves: Vec<String>, step: &str, is_finished: bool);
 }
 

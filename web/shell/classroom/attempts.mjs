@@ -15,6 +15,9 @@ const isSetting = (move) => move.startsWith('s') && Number.parseInt(move.slice(1
 /** Settings don't tell attempts apart. @param {string[]} moves */
 const way = (moves) => moves.filter((move) => !isSetting(move)).map((move) => `${move}\n`).join('');
 
+/** @param {string[]} start @param {string[]} moves */
+export const leadsTo = (start, moves) => way(moves).startsWith(way(start));
+
 /** Nor does running another script in the same step. @param {Attempt} one @param {Attempt} other */
 function continues({ moves }, other) {
   const replacesScript = other.moves.at(-1)?.startsWith('x') && way(moves).startsWith(`${way(other.moves.slice(0, -1))}x`);
@@ -25,8 +28,9 @@ function continues({ moves }, other) {
  * Drops each attempt that another one continues. Going back and choosing differently makes a separate attempt.
  * @param {Attempt[]} attempts
  * @param {number} version of the assignment
+ * @param {string[][]} winners the moves that have earned a goal's point
  */
-export function mergeAttempts(attempts, version) {
+export function mergeAttempts(attempts, version, winners = []) {
   /** Its closing answer counts, so nothing may replace it. @param {Attempt} attempt */
   const isFinal = (attempt) => version > 1 && attempt.hasEnded;
   /** @param {Attempt} one @param {Attempt} other */
@@ -43,8 +47,10 @@ export function mergeAttempts(attempts, version) {
     kept[index < 0 ? kept.length : index] = attempt;
   }
   if (version > 1) kept.sort((one, other) => one.time - other.time);
-  const firstFinal = kept.find(isFinal);
-  while (kept.length > MOST_ATTEMPTS) kept.splice(kept.at(-2) === firstFinal ? -3 : -2, 1);
+  const scoring = [kept.find(isFinal), ...winners.map((moves) => kept.find((one) => leadsTo(moves, one.moves)))];
+  for (let index = kept.length - 2; kept.length > MOST_ATTEMPTS; index -= 1) {
+    if (!scoring.includes(kept[index])) kept.splice(index, 1);
+  }
   return kept;
 }
 

@@ -126,7 +126,7 @@ export function showClass(index = 0, problem = '') {
     const drop = make('div', { className: 'empty' }, make('h2', {}, 'Drop the zip from your course site here'), make('p', {}, `Single files and folders work too. ${LIMITS}`), buttons(...tools));
     return frame('Check submissions', privacy, ...notes, drop);
   }
-  const files = `${counted(shown.students.reduce((sum, student) => sum + student.files, 0), 'submission')} from ${counted(shown.students.length, 'student')}`;
+  const files = `${counted(shown.files, 'submission')} from ${counted(shown.students.length, 'student')}`;
   const choice = make('select', { onchange: () => showClass(choice.selectedIndex).querySelector('select')?.focus() },
     ...book.classes.map((one) => make('option', { selected: one === shown }, `${one.title} (${counted(one.students.length, 'student')})`)));
   const isOnly = book.classes.length === 1;

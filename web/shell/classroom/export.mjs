@@ -50,7 +50,7 @@ export function exportControls(shown, index) {
  * @param {Class} shown @param {Column[]} columns of the roster @param {number | null} sameTitle the index of the default
  */
 function columnFields({ title, possible }, columns, sameTitle) {
-  const points = make('input', { type: 'number', min: '0', step: 'any', value: String(possible) });
+  const points = make('input', { inputMode: 'decimal', value: String(possible) });
   const name = columns.length > 0 ? make('select', {}, new Option('Choose…', '')) : make('input', { value: title });
   if (name instanceof HTMLSelectElement) {
     name.append(...columns.map(({ header }) => new Option(header, header)));
@@ -68,7 +68,7 @@ function columnFields({ title, possible }, columns, sameTitle) {
     fields: [make('div', { className: 'pair' }, field('Assignment in Canvas', name), field('Points in Canvas', points)), hint('Scores are scaled to these points.')],
     chosen() {
       if (!name.value && columns.length > 0) throw new Error('Choose the Canvas assignment that gets these grades.');
-      return { header: name.value, points: points.valueAsNumber };
+      return { header: name.value, points: Number(points.value.replace(',', '.')) };
     },
   };
 }

@@ -2,4 +2,4 @@
 
 export { assign } from './assign.mjs';
 export { record } from './recorder.mjs';
-export { assignedScript, isAssigned, played } from './student.mjs';
+export { assignedScript, isAssigned, leftLab, played } from './student.mjs';

@@ -7,10 +7,12 @@ import { notify } from '../notice.mjs';
 import { options, setOptions } from '../options.mjs';
 import { assignmentIn, carry } from './address.mjs';
 import { bestScript } from './attempts.mjs';
+import { identityFields, showStudents } from './identity.mjs';
+import { profileFor, setProfile, storedProfiles } from './profiles.mjs';
 import { ask, keep, load } from './service.mjs';
-import { showResume, showSubmission, showWorkLink } from './transfer.mjs';
-import { attempt, button, buttons, closeDialog, confirmDialog, field, hint, MAIN, QUIET, showBar, showDialog } from './widgets.mjs';
-import { Work } from './work.mjs';
+import { showResume, showSubmission, showWorkLink, storageNotice } from './transfer.mjs';
+import { attempt, button, buttons, closeDialog, confirmDialog, hint, MAIN, QUIET, showBar, showDialog } from './widgets.mjs';
+import { keyOf, Work } from './work.mjs';
 
 /** @import { LabWork } from './work.mjs' */
 
@@ -27,6 +29,8 @@ let early = [];
 let isAtEnd = false;
 /** The lab of the previous move, or empty if that move didn't count. @type {string | undefined} */
 let previousFile;
+/** The step of the previous move. */
+let currentStep = '';
 /** Updates the list of labs, if it is open. */
 let redraw = () => {};
 
@@ -46,8 +50,8 @@ export function watchAssignments() {
   });
 }
 
-/** @param {string} link @param {boolean} showsLabs @returns {Promise<void>} */
-async function open(link, showsLabs) {
+/** @param {string} link @param {boolean} showsLabs @param {string} [chosen] the student's profile @returns {Promise<void>} */
+async function open(link, showsLabs, chosen) {
   const assignment = assignmentIn(link);
   if (!assignment) return;
   if (assignment !== wanted) [current, early] = [undefined, []];
@@ -57,15 +61,30 @@ async function open(link, showsLabs) {
   await whenReady;
   if (!current) showBar('Assignment', make('p', {}, 'Opening the assignment…'));
   try {
-    const work = current ?? await Work.open(assignment);
+    const contents = await ask({ open: assignment });
+    if (wanted !== assignment) return;
+    const key = keyOf(contents);
+    const [own, [latest]] = [profileFor(key), storedProfiles(key)];
+    // A reload in the middle of a lab doesn't ask again. Earlier versions continue with the latest student.
+    if (chosen === undefined && latest && contents.version > 2 && (showsLabs || own === undefined)) {
+      const choose = () => showStudents(key, (profile) => open(link, showsLabs || profile !== latest.profile, profile));
+      [current, previousFile] = [undefined, undefined];
+      setProfile(null);
+      showBar('Assignment', make('p', {}, make('b', { className: 'warning' }, 'Not saved'), ` ${contents.title}`), button('Choose student', choose, MAIN), closeButton());
+      return choose();
+    }
+    const profile = chosen ?? own ?? latest?.profile ?? '';
+    const work = current ?? await Work.open(assignment, profile);
     if (wanted !== assignment) return;
     current ??= work;
+    setProfile({ key, profile: current.profile });
+    if (chosen !== undefined) closeDialog();
   } catch (error) {
     const problem = make('p', { role: 'alert', className: 'wraps' }, make('b', {}, 'The assignment can’t be opened.'), ` ${Object(error).message}`);
     return showBar('Assignment', problem, button('Try again', () => open(link, true)), closeButton());
   }
   if (link.includes('&work=')) await attempt(async () => current?.resume(await ask({ unpack_work: link })));
-  for (const moves of early.splice(0)) played(...moves);
+  for (let moves = early.shift(); moves && current; moves = early.shift()) played(...moves);
   await rescore();
   if (showsLabs) showLabs();
 }
@@ -77,10 +96,26 @@ function setWanted(assignment) {
   if (!options.framed) keep('sessionStorage', 'assignment', assignment ? `#${assignment}` : null);
 }
 
+function leaveLab() {
+  [previousFile, isAtEnd, early] = [undefined, false, []];
+  window.wasmBindings.switchyard_act('{"lab":"leave"}');
+}
+
+/** @param {Work} work */
+function switchStudent(work) {
+  showStudents(work.assignmentKey, (profile) => {
+    if (profile === work.profile) return showLabs();
+    current = undefined;
+    leaveLab();
+    return open(work.link, true, profile);
+  });
+}
+
 function closeButton() {
   function close() {
     current = undefined;
     setWanted('');
+    setProfile(null);
     setAddress(location.hash.slice(1));
     showBar('Assignment');
   }
@@ -90,6 +125,12 @@ function closeButton() {
 
 /** @param {string} file the text of a lab */
 const labOf = (file) => current?.labs.find((lab) => lab.file === file);
+
+/** Called by the app when its lab closes. */
+export function leftLab() {
+  currentStep = '';
+  updateBar();
+}
 
 /** @param {string} file */
 export const isAssigned = (file) => Boolean(labOf(file));
@@ -106,7 +147,13 @@ export function played(file, moves, step, hasEnded) {
   if (!current) return;
   const lab = moves.length <= MOST_MOVES ? labOf(file) : undefined;
   const hasJustOpened = previousFile !== (lab?.file ?? '');
+  // A bookmark or the browser's Back button can lead into the previous student's attempt.
+  if (lab && hasJustOpened && current.isSomeoneElses(lab, moves)) {
+    leaveLab();
+    return notify('That attempt belongs to another student. Start your own from Show assignment.');
+  }
   previousFile = lab?.file ?? '';
+  currentStep = step;
   isAtEnd = Boolean(lab) && hasEnded;
   if (!lab && hasJustOpened) notify('This run doesn’t count toward your assignment. To get credit, start the lab from Show assignment.');
   const record = () => (lab && moves.length > 0 && current?.record(lab, moves, step, hasEnded) ? rescore() : updateBar());
@@ -133,7 +180,10 @@ function updateBar() {
   const hasMore = isAtEnd && work.labs.some((lab) => !lab.standing?.ended.includes(true));
   const show = button(isDone ? 'Submit work' : hasMore ? 'Choose the next lab' : 'Show assignment', showLabs, isDone || isAtEnd ? MAIN : {});
   const warning = work.isStored ? '' : make('b', { className: 'warning' }, ' Not saved');
-  showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${work.labs.length} finished`), warning, ` ${work.title}`), show, closeButton());
+  const kind = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(([step]) => step === currentStep)?.[1];
+  const graded = kind ? make('b', { className: 'warning' }, `Graded: ${kind === 'goal' ? 'best try' : 'first answer'} counts. `) : '';
+  const name = work.student.name && ` (${work.student.name})`;
+  showBar('Assignment', make('p', {}, graded, make('b', {}, `${finished} of ${work.labs.length} finished`), warning, ` ${work.title}${name}`), show, closeButton());
 }
 
 /** @param {Work} work @param {LabWork} lab */
@@ -142,7 +192,8 @@ function row(work, lab) {
   const isFinished = work.isFinished(lab);
   const open = isFinished || attempts.at(-1)?.hasEnded ? undefined : attempts.at(-1);
   function start() {
-    const problem = window.wasmBindings.switchyard_open_link(`${lab.link}${open ? `&path=${open.moves.map(encodeURIComponent).join(',')}` : ''}`);
+    const moves = open?.moves.slice(0, lab.damaged?.get(String(open.moves))) ?? [];
+    const problem = window.wasmBindings.switchyard_open_link(`${lab.link}${moves.length > 0 ? `&path=${moves.map(encodeURIComponent).join(',')}` : ''}`);
     if (problem) throw new Error(problem);
     closeDialog();
   }
@@ -150,6 +201,7 @@ function row(work, lab) {
   const scored = work.version > 1 ? standing : undefined;
   const isNext = lab === work.labs.find((other) => !work.isFinished(other));
   const words = make('span', {}, make('bdi', {}, title), make('small', {}, scored?.remark ? `${state}. ${scored.remark}` : state));
+  if (lab.damaged?.size) words.append(make('small', { className: 'warning' }, 'Part of an attempt can’t be replayed, and is left out. The rest of your work counts.'));
   return make('li', {}, words, hint(scored ? `${scored.points} of ${scored.possible}` : ''), button(label, start, { ariaLabel: `${label}: ${title}`, ...(isNext && MAIN) }));
 }
 
@@ -157,46 +209,33 @@ function showLabs() {
   const work = current;
   if (!work) return;
   const back = () => rescore().then(showLabs);
-  /** @param {'name' | 'id'} key */
-  function input(key) {
-    const made = make('input', { maxLength: 100, dir: 'auto', spellcheck: false, autocomplete: key === 'name' ? 'name' : 'off' });
-    made.oninput = () => {
-      if (work) work.student = { ...work.student, [key]: made.value, time: Date.now() };
-      work?.save();
-    };
-    return made;
-  }
+  const identity = identityFields(work, () => switchStudent(work));
   const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and your progress in this assignment. Scripts stay in the editor’s list of attempts.', 'Erase', showLabs, () => {
     work.erase();
-    previousFile = undefined;
-    window.wasmBindings.switchyard_act('{"lab":"leave"}');
+    leaveLab();
     return back();
   });
-  const [name, id, list, total] = [input('name'), input('id'), make('ol', { className: 'rows' }), make('p', { className: 'total' })];
+  const [list, total] = [make('ol', { className: 'rows' }), make('p', { className: 'total' })];
   const submit = button('Download submission', () => showSubmission(work, true, showLabs));
   redraw = () => {
     const sum = (/** @type {'points' | 'possible'} */ key) => work.labs.reduce((sum, { standing }) => sum + (standing?.[key] ?? 0), 0);
     list.replaceChildren(...work.labs.map((lab) => row(work, lab)));
     total.textContent = work.version > 1 ? `Your score: ${sum('points')} of ${sum('possible')}` : '';
     submit.classList.toggle('first', work.labs.every((lab) => work.isFinished(lab)));
-    if (name.value !== work.student.name) name.value = work.student.name;
-    if (id.value !== work.student.id) id.value = work.student.id;
+    identity.update();
   };
   work.save();
   redraw();
   const rules = work.version > 1
-    ? 'Predictions aren’t graded. Your first answer to each closing question counts, so don’t skip it. If a lab asks for code, your best script counts.'
+    ? `Predictions aren’t graded. Your first answer to each closing question counts. ${work.version > 2 ? 'Each goal is also worth a point, and you can try it as often as you like.' : 'If a lab asks for code, your best script counts.'}`
     : 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
-  const storage = work.isStored
-    ? hint('Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.')
-    : make('p', { className: 'warning' }, 'Your work can’t be saved here, because storage is blocked. Before you close or reload this page, click Link to my work.');
   showDialog(
     work.title,
     hint(rules),
-    storage,
+    storageNotice(work, showLabs),
     list,
     total,
-    make('div', { className: 'pair' }, field('Your name', name), work.version > 1 ? field('Student ID', id) : ''),
+    ...identity.fields,
     buttons(submit, button('Copy as text', () => showSubmission(work, false, showLabs))),
     buttons(button('Resume from a file', () => showResume(work, back), QUIET), button('Link to my work', () => showWorkLink(work, showLabs), QUIET), button('Erase my work', erase, QUIET)),
   );

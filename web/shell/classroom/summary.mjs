@@ -16,13 +16,13 @@ const mark = (isCorrect) => make('i', { className: isCorrect ? 'right' : 'wrong'
 const heading = (title, note) => make('h3', {}, title, make('span', {}, ` (${note})`));
 
 /** @param {Class} shown */
-const headings = ({ version }) => [heading('Predicted', 'not graded'), heading(version > 1 ? 'Answered afterward' : 'Answered', 'graded')];
+const headings = ({ version }) => [heading('Predicted', 'not graded'), heading(version > 2 ? 'Goals and closing question' : version > 1 ? 'Answered afterward' : 'Answered', 'graded')];
 
 /**
  * Without a filter, this is the chart for the projector.
  * @param {Chart} chart @param {number} longest the count that fills a bar @param {Filter} [filter]
  */
-function barChart({ kind, text, bars, missing }, longest, filter) {
+function barChart({ kind, text, bars, mistakes, missing }, longest, filter) {
   /** @param {string} className @param {number[]} students @param {string} label @param {(Node | string)[]} contents */
   function line(className, students, label, ...contents) {
     if (!filter) return make('div', { className }, ...contents);
@@ -31,19 +31,20 @@ function barChart({ kind, text, bars, missing }, longest, filter) {
     return made;
   }
   const mistake = kind === 'prediction' ? undefined : bars.find((bar) => !bar.is_correct && bar.students.length > 0);
-  const lines = bars.map((bar) => {
+  /** @param {Chart['bars'][number]} bar @param {string} label */
+  function barLine(bar, label) {
     const fill = make('span', { className: 'fill' });
     fill.style.setProperty('--share', String(bar.students.length / longest));
     const tone = bar.is_correct ? 'good' : bar === mistake ? 'bad' : '';
     const amount = make('span', { className: 'amount' }, fill, ` ${bar.students.length}`);
-    const label = kind === 'goal' ? `${text}: ${bar.text}` : bar.text;
     return line(`bar ${tone}`, bar.students, `“${label}”`, tone ? mark(bar.is_correct) : make('i', {}), make('bdi', {}, label), amount);
-  });
+  }
   const isCommon = kind === 'question' && mistake && mistake.students.length > bars[0].students.length;
   const question = filter ? (text.match(/^.*[?？؟]/)?.[0] ?? text) : text;
   return make('div', { className: `chart ${kind}`, role: 'group', ariaLabel: question },
     kind === 'goal' ? '' : make('p', { title: text }, make('bdi', {}, question)),
-    ...lines,
+    ...bars.map((bar) => barLine(bar, kind === 'goal' ? `${text}: ${bar.text}` : bar.text)),
+    ...mistakes.map((bar) => barLine(bar, `Wrong first try: ${bar.text}`)),
     isCommon ? make('p', { className: 'bad' }, `Most common wrong answer: “${mistake.text}”`) : '',
     missing.length > 0 ? line('missing', missing, 'No answer', `${counted(missing.length, 'student')} didn’t ${kind === 'goal' ? 'try' : 'answer'}.`) : '');
 }
@@ -77,16 +78,17 @@ function present(shown, index) {
 
 /** @param {Class} shown */
 function studentTable({ students, labs, possible, version }) {
-  const rows = students.map(({ id, name, files, date, points, score, possible }) => {
+  const rows = students.map(({ id, name, partner, files, date, points, score, possible }) => {
     const cells = points.map((earned, index) => {
       if (earned === null) return make('small', {}, 'Skipped');
       return labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`;
     });
     const title = date ? `${name}, saved ${new Date(date).toLocaleString()}` : name;
-    const who = make('th', { scope: 'row', title }, make('bdi', {}, id || name), files > 1 ? make('small', {}, ` ${files} files`) : '');
+    const names = id && make('small', { className: 'who' }, make('bdi', {}, name), partner ? `, with ${partner}` : '');
+    const who = make('th', { scope: 'row', title }, make('bdi', {}, id || name), files > 1 ? make('small', {}, ` ${files} files`) : '', names);
     return make('tr', {}, who, ...[...cells, `${score} of ${possible}`].map((cell) => make('td', {}, cell)));
   });
-  const heads = [version > 1 ? 'Student ID' : 'Name', ...labs.map((lab) => lab.title), 'Score'].map((text) => make('th', { scope: 'col' }, text));
+  const heads = [version > 1 ? 'Student' : 'Name', ...labs.map((lab) => lab.title), 'Score'].map((text) => make('th', { scope: 'col' }, text));
   const [body, status] = [make('tbody', {}), make('span', { role: 'status' })];
   const clear = button('Show all', () => {
     active?.focus({ preventScroll: true });

@@ -5,10 +5,20 @@ import { options } from '../options.mjs';
 import { MOST_CHARACTERS } from './address.mjs';
 import { ask } from './service.mjs';
 import { MOST_BYTES } from './uploads.mjs';
-import { button, buttons, copyField, download, field, hint, MAIN, onDrop, pick, say, showDialog } from './widgets.mjs';
+import { button, buttons, copyField, download, field, hint, MAIN, onDrop, pick, QUIET, say, showDialog } from './widgets.mjs';
 import { saved } from './work.mjs';
 
 /** @import { Work } from './work.mjs' */
+
+/** Says how long the work will last here. @param {Work} work @param {() => unknown} back */
+export function storageNotice(work, back) {
+  if (!work.isStored) return make('p', { className: 'warning' }, 'Your work can’t be saved here, because storage is blocked. Before you close or reload this page, click Link to my work.');
+  if (!options.framed) return hint('Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.');
+  // Temporary storage looks just like the lasting kind, so every frame warns.
+  return make('div', {},
+    make('p', { className: 'fine warning' }, 'Safari, and any browser on an iPhone or iPad, erases the work in this frame when it quits. Use a separate tab, or download a backup when you stop.'),
+    buttons(button('Use a separate tab', () => showWorkLink(work, back), QUIET), button('Download a backup', () => showSubmission(work, true, back), QUIET)));
+}
 
 /**
  * A page can't find out whether a download was blocked, so the text is always offered too.
@@ -42,14 +52,14 @@ export function showResume(work, back) {
   /** @param {Blob[]} files */
   async function resume([file]) {
     say('Reading your submission…');
-    const { version = 1, title, name, id = '', labs } = await ask('read_hand_in', file.slice(0, MOST_BYTES + 1));
+    const { version = 1, title, name, id = '', partner, labs } = await ask('read_hand_in', file.slice(0, MOST_BYTES + 1));
     const titles = await Promise.all(labs.map(async (/** @type {{ file: string }} */ lab) => (await ask('read_lab', new Blob([lab.file]))).title));
     const isSame = title === work.title && version === work.version && String(titles) === String(work.labs.map((lab) => lab.title));
     if (!isSame) throw new Error(`That submission is for another assignment, “${title}”.`);
     const own = work.student.id.trim();
-    if (own && own.toLowerCase() !== id.toLowerCase()) throw new Error(`That submission has the ID ${id}, but the work here has ${own}. Correct the ID, or erase the work here first.`);
+    if (own && ![id, partner?.id].some((one) => one?.toLowerCase() === own.toLowerCase())) throw new Error(`That submission has the ID ${id}, but the work here has ${own}. Correct the ID, or click Switch student first.`);
     await work.resume(labs);
-    work.student = { name, id, time: Date.now() };
+    work.student = { ...work.student, name, id, ...(partner && { partnerName: partner.name, partnerId: partner.id }), time: Date.now() };
     await back();
     say('Your earlier work was added.');
   }

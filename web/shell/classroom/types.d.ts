@@ -5,6 +5,8 @@ export interface Chart {
   text: string;
   /** Students are indexes into the class's list. */
   bars: { text: string; is_correct: boolean; students: number[] }[];
+  /** The most common wrong boards. */
+  mistakes: Chart['bars'];
   missing: number[];
 }
 
@@ -13,7 +15,8 @@ export interface Class {
   version: number;
   headline: string;
   possible: number;
-  students: { id: string; name: string; files: number; date: string; points: (number | null)[]; score: number; possible: number }[];
+  files: number;
+  students: { id: string; name: string; partner: string | null; files: number; date: string; points: (number | null)[]; score: number; possible: number }[];
   labs: { title: string; possible: number; perfect: number; charts: Chart[] }[];
   review: number | null;
   warnings: string[];

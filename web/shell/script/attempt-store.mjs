@@ -1,5 +1,6 @@
 // Keeps the attempts and drafts of each scheduler challenge across reloads.
 
+import { activeProfile } from '../classroom/profiles.mjs';
 import { keep, load } from '../classroom/service.mjs';
 import { options } from '../options.mjs';
 
@@ -31,7 +32,7 @@ function isAttempt(attempt) {
 
 /** Reads the storage each time, because another tab may have added to it. @returns {Work[]} */
 function allWork() {
-  const all = unsaved ?? load(storage, NAME);
+  const all = unsaved ?? load(storage, NAME + activeProfile());
   const isValid = (/** @type {Work} */ work) => Array.isArray(work?.attempts) && work.attempts.every(isAttempt)
     && Array.isArray(work.drafts) && work.drafts.every((draft) => typeof draft === 'string');
   return Array.isArray(all) ? all.filter(isValid) : [];
@@ -40,7 +41,7 @@ function allWork() {
 /** @param {Work} work */
 function save(work) {
   const all = [...allWork().filter(({ lab, step }) => lab !== work.lab || step !== work.step), work].slice(-MOST_CHALLENGES);
-  unsaved = keep(storage, NAME, all) ? undefined : all;
+  unsaved = keep(storage, NAME + activeProfile(), all) ? undefined : all;
 }
 
 /** @param {Key} key @returns {Work} */

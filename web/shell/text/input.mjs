@@ -7,7 +7,7 @@ import { watchWidgets } from './widgets.mjs';
 
 /** The canvas acts on pointer events, which have no click count, so these limits define a double-click there. */
 const DOUBLE_CLICK = { milliseconds: 500, pixels: 5 };
-const PRESSABLE = '.text :is(button, a, .backdrop)';
+const PRESSABLE = '.text :is(button, a, .backdrop), :is(#classroom, #bars) button';
 
 const controls = element('controls');
 const canvas = element('switchyard-canvas');

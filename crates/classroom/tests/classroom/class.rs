@@ -21,19 +21,27 @@ fn work(attempts: &[&str]) -> Work {
     }
 }
 
-fn hand_in(id: &str, name: &str, day: u8, work: Work) -> HandIn {
+pub(super) fn hand_in(id: &str, name: &str, day: u8, work: Work) -> HandIn {
     let [id, name, title] = [id, name, "Week 3"].map(str::to_owned);
-    HandIn { version: 2, id, name, title, date: format!("2026-03-{day:02}T10:00:00Z"), labs: vec![work] }
+    HandIn {
+        version: 2,
+        partner: None,
+        id,
+        name,
+        title,
+        date: format!("2026-03-{day:02}T10:00:00Z"),
+        labs: vec![work],
+    }
 }
 
-fn class_of(hand_ins: impl IntoIterator<Item = HandIn>) -> Class {
+pub(super) fn class_of(hand_ins: impl IntoIterator<Item = HandIn>) -> Class {
     let mut replays = Replays::default();
     let pages: Vec<String> = hand_ins.into_iter().map(|mut one| one.write(&mut replays).unwrap()).collect();
     checked(&pages.iter().map(String::as_bytes).collect::<Vec<_>>()).classes().remove(0)
 }
 
 fn standing(work: &Work) -> (usize, usize, bool) {
-    let standing = Replays::default().standing(work).unwrap();
+    let standing = Replays::default().standing(work.clone(), 2).unwrap();
     (standing.points, standing.possible, standing.is_finished)
 }
 
@@ -196,4 +204,11 @@ fn scores_are_scaled_to_the_chosen_canvas_column() {
     for points in [None, Some(0.0), Some(f64::NAN)] {
         assert!(class.export_to_canvas(None, Some(column(points))).is_err());
     }
+}
+
+#[test]
+fn an_attempt_counts_up_to_the_move_that_cannot_be_replayed() {
+    let work = work(&["a0,a7,n", "a0,a1,?", RIGHT]);
+    assert_eq!(Replays::default().standing(work.clone(), 2).unwrap().valid_moves, [1, 2, 6]);
+    assert_eq!(class_of([hand_in("s1", "A", 1, work)]).students[0].score, 1);
 }

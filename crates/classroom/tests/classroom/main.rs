@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod class;
+mod goals;
 mod recording;
 
 use std::sync::Arc;
@@ -36,6 +37,7 @@ fn hand_in_of(file: &str, name: &str, attempts: Vec<Vec<String>>) -> String {
     let labs = vec![Work { file: file.to_owned(), attempts, ..Work::default() }];
     HandIn {
         version: 1,
+        partner: None,
         id: String::new(),
         date: String::new(),
         name: name.to_owned(),
@@ -79,7 +81,7 @@ fn an_assignment_survives_its_link_and_truncation_is_noticed() {
     assert!(
         Assignment { labs: vec![Assigned::Name("../x".to_owned())], ..assignment.clone() }.link().is_err()
     );
-    assert!(Assignment { version: 3, ..assignment.clone() }.link().unwrap_err().contains("newer version"));
+    assert!(Assignment { version: 4, ..assignment.clone() }.link().unwrap_err().contains("newer version"));
     assert!(Assignment { labs: Vec::new(), ..assignment }.link().is_err());
 }
 
@@ -149,7 +151,7 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
         (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
-        (page.replace("hand-in=\"1\"", "hand-in=\"3\""), Status::Unreadable, "version 3"),
+        (page.replace("hand-in=\"1\"", "hand-in=\"4\""), Status::Unreadable, "version 4"),
         ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a submission"),
     ];
     let mut files = vec![page.as_bytes(), &utf16];

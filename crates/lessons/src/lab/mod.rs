@@ -12,6 +12,7 @@ mod exercise;
 mod expression;
 mod file;
 mod fragmentation;
+mod goals;
 mod list;
 mod lookahead;
 mod phrases;
@@ -43,6 +44,7 @@ pub use exercise::{Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, Picture
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;
+pub use goals::GoalResult;
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use phrases::{PHRASES, Phrase, Phrases};
 pub use player::{Player, StepError};

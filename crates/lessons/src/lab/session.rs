@@ -98,6 +98,13 @@ impl Session {
             .map(|player| Session { seen_seed: self.seen_seed, ..Session::of(player) })
     }
 
+    /// When the rounds begin, asks `seed` whether to replace their numbers. The next update records that as a move.
+    pub fn deal_rounds(&mut self, seed: impl FnOnce(&Lab) -> Option<u32>) {
+        if self.seen_seed.is_none() && self.player.has_default_rounds() {
+            self.seen_seed = seed(&self.player.lab);
+        }
+    }
+
     pub fn path(&self) -> &[Move] {
         &self.player.path
     }

@@ -6,6 +6,7 @@ use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_sim::{Intervention, Progress};
 
+use super::goals::Try;
 use super::lookahead::MOST_EVENTS_ON_COURSE;
 use super::sweep::Sweep;
 use super::{Diagram, Lab, LabView, Move, Phrase, Player, RunCache, Task};
@@ -22,6 +23,7 @@ pub struct Transcript {
     pub results: Vec<String>,
     /// The challenges for which the student ran a script, each with the last one.
     pub scripts: Vec<Task>,
+    pub(super) tries: Vec<Try>,
     pub is_finished: bool,
     /// Whether the student skipped a goal other than a script's.
     pub skips_goal: bool,
@@ -81,8 +83,18 @@ impl Transcript {
     /// # Errors
     /// When the lab doesn't allow these moves.
     pub fn replay_with(cache: &mut RunCache, moves: &[Move]) -> Result<Self, String> {
+        Self::replay_counting(cache, moves, &mut 0)
+    }
+
+    /// How many of the moves, counting from the first, can be replayed.
+    pub fn valid_moves(cache: &mut RunCache, moves: &[Move]) -> usize {
+        let mut valid = 0;
+        Self::replay_counting(cache, moves, &mut valid).map_or(valid, |_| moves.len())
+    }
+
+    fn replay_counting(cache: &mut RunCache, moves: &[Move], valid: &mut usize) -> Result<Self, String> {
         let mut player = cache.player()?;
-        let mut skips_goal = false;
+        let (mut skips_goal, mut tries) = (false, Vec::new());
         let (mut questions, mut goals, mut table) = (Vec::new(), Vec::<(String, bool)>::new(), Vec::new());
         let (mut budget, mut events, mut is_finished) = (MOST_EVENTS, 0, false);
         let mut scripts = Vec::<Task>::new();
@@ -92,6 +104,8 @@ impl Transcript {
             // A step that restarts the run has simulated all of its events again.
             let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
+            *valid = position;
+            tries.extend(player.judged_try());
             // A board's view takes a replay, and only its last one matters.
             if let Some(next @ Move::Press(LabIntent::Set(..))) = moves.get(position)
                 && player.step().has_board()
@@ -155,6 +169,7 @@ impl Transcript {
             questions,
             results: goals.chain(table).collect(),
             scripts,
+            tries,
             is_finished,
             skips_goal,
             digest: player.world.digest().to_string(),

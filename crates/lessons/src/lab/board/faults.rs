@@ -99,6 +99,17 @@ impl Faults {
         })
     }
 
+    pub(super) fn summary(&self, choices: &[Choice]) -> Vec<String> {
+        let words = |piece: usize| match self.action {
+            Action::Kill => format!("killed {}", self.hosts[piece].0),
+            Action::Cut => {
+                let (one, other) = self.pairs()[piece];
+                format!("cut {}–{}", self.hosts[one].0, self.hosts[other].0)
+            }
+        };
+        self.chosen(choices).into_iter().map(words).collect()
+    }
+
     pub(super) fn commands(&self, choices: &[Choice]) -> Vec<Command> {
         let mut commands = Vec::new();
         for piece in self.chosen(choices) {

@@ -8,6 +8,7 @@ mod play;
 mod rounds;
 mod schedule;
 mod schedule_view;
+mod summary;
 #[cfg(test)]
 mod tests;
 

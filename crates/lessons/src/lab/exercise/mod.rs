@@ -27,8 +27,9 @@ pub use view::{ExerciseView, Fact, RoundView};
 
 use self::problem::{Positions, Problem, ROUNDS, Topic};
 use super::Adjustment;
+use super::goals::{Try, TryKind};
 
-const WINS_TO_PASS: usize = 2;
+pub(super) const WINS_TO_PASS: usize = 2;
 
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -104,9 +105,19 @@ impl Exercise {
             .count()
     }
 
+    /// The current round, once it has been answered.
+    pub(super) fn judged_round(&self, step: usize) -> Option<Try> {
+        let kind = TryKind::Round { seed: self.seed, number: self.round };
+        (self.spec.has_rounds() && self.has_run).then(|| Try {
+            step,
+            is_won: self.problem().wins(self.positions),
+            kind,
+        })
+    }
+
     /// Makes a move, and returns whether it was allowed.
     pub(super) fn apply(&mut self, adjustment: Adjustment) -> bool {
-        let has_rounds = self.spec.mode == Mode::Rounds;
+        let has_rounds = self.spec.has_rounds();
         match adjustment {
             Adjustment::Run(answer) if !self.is_locked() && self.problem().allows(answer) => {
                 (self.positions, self.has_run, self.result) = (answer, true, None);
@@ -131,6 +142,10 @@ impl Exercise {
 }
 
 impl ExerciseSpec {
+    pub(super) fn has_rounds(self) -> bool {
+        self.mode == Mode::Rounds
+    }
+
     /// Whether the exercise provides the step's buttons.
     pub(super) fn has_buttons(self) -> bool {
         self.mode != Mode::Solution

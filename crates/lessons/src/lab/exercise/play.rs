@@ -29,6 +29,15 @@ impl Exercise {
 }
 
 impl Player {
+    /// Whether the step shows the rounds that every visitor starts with, and none has been answered.
+    pub(in crate::lab) fn has_default_rounds(&self) -> bool {
+        self.exercise.as_ref().is_some_and(|exercise| {
+            exercise.spec.has_rounds()
+                && exercise.answers.is_empty()
+                && exercise.seed == self.source.scenario.seed as u32
+        })
+    }
+
     /// Simulates the answer that was just run. `seen_seed` belongs to the last rounds whose results were shown, so that
     /// going back or restarting doesn't bring up the same ones.
     pub(in crate::lab) fn update_exercise(&mut self, seen_seed: &mut Option<u32>) -> Result<(), String> {

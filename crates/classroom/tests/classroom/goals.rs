@@ -1,0 +1,99 @@
+//! Version 3: points for boards and rounds, and pairs.
+
+use switchyard_actions::intent::Intent;
+use switchyard_classroom::{Author, HandIn, Replays, Work};
+use switchyard_lessons::lab::{Adjustment, BoardContent};
+use switchyard_lessons::testing::{Page, text_of};
+use switchyard_link::write_moves;
+
+use super::class::{class_of, hand_in};
+use super::{checked, moves};
+
+fn work(lab: &str, attempts: Vec<Vec<String>>) -> Work {
+    Work { file: text_of(&format!("traces/labs/{lab}.json")), attempts, ..Work::default() }
+}
+
+/// Takes the last way out of every step, which never solves anything.
+fn click_through(lab: &str, until: &str) -> Page {
+    let mut page = Page::open(lab);
+    for _ in 0..40 {
+        let view = page.watch(15.0).view();
+        if view.step == until {
+            break;
+        }
+        if let Intent::Lab(intent) = &view.buttons.iter().rfind(|button| button.leads_on).unwrap().intent {
+            page.send(intent);
+        }
+    }
+    page.is_at(until);
+    page
+}
+
+#[test]
+fn clicking_through_a_lab_earns_none_of_its_goals() {
+    for (lab, goals) in
+        [("backfill.2", 1), ("leader-lost.2", 1), ("minority.2", 2), ("partition.3", 2), ("packing.2", 1)]
+    {
+        let work = work(lab, vec![write_moves(click_through(lab, "question").session.path())]);
+        let mut replays = Replays::default();
+        let [old, new] = [2, 3].map(|version| replays.standing(work.clone(), version).unwrap());
+        assert_eq!((old.possible, new.possible, new.points), (1, 1 + goals, 0), "{lab}");
+    }
+}
+
+#[test]
+fn a_pair_shares_its_points_and_wrong_boards_are_grouped() {
+    let file = |id, paths: &[&str]| HandIn {
+        version: 3,
+        ..hand_in(id, id, 1, work("partition.3", paths.iter().map(|path| moves(path)).collect()))
+    };
+    let (right, wrong) = ("b0,s202.1,b0,n", "b0,s200.1,b0,n");
+    let pair = |id: &str| HandIn {
+        partner: Some(Author { name: "Bo".to_owned(), id: id.to_owned() }),
+        ..file("a", &[wrong, right])
+    };
+    let class =
+        class_of([pair("b"), file("c", &[wrong]), file("d", &["b0,b0,n"]), file("e", &[right, wrong])]);
+    let scores: Vec<_> = class.students.iter().map(|one| (&*one.name, one.score)).collect();
+    assert_eq!((class.files, scores), (4, vec![("a", 1), ("Bo", 1), ("c", 0), ("d", 0), ("e", 1)]));
+    let mistakes: Vec<_> =
+        class.labs[0].charts[0].mistakes.iter().map(|bar| (&*bar.text, bar.students.len())).collect();
+    assert_eq!(mistakes, [("cut A–B", 3), ("no moves", 1)]);
+
+    let row = checked(&[pair("b").write(&mut Replays::default()).unwrap().as_bytes()]).rows().remove(0);
+    assert_eq!((&*row.name, &*row.results), ("a and Bo", "Goal 1 (puzzle): met; Goal 2 (rounds): not tried"));
+    assert!(pair(" A").write(&mut Replays::default()).is_err());
+}
+
+#[test]
+fn only_the_first_answer_to_a_round_counts() {
+    let start = click_through("inference.3", "rounds");
+    let play = |seed, wins| {
+        let mut page = start.clone();
+        page.session.deal_rounds(|_| Some(seed));
+        page.settle();
+        for round in 0..3 {
+            let BoardContent::Exercise(view) = page.view().board.unwrap().content else { unreachable!() };
+            let rule = view
+                .facts
+                .iter()
+                .filter_map(|fact| fact.value.strip_suffix(" min")?.parse::<u32>().ok())
+                .sum();
+            let answer = if round < wins { [rule, 0] } else { view.positions };
+            page.send(&Adjustment::Run(answer).intent()).send(&Adjustment::NextRound.intent());
+        }
+        write_moves(page.session.path())
+    };
+    let points = |attempts| Replays::default().standing(work("inference.3", attempts), 3).unwrap().points;
+    assert_eq!(points(vec![play(7, 2), play(7, 0)]), 1);
+    assert_eq!(points(vec![play(7, 1), play(7, 3), play(20, 1)]), 0);
+    assert_eq!(points(vec![play(7, 0), play(20, 3)]), 1);
+}
+
+#[test]
+fn a_stored_submission_of_version_3_keeps_its_grades() {
+    let class =
+        checked(&[text_of("tests/compatibility/files/hand-in-3.html").as_bytes()]).classes().remove(0);
+    let grades: Vec<_> = class.students.iter().map(|one| (&*one.id, one.score, one.possible)).collect();
+    assert_eq!(grades, [("s1", 4, 4), ("s2", 4, 4)]);
+}

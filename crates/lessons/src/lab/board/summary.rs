@@ -1,0 +1,37 @@
+//! A student's board in one line, by which the class page groups wrong answers.
+
+use switchyard_model::SharedSort;
+
+use super::{Board, Kind, MINUTES_PER_COLUMN, place_of};
+use crate::lab::goals::{Try, TryKind};
+
+impl Board {
+    pub(in crate::lab) fn as_try(&self, is_won: bool) -> Try {
+        let parts = self.summary();
+        let words = if parts.is_empty() { "no moves".to_owned() } else { parts.join(", ") };
+        Try { step: self.step, is_won, kind: TryKind::Board(words) }
+    }
+
+    /// Nodes are interchangeable, so it doesn't name them.
+    fn summary(&self) -> Vec<String> {
+        match &self.kind {
+            Kind::Schedule(puzzle) => {
+                let placed = (0..puzzle.jobs.len()).filter_map(|job| {
+                    let slot = puzzle.slot_at((job, place_of(&self.choices, job)))?;
+                    Some(format!("job {} at {} min", job + 1, slot.start * MINUTES_PER_COLUMN))
+                });
+                placed.collect()
+            }
+            Kind::Packing(packing) => {
+                let mut nodes = packing.view(&self.choices).nodes;
+                nodes.retain(|(_, pods, _)| !pods.is_empty());
+                nodes.shared_sort_by_key(|(_, pods, _)| pods[0].index);
+                let sums = nodes.iter().map(|(_, pods, _)| {
+                    pods.iter().map(|pod| pod.gpus.to_string()).collect::<Vec<_>>().join("+") + " GPUs"
+                });
+                sums.collect()
+            }
+            Kind::Faults(faults) => faults.summary(&self.choices),
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The goals that earn points in an assignment, and a student's tries at them.
+//!
+//! Submissions are scored by these rules, so counting another kind of existing step needs a new version of their format.
+
+use std::collections::BTreeMap;
+
+use super::exercise::{ExerciseSpec, WINS_TO_PASS};
+use super::{Lab, Player, Transcript};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Try {
+    /// The index of the goal's step.
+    pub step: usize,
+    pub is_won: bool,
+    pub kind: TryKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum TryKind {
+    /// The student's choices, in words.
+    Board(String),
+    Round {
+        seed: u32,
+        number: usize,
+    },
+}
+
+/// How a student did on one goal, over all attempts.
+#[derive(Debug, Default)]
+pub struct GoalResult<'a> {
+    pub step: &'a str,
+    pub has_rounds: bool,
+    pub is_tried: bool,
+    /// The index of the first attempt that met it.
+    pub met_in: Option<usize>,
+    /// The first board that missed it before then.
+    pub mistake: Option<&'a str>,
+}
+
+impl Lab {
+    /// Each set of rounds is a goal. So is each board that has a step with `"goal_met": true` before the next board.
+    pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript]) -> Vec<GoalResult<'a>> {
+        let goals = self.steps.iter().enumerate().filter_map(|(index, step)| {
+            let has_rounds = step.exercise.is_some_and(ExerciseSpec::has_rounds);
+            let mut later = self.steps[index + 1..].iter().take_while(|step| step.board.is_none());
+            let is_goal = has_rounds || step.board.is_some() && later.any(|step| step.goal_met == Some(true));
+            is_goal.then(|| GoalResult { step: &step.id, has_rounds, ..result_of(index, attempts) })
+        });
+        goals.collect()
+    }
+}
+
+fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
+    let (mut result, mut rounds) = (GoalResult::default(), BTreeMap::new());
+    for (index, attempt) in attempts.iter().enumerate() {
+        for one in attempt.tries.iter().filter(|one| one.step == step) {
+            result.is_tried = true;
+            let is_met = match &one.kind {
+                TryKind::Board(_) if one.is_won => true,
+                TryKind::Board(choices) => {
+                    result.mistake.get_or_insert(choices);
+                    false
+                }
+                &TryKind::Round { seed, number } => {
+                    // A round shows its solution, so only the first answer to it counts.
+                    rounds.entry((seed, number)).or_insert(one.is_won);
+                    rounds.range((seed, 0)..=(seed, number)).filter(|(_, is_won)| **is_won).count()
+                        >= WINS_TO_PASS
+                }
+            };
+            if is_met {
+                return GoalResult { met_in: Some(index), ..result };
+            }
+        }
+    }
+    result
+}
+
+impl Player {
+    /// The try whose result the current step shows.
+    pub(super) fn judged_try(&self) -> Option<Try> {
+        let round = self.exercise.as_ref().and_then(|exercise| exercise.judged_round(self.index));
+        round.or_else(|| Some(self.board.as_ref()?.as_try(self.step().goal_met?)))
+    }
+}

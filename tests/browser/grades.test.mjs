@@ -1,0 +1,124 @@
+// An assigned course on a shared computer, and in a frame.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
+import { visitQuickly } from './harness/course.mjs';
+import { visitHost } from './harness/host.mjs';
+import { CAPTION, reach } from './harness/labs.mjs';
+import { assertNoErrors } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+const readJson = async (/** @type {string} */ path) => JSON.parse(await readFile(new URL(path, import.meta.url), 'utf8'));
+
+/** A student who double-clicks every button. @param {Visit} visited */
+function hastyStudent(visited) {
+  const { page } = visited;
+  const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).dblclick({ delay: 40 });
+  const sees = (/** @type {string} */ text) => page.locator('dialog, #bars').getByText(text).first().waitFor();
+  /** Waits for a step, and reloads there. @param {string} lab @param {string} step */
+  async function reloadAt(lab, step) {
+    await reach(visited, lab, step);
+    await page.waitForFunction(() => {
+      const [address, run] = [location.hash, window.wasmBindings.switchyard_link()].map((link) => String(link.match(/&(lab|path)=[^&]*/g)));
+      return address === run;
+    });
+    await page.reload();
+    await visited.ready();
+    await sees('finished');
+    await reach(visited, lab, step);
+  }
+  /** @param {string} file */
+  async function answer(file) {
+    /** @type {{ text: string, reply: string }[]} */
+    const answers = (await readJson(`../../traces/labs/${file}.json`)).question.answers;
+    await reloadAt(file.split('.')[0], 'question');
+    await sees('Graded: first answer counts');
+    await visited.frames(2);
+    assert.doesNotMatch(await visited.text(), /Skip the question/);
+    await click(answers.find(({ reply }) => reply.startsWith('Yes'))?.text ?? assert.fail());
+  }
+  return { click, sees, reloadAt, answer };
+}
+
+test('double-clicks and reloads lose nothing, and the next student starts from scratch', async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&nodes=8&paused=1' });
+  const { page } = visited;
+  const { click, sees, reloadAt, answer } = hastyStudent(visited);
+  const field = (/** @type {string} */ label) => page.locator('#classroom').getByLabel(label, { exact: true });
+  await visited.act({ teach: 'assign' });
+  for (const title of ['Raft leader election', 'Inference beside training']) await field(title).check();
+  await field('Title').fill('Week 5');
+  await click('Create link');
+  const link = await page.locator('#classroom textarea').inputValue();
+  await page.goto(link);
+  await click('Add a partner');
+  for (const [label, text] of [['Your name', 'Ada'], ['Student ID', 's1'], ['Partner’s name', 'Bo'], ['Partner’s ID', 's2']]) await field(label).fill(text);
+
+  await click('Start: Raft leader election');
+  for (const [step, ...buttons] of [
+    ['look', 'Next'], ['kill', 'Kill C', 'Submit a job'], ['started', 'Try again', 'Kill A', 'Kill B', 'Submit a job'], ['met', 'Next'],
+    ['guess', 'They stop'], ['act', 'Kill the leader'], ['see', 'Next'], ['why', 'Test yourself'],
+  ]) {
+    await reloadAt('leader-lost', step);
+    // A replica on the board is a toggle, which a double-click would turn back off.
+    for (const name of buttons) await (/^Kill .$/.test(name) ? visited.press(name) : click(name));
+  }
+  await answer('leader-lost.2');
+  await click('Choose the next lab');
+  await click('Start: Inference beside training');
+  for (const [step, name] of [['look', 'Prepare for the morning'], ['try', 'Skip the practice'], ['evicting', 'Next'], ['cost', 'Next'], ['rule', 'Play three rounds']]) {
+    await reloadAt('inference', step);
+    await click(name);
+  }
+  for (const round of [1, 2]) {
+    await visited.untilText(new RegExp(`Round ${round} of 3`), CAPTION);
+    const [eviction, load] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
+    await reloadAt('inference', 'rounds');
+    await sees('Graded: best try counts');
+    await visited.act({ lab: { board: { drag: [0, [eviction + load, 0]] } } });
+    await click('Run it');
+    await click(round === 1 ? 'Next round' : 'Test yourself');
+  }
+  const bookmark = page.url();
+  assert.match(bookmark, /s115\.\d+/, 'the rounds have their own seed');
+  await answer('inference.3');
+  await click('Submit work');
+  await sees('Your score: 4 of 4');
+
+  await page.goto(link);
+  await click('Start as someone else');
+  await sees('Your score: 0 of 4');
+  assert.equal(await field('Student ID').inputValue(), '');
+  await page.goto(bookmark);
+  await page.getByText('belongs to another student').first().waitFor();
+  await sees('Your score: 0 of 4');
+  await click('Switch student');
+  await click('Continue as Ada and Bo');
+  const [file] = await Promise.all([page.waitForEvent('download'), click('Download submission')]);
+  await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer: await readFile(await file.path()) });
+  await sees('1 submission from 2 students');
+  await sees('Wrong first try: killed C');
+  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 of 22 of 24 of 4', 's2Bo, with Ada2 of 22 of 24 of 4']);
+  assertNoErrors(visited);
+});
+
+test('a frame warns about Safari, and a damaged attempt continues from its last valid move', async (t) => {
+  const { link, step, storage } = await readJson('../compatibility/files/assignment-2.json');
+  const key = Object.keys(storage).find((one) => one.startsWith('switchyard-work-')) ?? assert.fail();
+  const work = JSON.parse(storage[key]);
+  for (const { attempts } of work.labs) attempts.at(-1).push('a9', 'n');
+  const host = await visitHost(t, `<iframe width="1000" height="660" src="{{site}}#${link}"></iframe>`, {
+    prepare: (page) => page.addInitScript((items) => Object.assign(localStorage, items), { [key]: JSON.stringify(work) }),
+  });
+  const visited = await host.embedded();
+  const dialog = visited.frame.locator('dialog');
+  for (const text of ['erases the work in this frame', 'can’t be replayed', 'Your score: 1 of 2']) await dialog.getByText(text).first().waitFor();
+  await Promise.all([host.page.waitForEvent('download'), dialog.getByText('Download a backup', { exact: true }).click()]);
+  for (const name of ['Back', 'Continue: Backfill']) await dialog.getByRole('button', { name, exact: true }).click();
+  await visited.until('the stored step', ({ lab }) => lab?.step === step);
+});
