@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { mergeAttempts } from '../../web/shell/classroom/attempts.mjs';
 import { listUploads } from '../../web/shell/classroom/uploads.mjs';
+import { listZip } from '../../web/unzip/main.mjs';
 import { zip } from '../../xtask/publish/zip.mjs';
 import { useBrowser } from './harness/browser.mjs';
 import { deferDrawing } from './harness/drawing.mjs';
@@ -132,6 +133,8 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await later.page.addInitScript(deferDrawing);
   await later.page.goto(page.url());
   await later.ready();
+  await user(later).click('Continue without a name');
+  await user(later).sees('first answer counts');
   await later.press('两个');
   await user(later).sees('1 of 1 finished');
   await later.page.close();
@@ -163,16 +166,19 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await teacher.sees('week/c/work.html: The file was changed');
   await teacher.sees('week/d/essay.pdf: This file isn\'t a submission');
   const rows = () => desk.page.locator('#class tbody tr').allTextContents();
-  assert.deepEqual(await rows(), ['=s20 of 1', 's1 2 files1 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1', 's1 2 files李明1 of 1']);
   await teacher.click('Incorrect 三个 1');
-  assert.deepEqual(await rows(), ['=s20 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1']);
   await teacher.click('Show in class: 选举');
   assert.doesNotMatch(await desk.page.locator('#class-slide').innerHTML(), /s1|s2|李明/);
   await teacher.click('Back to summary');
   await teacher.click('Export 2 grades');
-  await teacher.upload('Choose roster', 'Student,ID,SIS Login ID,Section\n"李, 明",71,s1,A\n');
+  await teacher.upload('Choose roster', 'Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,50\n"李, 明",71,s1,A,\n');
   await teacher.sees('<img src=x> (=s2) isn\'t in the roster');
-  assert.equal(await teacher.download('Download 1 grade'), '"Student","ID","SIS Login ID","Section","第一周"\n"Points Possible","","","","1"\n"李, 明","71","s1","A","1"\n');
+  await teacher.click('Download 1 grade');
+  await teacher.sees('Choose the Canvas assignment');
+  await desk.page.getByLabel('Assignment in Canvas').selectOption('Homework (9)');
+  assert.equal(await teacher.download('Download 1 grade'), '"Student","ID","SIS Login ID","Section","Homework (9)"\n"Points Possible","","","","50"\n"李, 明","71","s1","A","50"\n');
   assertNoErrors(desk);
 });
 
@@ -197,14 +203,18 @@ test('attempts merge in any order, and nothing replaces or precedes the first on
   }
   const many = Array.from({ length: 80 }, (_, time) => ({ moves: [`t${time}`], time, hasEnded: time >= 60 }));
   assert.deepEqual(mergeAttempts(many, 2).slice(47).map(({ time }) => time), [47, 60, 79]);
+  assert.deepEqual(mergeAttempts(many, 3, [['t70']]).slice(47).map(({ time }) => time), [60, 70, 79]);
 });
 
 test('a zip over the limits is refused, and a damaged one or a large file is only listed', async () => {
-  const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }]);
+  const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }], listZip);
   await assert.rejects(list(zipOf(Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [index, ''])))), /up to 2,000 files/);
   const bytes = zipOf({ large: ' '.repeat(5 << 20), small: 'x', '__MACOSX/small': '', '.DS_Store': '' });
   const entries = await list(bytes);
   assert.deepEqual(entries.map(({ name }) => name), ['week/large', 'week/small']);
   await assert.rejects(entries[0].read(), /larger than 4 MiB/);
   await assert.rejects((await list(bytes.subarray(0, -30)))[0].read(), /damaged or incomplete/);
+  const understated = zipOf({ large: ' '.repeat(5 << 20) });
+  understated.writeUInt32LE(10, understated.lastIndexOf('PK\x01\x02') + 24);
+  await assert.rejects((await list(understated))[0].read(), /damaged inside/);
 });

@@ -1,6 +1,6 @@
 //! Version 2: scores, the class summary and the exports.
 
-use switchyard_classroom::{Class, Format, HandIn, Replays, Solution, Status, Work};
+use switchyard_classroom::{Class, Column, Format, HandIn, Replays, Solution, Status, Work};
 use switchyard_lessons::testing::text_of;
 
 use super::{LAB, checked, moves, with_new_checksum};
@@ -21,19 +21,27 @@ fn work(attempts: &[&str]) -> Work {
     }
 }
 
-fn hand_in(id: &str, name: &str, day: u8, work: Work) -> HandIn {
+pub(super) fn hand_in(id: &str, name: &str, day: u8, work: Work) -> HandIn {
     let [id, name, title] = [id, name, "Week 3"].map(str::to_owned);
-    HandIn { version: 2, id, name, title, date: format!("2026-03-{day:02}T10:00:00Z"), labs: vec![work] }
+    HandIn {
+        version: 2,
+        partner: None,
+        id,
+        name,
+        title,
+        date: format!("2026-03-{day:02}T10:00:00Z"),
+        labs: vec![work],
+    }
 }
 
-fn class_of(hand_ins: impl IntoIterator<Item = HandIn>) -> Class {
+pub(super) fn class_of(hand_ins: impl IntoIterator<Item = HandIn>) -> Class {
     let mut replays = Replays::default();
     let pages: Vec<String> = hand_ins.into_iter().map(|mut one| one.write(&mut replays).unwrap()).collect();
     checked(&pages.iter().map(String::as_bytes).collect::<Vec<_>>()).classes().remove(0)
 }
 
 fn standing(work: &Work) -> (usize, usize, bool) {
-    let standing = Replays::default().standing(work).unwrap();
+    let standing = Replays::default().standing(work.clone(), 2).unwrap();
     (standing.points, standing.possible, standing.is_finished)
 }
 
@@ -179,4 +187,28 @@ fn a_sliders_goal_has_to_be_tried() {
     let played = |path| Work { file: text_of("traces/labs/checkpoints.2.json"), ..work(&[path]) };
     assert!(!standing(&played("n,b0,n,n,n,a0")).2);
     assert!(standing(&played("s100.1,n,b0,n,n,n,a0")).2);
+}
+
+#[test]
+fn scores_are_scaled_to_the_chosen_canvas_column() {
+    let class = class();
+    let roster = "Student,ID,SIS Login ID,Section,Homework 3 (7),Labs (all) Final Score\n\
+        Points Possible,,,,100.00,(read only)\nBo,12,s2,A,,\n";
+    let export = class.export(Format::Canvas, Some(roster.as_bytes())).unwrap();
+    let column = |points| Column { header: "Homework 3 (7)".to_owned(), points };
+    assert_eq!((export.columns, export.same_title), (vec![column(Some(100.0))], None));
+    for (roster, row) in [(Some(roster.as_bytes()), 2), (None, 3)] {
+        let rows = lines(&class.export_to_canvas(roster, Some(column(Some(100.0)))).unwrap().csv);
+        assert!(rows[0].ends_with("|Homework 3 (7)") && rows[row].ends_with("|100"), "{rows:?}");
+    }
+    for points in [None, Some(0.0), Some(f64::NAN)] {
+        assert!(class.export_to_canvas(None, Some(column(points))).is_err());
+    }
+}
+
+#[test]
+fn an_attempt_counts_up_to_the_move_that_cannot_be_replayed() {
+    let work = work(&["a0,a7,n", "a0,a1,?", RIGHT]);
+    assert_eq!(Replays::default().standing(work.clone(), 2).unwrap().valid_moves, [1, 2, 6]);
+    assert_eq!(class_of([hand_in("s1", "A", 1, work)]).students[0].score, 1);
 }

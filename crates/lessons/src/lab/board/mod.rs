@@ -8,6 +8,7 @@ mod play;
 mod rounds;
 mod schedule;
 mod schedule_view;
+mod summary;
 mod table;
 #[cfg(test)]
 mod tests;
