@@ -18,7 +18,8 @@ pub(super) fn replicas_ui(pen: &Pen<'_>, rect: Rect, view: &ReplicasView) {
     let mut canvas = pen.canvas(rect);
     let mut stack = canvas.bounds;
     if view.log.is_none() {
-        stack = stack.inset((stack.width - 760.0).max(0.0) / 2.0, 0.0);
+        let widest = (9.0 * stack.height / rows as f64).clamp(480.0, 760.0);
+        stack = stack.inset((stack.width - widest).max(0.0) / 2.0, 0.0);
     }
     stack.width -= if canvas.is_narrow() { 28.0 } else { 0.22 * stack.width };
     let grid = Grid::new(stack, Grid::names_width(&canvas, stack.height / rows as f64), rows, ENTRIES);
