@@ -1,6 +1,7 @@
 // The built manual in a browser. `cargo xtask docs` has checked its links.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { newTab, PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus, yardAt } from './harness/element.mjs';
@@ -8,8 +9,11 @@ import { PUBLISHED } from './harness/published.mjs';
 
 useBrowser();
 
+/** The documented hash of the script that restores a trailing slash. */
+const SLASH_SCRIPT = readFileSync(new URL('../../docs/embed/hosting.md', import.meta.url), 'utf8').match(/'sha256-[^']+'/)?.[0];
+
 /**
- * Opens the manual under a policy that forbids inline code and other hosts.
+ * Opens the manual under a policy that forbids other inline code and other hosts.
  * @param {import('playwright-core').Page} page
  */
 async function open(page) {
@@ -18,7 +22,7 @@ async function open(page) {
   page.on('pageerror', (error) => problems.push(error.message));
   page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
   await page.route(/\.html/, async (route) => {
-    const headers = { 'Content-Type': 'text/html', 'Content-Security-Policy': "default-src 'self'; img-src 'self' data:" };
+    const headers = { 'Content-Type': 'text/html', 'Content-Security-Policy': `default-src 'self'; script-src 'self' ${SLASH_SCRIPT}; img-src 'self' data:` };
     // mdBook prefetches the next chapter, which may still be under way when the tab closes.
     if (route.request().isNavigationRequest()) await route.fulfill({ response: await route.fetch(), headers });
     else await route.continue();
