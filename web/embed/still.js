@@ -4,11 +4,24 @@
 import { canReadPixels } from '../figure/pixels.js';
 import { paintWithFilter } from './still-filter.js';
 
+/** @param {URL} url */
+async function loadImage(url) {
+  const image = Object.assign(new Image(), { crossOrigin: 'anonymous', src: url.href });
+  await image.decode();
+  return image;
+}
+
+/** Unlike an image element, this is decoded off the main thread. @param {URL} url */
+async function loadBitmap(url) {
+  return createImageBitmap(await (await fetch(url)).blob());
+}
+
 /** @param {string} theme */
 export async function loadLayers(theme) {
-  const image = Object.assign(new Image(), { crossOrigin: 'anonymous', src: new URL(`still-${theme}.webp`, import.meta.url).href });
-  await image.decode();
-  if (!canReadPixels()) return image;
+  const url = new URL(`still-${theme}.webp`, import.meta.url);
+  if (!canReadPixels()) return loadImage(url);
+  // A host's content security policy may allow our images, but no requests to our origin.
+  const image = await (url.origin === location.origin ? loadBitmap(url).catch(() => loadImage(url)) : loadImage(url));
   const { width, height } = image;
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true });
   context?.drawImage(image, 0, 0);
