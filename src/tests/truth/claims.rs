@@ -142,7 +142,7 @@ const VICTIMS: &[Claim] = &[
                 == [true, false, true]
         })
     }),
-    ("that keeps * gpus from working until *", |o, w| {
+    ("that keeps * gpu* from working until *", |o, w| {
         let jobs = o.jobs(JobState::Running).filter(|job| o.is_reloading(job));
         jobs.map(|job| job.placement.total().gpus).sum::<u32>() as usize == count(w[0])
     }),

@@ -105,6 +105,10 @@ impl Visit {
 
     fn go_to(&mut self, secs: f64) {
         self.press(Intent::GoTo { secs });
+        self.catch_up();
+    }
+
+    fn catch_up(&mut self) {
         while self.app.simulation().playback.goal.is_some() {
             self.wait(1);
         }
@@ -185,6 +189,8 @@ fn play(seed: u64) {
             20 | 21 if visit.scene().name.is_none() => visit.press(Intent::YourJob(JobIntent::Add)),
             20..=26 if let Some(intents) = visit.controls().choose(&mut random) => {
                 visit.press(intents.choose(&mut random).unwrap().clone());
+                // How far a rerun gets in one frame depends on the machine, so the next step would too.
+                visit.catch_up();
             }
             _ => drop(visit.wait(random.random_range(0..100))),
         }
