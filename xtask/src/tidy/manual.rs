@@ -7,11 +7,11 @@ use super::files::File;
 const BUDGETS: [(&str, usize); 8] = [
     ("ARCHITECTURE.md", 2_550),
     ("docs/open/", 4_650),
-    ("docs/teach/", 9_700),
+    ("docs/teach/", 9_150),
     ("docs/embed/", 9_050),
     ("docs/cluster/", 9_068),
     ("docs/models/", 6_995),
-    ("docs/reference/", 8_310),
+    ("docs/reference/", 8_750),
     ("docs/evidence/", 7_073),
 ];
 
