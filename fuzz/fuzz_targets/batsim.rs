@@ -1,4 +1,4 @@
-//! Any bytes as Batsim's workloads.
+//! Fuzzes the Batsim workload parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as fleets in YAML.
+//! Fuzzes the YAML cluster parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

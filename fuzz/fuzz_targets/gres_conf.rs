@@ -1,4 +1,4 @@
-//! Any bytes as the gres.conf beside it.
+//! Fuzzes the `gres.conf` parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as jobs in JSON.
+//! Fuzzes the JSON job parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

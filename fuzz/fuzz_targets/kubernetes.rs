@@ -1,4 +1,4 @@
-//! Any bytes as a dump of `kubectl` and as a scheduler's configuration.
+//! Fuzzes the parsers for `kubectl` dumps and scheduler configurations.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

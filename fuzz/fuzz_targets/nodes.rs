@@ -1,4 +1,4 @@
-//! Any bytes as tables of GPU nodes.
+//! Fuzzes the GPU node table parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as tables of pods.
+//! Fuzzes the pod table parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

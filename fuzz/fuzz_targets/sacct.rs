@@ -1,4 +1,4 @@
-//! Any bytes as what sacct prints.
+//! Fuzzes the sacct parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as a cluster's configuration.
+//! Fuzzes the `slurm.conf` parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

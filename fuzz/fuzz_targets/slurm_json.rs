@@ -1,4 +1,4 @@
-//! Any bytes behind something that makes them Slurm's JSON.
+//! Fuzzes the Slurm JSON parser, with a prefix that selects that format.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as files in the Standard Workload Format.
+//! Fuzzes the Standard Workload Format parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as the topology.conf beside it.
+//! Fuzzes the `topology.conf` parser.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -1,4 +1,4 @@
-//! Any bytes as what stands on a command line.
+//! Fuzzes the parsers for command-line values.
 #![no_main]
 
 #[path = "../../crates/workload/tests/fuzz/rules.rs"]

@@ -14,7 +14,7 @@ use crate::{Hop, Incident, Jobs, Ticket};
 const LEASE_MICROS: u64 = 300_000_000;
 const SECOND: SimDuration = SimDuration::from_secs(1);
 
-/// What an incident's placeholders stand for: a long job across four nodes, one of those nodes, and a GPU of it.
+/// The values of an incident's placeholders: a long job across four nodes, one of those nodes, and one of its GPUs.
 #[derive(Clone, Debug)]
 pub struct Target {
     pub job: JobId,

@@ -61,7 +61,7 @@ pub struct Catalogue(Vec<Incident>);
 
 impl Catalogue {
     /// # Errors
-    /// When the file is not sound, or has the id or the canary of another.
+    /// When the file is invalid, or duplicates another incident's ID or canary.
     pub fn add(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
         let new = Incident::read(bytes).map_err(|problem| format!("{file}: {problem}"))?;
         if let Some(other) = self.0.iter().find(|other| other.id == new.id || other.canary == new.canary) {

@@ -1,4 +1,4 @@
-//! Answers and what they are worth, by slurm-rca-bench's definitions.
+//! Answers and their scores, as slurm-rca-bench defines them.
 
 use serde::{Deserialize, Serialize};
 
@@ -127,7 +127,7 @@ pub fn baselines(incidents: &[&Incident]) -> Vec<Baseline> {
     rows
 }
 
-/// The constant that earns most, and its depth.
+/// The constant answer with the highest score, and its depth score.
 pub fn best_constant(incidents: &[&Incident]) -> (Component, f64) {
     baselines(incidents)
         .iter()

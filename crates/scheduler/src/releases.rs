@@ -21,7 +21,7 @@ pub(crate) struct Release<'a> {
     pub(crate) licences: &'a [LicenceNeed],
 }
 
-/// The ends to come, in order: those of the running jobs and of the jobs that this pass has started.
+/// Upcoming job ends in time order, including jobs that this pass has started.
 #[derive(Debug)]
 pub(crate) struct Releases<'a> {
     cluster: &'a Cluster,

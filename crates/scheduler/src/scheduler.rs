@@ -92,7 +92,7 @@ impl Scheduler {
     pub(crate) fn explain(&self, cluster: &Cluster, now: SimTime) -> Plan {
         let (mut copy, cluster) = self.copy_with(cluster);
         (copy.explains, copy.forecasts) = (true, false);
-        // A discipline that gave no reasons has kept none from its earlier passes.
+        // A discipline that ran with reasons disabled has none cached, so reset it.
         if self.discipline_state.quotas().is_none() {
             copy.set_policy(self.policy.clone());
         }

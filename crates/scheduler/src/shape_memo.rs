@@ -5,7 +5,7 @@ use switchyard_model::Shape;
 /// The maximum number of cached shapes. Searching more would cost as much as it saves.
 const SHAPES_MAX: usize = 64;
 
-/// Answers of one pass, by shape, or by a shape and what else matters.
+/// A cache for one pass, keyed by job shape or by a key that includes the shape.
 #[derive(Debug)]
 pub(crate) struct ShapeMemo<T, K = Shape> {
     known: Vec<(K, T)>,

@@ -4,7 +4,7 @@ use super::core::{Core, View};
 use super::schedule::{Conditions, Operation, Step};
 use super::{ELECTION_TICKS, switches};
 
-/// No deed needs nearly as many rounds.
+/// An upper bound on the message rounds of one operation.
 const MOST_ROUNDS: usize = 1000;
 /// By how many rounds a late message is late.
 const DELAY: usize = 3;
@@ -13,7 +13,7 @@ pub struct Cluster<C: Core> {
     replicas: Vec<C>,
     down: Vec<bool>,
     cut: Vec<(u64, u64)>,
-    /// The last command, and the last read.
+    /// A counter that numbers commands and reads.
     given: u64,
 }
 
@@ -51,7 +51,7 @@ impl<C: Core> Cluster<C> {
         (!leaders.is_empty()).then(|| leaders[nth % leaders.len()])
     }
 
-    /// Does the deed and waits until no message is left.
+    /// Runs the operation and delivers messages until none is left.
     pub fn play(&mut self, step: &Step) -> Result<(), String> {
         let conditions = &step.conditions;
         match step.operation {
@@ -138,7 +138,7 @@ impl<C: Core> Cluster<C> {
         self.settle(conditions)
     }
 
-    /// Time passes for this replica alone, until it has stopped leading and owes nobody its loyalty any more.
+    /// Ticks only this replica, until it has stepped down and leader stickiness has expired.
     fn silence(&mut self, id: u64) {
         let replica = self.replica(id);
         let mut unheard = Vec::new();
@@ -159,7 +159,7 @@ impl<C: Core> Cluster<C> {
 
     fn settle(&mut self, conditions: &Conditions) -> Result<(), String> {
         let mut wire = Vec::new();
-        // With the round in which they arrive.
+        // Messages are paired with the round in which they arrive.
         let mut underway: Vec<(usize, C::Message)> = Vec::new();
         for round in 0..MOST_ROUNDS {
             for id in self.up() {
@@ -184,7 +184,7 @@ impl<C: Core> Cluster<C> {
             for message in arriving {
                 let (_, to, _) = C::envelope(&message);
                 self.replica(to).step(message)?;
-                // At once, since what a leader has to say may be cancelled by the next message.
+                // Collect output immediately, because the next message may cancel what a leader is about to send.
                 if !switches().batch {
                     self.replica(to).carry_out(&mut wire);
                 }

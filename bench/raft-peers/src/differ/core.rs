@@ -1,4 +1,4 @@
-//! What the comparison asks of a core, whichever it is, and what it looks at afterwards.
+//! The interface and observable state that the comparison needs from both Raft cores.
 
 /// What a message is for, in words that fit both cores.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -9,7 +9,7 @@ pub enum Kind {
     VoteReply,
     Append,
     Heartbeat,
-    /// To an append or a heartbeat.
+    /// A reply to an append or a heartbeat.
     Answer,
     Read,
     ReadReply,
@@ -42,7 +42,7 @@ pub struct View {
     pub vote: Option<u64>,
     pub leader: Option<u64>,
     pub commit: u64,
-    /// From index 1 on.
+    /// The log, starting at index 1.
     pub log: Vec<Entry>,
     /// Since the start or the last crash, in the order in which it was handed out.
     pub applied: Vec<Entry>,
@@ -50,7 +50,7 @@ pub struct View {
     pub reads: Vec<(u64, u64)>,
 }
 
-/// One replica with a disk that is never late. Replicas are numbered from 1.
+/// One replica whose writes are durable immediately. Replicas are numbered from 1.
 pub trait Core {
     type Message: Clone;
 
@@ -62,7 +62,7 @@ pub trait Core {
     fn propose(&mut self, command: &[u8]);
     fn transfer(&mut self, to: u64);
     fn read(&mut self, context: u64);
-    /// An error is a message that the core calls impossible.
+    /// Returns an error if the core rejects the message as invalid.
     fn step(&mut self, message: Self::Message) -> Result<(), String>;
     /// Does everything that the core asks for; what is to be sent goes to `wire`.
     fn carry_out(&mut self, wire: &mut Vec<Self::Message>);

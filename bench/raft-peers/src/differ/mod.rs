@@ -78,7 +78,7 @@ impl Options {
     }
 }
 
-/// Where and how two runs came apart.
+/// Where and how two runs diverged.
 struct Difference {
     step: usize,
     what: String,
@@ -110,7 +110,7 @@ fn run(schedule: &Schedule) -> Option<Difference> {
     None
 }
 
-/// Leaves out steps and conditions for as long as the runs still come apart.
+/// Shrinks a schedule by removing steps and conditions while the runs still diverge.
 fn shrink(mut schedule: Schedule) -> (Schedule, Option<Difference>) {
     for at in (0..schedule.steps.len()).rev() {
         let (mut shorter, mut calmer) = (schedule.clone(), schedule.clone());

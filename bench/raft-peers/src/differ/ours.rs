@@ -10,7 +10,7 @@ use switchyard_raft::{
 use super::core::{Core, Entry, Kind, View};
 use super::{ELECTION_TICKS, switches};
 
-/// Draws the longest election timeout each time. The numbers of reads must not repeat, so they begin with the replica's life.
+/// Always draws the longest election timeout. Read IDs start from `life`, so they don't repeat after a restart.
 struct Longest {
     life: u64,
 }

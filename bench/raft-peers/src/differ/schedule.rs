@@ -1,26 +1,26 @@
-//! What a seed makes of a run: deeds with the conditions in which their messages travel.
+//! Random schedules: operations, each with the network conditions for its messages.
 
 use rand::{Rng, RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
 use super::core::Kind;
 
-/// Replicas are numbered from 1. "The n-th leader" counts those that take themselves for one.
+/// Replicas are numbered from 1. "The n-th leader" counts the replicas that believe they are the leader.
 #[derive(Debug, Clone)]
 pub enum Operation {
     /// One tick for everybody: leaders send heartbeats.
     Beat,
-    /// The n-th leader is given so many commands.
+    /// Proposes commands to the n-th leader.
     Propose {
         leader: usize,
         commands: u64,
     },
-    /// Stands for election, after those in `silent` and whoever may not help it yet have heard nothing for long enough.
+    /// Starts an election, after timing out the replicas in `silent` and any that could not vote yet.
     Campaign {
         who: u64,
         silent: Vec<u64>,
     },
-    /// The n-th leader hands over.
+    /// The n-th leader transfers leadership.
     Transfer {
         leader: usize,
         to: u64,
@@ -28,14 +28,14 @@ pub enum Operation {
     Read {
         at: u64,
     },
-    /// From here on nothing passes from the first to the second.
+    /// Drops all further messages from the first replica to the second.
     Cut(Vec<(u64, u64)>),
     Heal,
     Crash(u64),
     Restart(u64),
 }
 
-/// What happens to the messages of one deed.
+/// The network conditions during one operation.
 #[derive(Debug, Clone, Default)]
 pub struct Conditions {
     /// Kinds that get lost, by sender and recipient.
@@ -104,7 +104,7 @@ impl Draw {
         }
     }
 
-    /// In two of three cases nothing.
+    /// Picks random (sender, recipient, kind) triples. Returns none two times out of three.
     fn some_kinds(&mut self) -> Vec<(u64, u64, Kind)> {
         let count = if self.rng.random_range(0..3) == 0 { self.rng.random_range(1..6) } else { 0 };
         let kind = |draw: &mut Self| Kind::ALL[draw.rng.random_range(0..Kind::ALL.len())];
@@ -129,7 +129,7 @@ impl Schedule {
         Self { replicas, steps }
     }
 
-    /// In the end all is well again, and whoever can lead does.
+    /// The final steps: heal the network, restart all replicas and elect a leader.
     pub fn ending(replicas: u64) -> impl Iterator<Item = Step> {
         let everyone: Vec<u64> = (1..=replicas).collect();
         let repair = std::iter::once(Operation::Heal).chain((1..=replicas).map(Operation::Restart));

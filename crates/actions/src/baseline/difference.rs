@@ -172,7 +172,7 @@ impl<'a> Side<'a> {
         let world = self.world;
         let now = self.point(&world.figures());
         let samples = || world.samples().iter().skip_while(|sample| sample.at < self.from);
-        // A power of two, so that the points that stay don't move as the curve grows.
+        // A power of two, so that existing points don't move as the curve grows.
         let stride = samples().count().div_ceil(POINTS).next_power_of_two();
         let gains = other.by_job.iter().filter_map(|(job, there)| {
             let here = self.by_job.get(job).copied().unwrap_or_default();

@@ -107,7 +107,7 @@ fn a_new_replica_votes_at_once() {
     assert!(grants(&solo.tell(2, 1, vote(0, 0))));
 }
 
-/// What the wait is for: leader 1 is cut off right after a round; its only other supporter restarts and would elect 3.
+/// Why a restarted replica waits: leader 1 is partitioned right after a round, and its only supporter restarts and would elect 3.
 #[test]
 fn a_restart_does_not_cut_a_lease_short() {
     let mut cluster = Cluster::new(3, guarded);

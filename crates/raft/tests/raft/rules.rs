@@ -1,4 +1,4 @@
-//! What each rule is for: the same schedule with the rule broken, which must do harm, and with it kept, which must not.
+//! Runs each schedule twice: it must fail with the rule broken and pass with the rule in force.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 

@@ -156,7 +156,7 @@ impl Machines {
     pub(crate) fn least_whole(&self, request: &Request) -> Resources {
         let fitting = || self.kinds.iter().filter(|(capacity, _)| parts_on(&request.shape, capacity) > 0);
         let smallest = fitting().map(|(capacity, _)| *capacity).reduce(|a, b| a.min(&b));
-        // Where tasks could go to nodes of several kinds, the smallest sum depends on the mixture.
+        // If tasks fit several node classes, the minimum total depends on which classes they get.
         let is_sure = fitting().count() == 1 || matches!(request.shape, Shape::Nodes { .. });
         match smallest.filter(|_| is_sure) {
             Some(smallest) => {

@@ -224,7 +224,7 @@ mod tests {
         assert_eq!((shares.better, shares.worse, shares.equal), (1, 2, 1));
     }
 
-    /// By hand: 10 of 10 has 2 / 1024; 9 of 10 has 2 (1 + 10) / 1024; 1 of 1 and 5 of 10 say nothing.
+    /// By hand: 10 of 10 gives 2 / 1024; 9 of 10 gives 2 (1 + 10) / 1024; 1 of 1 and 5 of 10 are not significant.
     #[test]
     fn the_sign_test_is_the_binomial_tail() {
         for (better, worse, p) in [(10, 0, 2.0 / 1024.0), (1, 9, 22.0 / 1024.0), (1, 0, 1.0), (5, 5, 1.0)] {

@@ -8,7 +8,7 @@ use switchyard_model::{SimDuration, SimTime};
 use super::horizon::Window;
 use crate::Span;
 
-/// What happens to a schedule.
+/// An event in the sweep over a schedule.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Change<'a> {
     /// An attempt ends.

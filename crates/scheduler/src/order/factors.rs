@@ -36,7 +36,7 @@ pub struct PriorityBreakdown {
     pub nice: i32,
 }
 
-/// What a site says about priorities, and what factors are relative to.
+/// The site's priority settings, and the values that normalize the factors.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scale {
     site: Arc<Site>,

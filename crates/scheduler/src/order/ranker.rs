@@ -17,7 +17,7 @@ use crate::{Cluster, CustomError, Pending, Running, Start, Usage};
 /// The priority factors that don't change while a job is pending.
 #[derive(Clone, Copy, Debug, Default)]
 struct StaticFactors {
-    /// Whose fair-share factor counts.
+    /// The account or user whose fair-share factor applies.
     owner: Option<Place>,
     parts: PriorityBreakdown,
 }

@@ -39,7 +39,7 @@ pub(super) struct Member {
     pub(super) parent: Place,
     pub(super) children: Vec<Place>,
     pub(super) shares: u32,
-    /// What it and all below it have used.
+    /// Its usage, including that of its descendants.
     pub(super) used: f64,
     /// Its fair-share factor.
     pub(super) factor: f64,
@@ -169,7 +169,7 @@ impl Shares {
         place
     }
 
-    /// All members, each before those below it.
+    /// All members, parents before their children.
     pub(super) fn rows(&self) -> Vec<ShareRow> {
         let mut names = BTreeMap::new();
         for (account, place) in &self.accounts {

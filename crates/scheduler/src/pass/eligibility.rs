@@ -10,7 +10,7 @@ use crate::pass::explain::PassOutcome;
 use crate::pass::free_capacity::{Demand, FreeCapacity, parts_if_empty};
 use crate::shape_memo::ShapeMemo;
 
-/// Why a job may not start, however much is free.
+/// Why a job is ineligible to start, regardless of free capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ineligible {
     UnknownPartition,

@@ -223,7 +223,7 @@ impl FreeCapacity {
         !self.kept.is_empty() && self.shutting(at, job).any(|(_, kept)| kept.nodes.contains(node))
     }
 
-    /// The first advance reservation that keeps some of the job's machines from it now.
+    /// The first advance reservation that currently blocks some of the job's nodes.
     pub(crate) fn reservation_in_the_way(&self, job: &Pending) -> Option<usize> {
         let is_in_the_way =
             |kept: &ReservedWindow| job.machines.only.as_ref().is_none_or(|only| only.meets(&kept.nodes));

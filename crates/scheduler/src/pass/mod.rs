@@ -256,7 +256,7 @@ impl<'a> Pass<'a> {
     fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
         let by_cycles = self.policy.discipline.slurm_params().is_some();
         match outcome {
-            // It did fit when it was its turn, and others have taken the room since.
+            // The job fit when it was considered, but later jobs have taken the capacity.
             PassOutcome::WouldDelay { .. } if let Err(now) = self.attempt(job, None) => now,
             PassOutcome::WouldDelay { head, until }
                 if self.now + job.spec.limit <= until || (by_cycles && self.fits_beside(head, job)) =>

@@ -23,13 +23,13 @@ enum Known {
 pub(crate) struct Changes {
     /// There was no last pass, or it was on another cluster: everything is new.
     pub(crate) anew: bool,
-    /// Came into the queue, in order of their keys.
+    /// Jobs that entered the queue, sorted by key.
     pub(crate) arrived: Vec<Key>,
-    /// Left the queue to run.
+    /// Jobs that started.
     pub(crate) started: Vec<JobId>,
-    /// Ran and no longer does.
+    /// Jobs that stopped running.
     pub(crate) ended: Vec<JobId>,
-    /// Left the queue without running.
+    /// Jobs that left the queue without running.
     pub(crate) withdrawn: Vec<JobId>,
     /// Nodes went out of service or came back, or the expected end of a running job moved.
     pub(crate) service: bool,
@@ -119,7 +119,7 @@ impl QueueTracker {
         }
     }
 
-    /// Forgets everything: the next pass looks at all there is.
+    /// Resets the tracker, so that the next pass rescans the whole cluster.
     pub(crate) fn forget(&mut self) {
         *self = QueueTracker::default();
     }
@@ -197,7 +197,7 @@ impl QueueTracker {
                     changes.started.push(job);
                     ranker.started(cluster, running);
                 }
-                // Or it started and came back, or left and was submitted again.
+                // This also covers a job that started and was requeued, or was withdrawn and resubmitted.
                 (Some(Known::Pending(_)), None) => changes.withdrawn.push(job),
                 (Some(Known::Running), None) => changes.ended.push(job),
                 (None, None) => {}

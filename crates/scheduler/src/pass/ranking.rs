@@ -15,7 +15,7 @@ use crate::{Cluster, Pending};
 const BLOCK_MAX: usize = 128;
 /// Class k holds jobs of up to 2^(k - CLASSES + 1) of the fleet.
 const CLASSES: usize = 12;
-/// A whole fleet, in the unit of [`part`].
+/// The capacity of the whole cluster, in the fixed-point unit of [`part`].
 const WHOLE: u32 = 1 << 24;
 /// The shortest limit of no jobs. Real limits count as at most [`LONGEST`], which only lets more blocks pass.
 const NO_JOB: SimDuration = SimDuration::from_micros(u64::MAX);
@@ -166,7 +166,7 @@ impl StartFilter {
         self.free.covers(&entry.total) && (entry.limit <= self.left || self.spare.covers(&entry.total))
     }
 
-    /// The highest classes of jobs that fit into what is free and into what can be spared, in both units.
+    /// The largest size classes that fit the free and the spare capacity, for CPUs and for GPUs.
     fn classes(&self) -> [(usize, usize); 2] {
         let spare = self.spare.min(&self.free);
         [Unit::Cpus, Unit::Gpus]

@@ -47,7 +47,7 @@ impl Pass<'_> {
         let every = match (self.explains, self.forecasts) {
             (false, _) => CALM_PASSES,
             (true, true) => CALM_PASSES_WITH_REASONS,
-            // The simulated world: each of its passes is an event of the digest.
+            // The simulated world can't skip passes, because each one is part of the run's digest.
             (true, false) => return,
         };
         if self.changes.calm_passes == 0 || !self.changes.calm_passes.is_multiple_of(every) {
@@ -211,7 +211,7 @@ mod tests {
         by_share.set("PriorityWeightJobSize", "1000").unwrap();
         jobs[0].terms.nice = -1000;
         assert_eq!(starts(&by_share, &Site::default(), &jobs), [0]);
-        // The third is a day younger and one point better: it is first when both have the greatest age.
+        // The third job is a day younger and one point higher, so it leads once both reach the maximum age.
         policy.set("PriorityWeightAge", "100000").unwrap();
         policy.set("PriorityMaxAge", "2-0").unwrap();
         (jobs[2].terms.begin, jobs[2].terms.nice) = (SimTime::from_secs(86_400), -1);

@@ -19,7 +19,7 @@ pub(crate) struct Offer {
     pub(crate) free: Resources,
 }
 
-/// What the job still has to get.
+/// The part of the request that is not placed yet.
 #[derive(Clone, Copy, Debug)]
 struct Missing {
     parts: u32,
@@ -113,7 +113,7 @@ fn best(runs: &[Run], missing: &Missing) -> Option<usize> {
     best.map(|(place, ..)| place)
 }
 
-/// The one node of a run that has the least free and is enough.
+/// The node in a consecutive range that fits with the least free capacity.
 fn single(
     run: &Range<usize>,
     offers: &[Offer],
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn the_tightest_run_that_is_enough() {
         assert_eq!(nodes(1, 1, &[2, 2, 2, 2]), Some(vec![0]));
-        // One run of one node, one of two.
+        // Two ranges of consecutive free nodes, of lengths 1 and 2.
         assert_eq!(nodes(1, 1, &[2, 0, 2, 2]), Some(vec![0]));
         assert_eq!(nodes(1, 1, &[2, 2, 0, 2]), Some(vec![3]));
         assert_eq!(nodes(2, 1, &[2, 0, 2, 2]), Some(vec![2, 3]));

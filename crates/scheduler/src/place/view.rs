@@ -1,4 +1,4 @@
-//! What a rule chooses from: the nodes as they are now, or as they are going to be.
+//! The input of a placement rule: current or projected node capacity.
 
 use switchyard_model::{Fleet, GpuSet, NodeId, Resources, SimTime};
 

@@ -50,7 +50,7 @@ pub struct PodCluster {
     chance: Stream,
 }
 
-/// What a score depends on besides node and pod.
+/// The scoring inputs other than the node and the pod.
 #[derive(Clone, Debug)]
 struct Rule {
     policy: PodPolicy,

@@ -195,7 +195,7 @@ mod tests {
         let placements: [&[u32]; 2] = [&[0], &[1, 2]];
         assert_eq!(victims(2, 3, &placements, &rules), Some(vec![1]));
         assert_eq!(victims(2, 3, &placements, &strict), Some(vec![1]));
-        // The second search begins with the one that completed the first.
+        // The second search starts with the last victim of the first search.
         assert_eq!(
             victims(2, 3, &[&[0], &[1], &[2]], &Preempt { reorder_count: 0, ..rules }),
             Some(vec![1, 0])

@@ -1,4 +1,4 @@
-//! The replay loop: what happens next, and what the scheduler makes of it.
+//! The replay loop: advances to the next event and runs the scheduler.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
@@ -18,7 +18,7 @@ use crate::cluster::HELD;
 use crate::custom::{CustomOrder, CustomPass};
 use crate::{Charge, Cluster, ClusterError, Plan, Policy, Scheduler, Start};
 
-/// A running job, as only the driver knows it.
+/// A running job, with the state that is hidden from the scheduler.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Live {
     pub(super) end: SimTime,

@@ -77,7 +77,7 @@ pub(crate) fn any_piece_will_do(job: &Pending, cluster: &Cluster) -> bool {
     units && anywhere && job.machines.only.is_none() && cluster.kept().is_empty()
 }
 
-/// One processor, or one GPU, and nothing else.
+/// Whether the request is exactly one CPU or exactly one GPU.
 const fn is_unit(each: &Resources) -> bool {
     matches!((each.cpus, each.gpus, each.memory_mib), (1, 0, 0) | (0, 1, 0))
 }
@@ -90,9 +90,9 @@ pub(crate) fn amounts(placement: &Placement) -> Vec<(NodeId, Resources)> {
 /// Capacity over time, with everything that is planned.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timetable {
-    /// In sum over the nodes in service.
+    /// Total capacity of the nodes in service.
     sums: Profile,
-    /// On each node, if slots have to name them.
+    /// Per-node capacity, if reservations are for specific nodes.
     nodes: Option<ByNode>,
     /// The licenses of each kind, indexed like the site's list.
     licences: Vec<Profile<u32>>,
@@ -134,7 +134,7 @@ impl Timetable {
         &self.sums
     }
 
-    /// The nodes, where slots name them.
+    /// The per-node profiles, if reservations are for specific nodes.
     pub(crate) const fn nodes(&self) -> Option<&ByNode> {
         self.nodes.as_ref()
     }

@@ -1,4 +1,4 @@
-//! The search for the nodes of one job: from one moment at which there might be enough to the next.
+//! Finds nodes for one job by stepping through the times at which enough might be free.
 
 use std::cmp::Reverse;
 

@@ -144,14 +144,14 @@ fn usage_is_charged_at_the_end_or_as_it_accrues() {
         (before, fixture.used())
     };
     assert_eq!(used(Charge::AtEnd, 100), (0.0, 1_480.0));
-    // Three ticks, and the rest at the end.
+    // Usage is charged at three ticks, and the remainder when the job ends.
     assert_eq!(used(Charge::Periodic, 100), (1_200.0, 1_480.0));
-    // Whenever the scheduler looks.
+    // With a period of 0, usage is charged in every pass.
     assert_eq!(used(Charge::Periodic, 0), (1_400.0, 1_480.0));
     assert_eq!(used(Charge::AtDispatch, 100), (0.0, 0.0));
 }
 
-/// The first pass plans the start, the second already hears of the end.
+/// The first pass plans the start, and the job ends before the second pass.
 #[test]
 fn a_job_that_starts_and_ends_between_two_passes_is_charged() {
     for charge in [Charge::AtEnd, Charge::Periodic] {

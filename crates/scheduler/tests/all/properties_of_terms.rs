@@ -62,7 +62,7 @@ impl Case {
     }
 }
 
-/// All that runs while `begun` starts, that one included.
+/// All jobs that are running when `begun` starts, including itself.
 fn live<'a>(run: &'a Run, begun: &'a Span) -> impl Iterator<Item = &'a Span> {
     run.spans.iter().filter(|span| span.start <= begun.start && begun.start < span.end)
 }

@@ -116,7 +116,7 @@ fn never_fits() {
     assert_eq!(told(&plan, 2)[0], sentence);
 }
 
-/// The reservation says where the head will run, when, and who has to end first.
+/// The reservation says where and when the first job will run, and which jobs must end first.
 #[test]
 fn a_reservation_names_its_nodes_and_whom_it_waits_for() {
     let mut cluster = gpu_cluster(4);
@@ -173,7 +173,7 @@ fn behind_the_head_until_a_cycle_comes() {
     }
 }
 
-/// Sums promise too much on shared nodes: at 100 there are 8 GPUs free, but 4 on each of two nodes.
+/// Totals overstate capacity on shared nodes: at 100, 8 GPUs are free, but only 4 on each of two nodes.
 #[test]
 fn a_reservation_by_sums_may_not_fit_on_nodes() {
     let mut cluster = gpu_cluster(2);

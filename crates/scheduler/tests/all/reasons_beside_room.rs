@@ -127,7 +127,7 @@ fn dependency_never_satisfied() {
     let sentence = "Can never run: needs job 1 to succeed.";
     assert_eq!(told(&later, 2), [sentence, "Job 1 failed.", "DependencyNeverSatisfied"]);
     assert_eq!(started(&later), [3]);
-    // One that can't be met counts more than one that is not met yet.
+    // A dependency that can never be met takes precedence over one that is not met yet.
     let both = JobConstraints {
         after: vec![
             Dependency { job: JobId(3), kind: DependencyKind::AfterAny },

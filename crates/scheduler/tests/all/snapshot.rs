@@ -1,4 +1,4 @@
-//! A replay that is stopped is the same replay, and knows no more than its scheduler does.
+//! A snapshot matches the full replay and exposes only what the scheduler knows.
 
 use std::sync::Arc;
 

@@ -159,7 +159,7 @@ mod tests {
         let longer = |than: u64| {
             tail.iter().filter(|delivery| delivery.takes.as_micros() > than * 10_000 + 3_000).count()
         };
-        // One in k takes k times as long.
+        // One message in k has at least k times the latency.
         assert!((4_700..5_300).contains(&longer(2)), "{}", longer(2));
         assert!((70..130).contains(&longer(100)), "{}", longer(100));
     }

@@ -101,7 +101,7 @@ pub(super) struct Plan {
     /// The number of faults left to inject.
     faults: u32,
     next_fault: SimTime,
-    /// What is left of a fault pattern.
+    /// The remaining steps of the current fault pattern.
     pattern: VecDeque<Intervention>,
     /// Whether other faults wait until the current fault pattern is over.
     undisturbed: bool,

@@ -112,7 +112,7 @@ fn in_300_streams_no_healthy_job_is_hurt_and_all_waste_is_found_in_its_time() {
             furthest,
             "{seed}: {record:?}"
         );
-        // The evidence of a moment reaches back to the onset, the end of the warm-up or the last hole.
+        // Evidence counts from the onset, the end of the warm-up or the last telemetry gap, whichever is latest.
         let clean_since = |at: u64| {
             holes.iter().copied().filter(|hole| *hole < at).max().unwrap_or(0).max(onset).max(15 * MINUTE)
         };

@@ -1,4 +1,4 @@
-//! Any past moment comes back as it was, and acting in the past leaves the old future alone.
+//! Past states are restored exactly, and an action in the past keeps the original branch.
 
 use crate::harness::{job, scenario};
 use proptest::prelude::*;

@@ -138,7 +138,7 @@ fn starts_of(mut world: World) -> Starts {
         .collect()
 }
 
-/// The first start that differs says more than two long lists.
+/// Report the first differing start, which is easier to read than two long lists.
 fn assert_equal(policy: &Policy, seed: u64, jobs: &[Job]) {
     let (replayed, lived) = (replayed(policy, jobs), lived(seed, policy, jobs));
     let differs = replayed.iter().zip(&lived).find(|(replayed, lived)| replayed != lived);

@@ -1,4 +1,4 @@
-//! Time limits are changed and jobs added while a world runs, and a branch leaves out one such act.
+//! Changing time limits and adding jobs during a run, and branches that omit one such action.
 
 use crate::harness::{assert_sound, job, pass, scenario, world};
 use rand::RngExt as _;
@@ -179,7 +179,7 @@ fn a_branch_without_one_intervention_is_the_run_that_never_had_it() {
         let mut history =
             History::new("", blocked(if by_hand { &[] } else { &acts }), SimDuration::from_secs(20), 50);
         for (secs, command) in acts.iter().filter(|_| by_hand) {
-            // Each act begins a branch, so that `branch_before` has to find its way back.
+            // Each action starts a branch, so `branch_before` has to search earlier branches.
             history.run_until(SimTime::from_secs(*secs), u64::MAX);
             history.branch("", SimTime::from_secs(*secs), command.clone()).unwrap();
         }

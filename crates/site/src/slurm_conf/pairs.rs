@@ -6,7 +6,7 @@ use super::keys;
 /// values with spaces are quoted.
 ///
 /// # Errors
-/// With the rest of the line, where that is no pair.
+/// Fails with the rest of the line if that is not a `Key=value` pair.
 pub(super) fn pairs(line: &str) -> Result<Vec<(&str, &str)>, &str> {
     let mut pairs = Vec::new();
     let mut rest = line.trim();

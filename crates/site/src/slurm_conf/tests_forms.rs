@@ -1,4 +1,4 @@
-//! Forms that Slurm takes or people type, and rules that only Slurm's source has.
+//! Alternative spellings that Slurm accepts, and rules that are only found in its source.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_model::{PreemptMode, SimDuration};

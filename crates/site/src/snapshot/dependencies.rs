@@ -22,7 +22,7 @@ pub(super) struct Planned {
     pub(super) start: Option<SimTime>,
     pub(super) held: bool,
     pub(super) limit_given: bool,
-    /// It is not part of the run after all.
+    /// Whether the job is excluded from the run.
     pub(super) left_out: bool,
     /// See [`ReportedJob::partition_limit`](super::ReportedJob::partition_limit).
     pub(super) partition_limit: Option<std::sync::Arc<str>>,

@@ -340,7 +340,7 @@ impl Planner<'_> {
     fn choices(&mut self, row: &Row<'_>, spec: &JobSpec) -> Result<Vec<Choice>> {
         let (record, pools) = (row.record, self.pools.named(row));
         let several = pools.len() > 1;
-        // A hint, which a narrow column may have cut off.
+        // `SchedNodeList` is only a hint, and a narrow column may have truncated it.
         let planned = self
             .nodes
             .named(if several { record.get("SchedNodeList") } else { "" }, record)

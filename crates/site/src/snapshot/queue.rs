@@ -157,7 +157,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// What the row says by itself, without times and without regard to the cluster.
+    /// The job as its row describes it, without times or adjustments for the cluster.
     pub(super) fn spec(&self, assumptions: &mut Assumptions) -> JobSpec {
         let record = self.record;
         let name = |key| record.has(key).then(|| Arc::<str>::from(record.get(key)));

@@ -32,7 +32,7 @@ impl Record {
         self.fields.push([from as u32, (from + key.len()) as u32, self.text.len() as u32]);
     }
 
-    /// Takes from another record of the same thing what this one lacks.
+    /// Fills in missing keys from another record of the same object.
     pub(super) fn complete(&mut self, other: &Record) {
         for (key, value) in other.pairs() {
             if !self.has(key) {

@@ -148,11 +148,11 @@ pub(super) fn use_of_nodes(allocations: &[Allocation<'_>], nodes: usize) -> Vec<
     sums
 }
 
-/// One resource of one node while it is given out.
+/// The balance of one resource on one node while it is allocated to jobs.
 #[derive(Clone, Copy, Default)]
 struct Balance {
     free: u64,
-    /// What the node reports beyond what is given out so far.
+    /// Usage that the node reports but that is not attributed to a job yet.
     unexplained: Option<u64>,
     jobs_left: u64,
 }
@@ -279,7 +279,7 @@ fn give_out(
     };
     let mut balances: Vec<Balance> = nodes.iter().map(balance).collect();
     allocations.iter().flat_map(|one| &one.shares).for_each(|share| balances[share.node].jobs_left += 1);
-    // What jobs didn't get because another's total was divided wrongly.
+    // The amount that jobs could not get because another job's total was split incorrectly.
     let mut displaced = 0;
     let mut order: Vec<_> = allocations.iter_mut().collect();
     order.shared_sort_by_key(|allocation| allocation.detail[kind]);
@@ -357,7 +357,7 @@ fn give_out(
     balances
 }
 
-/// Divides a job's total among its nodes. Where it is the last job, what is unexplained must be its own.
+/// Splits a job's total among its nodes. The last job on a node gets that node's unattributed usage.
 fn spread(total: u64, least: u64, balances: &[Balance]) -> Vec<u64> {
     // Otherwise the job started after the nodes were listed.
     let reported = balances.iter().all(|one| one.unexplained >= Some(least))

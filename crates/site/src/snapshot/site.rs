@@ -49,7 +49,7 @@ pub(super) fn preempt_mode(record: &Record) -> Option<PreemptMode> {
 }
 
 impl SeenPartition {
-    /// Sets what the record says, and leaves the rest.
+    /// Applies the fields that the record has and leaves the others unchanged.
     fn apply(&self, partition: &mut Partition) -> Result<()> {
         let record = &self.record;
         let small =

@@ -18,7 +18,7 @@ use super::values;
 /// The maximum number of distinct node sets that are modeled as features.
 pub(super) const NODE_SETS_MAX: usize = 200;
 
-/// The nodes of a partition, and its work.
+/// The nodes of a partition and the jobs that run on them.
 #[derive(Debug, Default)]
 pub(super) struct Pool {
     sizes: Vec<Amounts>,
@@ -217,7 +217,7 @@ impl Offers {
         offers
     }
 
-    /// Takes out what no node offers, and spells models as the nodes do.
+    /// Removes constraints that no node offers, and matches the nodes' spelling of GPU models.
     pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], assumptions: &mut Assumptions) {
         let terms = &mut spec.terms;
         let asked = terms.plain_features().count() + terms.gpu_models.len();

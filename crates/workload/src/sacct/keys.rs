@@ -17,7 +17,7 @@ pub(super) struct Key {
 pub(super) type ArrayKey = (u32, u64);
 
 impl Key {
-    /// As if the dump had no raw ids.
+    /// The same key without its raw job ID.
     pub(super) const fn without_raw(self) -> Key {
         Key { raw: u64::MAX, ..self }
     }

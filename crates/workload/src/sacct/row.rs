@@ -283,7 +283,7 @@ pub(super) fn quirks(fields: &[&str], columns: &Columns) -> impl Iterator<Item =
     let text = |column| row.text(column);
     let id = text(Column::JobId).or_else(|| text(Column::JobIdRaw)).unwrap_or("");
     let flagged = |text: &str| {
-        // The flag alone has ten digits.
+        // The per-CPU flag (2^31) alone has ten digits, so shorter values can't contain it.
         text.len() >= 11 && values::memory(text).is_some_and(|memory| memory.had_flag)
     };
     let limit = text(Column::Timelimit).or_else(|| text(Column::TimelimitRaw));

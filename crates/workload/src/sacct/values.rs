@@ -152,7 +152,7 @@ pub(super) fn throttle(range: &str) -> Option<u32> {
     behind.get(..end)?.parse().ok().filter(|&throttle| throttle > 0)
 }
 
-/// What an amount of memory is meant for.
+/// The scope of a memory request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Per {
     /// Each CPU of the job.

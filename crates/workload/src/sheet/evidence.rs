@@ -7,7 +7,7 @@ pub(super) const SERIAL_1970: f64 = 25_569.0;
 /// The spreadsheet serial numbers of the dates from 1990 to 2050.
 pub(super) const SERIALS: std::ops::Range<f64> = 32_874.0..54_789.0;
 
-/// Which of two readings was the only possible one for some cell.
+/// Which of two interpretations some cell has required.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Seen(pub(super) [bool; 2]);
 
@@ -24,7 +24,7 @@ impl Seen {
         if self == Seen::default() { other } else { self }
     }
 
-    /// The reading that is meant, if that can be told.
+    /// The intended interpretation, if the evidence determines it.
     pub(super) fn choose(self, [first, second]: [Option<f64>; 2]) -> Option<f64> {
         match self.0 {
             _ if first == second || first.is_none() || second.is_none() => first.or(second),

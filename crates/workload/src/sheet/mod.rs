@@ -133,7 +133,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
             if self.notation.has_seen_all {
                 return Err(self.ambiguous(row, column, problem));
             }
-            // Doubling keeps the attempts few.
+            // Double the lookahead to limit the number of retries.
             let wanted = 2 * self.ahead.len();
             while self.ahead.len() <= wanted && self.look_ahead(Cells::default())? {}
         }

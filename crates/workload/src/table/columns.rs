@@ -220,7 +220,7 @@ impl<'l> Columns<'l> {
             {
                 continue;
             }
-            // A table in the standard names keeps its meaning, unless that would lose resources.
+            // A table with standard column names ignores alias columns, unless that would lose resources.
             if is_usual && (is_standard && !self.adds_resources(meaning, place) || self.has_gpu_models(place))
             {
                 if matches!(meaning, Meaning::Start | Meaning::End) {

@@ -13,7 +13,7 @@ const EXPORTED: &str = "nodelist hostlist exechost execvnode exitstatus exitcode
 /// Hardly any node has more.
 const GPUS_PER_NODE_MAX: u64 = 16;
 
-/// What an amount is meant for.
+/// The scope that a resource amount applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scope {
     /// Per node, or per task if there is no node count, or else for the whole job.

@@ -1,4 +1,4 @@
-//! What jobs of a sacct dump asked of their nodes, and what becomes of it on machines that don't have it.
+//! Node constraints in sacct dumps, and how they are handled on clusters that can't meet them.
 
 use crate::common::read_text;
 use switchyard_model::{

@@ -182,7 +182,7 @@ impl Target {
             6 => lines(bytes, chance),
             _ => {
                 let word = WORDS_TO_PUT[chance.random_range(0..WORDS_TO_PUT.len() as u32) as usize];
-                // In place of a number or a word, mostly.
+                // This usually replaces a number or a word.
                 let end = from + bytes[from..].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
                 bytes.splice(from..end, word.bytes());
             }

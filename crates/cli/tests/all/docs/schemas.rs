@@ -38,7 +38,7 @@ fn inlined(node: &Value, root: &Value) -> Value {
     }
 }
 
-/// A smallest valid value.
+/// A minimal value that is valid under this schema.
 fn sample(node: &Value) -> Value {
     let given = ["/const", "/enum/0", "/examples/0", "/minimum"].iter().find_map(|at| node.pointer(at));
     let field = |(key, value)| (key, sample(value));

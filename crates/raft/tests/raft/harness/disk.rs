@@ -58,7 +58,7 @@ impl Disk {
         self.durable.hard_state
     }
 
-    /// The snapshot covers everything up to here.
+    /// The last index that the snapshot covers.
     pub(crate) fn covered(&self) -> Index {
         self.durable.snapshot.as_ref().map_or(0, |snapshot| snapshot.index)
     }

@@ -38,7 +38,7 @@ const BRIGHT: f32 = 0.6;
 const CLOSE: (f32, f32) = (260.0, 230.0);
 
 pub(super) fn plugin(app: &mut App) {
-    // A slot must not show a job while its block is still in the air.
+    // A slot must not show a job until the job's start animation has finished.
     app.add_systems(Update, draw.in_set(Animating).after(fly).after(slide).after(spread));
 }
 

@@ -53,7 +53,7 @@ impl Conservative {
         let changes = pass.changes;
         let as_planned = |job: JobId| match (self.running.get(&job), pass.cluster.running_job(job)) {
             (Some(held), Some(job)) => held.until == job.start + planned_length(job.spec.limit),
-            // It has ended already, or it came back.
+            // The job has already ended or was requeued.
             (Some(_), None) => pass.cluster.pending_job(job).is_none() && changes.withdrawn.contains(&job),
             _ => false,
         };

@@ -16,12 +16,12 @@ pub(super) struct Piece {
 #[derive(Clone, Debug, Default)]
 pub(super) struct FreedCapacity {
     pieces: Vec<Piece>,
-    /// The number of the first that is kept.
+    /// The sequence number of `pieces[0]`.
     first: u64,
 }
 
 impl FreedCapacity {
-    /// The number of the next piece.
+    /// The sequence number that the next piece will get.
     pub(super) const fn next(&self) -> u64 {
         self.first + self.pieces.len() as u64
     }
@@ -34,7 +34,7 @@ impl FreedCapacity {
         on.iter().for_each(|(node, _)| self.pieces.push(Piece { node: *node, from, until }));
     }
 
-    /// What has become free, from number `from` on.
+    /// The capacity freed since sequence number `from`.
     pub(super) fn since(&self, from: u64) -> &[Piece] {
         let skip = usize::try_from(from.saturating_sub(self.first)).unwrap_or(usize::MAX);
         self.pieces.get(skip..).unwrap_or_default()

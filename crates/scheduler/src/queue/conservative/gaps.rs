@@ -1,4 +1,4 @@
-//! The gaps that have opened in a timetable of sums, so that no job has to search all of it for an earlier slot.
+//! Tracks new gaps in an aggregate timetable, so that jobs can find earlier slots without a full search.
 //!
 //! A job moves up into the free capacity just before its slot, or into a gap that fits all of it. No such gap
 //! existed when it was last checked, so only new or enlarged gaps matter.
@@ -31,7 +31,7 @@ struct Bounds {
 }
 
 impl Bounds {
-    /// Whether a job that starts behind such a gap may be short enough for it.
+    /// Whether any job that is planned after this gap might be short enough to move into it.
     fn may_use(&self, from: SimTime, length: SimDuration) -> bool {
         self.last_start.get(grade(length)).is_some_and(|last| from < *last)
     }

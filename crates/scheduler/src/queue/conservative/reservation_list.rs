@@ -177,7 +177,7 @@ impl ReservationList {
         taken
     }
 
-    /// Takes all out, in queue order.
+    /// Removes and returns all entries, in queue order.
     pub(super) fn take_all(&mut self) -> Vec<Booking> {
         std::mem::take(self).reserved
     }

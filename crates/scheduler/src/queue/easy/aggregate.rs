@@ -11,12 +11,12 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::Releases;
 use crate::{Machines, Pending, Request};
 
-/// What has to stay free for the head.
+/// The capacity reserved for the first job in the queue.
 #[derive(Clone, Debug)]
 pub(crate) struct EasyAggregate {
     pub(crate) shadow: SimTime,
     reserved: Resources,
-    /// The nodes that the head may use; `None` means all.
+    /// The nodes that the first job in the queue may use; `None` means all.
     among: Option<Arc<Machines>>,
 }
 

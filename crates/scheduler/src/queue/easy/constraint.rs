@@ -20,7 +20,7 @@ pub(crate) struct BackfillConstraint {
     /// The licenses that the head needs.
     needs: Vec<LicenceNeed>,
     extra: Consumables,
-    /// When the head ends if it starts at its shadow time.
+    /// When the blocked job ends if it starts at its shadow time.
     until: SimTime,
 }
 
@@ -116,7 +116,7 @@ impl BackfillConstraint {
         }
     }
 
-    /// The head's shadow time.
+    /// The shadow time: the earliest time at which the blocked job can start.
     pub(crate) const fn shadow(&self) -> SimTime {
         match &self.variant {
             Variant::Count(constraint) => constraint.shadow,

@@ -7,13 +7,13 @@ use crate::Request;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::Releases;
 
-/// What a longer job may use without delaying the head, in sums.
+/// The total capacity that a longer job may use without delaying the first job in the queue.
 #[derive(Clone, Debug)]
 pub(crate) struct EasyCount {
     pub(crate) shadow: SimTime,
-    /// Free at the shadow time beyond the head's need.
+    /// The capacity left at the shadow time after the blocked job starts.
     pub(super) extra: Resources,
-    /// Which nodes the head could use then, by number; `None` means all.
+    /// The nodes that the blocked job could use at the shadow time, by index; `None` means all.
     among: Option<Vec<bool>>,
 }
 

@@ -9,14 +9,14 @@ use crate::pass::free_capacity::FreeCapacity;
 /// An unlimited amount.
 const ANY_AMOUNT: Resources = Resources { cpus: u32::MAX, gpus: u32::MAX, memory_mib: u64::MAX };
 
-/// What each node has to spare from now on beyond the shadow time.
+/// The per-node capacity available to backfilled jobs that run past the shadow time.
 #[derive(Clone, Debug)]
 pub(crate) struct EasyMachine {
     pub(crate) shadow: SimTime,
     /// Free on each node at the shadow time, without what the head reserves there. Nodes that the head can't use are not
     /// counted.
     pub(super) spare: Vec<Resources>,
-    /// What the head reserves there.
+    /// The resources reserved for the blocked job.
     pub(super) reserved: Vec<(NodeId, Resources)>,
 }
 

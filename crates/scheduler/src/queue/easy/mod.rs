@@ -66,7 +66,7 @@ pub(crate) struct EasyBackfill {
     others: Vec<Waiter>,
     /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
     unsettled: bool,
-    /// What was refused in this pass since it would delay a head.
+    /// Requests rejected in this pass because they would delay a reservation.
     delays: Vec<((Shape, u32), PassOutcome)>,
 }
 
@@ -216,7 +216,7 @@ impl EasyBackfill {
         }
     }
 
-    /// Where a job may start now without delaying a head.
+    /// Where a job can start now without delaying a reservation.
     fn way_past(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let end = pass.now + job.spec.limit;
         // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if

@@ -30,7 +30,7 @@ pub(super) struct NodeAvailability {
     reservation: Option<usize>,
     /// Sorted by time, then by node. A node takes at most one part of a job that requests nodes.
     gains: Vec<Gain>,
-    /// How many parts all nodes take after each of the gains.
+    /// The running total of job parts that fit on all nodes, for each entry of `gains`.
     sums: Vec<u64>,
     /// The number of gains before the cursor.
     behind: usize,
@@ -140,7 +140,7 @@ impl NodeAvailability {
 
     /// When there is room for `here + more` parts, where `here` is the total after `behind` gains.
     fn after(&self, behind: usize, here: u64, more: u64) -> Option<SimTime> {
-        // Each gain is one part at least.
+        // Each gain makes room for at least one part.
         let last = behind.saturating_add(usize::try_from(more).unwrap_or(usize::MAX) - 1);
         if self.one_each() {
             return Some(self.gains.get(last)?.at);

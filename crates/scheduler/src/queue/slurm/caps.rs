@@ -8,7 +8,7 @@ use switchyard_model::JobSpec;
 use super::SlurmParams;
 use super::partitions::Partitions;
 
-/// Whose jobs are counted together.
+/// The group of jobs that shares one counter.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Whose {
     User(Arc<str>),

@@ -150,7 +150,7 @@ impl Ends {
         self.all.get(place).map(|(end, _)| *end)
     }
 
-    /// How many there are up to a time.
+    /// The number of job ends up to a time.
     pub(super) fn count_until(&self, time: SimTime) -> usize {
         self.all.partition_point(|(end, _)| end.at <= time)
     }

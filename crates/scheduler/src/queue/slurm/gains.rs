@@ -25,7 +25,7 @@ struct Gain {
 /// CPUs, GPUs and memory of a part, whether it needs an idle node, and how many are counted on a node.
 type Size = (u32, u32, u64, bool, u32);
 
-/// The gains of one size, as of a version of the ends.
+/// The cached capacity gains for one part size, valid for one version of the job end times.
 #[derive(Debug, Default)]
 struct List {
     version: u64,

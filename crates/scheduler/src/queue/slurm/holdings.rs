@@ -15,7 +15,7 @@ pub(super) enum NeededByAll {
     #[default]
     Cpus,
     CpusOrGpus,
-    /// Some want neither, so that even a busy node may have room for them.
+    /// Some jobs need neither CPUs nor GPUs, so even a full node may fit them.
     Nothing,
 }
 

@@ -163,7 +163,7 @@ fn try_at(
         staying = bits::remove_all(stays, segments.kept(here));
     }
     if staying < least {
-        // Where this segment alone is too narrow, it doesn't help to begin a little later.
+        // If this segment alone has too few free nodes, a slightly later start won't help.
         let free = bits::difference_len(availability.open(), segments.kept(here));
         let (narrow, free) = if free < least { (here, free) } else { (lapse.segment, staying) };
         return Err(Blocked::In(narrow, u64::from(least - free)));

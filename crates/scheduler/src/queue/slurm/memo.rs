@@ -5,7 +5,7 @@ use switchyard_model::{JobId, SimTime};
 
 use super::timeline::Slot;
 
-/// What was found for a job.
+/// The cached search result for a job.
 #[derive(Clone, Debug)]
 pub(super) struct Found {
     pub(super) slot: Option<Slot>,

@@ -271,7 +271,7 @@ impl Slurm {
         let left = changes.started != planned || !changes.ended.is_empty() || !changes.withdrawn.is_empty();
         let eventful = changes.anew || changes.nodes || !changes.arrived.is_empty() || left || woke || freed;
         let by_value = self.params.bf_min_prio_reserve > 0 || pass.policy.preempt.is_some();
-        // This rule places by what the whole queue asks for.
+        // This placement rule depends on the requests of the whole queue, so arrivals can change it.
         let by_queue = pass.room.mix().is_some() && !changes.arrived.is_empty();
         // Priorities can decide which jobs may be preempted, and so what a cycle reserves.
         let by_rights = changes.reordered

@@ -34,7 +34,7 @@ pub(super) trait Timeline {
     /// A job starts now: it holds what it got until `until`.
     fn hold(&mut self, placement: &Placement, until: SimTime);
 
-    /// Whether it became harder to start now since this was last asked.
+    /// Whether the capacity for immediate starts has shrunk since the last call.
     fn tightened(&mut self) -> bool;
 
     /// How long a job can be at most if it starts now.
@@ -80,12 +80,12 @@ pub(super) fn are_enough(job: &Pending, mut parts: impl Iterator<Item = u32>) ->
         })
 }
 
-/// Down to a multiple of `grain`.
+/// Rounds down to a multiple of `grain`.
 pub(super) fn floor(time: SimTime, grain: SimDuration) -> SimTime {
     SimTime::from_micros(time.as_micros() - time.as_micros() % grain.as_micros().max(1))
 }
 
-/// Up to a multiple of `grain`.
+/// Rounds up to a multiple of `grain`.
 pub(super) fn ceil(time: SimTime, grain: SimDuration) -> SimTime {
     let below = floor(time, grain);
     if below == time { time } else { below + grain }

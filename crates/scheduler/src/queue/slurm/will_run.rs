@@ -65,7 +65,7 @@ pub(super) struct WillRun {
     pub(super) plain: Option<PlainSelector>,
 }
 
-/// What the table says about an attempt.
+/// The result of checking a candidate start time against the reservation table.
 struct Window {
     /// Whether as many nodes are left as the job needs at least.
     enough: bool,

@@ -63,7 +63,7 @@ fn the_published_fixture() {
     let node = room(1, &[200, 1000, 1000, 500]);
     let lost = typical.fragments(&node).fragmented();
     assert!((0.0933 * lost as f64 - 251.91).abs() < 0.01);
-    // And what is too small for a pod of two whole GPUs that has the CPUs that it needs.
+    // For a pod that needs two whole GPUs and has enough CPUs, partly used GPUs are fragmented.
     assert_eq!(TypicalPods::of(&[pod("p", 1, 2, 1000)]).fragments(&node).fragmented(), 700);
     assert_eq!(TypicalPods::of(&[pod("p", 1, 2, 1000)]).fragments(&room(1, &[1000; 4])).fragmented(), 0);
     assert_eq!(TypicalPods::of(&[pod("p", 1, 2, 200)]).fragments(&node).fragmented(), 0);

@@ -1,4 +1,4 @@
-//! Random fleets, sites and jobs with terms.
+//! Random clusters, sites and jobs with constraints.
 
 use std::fmt;
 use std::sync::Arc;

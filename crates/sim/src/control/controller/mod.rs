@@ -108,7 +108,7 @@ pub struct LeaderController {
     planned_at: SimTime,
     /// Nothing has happened since the last pass.
     plan_is_current: bool,
-    /// The last pass freed nodes at once. As in a replay, the next one comes before jobs without a runtime end.
+    /// The last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,

@@ -157,7 +157,7 @@ fn job(entry: &Value, record: Record) -> Record {
     let older = at(entry, "job_resources.allocated_nodes");
     let newer = at(entry, "job_resources.nodes.allocation");
     for place in 0.. {
-        // 21.08 has an object with the places as names.
+        // Slurm 21.08 uses an object keyed by index.
         let node =
             newer.get(place).or_else(|| older.get(place)).or_else(|| older.get(place.to_string().as_str()));
         if node.is_none() && place >= gpus.len() {

@@ -61,7 +61,7 @@ impl Kind {
     }
 }
 
-/// All that the files say.
+/// The parsed contents of all input files.
 #[derive(Debug, Default)]
 pub(super) struct Input {
     records: [Vec<Record>; Kind::Moment as usize + 1],

@@ -54,13 +54,13 @@ impl Role {
 /// What the file format implies about its times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dialect {
-    /// Nothing. They are rewritten as seconds.
+    /// The time format is unknown. Values are converted to seconds.
     Any,
     /// Like `Any`, but a value that could be decimal seconds is read that way unless a cell contradicts it.
     Standard,
-    /// They were written as seconds.
+    /// Times are in seconds.
     Seconds,
-    /// They are whole seconds, unless the numbers show otherwise.
+    /// Times are whole seconds, unless the values show otherwise.
     WholeSeconds,
     /// They were timestamps and durations with colons, and are rewritten for the sacct reader.
     Slurm,

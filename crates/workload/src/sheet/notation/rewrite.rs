@@ -1,4 +1,4 @@
-//! Rewrites cells plainly, by what is known of their columns.
+//! Normalizes cells using the detected notation of their columns.
 
 use super::units::UNIX_TIMES;
 use super::{Column, Dialect, Notation, Role, is_iso, readings};
