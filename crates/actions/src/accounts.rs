@@ -120,7 +120,7 @@ mod tests {
     use crate::testing::job;
 
     #[test]
-    fn numbers_follow_the_names_and_not_the_jobs() {
+    fn account_numbers_depend_on_names_not_on_jobs() {
         let jobs = [job(1, "vision", 0, 60, 1), job(2, "climate", 5, 60, 1), job(3, "vision", 9, 60, 1)];
         let accounts = Accounts::of(&jobs);
         assert_eq!((accounts.number("climate"), accounts.number("vision")), (0, 5));

@@ -63,13 +63,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_that_names_no_lease_has_that_of_scenario_files() {
+    fn a_run_without_a_lease_uses_the_scenario_default() {
         let written = r#"{"seed":7,"nodes":null,"interventions":[],"at_micros":1,"paused":false}"#;
         assert_eq!(serde_json::from_str::<KeptRun>(written).unwrap().scenario().0, Scenario::yard(7));
     }
 
     #[test]
-    fn a_run_comes_back_to_the_digit() {
+    fn a_stored_run_is_restored_exactly() {
         let (mut world, _) = World::from_scenario(&switchyard_engine::sizes::page_scenario(7), None).unwrap();
         world.run_until(SimTime::from_secs(300), u64::MAX);
         let leader = world.leader().unwrap().0.id();

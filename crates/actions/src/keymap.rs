@@ -145,13 +145,13 @@ mod tests {
     }
 
     #[test]
-    fn keys_of_the_camera_are_left_to_it() {
+    fn camera_keys_are_not_bound_to_intents() {
         let written = |key| matches!(key, Key::Char('q' | 'y' | '+' | '-' | '\u{2212}'));
         assert!(!ROWS.iter().any(|row| written(row.key)));
     }
 
     #[test]
-    fn keys_and_intents_find_each_other() {
+    fn keys_and_intents_map_both_ways() {
         assert_eq!(intent_of(Key::Char('k')), Some(Intent::KillLeader));
         assert_eq!(intent_of(Key::Char('q')), None);
         assert_eq!(key_for(&Intent::ToggleBackfill).as_deref(), Some("B"));

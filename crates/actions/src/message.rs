@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_to_a_dead_replica_fills_nothing() {
+    fn a_message_to_a_dead_replica_fills_no_cells() {
         let (mut world, number) = entries_on_their_way();
         let to = messages(&world, Some(number)).1.unwrap().fills.unwrap().replica;
         world.apply(Command::CrashReplica(to)).unwrap();
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn time_stops_at_the_next_word_and_not_at_signs_of_life() {
+    fn stepping_to_the_next_message_skips_heartbeats() {
         let mut time = Timeline::new(world(2, vec![job(7, "a", 35, 10, 1)], 31));
         assert_eq!(last_word(time.world()), None);
         assert!(time.run_to(StopCondition::Word));

@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn steps_lead_from_end_to_end_and_stay_there() {
+    fn speed_steps_cover_the_range_and_stop_at_its_ends() {
         let mut speed = SLOWEST;
         for step in STEPS.into_iter().skip(1) {
             speed = faster(speed);
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn the_slider_is_logarithmic_and_catches_at_the_steps() {
+    fn the_slider_is_logarithmic_and_snaps_to_the_steps() {
         assert!(position(SLOWEST).abs() < 1e-9 && (position(FASTEST) - 1.0).abs() < 1e-9);
         assert!((position(6.0) - 0.5).abs() < 1e-9, "the middle is the geometric mean of 0.001 and 36,000");
         for step in STEPS {

@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn a_policy_that_is_asked_for_is_on_its_way_until_it_is_committed() {
+    fn a_requested_policy_is_pending_until_it_is_committed() {
         let mut world = world(2, vec![], 30);
         world.apply(Command::SetPolicy("easy".into())).unwrap();
         let view = PolicyView::of(&world);

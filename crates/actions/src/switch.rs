@@ -123,7 +123,7 @@ mod tests {
     use crate::testing::{pass, world};
 
     #[test]
-    fn the_switch_shows_what_is_committed_and_says_what_is_on_its_way() {
+    fn the_switch_shows_the_committed_value_and_the_pending_change() {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::SetBackfill(false)).unwrap();

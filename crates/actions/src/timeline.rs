@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn the_past_plays_again_and_joins_the_present() {
+    fn replaying_the_past_catches_up_with_the_present() {
         let mut time = timeline();
         time.run_until(at(400), u64::MAX, 60.0);
         let now = time.world().digest();
@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_in_the_past_begins_a_branch_that_bears_its_name() {
+    fn a_command_in_the_past_starts_a_branch_named_after_it() {
         let mut time = timeline();
         time.run_until(at(400), u64::MAX, 60.0);
         time.seek(at(150));
@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn a_search_can_be_given_up() {
+    fn a_seek_can_be_canceled() {
         let mut time = timeline();
         let first = time.position();
         assert!(!time.run_to_unless(StopCondition::Start, &mut |_| true));

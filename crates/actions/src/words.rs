@@ -253,7 +253,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_grouped_and_carry_their_unit() {
+    fn numbers_have_separators_and_units() {
         assert_eq!([0, 999, 1_000, 1_234_567].map(grouped), ["0", "999", "1,000", "1,234,567"]);
         assert_eq!(percent(236, 256), "92.2%");
         assert_eq!(percent(0, 0), "0%");
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_and_sides_read_as_people_say_them() {
+    fn job_shapes_and_partition_sides_are_readable() {
         let per_node = Resources { cpus: 64, gpus: 8, memory_mib: 0 };
         let whole = Shape::Nodes { nodes: 4, per_node };
         assert_eq!((shape(&whole), shape_short(&whole)), ("4 nodes × 8 GPUs".into(), "4 × 8".into()));
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn places_are_counted_as_people_do() {
+    fn positions_are_formatted_as_ordinals() {
         let said = [1, 2, 3, 4, 11, 12, 13, 21, 112].map(ordinal);
         assert_eq!(said, ["1st", "2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "112th"]);
     }

@@ -51,7 +51,7 @@ mod tests {
     use crate::{Link, Writer};
 
     #[test]
-    fn a_link_is_written_as_it_was_read() {
+    fn a_link_round_trips() {
         for keys in [
             "",
             "&logs=1.2,1,0&moves=timeout:A,duplicate:AB,deliver:AB2,on:pre_vote&step=2",

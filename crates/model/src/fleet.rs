@@ -400,7 +400,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_yard_has_eight_racks_of_four_nodes_with_eight_gpus() {
+    fn the_default_cluster_has_eight_racks_of_four_nodes_with_eight_gpus() {
         let fleet = FleetSpec::yard().build().unwrap();
         assert_eq!((fleet.racks().len(), fleet.nodes().len(), fleet.capacity().gpus), (8, 32, 256));
         let n06 = &fleet.nodes()[5];

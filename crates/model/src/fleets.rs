@@ -104,7 +104,7 @@ mod tests {
     use crate::{Fleet, NodeId, RackId};
 
     #[test]
-    fn every_name_names_a_fleet() {
+    fn every_preset_name_resolves() {
         for name in FleetSpec::NAMES {
             assert_eq!(&*FleetSpec::named(name).unwrap().name, name);
         }
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn by_name_ten_comes_before_two() {
+    fn name_order_is_lexicographic() {
         let fleet = FleetSpec::k8s_lab().build().unwrap();
         let order = fleet.by_name();
         assert_eq!(

@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn each_node_stands_in_one_rack() {
+    fn each_node_is_in_one_rack() {
         for (racks, problem) in [
             (&[(&[0, 1, 2, 3][..], 0)][..], "node 4 is not in any rack; list every node once"),
             (&[(&[0, 1, 2, 3, 4], 0), (&[4], 0)], "node 4 is in two racks; list it only once"),

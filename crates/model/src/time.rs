@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_read_as_people_say_them() {
+    fn durations_are_human_readable() {
         let said = |micros| SimDuration::from_micros(micros).to_string();
         assert_eq!(said(7), "7 µs");
         assert_eq!(said(850_000), "850 ms");

@@ -116,7 +116,7 @@ mod tests {
     proptest! {
         /// IDs that are multiples of 1,024 all share a hint.
         #[test]
-        fn it_holds_what_a_set_holds(ids in prop::collection::vec((0u64..8, 0u64..4), 0..200)) {
+        fn the_table_behaves_like_a_set(ids in prop::collection::vec((0u64..8, 0u64..4), 0..200)) {
             let (mut table, mut expected) = (JobTable::default(), BTreeSet::new());
             for id in ids.into_iter().map(|(low, high)| JobId(low + 1_024 * high)) {
                 let removed = table.remove(&id).map(|entry| entry.job.id);

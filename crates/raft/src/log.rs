@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn looking_beyond_either_end_finds_nothing() {
+    fn out_of_range_lookups_find_nothing() {
         let log = log(&[1, 1, 2]);
         assert_eq!(log.term_at(0), Some(0));
         assert_eq!(log.term_at(3), Some(2));
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn merging_cuts_only_at_a_difference() {
+    fn merging_truncates_only_at_a_conflict() {
         let mut log = log(&[1, 1, 2, 2]);
         log.merge(entries(2, &[1])).unwrap();
         assert_eq!(terms(&log), [1, 1, 2, 2]);
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_committed_is_never_cut() {
+    fn committed_entries_are_never_truncated() {
         let mut log = log(&[1, 1, 2]);
         assert!(log.commit_to(2));
         assert_eq!(log.merge(entries(2, &[3])), Err(CommittedConflict { index: 2 }));
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shortened_log_knows_where_it_begins() {
+    fn a_compacted_log_keeps_its_first_index() {
         let mut log = log(&[1, 1, 2, 2, 3]);
         log.commit_to(4);
         assert_eq!(log.take_committed().len(), 4);

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn both_halves_count() {
+    fn joint_consensus_counts_both_voter_sets() {
         let reached = |values: [u64; 5]| {
             joint().reached_by_quorum(|voter| {
                 usize::try_from(voter - 1).ok().and_then(|at| values.get(at).copied())
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn everyone_is_named_once() {
+    fn each_member_is_listed_once() {
         assert_eq!(joint().everyone(), [1, 2, 3, 4, 5, 7]);
         assert!(joint().is_voter(1) && joint().is_voter(5) && !joint().is_voter(7));
         assert!(Membership::of_voters(vec![2]).is_alone(2) && !joint().is_alone(3));

@@ -158,7 +158,7 @@ mod tests {
 
     /// etcd #1207, CCF #5991: an old rejection must not move anything.
     #[test]
-    fn rejections_from_the_past_are_ignored() {
+    fn stale_rejections_are_ignored() {
         let mut probing = Progress::new(10);
         probing.on_sent(None, 0, 0);
         assert!(!probing.on_rejected(7, 3));
@@ -207,7 +207,7 @@ mod tests {
 
     /// etcd raft #84, #110: any acceptance that the log can continue from ends the wait for a snapshot.
     #[test]
-    fn a_snapshot_is_awaited_until_the_log_can_go_on() {
+    fn replication_pauses_while_a_snapshot_is_pending() {
         let mut progress = Progress::new(20);
         progress.on_snapshot_sent(20, 100);
         assert!(progress.is_paused(&Config::new(1, vec![1, 2])) && !progress.on_rejected(20, 3));

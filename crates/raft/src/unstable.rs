@@ -123,7 +123,7 @@ mod tests {
     /// etcd testdata/async_storage_writes_append_aba_race: the first write doesn't make a restored entry
     /// durable.
     #[test]
-    fn a_write_does_not_vouch_for_an_entry_that_came_back() {
+    fn an_old_write_does_not_make_a_rewritten_entry_durable() {
         let mut unstable = Unstable::new(4, term_and_vote(1));
         let first = unstable.write(5, term_and_vote(1));
         unstable.overwrite(5);
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn an_acknowledgement_covers_earlier_writes_and_unknown_marks_nothing() {
+    fn an_ack_covers_earlier_writes_and_unknown_marks_are_ignored() {
         let mut unstable = Unstable::new(0, term_and_vote(0));
         unstable.write(1, term_and_vote(1));
         let second = unstable.write(3, term_and_vote(1));

@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn each_colouring_tells_jobs_apart_by_what_it_says() {
+    fn each_color_mode_distinguishes_jobs_by_its_attribute() {
         assert_eq!(colours(Colouring::Account), [5, 0, 0]);
         assert_eq!(colours(Colouring::Job), [1, 2, 3]);
         assert_eq!(colours(Colouring::State), [0, 1, 3], "started in turn, waits, backfilled");
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_told_by_the_quarters_that_are_busy() {
+    fn node_color_shows_utilization_in_quarters() {
         let job_colours = JobColours { by: Colouring::Utilisation, ..JobColours::default() };
         let steps = [1, 2, 3, 6, 7, 8].map(|busy| job_colours.of_fill(busy, 8).unwrap());
         assert_eq!(steps, [0, 0, 1, 2, 3, 4]);
@@ -196,13 +196,13 @@ mod tests {
     }
 
     #[test]
-    fn the_legend_has_the_colours_of_few_teams() {
+    fn the_legend_has_the_colors_of_few_teams() {
         let accounts = Accounts::of(&[job(1, "a", 0, 60, 1), job(2, "b", 0, 60, 1)]);
         assert_eq!(JobColours::new(accounts).legend().colours, [(0, "a".into()), (5, "b".into())]);
     }
 
     #[test]
-    fn every_colour_of_an_amount_has_a_name() {
+    fn every_color_of_an_amount_has_a_name() {
         let legend = JobColours { by: Colouring::Wait, ..JobColours::default() }.legend();
         assert_eq!(legend.colours.len(), WAITS.len() + 1);
         assert_eq!(legend.colours.last().unwrap().1.as_ref(), LONGEST);

@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     #[allow(clippy::unwrap_used)]
-    fn only_marks_that_are_worn_are_explained() {
+    fn only_marks_in_use_are_explained() {
         let mut world = world(4, Vec::new(), 20);
         let mut scene_builder = SceneBuilder::new(&[]);
         assert_eq!(marks_of(&scene_builder.scene(&world, false)), []);

@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_read_as_people_say_them() {
+    fn amounts_are_human_readable() {
         let amount = Resources { cpus: 8, gpus: 1, memory_mib: 65_536 };
         insta::assert_snapshot!(list(&amount), @"1 GPU, 8 CPUs and 64 GiB of memory");
         assert_eq!(list(&Resources::cpus(1)), "1 CPU");
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_short_comes_before_what_is_only_needed() {
+    fn a_lacking_resource_is_named_before_a_sufficient_one() {
         let need = Resources { cpus: 8, gpus: 1, memory_mib: 0 };
         let free = |cpus, gpus| Resources { cpus, gpus, memory_mib: 0 };
         assert_eq!(Kind::short(&need, &free(4, 1)), Kind::Cpus);

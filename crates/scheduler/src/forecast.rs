@@ -8,7 +8,9 @@ use crate::Pending;
 use crate::cluster::Met;
 use crate::pass::Pass;
 use crate::pass::eligibility::Ineligible;
-use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, any_piece_will_do, planned_length};
+use crate::timetable::{
+    Claim, Slot, SlotRequest, Timetable, amounts, needs_only_total_capacity, planned_length,
+};
 
 /// The maximum number of jobs that get a forecast.
 const JOBS_MAX: usize = 1000;
@@ -35,7 +37,8 @@ fn forecast_on_timetable(pass: &mut Pass<'_>) {
     let most = (TRIES_MAX / fleet).clamp(JOBS_MIN, JOBS_MAX);
     let waiting: Vec<&Pending> = pass.eligible_jobs().take(most).collect();
     let held = pass.held_back().map(|(job, _)| job).take(most);
-    let by_node = waiting.iter().copied().chain(held).any(|job| !any_piece_will_do(job, pass.cluster));
+    let by_node =
+        waiting.iter().copied().chain(held).any(|job| !needs_only_total_capacity(job, pass.cluster));
     let mut table = after_starts(pass, by_node);
     // A job that doesn't fit now won't fit until something ends.
     let Some(next) = table.sums().next_rise(pass.now) else { return expect_released(pass, table) };
@@ -86,12 +89,12 @@ fn after_starts(pass: &Pass<'_>, by_node: bool) -> Timetable {
 
 /// Returns a copy of `table`. If an ineligible job needs per-node planning, rebuilds it by node with the
 /// other pending jobs booked at the times in `promises`.
-pub(crate) fn beside_promises(
+pub(crate) fn with_other_bookings(
     pass: &Pass<'_>,
     table: &Timetable,
     mut promises: Vec<(SimTime, &Pending)>,
 ) -> Timetable {
-    let solid = |(job, _): (&Pending, Ineligible)| !any_piece_will_do(job, pass.cluster);
+    let solid = |(job, _): (&Pending, Ineligible)| !needs_only_total_capacity(job, pass.cluster);
     if table.is_by_node() || !pass.held_back().any(solid) {
         return table.clone();
     }
@@ -108,7 +111,7 @@ pub(crate) fn beside_promises(
 /// Estimates the starts of jobs that become eligible at a known time. They fit around the existing plan.
 pub(crate) fn expect_released(pass: &mut Pass<'_>, mut table: Timetable) {
     for (at, job) in released(pass).into_iter().take(JOBS_MIN) {
-        if !table.is_by_node() && !any_piece_will_do(job, pass.cluster) {
+        if !table.is_by_node() && !needs_only_total_capacity(job, pass.cluster) {
             continue;
         }
         let Some(slot) = table.earliest(&SlotRequest { job, from: at, before: SimTime::MAX }) else {

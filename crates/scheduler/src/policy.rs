@@ -211,7 +211,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_name_names_a_policy() {
+    fn every_policy_name_resolves() {
         for name in Policy::NAMES {
             assert_eq!(&*Policy::named(name).unwrap().name, name);
         }
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn backfill_is_switched_on_as_it_would_have_been_switched_off() {
+    fn enabling_backfill_reverses_disabling_it() {
         let on = |name| Policy::named(name).unwrap().backfill_on();
         assert_eq!(on("fcfs"), Policy::named("easy-machine").unwrap());
         assert_eq!(on("multifactor-strict"), Policy::named("seed-lab-easy").unwrap());

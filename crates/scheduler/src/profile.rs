@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_given_back_leaves_no_trace() {
+    fn releasing_capacity_restores_the_profile() {
         let mut profile = profile();
         let before = profile.clone();
         profile.reserve(at(10), at(35), &Resources::cpus(3));

@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_is_measured_against_the_empty_fleet() {
+    fn a_request_is_measured_against_the_empty_cluster() {
         let fleet = FleetSpec::yard().build().unwrap();
         let machines = Machines::new(&fleet, None, None);
         let of = |shape| Request::new(shape, &machines);

@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_half_life_nothing_fades_and_a_known_account_has_used_nothing() {
+    fn usage_does_not_decay_without_a_half_life_and_starts_at_zero() {
         let mut usage = Usage::new(SimDuration::ZERO);
         usage.know(&"idle".into(), &"ida".into());
         usage.charge(&"a".into(), &"ada".into(), 80.0, SimTime::from_secs(0));

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_side_is_never_empty_and_never_everyone() {
+    fn a_partition_side_is_a_nonempty_proper_subset() {
         let all: Vec<_> = (0..4).map(|id| Endpoint::Node(NodeId(id))).collect();
         let mut chance = stream(1, "sides");
         for split in Split::ALL {

@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_last_waits_for_all_of_its_instant() {
+    fn push_last_runs_after_other_events_at_the_same_time() {
         let mut queue = EventQueue::new();
         queue.push_last(SimTime::from_secs(1), 'y');
         queue.push_last(SimTime::from_secs(1), 'z');

@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn replicas_stand_in_racks_of_their_own_and_no_feed_takes_a_majority() {
+    fn replicas_have_separate_racks_and_no_feed_powers_a_majority() {
         let hosts = Hosts::new(Arc::new(FleetSpec::yard().build().unwrap()), 5);
         let racks: Vec<_> = (0..5).filter_map(|id| hosts.rack(Endpoint::Replica(ReplicaId(id)))).collect();
         assert!(racks.windows(2).all(|pair| pair[0] < pair[1]), "{racks:?}");
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_counts_by_its_own_pace_and_never_goes_back() {
+    fn a_clock_runs_at_its_own_rate_and_is_monotonic() {
         let secs = SimTime::from_secs;
         let mut clocks = Clocks::default();
         assert_eq!(clocks.reading(Endpoint::Login, secs(7)), secs(7));

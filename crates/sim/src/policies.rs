@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chosen_policy_decides_about_backfill_anew() {
+    fn choosing_a_policy_resets_the_backfill_setting() {
         let policies = Policies::new(&[], &"easy".into()).unwrap();
         let after = |setting, op| policies.after(&setting, &op).unwrap();
         let off = after(policies.first().clone(), Op::SetBackfill(false));

@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_exact_both_ways() {
+    fn times_round_trip_exactly() {
         for (text, micros) in [
             ("2.5 s", 2_500_000),
             ("40 ms", 40_000),

@@ -119,7 +119,7 @@ mod tests {
         \x20 - name: edge2\n    count: 6\n    gpus: 2\n    cpus: 24\n    memoryGi: 128\n    nodesPerRack: 6\n";
 
     #[test]
-    fn the_labs_default_fleet() {
+    fn the_labs_default_cluster() {
         assert_eq!(read_fleet_yaml("f", LAB).unwrap(), FleetSpec::k8s_lab());
         let typed = format!("```yaml\n{}```\n", LAB.replace("  ", "\t").replace(": ", ":\u{a0}"));
         assert_eq!(read_fleet_yaml("f", &typed).unwrap(), FleetSpec::k8s_lab());

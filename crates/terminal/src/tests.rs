@@ -123,7 +123,7 @@ fn sdiag_and_nvidia_smi_have_the_headings_of_the_real_tools() {
 }
 
 #[test]
-fn orders_are_intents_that_the_page_carries_out() {
+fn operator_commands_become_intents() {
     let world = busy();
     let intent = |line| answer(&world, line).intents.pop();
     assert_eq!(intent("scancel 8"), Some(Intent::Order(Order::Cancel(JobId(8)))));

@@ -78,7 +78,7 @@ fn the_submitted_job_is_mine() {
 }
 
 #[test]
-fn what_slurm_refuses_is_refused_in_its_words() {
+fn invalid_requests_get_slurms_error_messages() {
     let world = h100();
     for (options, expected) in [
         ("-N 13", "Batch job submission failed: Node count specification invalid"),

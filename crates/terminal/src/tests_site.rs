@@ -137,7 +137,7 @@ fn nodes_by_partition_with_the_reasons_that_they_were_given() {
 }
 
 #[test]
-fn arrays_are_shown_and_cancelled_by_their_ids() {
+fn arrays_are_shown_and_canceled_by_their_ids() {
     let mut world = site(50, 6);
     check(
         &world,

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_free_beside_a_job_is_fragmented() {
+    fn free_capacity_on_a_busy_node_is_fragmented() {
         let mut small = job(1, "a", 1, 600, 1);
         let one = switchyard_model::Resources { cpus: 1, gpus: 2, memory_mib: 0 };
         let shape = switchyard_model::Shape::Nodes { nodes: 1, per_node: one };
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn in_the_past_the_curves_go_on_and_the_figures_are_those_of_then() {
+    fn seeking_back_keeps_the_curves_and_shows_past_metrics() {
         let then = world(4, vec![job(1, "a", 1, 60, 3)], 30);
         let mut newest = then.clone();
         pass(&mut newest, 600);

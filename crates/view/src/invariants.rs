@@ -109,7 +109,7 @@ mod tests {
     use switchyard_sim::Command;
 
     #[test]
-    fn every_rule_is_shown_with_what_it_says() {
+    fn every_rule_is_shown_with_its_description() {
         let view = InvariantsView::of(&world(2, vec![], 30));
         assert_eq!(view.rows.len(), Invariant::ALL.len());
         assert!(view.rows.iter().all(|row| row.broke.is_none() && row.statement.ends_with('.')));
@@ -117,7 +117,7 @@ mod tests {
         assert!(view.summary.starts_with(&held), "{}", view.summary);
     }
     #[test]
-    fn a_broken_rule_stands_at_its_invariant_and_what_it_does_comes_first() {
+    fn a_broken_rule_is_listed_under_its_invariant_and_violations_come_first() {
         let mut world = world(2, vec![job(1, "a", 35, 60, 1)], 30);
         assert_eq!(sabotage(&world), None);
         let rule = Sabotage::AcknowledgeAfterFsync;

@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_killed_or_restarted_and_drained_or_resumed_as_it_stands() {
+    fn a_node_offers_kill_restart_drain_or_resume_by_state() {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
         let gpus = ["Inject memory error in GPU 0", "Disconnect GPU 0"];
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gpu_is_broken_reset_and_taken_off_the_bus_as_it_stands() {
+    fn a_gpu_offers_faults_or_a_reset_by_state() {
         let mut world = world(4, vec![], 30);
         let (node, gpu) = (NodeId(1), 5);
         let offered = |world: &World| {
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_service_is_spoiled_or_mended_as_it_stands() {
+    fn a_service_offers_a_fault_or_a_repair_by_state() {
         let mut world = world(2, vec![], 30);
         assert_eq!(words(&world, Thing::Storage), ["Make read-only", "Zoom in", "Stalled volume"]);
         assert_eq!(words(&world, Thing::Accounting)[..3], ["Freeze database", "Kill daemon", "Zoom in"]);
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn the_leader_is_not_asked_to_lead_and_a_broken_disk_can_be_mended() {
+    fn the_leader_offers_no_transfer_and_a_broken_disk_offers_a_repair() {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         let other = ReplicaId((leader.0 + 1) % 5);

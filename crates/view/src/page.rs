@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn escape_takes_the_help_away_first() {
+    fn escape_closes_the_help_first() {
         let mut page = PageState::default();
         page.apply(&Intent::ToggleHelp);
         assert!(page.apply(&Intent::Dismiss) && !page.help);

@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_waits_for_an_election_that_can_not_be() {
+    fn slow_motion_does_not_wait_for_an_impossible_election() {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

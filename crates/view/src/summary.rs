@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_from_a_snapshot_counts_from_there_and_tells_who_is_left() {
+    fn a_run_from_a_snapshot_counts_from_there_and_reports_remaining_jobs() {
         let mut initial = switchyard_model::InitialState::default();
         initial.at = SimTime::from_secs(9_000);
         let environment = Environment { initial: Some(initial.into()), ..Environment::default() };

@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn the_tape_ends_after_now_and_stays_put_for_a_while() {
+    fn the_timeline_ends_after_now_and_stays_put_for_a_while() {
         for secs in [0, 299, 300, 86_400, 604_800, 5_000_000] {
             let now = SimTime::from_secs(secs);
             assert!(end_of(now) > now);
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn the_tape_begins_at_a_snapshot() {
+    fn the_timeline_begins_at_a_snapshot() {
         let tape = TapeView::of(&Timeline::new(switchyard_actions::testing::snapshot_world(36_000)));
         assert_eq!(tape.clock_at(0.0), "day 1, 10:00:00");
         assert!((tape.reached - 0.2).abs() < 1e-6 && (tape.secs_at(1.0) - 36_060.0).abs() < 1e-3);

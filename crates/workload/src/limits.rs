@@ -242,7 +242,7 @@ mod tests {
 
     /// Python: `r = random.Random(0); [max(1.05, r.gauss(3, 1)) for _ in range(3)]` gives 3.9417, 1.6034, 2.3203.
     #[test]
-    fn the_labs_users_draw_pythons_factors() {
+    fn the_labs_limit_factors_match_python() {
         assert_eq!(limits("synthetic:0", &[1_000_000; 3]), [3960.0, 1620.0, 2340.0]);
         assert!(limits("synthetic:1", &[1_000_000; 2_000]).iter().all(|limit| *limit >= 1_080.0));
     }

@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_the_same_packed_and_unpacked() {
+    fn lines_are_the_same_with_and_without_compression() {
         let long = "12 34 56\n".repeat(100_000);
         for text in ["a\r\n\nb", "a\n", "\u{feff}a\n b \n", long.as_str()] {
             let expected: Vec<(u64, String)> =
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_packed_too_tightly_or_damaged_is_refused() {
+    fn compression_bombs_and_damaged_archives_are_refused() {
         let bomb = packed(&vec![b'\n'; 100 << 20]);
         let said = lines(&bomb).unwrap_err().to_string();
         assert!(said.starts_with("f expands to more than 200 times its size ("), "{said}");
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_without_end_is_refused() {
+    fn an_endless_line_is_refused() {
         let said = lines(&vec![b'x'; (17 << 20) + 1]).unwrap_err().to_string();
         insta::assert_snapshot!(said, @"f, line 1: the line is longer than 16 MiB; expected one job per line");
     }

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_counts_twice() {
+    fn no_request_takes_effect_twice() {
         let (submit, cancel) = ((0, 1, Observed::Submit(Some(true))), Observed::Cancel(Some(true)));
         assert!(is_linearizable(&[submit, (2, 5, cancel), (3, 4, Observed::Cancel(Some(false)))]));
         assert!(!is_linearizable(&[submit, (2, 5, cancel), (3, 4, cancel)]));

@@ -30,7 +30,7 @@ fn gap() -> World {
 }
 
 #[test]
-fn waits_count_from_the_act_and_include_those_that_still_last() {
+fn waits_count_from_the_action_and_include_pending_jobs() {
     let (mut shown, mut replayer) = (gap(), Replayer::new(gap()));
     shown.apply(Command::SetBackfill(false)).unwrap();
     insta::assert_snapshot!(view(&mut replayer, &shown, false).sentence, @"With backfill, the queue would be the same so far.");
@@ -49,7 +49,7 @@ fn waits_count_from_the_act_and_include_those_that_still_last() {
 }
 
 #[test]
-fn jobs_wait_while_nobody_accepts_them_and_after_a_requeue() {
+fn waits_include_time_before_acceptance_and_after_a_requeue() {
     let waiting = |commands: &[Command]| {
         let mut shown = gap();
         commands.iter().for_each(|command| shown.apply(command.clone()).unwrap());
@@ -62,7 +62,7 @@ fn jobs_wait_while_nobody_accepts_them_and_after_a_requeue() {
 }
 
 #[test]
-fn a_refused_job_is_no_gain() {
+fn a_refused_job_does_not_count_as_an_improvement() {
     let full = || world(1, vec![job(1, "a", 10, 3_600, 1), job(2, "a", 120, 60, 1)], 60);
     let mut shown = full();
     shown.apply(Command::MakeStorageReadOnly).unwrap();
@@ -77,7 +77,7 @@ fn a_refused_job_is_no_gain() {
 }
 
 #[test]
-fn digests_are_those_of_plain_runs_in_whatever_order_they_are_asked_for() {
+fn digests_match_plain_runs_in_any_request_order() {
     let (mut shown, mut cases) = (gap(), Vec::new());
     for command in [Command::SetBackfill(false), Command::CrashNode(NodeId(0)), Command::SetBackfill(true)] {
         let mut without = shown.clone();
@@ -96,7 +96,7 @@ fn digests_are_those_of_plain_runs_in_whatever_order_they_are_asked_for() {
 }
 
 #[test]
-fn the_first_yard_answers_within_twenty_minutes() {
+fn the_default_cluster_shows_a_difference_within_twenty_minutes() {
     let mut shown = RunSource::yard(None, FIRST_SEED).world().unwrap();
     shown.run_until(FIRST_MOMENT, u64::MAX);
     assert_eq!((shown.counts().pending, shown.busy_units()), (16, 256));
@@ -109,7 +109,7 @@ fn the_first_yard_answers_within_twenty_minutes() {
 }
 
 #[test]
-fn what_a_scenario_plans_is_no_act_of_the_visitor() {
+fn scenario_interventions_are_not_user_actions() {
     let mut shown = gap();
     shown.apply(Command::SetLimits("exact".into())).unwrap();
     let scenario = Scenario { interventions: shown.interventions().to_vec(), ..Scenario::yard(0) };
@@ -119,7 +119,7 @@ fn what_a_scenario_plans_is_no_act_of_the_visitor() {
 }
 
 #[test]
-fn swapping_goes_to_and_fro_between_two_branches() {
+fn swapping_alternates_between_two_branches() {
     let (mut time, scenario, at) = (Timeline::new(gap()), Scenario::yard(0), SimTime::from_secs(600));
     assert!(Swap::toggle(None, &mut time, &scenario, at).is_none(), "nothing was done yet");
     time.apply(Command::SetBackfill(false), "").unwrap();

@@ -9,7 +9,7 @@ fn words(world: &World, filter: EventFilter) -> Vec<String> {
 }
 
 #[test]
-fn the_life_of_a_job_is_told_newest_first() {
+fn job_events_are_listed_newest_first() {
     let world = world(2, vec![job(7, "a", 1, 60, 1)], 90);
     let told = ["Job 7 completed.", "Job 7 started.", "Job 7 was accepted."];
     assert_eq!(words(&world, EventFilter::Jobs), told);
@@ -17,7 +17,7 @@ fn the_life_of_a_job_is_told_newest_first() {
 }
 
 #[test]
-fn a_preemption_is_told_with_its_terms() {
+fn a_preemption_event_includes_its_details() {
     let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
     let mut terms: Preempted = serde_json::from_str(terms).unwrap();
     insta::assert_snapshot!(preempted(&Names::default(), JobId(7), &terms), @"Job 7 is being preempted by job 9. It must stop immediately and will not run again.");
@@ -27,7 +27,7 @@ fn a_preemption_is_told_with_its_terms() {
 }
 
 #[test]
-fn a_dead_node_is_suspected_then_known_to_be_down_and_its_job_goes_back() {
+fn a_dead_node_becomes_suspect_then_down_and_its_job_is_requeued() {
     let mut world = world(2, vec![job(7, "a", 1, 600, 2)], 30);
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
     pass(&mut world, 60);
@@ -46,7 +46,7 @@ fn a_dead_node_is_suspected_then_known_to_be_down_and_its_job_goes_back() {
 }
 
 #[test]
-fn a_cut_names_the_smaller_group() {
+fn a_partition_event_names_the_smaller_group() {
     let mut world = world(2, vec![], 30);
     let side = crate::resolve::usual_side(&world);
     world.apply(Command::Partition(side)).unwrap();

@@ -346,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_missing_and_nobody_stands_there_twice() {
+    fn every_pending_job_is_listed_exactly_once() {
         let (mut world, _) = World::from_scenario(&Scenario::yard(5), None).unwrap();
         let (mut most, mut late) = (0, 0);
         for round in 0..4_000_u64 {

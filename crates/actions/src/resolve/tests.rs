@@ -33,7 +33,7 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
 }
 
 #[test]
-fn one_key_kills_what_runs_and_restarts_what_does_not() {
+fn one_key_toggles_between_kill_and_restart() {
     let mut world = world(4, vec![], 30);
     let node = Thing::Slot(NodeId(1), 3);
     let intent = Intent::KillOrRestartSelected;
@@ -54,7 +54,7 @@ fn one_key_kills_what_runs_and_restarts_what_does_not() {
 }
 
 #[test]
-fn several_are_selected_killed_and_cut_off_together() {
+fn a_multiple_selection_is_killed_or_partitioned_together() {
     let mut world = world(4, vec![], 30);
     let node = |id| Thing::Node(NodeId(id));
     let select = |with: &[Thing], thing| selection::toggled(&world, with, thing).unwrap();
@@ -74,7 +74,7 @@ fn several_are_selected_killed_and_cut_off_together() {
 }
 
 #[test]
-fn the_usual_cut_leaves_the_leader_in_a_minority_and_is_made_once() {
+fn the_default_partition_puts_the_leader_in_a_minority_and_applies_once() {
     let mut world = world(4, vec![], 30);
     let leader = world.leader().unwrap().0.id();
     let Action::Apply(commands) = resolve(&Intent::CutSelected, &at(&world, &[])).unwrap() else { panic!() };
@@ -88,7 +88,7 @@ fn the_usual_cut_leaves_the_leader_in_a_minority_and_is_made_once() {
 }
 
 #[test]
-fn the_usual_cut_leaves_the_rest_able_to_elect_a_leader_even_when_one_is_dead() {
+fn the_default_partition_leaves_a_quorum_even_with_a_dead_replica() {
     let mut world = world(4, vec![], 30);
     let leader = world.leader().unwrap().0.id();
     world.apply(Command::CrashReplica(leader)).unwrap();
@@ -116,7 +116,7 @@ fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
 }
 
 #[test]
-fn backfill_toggles_what_was_asked_for_last_even_before_it_is_committed() {
+fn backfill_toggles_the_last_requested_value_even_before_it_is_committed() {
     let mut world = world(2, vec![], 30);
     for on in [false, true, false] {
         let action = resolve(&Intent::ToggleBackfill, &at(&world, &[])).unwrap();
@@ -138,7 +138,7 @@ fn a_policy_is_asked_for_once() {
 }
 
 #[test]
-fn what_comes_from_outside_is_checked() {
+fn external_input_is_validated() {
     let world = world(2, vec![], 1);
     let refused = |intent| resolve(&intent, &at(&world, &[])).unwrap_err().to_string();
     insta::assert_snapshot!(refused(Intent::SetSpeed(f64::NAN)), @"The speed must be a number greater than 0, not NaN.");

@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_values_go_on_below_themselves() {
+    fn long_values_wrap_with_a_hanging_indent() {
         let long = "word ".repeat(20);
         let page = table(&[("a", "1".to_owned()), ("long", long.clone()), ("path", "x".repeat(99))]);
         let rows: Vec<&str> = page.lines().collect();

@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_axis_gets_a_sentence() {
+    fn an_invalid_axis_gets_an_error_message() {
         for text in ["bf_window", "=3", "a b=3", "bf_window="] {
             assert!(Axis::parse(text).unwrap_err().starts_with("expected KEY=VALUES"), "{text}");
         }

@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shard_is_read_as_it_is_written() {
+    fn a_shard_round_trips() {
         assert_eq!("2/3".parse::<Shard>().unwrap().to_string(), "2/3");
         let said = |text: &str| text.parse::<Shard>().unwrap_err();
         assert_eq!(said("0/3"), "shards are numbered from 1: expected 1/3 to 3/3, found \"0/3\"");

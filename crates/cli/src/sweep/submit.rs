@@ -244,7 +244,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_part_gets_the_same_arguments_but_for_its_own() {
+    fn shard_arguments_omit_submission_and_output_options() {
         let arguments = "sweep --generate yard:50:1 --policy easy --submit slurm --shards=4 -o out.csv -j2 --jobs 3 \
                          --vary order=fifo,shortest -oother.csv --output=third.csv --metrics";
         let kept = own_arguments(arguments.split_whitespace().map(str::to_owned));
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_shell_would_read_otherwise_is_quoted() {
+    fn shell_metacharacters_are_quoted() {
         assert_eq!(quoted("poisson:9:1:95%"), "'poisson:9:1:95%'");
         assert_eq!(quoted("it's"), "'it'\\''s'");
         assert_eq!(quoted(""), "''");

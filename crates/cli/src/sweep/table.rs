@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_row_is_one_line_and_comes_back() {
+    fn a_row_is_one_line_and_round_trips() {
         let row = ["a", "1", "2", "x,y", "say \"so\"", "two\nlines", ""].map(str::to_owned);
         let said = line(&row);
         insta::assert_snapshot!(said, @r#"a,1,2,"x,y","say ""so""",two lines,"#);
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_the_last_line_end_is_torn() {
+    fn text_after_the_last_newline_is_a_torn_row() {
         assert_eq!(complete("a\nb\nc"), (vec!["a", "b"], "c"));
         assert_eq!(complete("a\n"), (vec!["a"], ""));
         assert_eq!(complete("a"), (vec![], "a"));

@@ -3,7 +3,7 @@
 use crate::common::{figures, file, scratch, switchyard};
 
 #[test]
-fn a_search_tells_what_it_did() {
+fn a_search_prints_a_summary() {
     let found = figures(&["check", "--seeds", "20", "--from", "100"]);
     assert_eq!((&found["seeds"], &found["from"]), (&20.into(), &100.into()));
     assert!(found["events"].as_u64() > Some(10_000), "{found}");
@@ -29,7 +29,7 @@ fn a_broken_rule_becomes_a_scenario_that_run_repeats() {
 }
 
 #[test]
-fn where_scenarios_go_is_settled_before_the_search() {
+fn the_scenario_output_path_is_checked_before_the_search() {
     let folder = scratch("made").join("by").join("check");
     let said = switchyard(&["check", "--seeds", "1", "--scenarios", folder.to_str().unwrap()]);
     assert_eq!((said.code, folder.is_dir()), (0, true), "{}", said.err);
@@ -39,7 +39,7 @@ fn where_scenarios_go_is_settled_before_the_search() {
 }
 
 #[test]
-fn the_harm_without_a_rule_is_a_success_even_if_jobs_never_end() {
+fn detecting_a_broken_rule_succeeds_even_if_jobs_never_end() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/scenarios/raft/");
     let said = switchyard(&["run", &format!("{folder}c10-two-of-five.json"), "--without-rule"]);
     assert!(
@@ -51,7 +51,7 @@ fn the_harm_without_a_rule_is_a_success_even_if_jobs_never_end() {
 }
 
 #[test]
-fn what_cannot_be_done_is_told() {
+fn impossible_requests_are_reported() {
     let scenario = r#"{"version": 1, "name": "twice dead", "replicas": 3, "interventions": [
         {"at": "5 s", "do": {"crash_replica": "A"}}, {"at": "6 s", "do": {"crash_replica": "A"}}]}"#;
     let said = switchyard(&["run", &file("twice.json", scenario)]);
@@ -77,7 +77,7 @@ fn a_scenario_about_consensus_alone_needs_no_jobs() {
 }
 
 #[test]
-fn a_wrong_word_gets_the_right_ones() {
+fn an_unknown_name_lists_the_valid_ones() {
     let said = switchyard(&["check", "--sabotage", "gravity"]);
     assert_eq!(said.code, 2);
     assert!(said.err.contains("unknown rule \"gravity\"; choose one of durable_votes, "), "{}", said.err);

@@ -68,7 +68,7 @@ fn pairs_are_runs_of_the_same_jobs() {
 }
 
 #[test]
-fn one_seed_is_an_anecdote_and_few_are_not_many() {
+fn too_few_seeds_get_a_warning() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&LAB[..], &["--policies", "seed-lab-off,seed-lab-easy"], more].concat());
         assert_eq!(said.code, 0, "{}", said.err);
@@ -106,7 +106,7 @@ fn a_trace_is_cut_into_parts_of_its_own_jobs() {
 
 /// `wait_mean` equals the default mean wait metric. The number of backfilled jobs has no preferred direction.
 #[test]
-fn all_figures_are_compared_if_asked_for() {
+fn all_metrics_are_compared_on_request() {
     let args =
         [&LAB[..], &["--seeds", "0..4", "--policies", "seed-lab-off,seed-lab-easy", "--metrics"]].concat();
     let page = figures(&args);
@@ -135,7 +135,7 @@ fn threads_change_nothing() {
 }
 
 #[test]
-fn mistakes_are_answered_in_a_sentence() {
+fn mistakes_get_an_error_message() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&LAB[..], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);
@@ -158,7 +158,7 @@ fn mistakes_are_answered_in_a_sentence() {
 }
 
 #[test]
-fn a_report_that_can_not_be_written_is_an_error_of_its_own() {
+fn a_report_that_cannot_be_written_is_an_error_of_its_own() {
     let nowhere = scratch("no such folder").join("report.html");
     let args = [&LAB[..], &["--policies", "easy,fcfs", "--html", nowhere.to_str().unwrap()]].concat();
     let said = switchyard(&with(&args));
@@ -168,7 +168,7 @@ fn a_report_that_can_not_be_written_is_an_error_of_its_own() {
 
 /// As docs/reference/metrics.md lists them: a field may be added there and here, none may go.
 #[test]
-fn the_object_has_the_documented_fields() {
+fn the_json_has_the_documented_fields() {
     let page = figures(&[&LAB[..], &["--policies", "seed-lab-off,seed-lab-easy"]].concat());
     let docs =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/metrics.md"))

@@ -137,14 +137,14 @@ fn seeds_and_several_limit_models() {
 }
 
 #[test]
-fn parts_of_a_trace_that_is_scaled_to_the_yard() {
+fn slices_of_a_trace_scaled_to_the_default_cluster() {
     let [padded, given] = ["padded:3", "as-given"].map(|name| CompareIntent::ToggleLimits(name.into()));
     let intents = [padded, given, CompareIntent::Workloads(5), CompareIntent::Run];
     Saved::of("page-parts", &dropped(Some(FleetSpec::yard())), &intents).assert_same_report();
 }
 
 #[test]
-fn jobs_and_machines_that_only_the_page_has() {
+fn jobs_and_clusters_that_only_the_page_has() {
     let job = |n: u32| {
         format!(
             r#"{{"at": "{} s", "nodes": {}, "runs": "{} s", "limit": "9 min"}}"#,
@@ -163,7 +163,7 @@ fn jobs_and_machines_that_only_the_page_has() {
 }
 
 #[test]
-fn to_the_end_has_the_schedule_of_replay() {
+fn running_to_the_end_matches_replay() {
     let saved = Saved::of("page-end", &dropped(None), &[CompareIntent::ToEnd]);
     saved.shell("--starts cli.csv");
     assert_eq!(saved.read("switchyard-starts-slurm.csv"), saved.read("cli.csv"));

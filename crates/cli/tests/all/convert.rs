@@ -8,7 +8,7 @@ const TINY: &str = "; MaxProcs: 4\n\
     2 110 -1 30.5 1 -1 -1 1 40 -1 1 7 3 -1 -1 -1 -1 -1\n";
 
 #[test]
-fn swf_is_the_way_out_and_standard_output_the_place() {
+fn the_default_output_is_swf_on_stdout() {
     let said = switchyard_with(&["convert", "-"], TINY);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.out.ends_with(TINY.split_once('\n').unwrap().1), "{}", said.out);
@@ -16,7 +16,7 @@ fn swf_is_the_way_out_and_standard_output_the_place() {
 }
 
 #[test]
-fn the_name_of_the_file_says_the_format() {
+fn the_file_name_selects_the_format() {
     let tiny = file("convert_tiny.swf", TINY);
     for (name, begins) in
         [("convert_a.csv", "job_id,submit,"), ("convert_a.json", "{\"format\":\"switchyard-jobs\"")]
@@ -33,7 +33,7 @@ fn the_name_of_the_file_says_the_format() {
 
 #[test]
 #[ignore = "needs KTH-SP2-1996-head1000.swf"]
-fn replays_of_a_trace_and_of_what_it_became_are_the_same() {
+fn a_converted_trace_replays_like_the_original() {
     let kth = trace_path("KTH-SP2-1996-head1000.swf");
     let starts = |trace: &str, name: &str| {
         let out = scratch(name);
@@ -68,7 +68,7 @@ fn generated_jobs_are_those_that_are_replayed() {
 }
 
 #[test]
-fn a_table_gets_its_columns_named() {
+fn table_columns_can_be_named() {
     let table = "when,how long,who,size\n2020-01-01 00:00:10,60,ann,4\n2020-01-01 00:00:00,30.5,bob,2\n";
     let refused = switchyard_with(&["convert", "-"], table);
     assert_eq!(refused.code, 3);
@@ -86,7 +86,7 @@ fn a_table_gets_its_columns_named() {
 }
 
 #[test]
-fn mistakes_are_answered_with_what_to_type() {
+fn errors_suggest_a_fix() {
     let tiny = file("convert_mistakes.swf", TINY);
     let said = switchyard(&["convert", &tiny, "--to", "xml"]);
     assert_eq!(said.code, 2);

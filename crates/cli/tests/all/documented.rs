@@ -39,7 +39,7 @@ fn documented(title: &str, page: &Value, least: usize) {
 }
 
 #[test]
-fn the_object_of_a_replay() {
+fn replay_json_is_documented() {
     let args = [&["replay"], &LAB[..], &["--nodes", "12", "--cpus", "8", "--metrics"]].concat();
     let page = figures(&args);
     assert!(page["never_started"].as_u64() > Some(0), "or their fields are not looked at");
@@ -49,7 +49,7 @@ fn the_object_of_a_replay() {
 }
 
 #[test]
-fn the_object_of_an_explanation() {
+fn explain_json_is_documented() {
     let waiting = figures(&[&["explain", "100"], &LAB[..], &["--at", "9000"]].concat());
     assert_eq!(waiting["state"], "waiting");
     documented("## `explain`", &waiting, 28);

@@ -17,7 +17,7 @@ fn told(job: &str, at: &str) -> serde_json::Value {
 }
 
 #[test]
-fn a_waiting_job_is_told_why_and_until_when() {
+fn a_pending_job_gets_a_reason_and_a_start_time() {
     let head = told("2", "130");
     // The reason is from the pass at 125, which backfilled job 4 until 145.
     assert_eq!(head["state"], "waiting");
@@ -38,7 +38,7 @@ fn a_waiting_job_is_told_why_and_until_when() {
 }
 
 #[test]
-fn a_job_that_runs_has_ended_or_is_yet_to_come() {
+fn running_ended_and_future_jobs_are_explained() {
     let running = told("4", "130");
     assert_eq!(
         (&running["state"], &running["start_s"], &running["end_s"]),
@@ -56,7 +56,7 @@ fn a_job_that_runs_has_ended_or_is_yet_to_come() {
 }
 
 #[test]
-fn people_get_sentences() {
+fn text_output_uses_sentences() {
     let trace = file("explain-table.swf", QUEUE);
     let said = switchyard(&["explain", "2", "--at", "130", &trace, "--procs", "4", "--policy", "easy"]);
     assert_eq!(said.code, 0, "{}", said.err);
@@ -77,7 +77,7 @@ fn people_get_sentences() {
 }
 
 #[test]
-fn priorities_are_taken_apart() {
+fn priorities_are_broken_down_by_factor() {
     let lab = ["--generate", "seed-lab:300:5", "--policy", "seed-lab-easy"];
     let told = figures(&[&["explain", "100", "--at", "9000"], &lab[..]].concat());
     assert_eq!(told["state"], "waiting");
@@ -90,7 +90,7 @@ fn priorities_are_taken_apart() {
 
 /// A job explained as pending starts later in the replay, and one explained as running is also running in the replay.
 #[test]
-fn it_is_the_schedule_of_the_replay() {
+fn the_schedule_matches_replay() {
     let lab = ["--generate", "seed-lab-v01:60:5", "--policy", "seed-lab-v01"];
     let out = crate::common::scratch("explain-starts.csv");
     let said = switchyard(&[&["replay"], &lab[..], &["--starts", out.to_str().unwrap()]].concat());
@@ -147,7 +147,7 @@ fn moments_can_be_dates() {
 }
 
 #[test]
-fn mistakes_are_answered() {
+fn mistakes_get_an_error_message() {
     let trace = file("explain-mistakes.swf", QUEUE);
     let said = |args: &[&str]| {
         let said = switchyard(&[&["explain"], args, &[&trace, "--policy", "easy"]].concat());

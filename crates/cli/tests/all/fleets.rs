@@ -23,7 +23,7 @@ fn near(cell: &str, alone: &serde_json::Value) {
 
 /// Each row is what `replay` says with the same options.
 #[test]
-fn machines_vary_alone_and_together_with_policies() {
+fn clusters_vary_alone_and_together_with_policies() {
     let lab = ["--generate", "seed-lab:60:3", "--gpus", "2"];
     let vary = ["--vary", "nodes=8,16", "--vary", "policy=easy,seed-lab", "--vary", "cpus=8,16"];
     let of = table(&[&["sweep"], &lab[..], &vary, &["--metrics"]].concat());
@@ -45,7 +45,7 @@ fn machines_vary_alone_and_together_with_policies() {
 }
 
 #[test]
-fn fleets_go_by_name_or_file_and_sites_by_file() {
+fn clusters_are_given_by_name_or_file_and_sites_by_file() {
     let fleet = file(
         "fleets.json",
         r#"{"name":"two","classes":[{"name":"n","count":2,"node":{"cpus":8,"gpus":0,"memory_mib":1000},"nodes_per_rack":4}]}"#,
@@ -66,7 +66,7 @@ fn fleets_go_by_name_or_file_and_sites_by_file() {
 
 /// The poisson generator sizes its jobs relative to the cluster.
 #[test]
-fn jobs_that_follow_the_machine_are_told() {
+fn generators_that_size_jobs_per_cluster_get_a_note() {
     let said =
         switchyard(&["sweep", "--generate", "poisson:50:1", "--policy", "easy", "--vary", "procs=64,128"]);
     assert_eq!(said.code, 0);
@@ -76,7 +76,7 @@ fn jobs_that_follow_the_machine_are_told() {
 }
 
 #[test]
-fn machines_that_make_no_sense_are_refused() {
+fn invalid_clusters_are_refused() {
     let refused = |more: &[&str], expected: &str| {
         let said = switchyard(&[&["sweep", "--generate", "yard:9:1", "--policy", "easy"], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{more:?}: {}", said.err);

@@ -132,7 +132,7 @@ fn every_file_of_the_collection_gets_an_answer() {
 }
 
 #[test]
-fn a_configuration_and_fleets() {
+fn a_configuration_and_clusters() {
     let conf = file(
         "inspect_slurm.conf",
         "ClusterName=tiny\nSchedulerType=sched/backfill\nNodeName=n[1-4] CPUs=8 RealMemory=1000 Gres=gpu:a100:2\n\
@@ -170,7 +170,7 @@ fn a_configuration_and_fleets() {
 }
 
 #[test]
-fn for_people_it_is_a_page() {
+fn the_default_output_is_readable_text() {
     let said = switchyard_with(
         &["inspect", "-"],
         "; MaxProcs: 4\n1 100 20 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n2 200 0 50 1 -1 -1 1 25 -1 0 7 3 -1 -1 -1 -1 -1\n",
@@ -190,7 +190,7 @@ fn for_people_it_is_a_page() {
 }
 
 #[test]
-fn what_is_unknown_is_refused() {
+fn unknown_files_are_refused() {
     let said = switchyard_with(&["inspect", "-"], "Dear reader,\nhello\n");
     assert_eq!((said.code, said.out.as_str()), (3, ""));
     assert!(said.err.starts_with("error: standard input, line 1: unrecognized format"), "{}", said.err);

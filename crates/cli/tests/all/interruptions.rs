@@ -11,7 +11,7 @@ const LONG: [&str; 9] =
 
 /// Interrupts a sweep once it has written rows, and checks that it keeps them and explains how to resume.
 #[test]
-fn an_interrupted_sweep_says_how_to_go_on() {
+fn an_interrupted_sweep_says_how_to_resume() {
     let path = scratch("interrupted.csv");
     let _ = std::fs::remove_file(&path);
     let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
@@ -37,7 +37,7 @@ fn an_interrupted_sweep_says_how_to_go_on() {
 /// The command must not try to read a device as an existing table, which would never finish.
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_is_told() {
+fn a_full_disk_is_reported() {
     let sweep = ["sweep", "--generate", "yard:20:0", "--policy", "easy", "-o", "/dev/full"];
     let compare = ["compare", "--generate", "yard:20:0", "--policies", "easy,fcfs", "--html", "/dev/full"];
     for args in [&sweep[..], &compare] {
@@ -48,7 +48,7 @@ fn a_full_disk_is_told() {
 }
 
 #[test]
-fn a_folder_that_is_not_there_is_told_before_anything_runs() {
+fn a_missing_folder_is_reported_before_anything_runs() {
     let place = scratch("nowhere").join("results.csv");
     let said = switchyard(&[&LONG[..], &["-o", place.to_str().unwrap()]].concat());
     assert_eq!(said.code, 4);
@@ -61,7 +61,7 @@ fn a_folder_that_is_not_there_is_told_before_anything_runs() {
 /// Linux takes any bytes for a name, but macOS requires UTF-8.
 #[cfg(target_os = "linux")]
 #[test]
-fn names_that_are_no_text_work_or_are_refused() {
+fn non_utf8_names_work_or_are_refused() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt;
 
@@ -81,7 +81,7 @@ fn names_that_are_no_text_work_or_are_refused() {
 }
 
 #[test]
-fn a_reader_that_has_seen_enough_is_no_error() {
+fn a_closed_pipe_is_not_an_error() {
     let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(["generate", "poisson:100000:1", "--to", "csv"])
         .stdout(Stdio::piped())

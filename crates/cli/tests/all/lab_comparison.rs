@@ -38,7 +38,7 @@ fn mean_waits(args: &[&str]) -> Vec<f64> {
 
 /// The default spreads the small pods over both nodes, so the large one waits 50 minutes. The mean is a third of that.
 #[test]
-fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
+fn bin_packing_helps_this_cluster_however_its_dump_is_sliced() {
     let nodes = [node("x"), node("y")];
     let whole = list("lab-whole.json", &[&nodes[..], &pods()].concat());
     assert_eq!(mean_waits(&[&whole, "--configs", "K0,K0-pack"]), [1000.0, 0.0]);
@@ -81,7 +81,7 @@ fn compare_replay_and_sweep_read_a_dump() {
 }
 
 #[test]
-fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
+fn old_and_unschedulable_pods_are_skipped_with_a_note() {
     let old: Value = serde_json::from_str(&pod("old", 0, 1).to_string().replace("2026", "2025")).unwrap();
     let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
     let args = ["lab", &dump, "--last-days", "7", "--configs", "K0"];
@@ -173,7 +173,7 @@ fn wrong_input_names_its_remedy() {
 
 #[test]
 #[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
-fn openb_at_130_per_cent_makes_pods_wait() {
+fn openb_at_130_percent_makes_pods_wait() {
     let (pods, nodes) =
         (trace_path("openb_pod_list_default.csv"), trace_path("openb_node_list_gpu_node.csv"));
     let waits =

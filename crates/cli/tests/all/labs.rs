@@ -23,7 +23,7 @@ fn numbers(text: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn what_was_measured_is_measured_again() {
+fn recorded_measurements_are_reproduced() {
     let bytes = |name: &str| std::fs::read(format!("{FOLDER}{name}.json")).unwrap();
     let list = LabList::read(&bytes("index")).unwrap().0;
     assert_eq!(
@@ -95,7 +95,7 @@ fn a_label_matches_in_any_case_and_with_or_without_a_final_period() {
 }
 
 #[test]
-fn a_mistake_ends_with_its_place() {
+fn an_error_ends_with_its_location() {
     let said = switchyard_with(&["lab", "-"], "{\"lab\": 1,\n\"titel\": \"\"}");
     assert!(said.code == 3 && said.err.contains("line 2") && said.err.contains("`title`"), "{}", said.err);
     for args in [["--press", "Nowhere"], ["--measure", "nowhere:time"]] {

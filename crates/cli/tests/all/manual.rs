@@ -91,7 +91,7 @@ fn examples_work_as_they_are() {
 }
 
 #[test]
-fn shells_get_their_scripts() {
+fn completion_scripts_are_generated() {
     for (shell, mark) in [
         ("bash", "complete -F _switchyard"),
         ("zsh", "#compdef switchyard"),

@@ -39,7 +39,7 @@ fn refused(files: &[&str], code: i32) -> String {
 }
 
 #[test]
-fn the_merged_table_is_that_of_one_machine() {
+fn the_merged_table_matches_a_local_run() {
     let shards = ["1/3", "2/3", "3/3"].map(|which| shard(&format!("merge_a{}.csv", &which[..1]), which));
     let [first, second, third] = &shards;
     assert_eq!(switchyard(&["merge", third, first, second]).out, local());
@@ -52,7 +52,7 @@ fn the_merged_table_is_that_of_one_machine() {
 
 /// With more shards than runs, the empty shards have only a header.
 #[test]
-fn shards_without_runs_are_welcome() {
+fn empty_shards_are_accepted() {
     let shards: Vec<String> =
         (1..=12).map(|index| shard(&format!("merge_b{index}.csv"), &format!("{index}/12"))).collect();
     let shards: Vec<&str> = shards.iter().map(String::as_str).collect();
@@ -60,7 +60,7 @@ fn shards_without_runs_are_welcome() {
 }
 
 #[test]
-fn missing_double_and_foreign_shards_are_refused_with_a_sentence() {
+fn missing_duplicate_and_foreign_shards_are_refused() {
     let [first, second, third] =
         ["1/3", "2/3", "3/3"].map(|which| shard(&format!("merge_c{}.csv", &which[..1]), which));
     let missing = refused(&[&first, &third], 3);
@@ -192,7 +192,7 @@ fn the_pods_of_the_job_do_what_a_local_run_does() {
 }
 
 #[test]
-fn what_can_not_work_elsewhere_is_refused() {
+fn sweeps_that_cannot_run_remotely_are_refused() {
     let said = |args: &[&str]| {
         let said = switchyard(args);
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);

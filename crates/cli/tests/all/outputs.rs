@@ -20,7 +20,7 @@ fn shell(name: &str, script: &str) -> String {
 }
 
 #[test]
-fn no_input_is_written_over_under_any_name() {
+fn no_input_is_overwritten_under_any_name() {
     let script = "ln jobs.csv same.csv; echo 'Include nodes.conf' > slurm.conf
         echo 'NodeName=n1 Gres=gpu:1' > nodes.conf; echo 'Name=gpu Count=1' > gres.conf
         for out in same.csv nodes.conf gres.conf; do
@@ -37,14 +37,14 @@ fn a_failed_write_or_an_empty_run_leaves_the_old_file_and_nothing_else() {
 }
 
 #[test]
-fn a_new_file_keeps_the_permissions_and_the_neighbours_of_the_old() {
+fn a_new_file_keeps_the_permissions_and_the_neighbors_of_the_old() {
     let script = "echo notes > new.csv.part; $sweep jobs.csv -o new.csv; cat new.csv.part
         chmod 600 out.csv; switchyard convert jobs.csv -o out.csv; ls -l out.csv | head -c 10";
     assert_eq!(shell("neighbours", script), "notes\n-rw-------");
 }
 
 #[test]
-fn an_ending_counts_in_capitals_and_an_unknown_one_is_told() {
+fn extensions_ignore_case_and_an_unknown_one_is_reported() {
     let said = shell(
         "endings",
         "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.xlsx 2>&1",
@@ -61,7 +61,7 @@ fn a_sweep_under_nohup_outlives_the_login() {
 }
 
 #[test]
-fn a_name_is_no_formula_and_reads_back() {
+fn formula_like_names_are_escaped_and_round_trip() {
     let script = r"printf 'submit,runtime,procs,user,account\n0,60,1,=1+2,-1\n' > =a.csv
         switchyard convert =a.csv -o out.csv; cut -d, -f10,11 out.csv; $sweep =a.csv | cut -d, -f5
         switchyard convert out.csv --to csv | cmp - out.csv";
@@ -69,7 +69,7 @@ fn a_name_is_no_formula_and_reads_back() {
 }
 
 #[test]
-fn a_name_does_not_steer_the_terminal() {
+fn names_cannot_inject_terminal_escapes() {
     let script = r"printf 'submit,runtime,procs,user\n0,60,1,\033[31mred\n' > a.csv; switchyard inspect a.csv; switchyard inspect $'\a' 2>&1";
     let said = shell("escapes", script);
     assert!(said.contains(r"\u001b[31mred") && !said.contains(['\x1b', '\x07']), "{said}");

@@ -86,7 +86,7 @@ fn the_threshold_of_slowdown_can_be_set() {
 }
 
 #[test]
-fn all_figures_with_unit_and_definition() {
+fn all_metrics_have_a_unit_and_definition() {
     let args = ["replay", "--generate", "seed-lab-v01:300:5", "--policy", "seed-lab-v01", "--metrics"];
     let figures = figures(&args);
     let metrics = &figures["metrics"];
@@ -113,7 +113,7 @@ fn all_figures_with_unit_and_definition() {
 }
 
 #[test]
-fn a_fleet_by_name_or_from_a_file() {
+fn a_cluster_by_name_or_from_a_file() {
     let args =
         |fleet: &str| figures(&["replay", "--generate", "yard:30:1", "--policy", "easy", "--fleet", fleet]);
     let yard = args("yard");
@@ -169,7 +169,7 @@ fn the_examples_of_the_help_work() {
 }
 
 #[test]
-fn what_makes_no_sense_is_answered_with_a_sentence() {
+fn invalid_options_get_an_error_message() {
     let said = |args: &[&str]| {
         let said = switchyard(&[&["replay", "--generate", "yard:9:1"], args].concat());
         assert_eq!((said.code, said.out.as_str()), (2, ""), "{args:?}: {}", said.err);
@@ -218,7 +218,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
 
 /// A trace that needs an impossibly large cluster is an input error.
 #[test]
-fn absurd_traces_are_bad_files() {
+fn absurd_traces_are_input_errors() {
     for (processors, expected) in [
         ("99999999999", "field 8 (requested processors): expected a number of processors"),
         ("99999999", "can't size a cluster for these jobs: "),

@@ -34,7 +34,7 @@ fn curves_have_a_panel_for_each_resource() {
 }
 
 #[test]
-fn the_ending_decides_about_the_form() {
+fn the_extension_selects_the_format() {
     for option in ["--curves", "--gantt"] {
         let png = drawn(option, &format!("picture{option}.png"));
         assert_eq!(png[..8], *b"\x89PNG\r\n\x1a\n");

@@ -50,7 +50,7 @@ fn each_pod_goes_where_the_policy_says() {
 }
 
 #[test]
-fn json_has_the_same_figures() {
+fn json_has_the_same_metrics() {
     let (nodes, pods) = small("json");
     let figures = figures(&["pods", &pods, "--nodes", &nodes, "--policy", "packing"]);
     assert_eq!((&figures["pods"], &figures["scheduled"]), (&5.into(), &4.into()));
@@ -118,7 +118,7 @@ fn pods_may_come_from_standard_input() {
 }
 
 #[test]
-fn nothing_that_fits_is_a_code() {
+fn the_exit_code_reports_that_nothing_fits() {
     let (nodes, _) = small("nothing");
     let pods = file("nothing-fits.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\nbig,1,1,8,1000\n");
     let said = switchyard(&["pods", &pods, "--nodes", &nodes, "--policy", "bestfit"]);
@@ -127,7 +127,7 @@ fn nothing_that_fits_is_a_code() {
 }
 
 #[test]
-fn mistakes_are_answered_with_what_to_do() {
+fn errors_suggest_a_fix() {
     let (nodes, pods) = small("mistakes");
     let said = |args: &[&str], code: i32| {
         let said = switchyard(&[&["pods"], args].concat());

@@ -17,7 +17,7 @@ fn refused(args: &[&str]) -> String {
 }
 
 #[test]
-fn a_number_has_to_be_one() {
+fn invalid_numbers_are_refused() {
     let trace = file("refusals-numbers.csv", QUEUE);
     let run = |param: &str| {
         refused(&[&["replay", &trace, "--policy", "slurm", "--param", param], &MACHINE[..]].concat())
@@ -41,7 +41,7 @@ fn a_number_has_to_be_one() {
 }
 
 #[test]
-fn a_parameter_is_given_once() {
+fn a_repeated_parameter_is_refused() {
     let trace = file("refusals-twice.csv", QUEUE);
     for command in [&["replay", "--policy", "slurm"][..], &["compare", "--policies", "slurm"]] {
         let twice = ["--param", "bf_window=60", "--param", "BF_WINDOW=60"];
@@ -60,7 +60,7 @@ fn a_parameter_is_given_once() {
 }
 
 #[test]
-fn no_result_is_written_over_what_is_read_or_over_another() {
+fn outputs_never_overwrite_inputs_or_each_other() {
     let trace = file("refusals-over.csv", QUEUE);
     let dotted = trace.replace("refusals-over.csv", "./refusals-over.csv");
     let svg = crate::common::scratch("refusals.svg").to_str().unwrap().to_owned();
@@ -81,7 +81,7 @@ fn no_result_is_written_over_what_is_read_or_over_another() {
 }
 
 #[test]
-fn what_goes_beside_the_result_needs_a_file() {
+fn secondary_outputs_need_a_file_name() {
     let trace = file("refusals-beside.csv", QUEUE);
     let replay = ["replay", &trace, "--policy", "easy"];
     let compare = ["compare", &trace, "--policies", "easy"];
@@ -96,7 +96,7 @@ fn what_goes_beside_the_result_needs_a_file() {
 }
 
 #[test]
-fn who_never_started_is_listed() {
+fn jobs_that_never_started_are_listed() {
     let trace = file("refusals-never.csv", QUEUE);
     let args = [&["replay", &trace, "--policy", "easy"], &MACHINE[..]].concat();
     let said = switchyard(&args);
@@ -117,7 +117,7 @@ fn who_never_started_is_listed() {
 
 /// The dump predates the configuration, and its partition has since been renamed.
 #[test]
-fn jobs_of_a_lost_partition_are_told_and_can_be_moved() {
+fn jobs_of_a_missing_partition_are_reported_and_can_be_moved() {
     let trace =
         file("refusals-partition.csv", "submit,runtime,nodes,cpus,partition\n0,60,1,8,old\n0,60,1,8,new\n");
     let conf = file("refusals.conf", "NodeName=n[1-2] CPUs=8\nPartitionName=new Nodes=ALL\n");
@@ -133,7 +133,7 @@ fn jobs_of_a_lost_partition_are_told_and_can_be_moved() {
 }
 
 #[test]
-fn files_that_hold_something_else_are_sent_where_they_belong() {
+fn a_file_of_the_wrong_kind_gets_a_usage_hint() {
     let conf =
         file("refusals-jobs.conf", "ClusterName=c\nNodeName=n[1-2] CPUs=8\nPartitionName=p Nodes=ALL\n");
     let said = switchyard(&["replay", &conf, "--policy", "easy"]);
@@ -152,7 +152,7 @@ fn explain_wants_the_job_first() {
 }
 
 #[test]
-fn parts_of_a_policy_are_given_once() {
+fn repeated_policy_parts_are_refused() {
     let trace = file("refusals-parts.csv", QUEUE);
     let compare = |policies| [&["compare", &trace, "--policies", policies], &MACHINE[..]].concat();
     let err = refused(&compare("easy+order=shortest+order=largest"));
@@ -167,7 +167,7 @@ fn parts_of_a_policy_are_given_once() {
 }
 
 #[test]
-fn names_promise_only_what_is_written() {
+fn unsupported_output_extensions_are_refused() {
     let trace = file("refusals-endings.csv", QUEUE);
     let path = |name: &str| crate::common::scratch(name).to_str().unwrap().to_owned();
     let err = refused(&["convert", &trace, "--output", &path("jobs.swf.gz")]);
@@ -182,7 +182,7 @@ fn names_promise_only_what_is_written() {
 /// Tries an endless device and files that aren't configurations.
 #[cfg(target_os = "linux")]
 #[test]
-fn configurations_are_read_with_a_bound_and_have_to_be_some() {
+fn oversized_and_empty_configurations_are_refused() {
     let trace = file("refusals-configs.csv", QUEUE);
     let empty = file("refusals-empty.conf", "");
     let list = file("refusals-list.json", "[]");

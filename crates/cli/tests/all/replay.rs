@@ -40,7 +40,7 @@ fn the_published_experiment() {
 }
 
 #[test]
-fn the_fleet_of_a_generator_is_derived() {
+fn the_cluster_of_a_generator_is_derived() {
     let args = ["replay", "--generate", "seed-lab-v01:300:5", "--policy", "seed-lab-v01", "--json"];
     let said = switchyard(&args);
     assert_eq!(
@@ -53,7 +53,7 @@ fn the_fleet_of_a_generator_is_derived() {
 
 /// One generator supplies its own 26-node cluster, and another scales its load to the given cluster.
 #[test]
-fn generators_bring_their_machine_or_follow_the_one_that_is_given() {
+fn generators_use_their_own_cluster_or_the_given_one() {
     let k8s = ["replay", "--generate", "k8s-lab:50:0:60", "--policy", "easy-machine", "--json"];
     let said = switchyard(&k8s);
     assert_eq!(
@@ -140,7 +140,7 @@ fn overrun_rules_differ() {
 }
 
 #[test]
-fn requests_can_be_fitted_to_a_fleet() {
+fn requests_can_be_fitted_to_a_cluster() {
     let trace = file("scaled.swf", TINY);
     let said = switchyard(&["replay", &trace, "--procs", "2", "--policy", "fcfs", "--scale", "--json"]);
     assert!(said.err.contains("Scaled to 2 nodes, 2 CPUs, 0 GPUs: 3 jobs in total."), "{}", said.err);
@@ -149,7 +149,7 @@ fn requests_can_be_fitted_to_a_fleet() {
 }
 
 #[test]
-fn jobs_that_fit_nowhere_are_told() {
+fn jobs_that_fit_nowhere_are_reported() {
     let trace = file("large.swf", TINY);
     let said = switchyard(&["replay", &trace, "--procs", "2", "--policy", "fcfs", "--json"]);
     assert_eq!(said.code, 0);
@@ -166,7 +166,7 @@ fn jobs_that_fit_nowhere_are_told() {
 }
 
 #[test]
-fn a_dump_without_a_header_gets_its_columns_named() {
+fn columns_of_a_headerless_dump_can_be_named() {
     let dump = "7|2020-01-01T00:00:00|00:10:00|COMPLETED|4\n";
     let refused = switchyard_with(&["replay", "-", "--policy", "easy"], dump);
     assert_eq!(refused.code, 3);
@@ -177,7 +177,7 @@ fn a_dump_without_a_header_gets_its_columns_named() {
 }
 
 #[test]
-fn a_bad_line_is_a_sentence_and_a_code() {
+fn a_bad_line_gives_a_message_and_an_exit_code() {
     let said = switchyard(&["replay", &file("bad.swf", &TINY.replace("30.5", "12x")), "--policy", "easy"]);
     assert_eq!((said.code, said.out.as_str()), (3, ""));
     assert_eq!(
@@ -190,7 +190,7 @@ fn a_bad_line_is_a_sentence_and_a_code() {
 }
 
 #[test]
-fn likely_mistakes_are_answered_with_what_to_type() {
+fn common_mistakes_get_a_suggested_fix() {
     let trace = file("mistakes.swf", TINY);
     let said = |args: &[&str]| {
         let said = switchyard(&[&["replay"], args].concat());
@@ -230,7 +230,7 @@ fn likely_mistakes_are_answered_with_what_to_type() {
 }
 
 #[test]
-fn a_result_that_can_not_be_written_is_said() {
+fn a_failed_write_is_reported() {
     let trace = file("unwritable.swf", TINY);
     let said = switchyard(&["replay", &trace, "--policy", "easy", "--starts", "no-such-folder/starts.csv"]);
     assert_eq!(said.code, 4);
@@ -238,7 +238,7 @@ fn a_result_that_can_not_be_written_is_said() {
 }
 
 #[test]
-fn a_closed_pipe_is_no_error() {
+fn a_closed_pipe_is_not_an_error() {
     let trace = file("pipe.swf", TINY);
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command.args(["replay", &trace, "--policy", "easy"]).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -249,7 +249,7 @@ fn a_closed_pipe_is_no_error() {
 }
 
 #[test]
-fn help_tells_the_exit_codes() {
+fn help_lists_the_exit_codes() {
     let said = switchyard(&["replay", "--help"]);
     assert_eq!(said.code, 0);
     assert!(said.out.contains("3  an input file is unreadable or invalid"), "{}", said.out);

@@ -32,7 +32,7 @@ fn a_run_can_be_stopped_at_a_time() {
 }
 
 #[test]
-fn a_trace_is_found_beside_its_scenario_and_fitted_to_the_fleet() {
+fn a_trace_is_found_beside_its_scenario_and_fitted_to_the_cluster() {
     file("beside.swf", "1 100 -1 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n");
     let scenario = r#"{"version": 1, "name": "t", "seed": 1, "policy": "fcfs", "workload": {"trace": {"file": "beside.swf"}},
         "fleet": {"name": "f", "classes": [{"name": "n", "count": 2, "node": {"cpus": 4, "memory_mib": 1024}, "nodes_per_rack": 2}]}}"#;
@@ -44,7 +44,7 @@ fn a_trace_is_found_beside_its_scenario_and_fitted_to_the_fleet() {
 }
 
 #[test]
-fn a_bad_scenario_is_a_sentence_and_a_code() {
+fn a_bad_scenario_gives_a_message_and_an_exit_code() {
     let said = |name, text: &str| {
         let said = switchyard(&["run", &file(name, text)]);
         assert_eq!(said.code, 3, "{}", said.err);
@@ -185,7 +185,7 @@ fn events_do_not_say_that_a_running_lease_has_ended() {
 }
 
 #[test]
-fn the_baseline_is_the_run_without_all_that_was_done_last() {
+fn the_baseline_omits_the_latest_actions() {
     let yard = |name: &str, acts: &str| {
         let workload = r#""workload": {"generate": {"name": "yard", "jobs": 200, "seed": 56}}"#;
         let first = r#"{"at": "5 min", "do": {"crash_replica": "A"}}"#;

@@ -24,7 +24,7 @@ fn keys(value: &Value) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_examples_are_what_they_say_and_every_key_is_told() {
+fn the_examples_are_accurate_and_every_key_is_documented() {
     let [site, terms] = &examples()[..] else { panic!("two examples") };
     let read: Site = serde_json::from_value(site.clone()).unwrap();
     assert_eq!((read.partitions.len(), read.qos.len(), read.reservations.len()), (2, 2, 2));
@@ -79,7 +79,7 @@ fn the_example_can_be_replayed() {
 }
 
 #[test]
-fn what_can_not_be_meant_is_refused_with_its_place() {
+fn invalid_values_are_refused_with_their_location() {
     let trace = file("sites-refused.csv", "id,submit,runtime,limit,nodes,cpus\n1,0,10,10,1,8\n");
     let said = |site: Value| {
         let site = file("sites-refused.json", &site.to_string());

@@ -111,7 +111,7 @@ fn a_clusters_own_configuration() {
 }
 
 #[test]
-fn a_configuration_can_be_changed_or_left_to_its_machines() {
+fn a_configuration_can_be_overridden_or_used_only_for_its_nodes() {
     file("machines.conf", MACHINES);
     let conf = file("changed.conf", LAB);
     let with = |args: &[&str]| {
@@ -155,7 +155,7 @@ fn a_real_configuration_is_read() {
 }
 
 #[test]
-fn a_site_of_ones_own() {
+fn a_custom_site_file() {
     let site = r#"{"qos": [{"name": "q0", "priority": 0}, {"name": "q500", "priority": 500}, {"name": "q1000", "priority": 1000, "preempt": ["q0"]}]}"#;
     let args = |site: &str| {
         let all = ["replay", "--generate", "seed-lab:300:5", "--policy", "seed-lab", "--preempt", "qos"];
@@ -244,7 +244,7 @@ fn the_files_beside_a_configuration_are_read() {
 
 /// Accounting data has QOS names but not their priorities.
 #[test]
-fn unknown_priorities_of_qualities_of_service_are_said() {
+fn unknown_qos_priorities_are_reported() {
     let conf = "PriorityType=priority/multifactor\nPriorityWeightQOS=1000\nNodeName=n1 CPUs=8\nPartitionName=p Nodes=ALL\n";
     let conf = file("qos.conf", conf);
     let jobs = file("qos.csv", "submit,runtime,cpus,qos\n0,9,8,high\n0,9,8,low\n");
@@ -261,7 +261,7 @@ fn unknown_priorities_of_qualities_of_service_are_said() {
 
 /// GPU models, features and `topology.yaml` apply if the cluster defines them, and are ignored otherwise.
 #[test]
-fn jobs_of_a_dump_keep_what_they_asked_of_their_nodes() {
+fn jobs_of_a_dump_keep_their_node_constraints() {
     std::fs::create_dir_all(scratch("asked")).unwrap();
     let nodes = "NodeName=a[1-2] CPUs=8 Gres=gpu:a100:2 Feature=ib\nNodeName=h[1-2] CPUs=8 Gres=gpu:h100:2 Feature=opa\nPartitionName=all Nodes=ALL Default=YES\n";
     let conf = file("asked/slurm.conf", nodes);

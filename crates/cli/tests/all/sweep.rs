@@ -42,7 +42,7 @@ fn column(table: &str, name: &str) -> Vec<String> {
 }
 
 #[test]
-fn all_combinations_in_order_each_with_its_identity_and_the_figures_of_a_replay() {
+fn rows_cover_all_combinations_in_order_and_match_replay() {
     let (table, said) = into(&fresh("sweep_order.csv"), &[]);
     assert!(said.ends_with("sweep_order.csv: 12 runs.\n"), "{said}");
     assert_eq!(column(&table, "run"), (0..12).map(|run| run.to_string()).collect::<Vec<_>>());
@@ -59,7 +59,7 @@ fn all_combinations_in_order_each_with_its_identity_and_the_figures_of_a_replay(
 }
 
 #[test]
-fn the_bytes_do_not_depend_on_threads_or_on_where_they_go() {
+fn output_does_not_depend_on_threads_or_destination() {
     let (one, _) = into(&fresh("sweep_one.csv"), &["-j", "1"]);
     let (five, _) = into(&fresh("sweep_five.csv"), &["-j", "5"]);
     assert_eq!(one, five);
@@ -67,7 +67,7 @@ fn the_bytes_do_not_depend_on_threads_or_on_where_they_go() {
 }
 
 #[test]
-fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
+fn an_interrupted_sweep_resumes_with_identical_output() {
     let (whole, _) = into(&fresh("sweep_whole.csv"), &[]);
     let lines: Vec<&str> = whole.lines().collect();
     // Unsorted rows, with the last one truncated.
@@ -91,7 +91,7 @@ fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
 
 /// An edited value survives, which shows that its row wasn't recomputed.
 #[test]
-fn rows_that_are_there_are_not_run_again() {
+fn existing_rows_are_not_run_again() {
     let (whole, _) = into(&fresh("sweep_kept.csv"), &[]);
     let marked = whole.replacen(&column(&whole, "makespan_s")[0], "12345.678", 1);
     assert_ne!(marked, whole);
@@ -226,7 +226,7 @@ fn submissions_can_be_shaken_and_selected() {
 }
 
 #[test]
-fn all_figures_are_columns_if_asked_for() {
+fn all_metrics_are_columns_on_request() {
     let said = switchyard(&["sweep", "--generate", "seed-lab:60:0", "--policy", "easy", "--metrics"]);
     assert_eq!(said.code, 0, "{}", said.err);
     let alone = figures(&["replay", "--generate", "seed-lab:60:0", "--policy", "easy", "--metrics"]);
@@ -237,7 +237,7 @@ fn all_figures_are_columns_if_asked_for() {
 }
 
 #[test]
-fn mistakes_are_answered_before_anything_runs() {
+fn mistakes_are_reported_before_anything_runs() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&["sweep", "--generate", "seed-lab:60:0"], more].concat());
         assert_eq!((said.code, &*said.out), (2, ""), "{}", said.err);

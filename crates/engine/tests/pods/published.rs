@@ -64,7 +64,7 @@ fn the_default_profile() {
 }
 
 #[test]
-fn the_homogeneous_fleet() {
+fn the_homogeneous_cluster() {
     let rows = [
         ("D-fifo", 1, "18.4", "16.3"),
         ("D-random", 5, "18.5", "22.5"),

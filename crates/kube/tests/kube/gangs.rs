@@ -72,7 +72,7 @@ proptest! {
 }
 
 #[test]
-fn tasks_go_into_pods_that_fit_the_fleet() {
+fn tasks_go_into_pods_that_fit_the_cluster() {
     use switchyard_model::{Resources, Shape};
     let nodes = [(Resources::cpus(64), 1), (Resources::cpus(96), 2)];
     let sizes = |tasks| -> Vec<u32> {

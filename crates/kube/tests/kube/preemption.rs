@@ -17,7 +17,7 @@ const BEGIN: f64 = 1000.0;
 const LATENCY: f64 = 0.15;
 
 #[test]
-fn the_older_pods_are_put_back_first_and_the_room_is_kept_for_the_preemptor() {
+fn older_pods_are_reprieved_first_and_room_is_reserved_for_the_preemptor() {
     let mut scheduler = KubeScheduler::new(Profile::default(), vec![node("n0", 8)]);
     let running = [(4, 0.0), (2, 1.0), (1, 2.0), (1, 3.0)]
         .map(|(gpus, since)| scheduler.add_bound_pod(pod(gpus, 0), 0, at(since), at(9.0)));

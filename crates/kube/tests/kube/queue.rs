@@ -211,7 +211,7 @@ fn a_gated_pod_enters_the_queue_when_its_gate_goes() {
 }
 
 #[test]
-fn ties_are_drawn_evenly_and_a_search_goes_on_where_the_last_ended() {
+fn ties_are_broken_uniformly_and_a_search_resumes_where_the_last_ended() {
     let nodes = |count| (0..count).map(|place| node(&format!("n{place}"), 8)).collect();
     let (mut scheduler, mut chosen) = (KubeScheduler::new(Profile::default(), nodes(4)), [0.0; 4]);
     for second in (0..400).map(f64::from) {

@@ -29,7 +29,7 @@ fn replicas_by_minute(text: &str) -> Vec<(u64, i32)> {
 }
 
 #[test]
-fn replicas_come_early_and_leave_late() {
+fn replicas_scale_up_early_and_down_late() {
     let changes =
         replicas_by_minute("a:gpus=1,min=2,max=5,early=10min,delay=30min,demand=0h:1/1h:3.2/2h:9/3h:0");
     assert_eq!(changes, [(0, 2), (50, 4), (110, 5), (210, 2), (1_440, 0)]);

@@ -66,7 +66,7 @@ fn tab_leaves_an_empty_command_line() {
 }
 
 #[test]
-fn what_tab_reaches_is_in_sight() {
+fn tabbing_scrolls_the_focused_control_into_view() {
     let world = yard(1_800);
     for tab in [Tab::Invariants, Tab::Queue, Tab::Events] {
         let mut page = page(world.clone(), SIZES[0], with_tab(tab));

@@ -60,14 +60,14 @@ fn thousands_of_lanes_and_rows_are_drawn_as_quickly_as_a_few() {
 }
 
 #[test]
-fn the_head_of_a_column_sorts_by_it() {
+fn a_column_header_sorts_by_its_column() {
     let mut page = open(yard(1_800), Tab::Queue);
     page.get_by_label("GPUs").click();
     assert_eq!(sent(&mut page), [Intent::SortQueue(Column::Size)]);
 }
 
 #[test]
-fn the_tape_is_played_from_the_keyboard() {
+fn the_timeline_is_played_from_the_keyboard() {
     let mut page = open(yard(600), Tab::Charts);
     page.get_by_role_and_label(Role::Slider, "Timeline").focus();
     page.run_steps(2);

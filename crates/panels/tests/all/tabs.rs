@@ -25,7 +25,7 @@ fn press(page: &mut Harness<'static, Shown>, label: &str) -> Vec<Intent> {
 }
 
 #[test]
-fn rules_are_broken_and_mended_and_a_breach_leads_to_its_moment() {
+fn rules_can_be_broken_and_restored_and_a_violation_links_to_its_time() {
     let rule = Sabotage::DurableAcks;
     let mut world = yard(60);
     let first = Sabotage::JointChanges;

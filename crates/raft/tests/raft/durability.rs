@@ -96,7 +96,7 @@ fn a_single_voter_commits_after_its_write() {
 
 /// A candidate asks for votes when its own is durable.
 #[test]
-fn a_candidate_asks_after_its_write() {
+fn a_candidate_requests_votes_after_its_write() {
     let mut cluster = Cluster::new(3, plain);
     cluster.member(1).fast_disk = false;
     cluster.time_out(1);
@@ -111,7 +111,7 @@ fn a_candidate_asks_after_its_write() {
 /// etcd `async_storage_writes_append_aba_race`: an entry is overwritten and comes back while writes are under way. The
 /// first write doesn't vouch for it, because the second removes it again.
 #[test]
-fn an_entry_that_came_back_is_durable_with_its_last_write() {
+fn a_rewritten_entry_is_durable_only_after_its_last_write() {
     let mut node = start(plain(1, 5), on_disk(1, None, 0, &[1]), 1);
     let tell = |node: &mut crate::harness::Node, from, term, body| {
         node.step(Message { from, to: 1, term, body }).unwrap();
@@ -133,7 +133,7 @@ fn an_entry_that_came_back_is_durable_with_its_last_write() {
 
 /// A grant waits for the vote even if the term is durable already.
 #[test]
-fn a_grant_waits_for_the_vote() {
+fn a_vote_is_granted_only_once_it_is_durable() {
     let mut node = start(plain(1, 3), on_disk(4, None, 0, &[]), 1);
     let body = crate::harness::solo::vote(0, 0);
     node.step(Message { from: 2, to: 1, term: 4, body }).unwrap();

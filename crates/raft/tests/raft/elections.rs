@@ -14,7 +14,7 @@ fn with_pre_vote(id: PeerId, replicas: PeerId) -> switchyard_raft::Config {
 
 /// stateright's Raft example, NodeDB #161, PySyncObj #202: a grant that was not durable is given again after a crash.
 #[test]
-fn a_vote_that_may_be_forgotten_is_not_sent() {
+fn a_vote_is_not_sent_before_it_is_durable() {
     let mut cluster = Cluster::new(3, plain);
     cluster.member(2).fast_disk = false;
     cluster.time_out(3);
@@ -158,7 +158,7 @@ fn a_pre_vote_of_a_lower_term_is_answered_with_the_higher_one() {
 
 /// hashicorp/raft #605, etcd #8334: followers that still believe in a leader must let that one ask again.
 #[test]
-fn a_leader_that_stepped_down_may_ask_its_followers() {
+fn a_leader_that_stepped_down_can_campaign_again() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);
@@ -201,7 +201,7 @@ fn a_leader_without_quorum_falls_silent() {
 
 /// Cloudflare's outage of November 2020: a replica that can't see the leader must not disturb those who can.
 #[test]
-fn a_replica_that_cannot_see_the_leader_does_not_disturb() {
+fn a_replica_that_cannot_reach_the_leader_is_not_disruptive() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(3);
     cluster.pass(HEARTBEAT_TICKS);
@@ -233,7 +233,7 @@ fn a_partitioned_replica_disrupts_the_leader_without_the_guards() {
 
 /// cockroach #79699, neo4j #8236: a leader that can send but not receive steps down within two election timeouts.
 #[test]
-fn a_deaf_leader_steps_down() {
+fn a_leader_that_cannot_receive_steps_down() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);
@@ -252,7 +252,7 @@ fn a_deaf_leader_steps_down() {
 
 /// old-raft-rs #27: a replica that can send but not hear must not raise the terms of the others.
 #[test]
-fn a_deaf_replica_does_not_disturb() {
+fn a_replica_that_cannot_receive_is_not_disruptive() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);
@@ -287,7 +287,7 @@ fn a_replica_with_a_higher_term_is_not_shut_out() {
 
 /// Learning of a higher term doesn't end leader stickiness, because leases depend only on time.
 #[test]
-fn stickiness_outlives_the_term() {
+fn leader_stickiness_survives_a_term_change() {
     let mut solo = Solo::new(guarded(1, 5), on_disk(1, None, 0, &[]));
     solo.tick(ELECTION_TICKS);
     solo.tell(2, 1, crate::harness::solo::heartbeat(0));

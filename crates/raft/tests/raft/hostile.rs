@@ -93,7 +93,7 @@ fn body() -> impl Strategy<Value = Body> {
 
 proptest! {
     #[test]
-    fn nothing_that_arrives_breaks_a_replica(
+    fn no_incoming_message_breaks_a_replica(
         guards in any::<bool>(),
         leads in any::<bool>(),
         messages in prop::collection::vec((0u64..5, 0u64..5, number(), body(), 0u32..30), 1..60),

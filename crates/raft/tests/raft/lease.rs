@@ -27,7 +27,7 @@ fn rounds(messages: &[Message]) -> Vec<u64> {
 
 /// The age counts from the sending of the newest answered round, and the running tick counts in full.
 #[test]
-fn the_age_counts_from_the_sending() {
+fn lease_age_counts_from_the_send_time() {
     let mut solo = leader_of_three();
     assert_eq!(solo.node.quorum_contact(), None);
     let sent = rounds(&solo.tick(3 * HEARTBEAT_TICKS));
@@ -157,7 +157,7 @@ fn a_rejection_from_an_earlier_term_is_not_contact() {
 
 /// A follower that just heard from its leader doesn't even vote for itself when forced to campaign.
 #[test]
-fn a_sticky_follower_that_is_made_to_stand_does_not_end_the_lease() {
+fn forcing_a_sticky_follower_to_campaign_does_not_end_the_lease() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.isolate(3);
     cluster.elect(1);

@@ -102,7 +102,7 @@ fn the_leader_of_two_can_be_removed() {
 /// A leader that removed itself crashes before anybody else heard of it: only it can still win, and must be allowed to (Raft
 /// thesis, section 4.2.2).
 #[test]
-fn a_leader_on_its_way_out_may_lead_once_more() {
+fn a_leader_being_removed_can_be_reelected() {
     let mut cluster = Cluster::new(2, plain);
     cluster.elect(1);
     cluster.change(1, &[Remove(1)]).unwrap();
@@ -132,7 +132,7 @@ fn is_joint(message: &Message) -> bool {
 
 /// etcd `confchange_v1_remove_leader`, canonical/raft #235: a leader being removed doesn't count itself.
 #[test]
-fn a_leader_that_goes_does_not_count_itself() {
+fn a_removed_leader_does_not_count_itself() {
     let mut cluster = group(3, 3);
     cluster.change(1, &[Remove(1)]).unwrap();
     // The joint configuration commits, but the leader's later messages aren't delivered.
@@ -182,7 +182,7 @@ fn the_newest_configuration_in_the_log_counts() {
 
 /// openraft #1808: an installed snapshot's configuration replaces those in the log.
 #[test]
-fn an_installed_snapshot_brings_its_group() {
+fn an_installed_snapshot_sets_the_membership() {
     let mut restored = on_disk(2, None, 1, &[1]);
     restored.entries.push(configuration(2, 2, &[1, 2], &[1, 2, 3]));
     let mut solo = Solo::new(plain(1, 3), restored);
@@ -194,7 +194,7 @@ fn an_installed_snapshot_brings_its_group() {
 
 /// A replica that missed its removal keeps campaigning, but replicas in contact with the leader ignore it.
 #[test]
-fn a_removed_replica_does_not_disturb() {
+fn a_removed_replica_is_not_disruptive() {
     let mut cluster = group(3, 3);
     cluster.isolate(3);
     cluster.change(1, &[Remove(3)]).unwrap();

@@ -125,7 +125,7 @@ fn a_grant_restarts_the_timer() {
 
 /// Section 5.2: a candidate that hears the leader of its term, or of a later one, follows it.
 #[test]
-fn a_candidate_recognises_the_leader() {
+fn a_candidate_recognizes_the_leader() {
     for term in [1, 2] {
         let mut solo = solo(3, 0, &[]);
         solo.time_out();
@@ -198,7 +198,7 @@ fn a_command_is_replicated_and_committed() {
 
 /// Section 5.3: a follower commits what the leader says, no more than it has.
 #[test]
-fn a_follower_commits_on_the_leaders_word() {
+fn a_follower_adopts_the_leaders_commit_index() {
     let cases: [(&[Term], Index, Index); 4] = [(&[1], 1, 1), (&[1, 1], 2, 2), (&[1, 1], 1, 1), (&[1], 9, 1)];
     for (terms, told, expected) in cases {
         let mut solo = solo(3, 1, &[]);
@@ -210,7 +210,7 @@ fn a_follower_commits_on_the_leaders_word() {
 
 /// Section 5.3: the consistency check, on a log with terms 1, 2. Each case is (append position, outcome).
 #[test]
-fn an_append_must_follow_what_is_there() {
+fn an_append_must_match_the_previous_entry() {
     let accept = |index| AppendOutcome::Accepted { index };
     let reject =
         |prev_index, hint_index, hint_term| AppendOutcome::Rejected { prev_index, hint_index, hint_term };
@@ -297,7 +297,7 @@ fn a_vote_needs_an_up_to_date_log() {
 /// Section 5.4.2: entries of earlier terms are never committed by counting replicas, only along with an entry
 /// of the current term.
 #[test]
-fn only_the_own_term_commits_by_counting() {
+fn only_current_term_entries_commit_by_counting() {
     let mut solo = solo(3, 2, &[1, 2]);
     solo.win();
     assert_eq!(solo.node.term(), 3);

@@ -66,7 +66,7 @@ fn each_read_has_a_round_that_began_after_it() {
 
 /// A lease read needs no messages. If the allowed clock drift is too large for a lease, it uses a quorum.
 #[test]
-fn a_lease_saves_the_round() {
+fn a_lease_read_skips_the_quorum_round() {
     let answered_at_once = |max_drift| {
         let mut cluster = Cluster::new(3, |id, replicas| Config { max_drift, ..guarded(id, replicas) });
         cluster.elect(1);

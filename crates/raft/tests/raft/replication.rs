@@ -79,7 +79,7 @@ fn a_follower_does_not_commit_an_unverified_tail() {
 
 /// CCF #8172: an append of entries that the follower already has verifies nothing beyond them.
 #[test]
-fn entries_already_there_verify_only_themselves() {
+fn duplicate_entries_do_not_verify_the_rest_of_the_log() {
     let mut solo = Solo::new(plain(1, 3), on_disk(3, None, 0, &[1, 1, 1, 1, 1, 1, 3, 3]));
     solo.tell(2, 4, append((1, 4), entries(5, &[1, 1]), 8));
     assert_eq!(solo.node.log().commit(), 6);
@@ -88,7 +88,7 @@ fn entries_already_there_verify_only_themselves() {
 
 /// What one leader has verified says nothing about the next one's log.
 #[test]
-fn a_new_leader_verifies_anew() {
+fn the_log_is_verified_again_under_a_new_leader() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[]));
     solo.tell(2, 1, append((0, 0), entries(1, &[1, 1, 1]), 0));
     solo.tell(3, 2, append((0, 0), vec![], 3));
@@ -99,7 +99,7 @@ fn a_new_leader_verifies_anew() {
 
 /// akka-raft #66, old-raft-rs #113, "Fuzzing Raft": an old, shorter append must not cut what a newer one brought.
 #[test]
-fn a_late_append_cuts_nothing() {
+fn a_late_append_truncates_nothing() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[]));
     solo.tell(2, 1, append((0, 0), entries(1, &[1, 1]), 0));
     let answer = solo.tell(2, 1, append((0, 0), entries(1, &[1]), 0));
@@ -241,7 +241,7 @@ fn a_restarted_follower_catches_up_in_a_quiet_group() {
 
 /// A heartbeat names no commit index that its follower isn't known to hold (etcd raft #138).
 #[test]
-fn heartbeats_do_not_promise_too_much() {
+fn heartbeats_never_commit_beyond_the_match_index() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1, 1]));
     solo.win();
     solo.tell(2, 2, accepted(3, solo.now));

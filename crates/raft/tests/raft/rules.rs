@@ -131,7 +131,7 @@ fn own_term_commits() {
 }
 
 /// Replica 3 has a divergent log tail, and receives an append for an index before it.
-fn compare_before_a_strange_tail(config: &dyn Fn(PeerId, PeerId) -> Config) {
+fn append_before_divergent_tail(config: &dyn Fn(PeerId, PeerId) -> Config) {
     let disks = [&[1, 1, 3, 3][..], &[1, 1, 3, 3], &[1, 1, 2, 2]].map(|log| on_disk(3, None, 0, log));
     let mut cluster = Cluster::restored(disks.into(), config, 7);
     cluster.isolate(3);
@@ -143,13 +143,13 @@ fn compare_before_a_strange_tail(config: &dyn Fn(PeerId, PeerId) -> Config) {
 
 #[test]
 fn verified_commits() {
-    is_needed(Rule::VerifiedCommits, plain, "3 committed another entry", compare_before_a_strange_tail);
+    is_needed(Rule::VerifiedCommits, plain, "3 committed another entry", append_before_divergent_tail);
 }
 
 #[test]
 fn exact_acks() {
     let harm = "acknowledged what the leader doesn't have";
-    is_needed(Rule::ExactAcks, plain, harm, compare_before_a_strange_tail);
+    is_needed(Rule::ExactAcks, plain, harm, append_before_divergent_tail);
 }
 
 #[test]
@@ -359,7 +359,7 @@ fn timely_transfers() {
 }
 
 /// Replicas 4 and 5 replace 2 and 3, which are partitioned and unaware of the change.
-fn replace_the_absent(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
+fn replace_partitioned_replicas(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
     let mut cluster = Cluster::with_spares(3, 5, config, 7);
     cluster.elect(1);
     cluster.change(1, &[Learner(4), Learner(5)]).unwrap();
@@ -373,7 +373,7 @@ fn replace_the_absent(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
 #[test]
 fn joint_changes() {
     is_needed(Rule::JointChanges, plain, "lacks a chosen entry", |config| {
-        let mut cluster = replace_the_absent(config);
+        let mut cluster = replace_partitioned_replicas(config);
         cluster.elect(2);
     });
 }
@@ -381,7 +381,7 @@ fn joint_changes() {
 #[test]
 fn one_change_at_a_time() {
     is_needed(Rule::OneChangeAtATime, plain, "lacks a chosen entry", |config| {
-        let mut cluster = replace_the_absent(config);
+        let mut cluster = replace_partitioned_replicas(config);
         let _refusal = cluster.change(1, &[Remove(4)]);
         cluster.deliver_all();
         cluster.elect(2);

@@ -70,7 +70,7 @@ fn only_a_leader_takes_proposals() {
 }
 
 #[test]
-fn what_was_committed_is_handed_out_again_after_a_restart() {
+fn committed_entries_are_applied_again_after_a_restart() {
     let mut solo = Solo::new(plain(1, 3), on_disk(3, Some(2), 2, &[1, 2, 3]));
     let status = solo.node.status();
     assert_eq!((status.term, status.vote, status.commit), (3, Some(2), 2));

@@ -97,7 +97,7 @@ fn a_follower_that_was_left_behind_gets_the_snapshot() {
 
 /// With enough retained entries, the follower catches up from the log.
 #[test]
-fn kept_entries_spare_the_snapshot() {
+fn retained_entries_avoid_sending_a_snapshot() {
     let mut cluster = left_behind(|id, replicas| Config { keep_entries: 10, ..guarded(id, replicas) });
     cluster.heal();
     cluster.pass(4);
@@ -180,7 +180,7 @@ fn a_snapshot_replaces_a_log_that_contradicts_it() {
 
 /// redisraft #42, openraft #511: an append that starts in the compacted part of the log matches that part.
 #[test]
-fn an_old_append_at_the_border_cuts_nothing() {
+fn an_old_append_at_the_snapshot_boundary_truncates_nothing() {
     let restored =
         Restored { snapshot: Some(snapshot(2, 4)), entries: entries(5, &[2, 2]), ..on_disk(2, None, 0, &[]) };
     let mut solo = Solo::new(plain(1, 3), restored);

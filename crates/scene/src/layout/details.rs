@@ -114,7 +114,7 @@ fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
     let spines = spine_poses(scene.spines.len());
     for placed @ PlacedRack { rack, place, shape, .. } in full_racks(scene) {
         for (i, node) in rack.nodes.iter().enumerate() {
-            if let Some(detail) = worn_by(node) {
+            if let Some(detail) = detail_for_node(node) {
                 add(detail, vec![placed.node_front(i); 2], THIN);
             }
         }
@@ -132,7 +132,7 @@ fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
     }
 }
 
-fn worn_by(node: &Node) -> Option<Detail> {
+fn detail_for_node(node: &Node) -> Option<Detail> {
     match node.health {
         Health::Up if node.runs().any(|run| !run.is_lit()) => Some(Detail::Stuck),
         Health::Up => node.kept_for().map(|_| Detail::Reservation),
@@ -148,7 +148,7 @@ pub fn pick_detail(scene: &SceneState, ray: &Ray) -> Option<(Detail, Vec3)> {
         return None;
     }
     if let Some((Thing::Node(node) | Thing::Slot(node, _), distance)) = hit {
-        return Some((worn_by(scene.node(node)?)?, ray.origin + ray.direction * distance));
+        return Some((detail_for_node(scene.node(node)?)?, ray.origin + ray.direction * distance));
     }
     outlines(scene).iter().find_map(|outline| {
         let at = outline.touched(ray)?;

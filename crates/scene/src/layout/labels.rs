@@ -381,7 +381,7 @@ mod tests {
     use crate::scene_state::Waiting;
 
     #[test]
-    fn what_is_not_drawn_is_counted() {
+    fn hidden_items_are_counted() {
         let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
         let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
         let labels = labels(&scene);
@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn the_names_of_troubled_nodes_keep_to_the_floor_or_to_their_own_trays() {
+    fn labels_of_unhealthy_nodes_stay_on_the_floor_or_their_own_trays() {
         let node = |id| Node {
             id: NodeId(id),
             health: if id == 1 { Health::Up } else { Health::Fenced },

@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pose_on_the_arc_faces_the_centre() {
+    fn a_pose_on_the_arc_faces_the_center() {
         for angle in [-0.6, 0.0, 0.9] {
             let pose = Pose::on_arc(6.6, angle);
             let ahead = pose.world(Vec3::new(0.0, 0.0, 6.6));
@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn local_undoes_world() {
+    fn local_is_the_inverse_of_world() {
         let pose = Pose::on_arc(5.0, 0.4);
         let point = Vec3::new(0.3, 0.2, -0.1);
         assert!((pose.local(pose.world(point)) - point).length() < 1e-5);

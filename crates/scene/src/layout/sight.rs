@@ -124,14 +124,14 @@ mod tests {
     }
 
     #[test]
-    fn the_target_is_seen_where_it_was_asked_for() {
+    fn the_target_projects_to_the_requested_point() {
         let (view, sight) = sight();
         assert!(sight.point(view.target).unwrap().distance(Vec2::new(700.0, 300.0)) < 0.01);
         assert_eq!(sight.point(view.eye() * 2.0 - view.target), None, "what lies behind the eye is not seen");
     }
 
     #[test]
-    fn a_point_looks_along_what_is_seen_there() {
+    fn a_screen_ray_passes_through_the_point_projected_there() {
         let (_, sight) = sight();
         for place in [Vec3::ZERO, Vec3::new(-6.0, 2.0, -3.0), Vec3::new(4.0, 0.0, 4.0)] {
             let ray = sight.ray(sight.point(place).unwrap());

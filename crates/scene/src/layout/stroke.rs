@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_parts_left_from_right_and_names_the_fewer() {
+    fn a_line_selects_the_smaller_side() {
         let short = [Vec2::new(150.0, 280.0), Vec2::new(150.0, 320.0)];
         assert_eq!(parted(&short, &row(5)), nodes(&[0, 1]));
         let back = [short[1], short[0]];
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ring_parts_those_inside_also_if_they_are_more() {
+    fn a_ring_selects_the_hosts_inside_even_if_they_are_the_majority() {
         let ring = |from: f32, to: f32| {
             [(from, 250.0), (to, 250.0), (to, 350.0), (from, 350.0), (from + 2.0, 252.0)].map(Vec2::from)
         };
@@ -137,14 +137,14 @@ mod tests {
     }
 
     #[test]
-    fn a_bow_parts_those_between_its_ends() {
+    fn an_arc_selects_the_hosts_between_its_ends() {
         let bow = [(150.0, 100.0), (150.0, 400.0), (350.0, 400.0), (350.0, 100.0)].map(Vec2::from);
         assert_eq!(parted(&bow, &row(7)), nodes(&[2, 3]));
     }
 
     proptest! {
         #[test]
-        fn a_straight_line_parts_as_the_plane_does(
+        fn a_straight_line_splits_hosts_by_half_plane(
             a in (0.0f32..600.0, 0.0f32..600.0), b in (0.0f32..600.0, 0.0f32..600.0),
             hosts in proptest::collection::vec((0.0f32..600.0, 0.0f32..600.0), 2..9),
         ) {

@@ -78,7 +78,7 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
 }
 
 #[test]
-fn pallets_keep_apart_and_grow_with_the_time_limit() {
+fn queue_blocks_do_not_overlap_and_grow_with_the_time_limit() {
     let blocks = lane::lane_blocks(&scene());
     assert_eq!((blocks.len(), blocks[0].gpus), (5, 32));
     for pair in blocks.windows(2) {
@@ -119,7 +119,7 @@ fn a_stored_camera_looks_at_the_same_object() {
 }
 
 #[test]
-fn walls_surround_exactly_those_that_are_cut_off() {
+fn walls_surround_exactly_the_partitioned_hosts() {
     let whole = scene();
     proptest!(|(racks in any::<u8>(), replicas in 0..31_u8)| {
         let mut scene = whole.clone();

@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stretches_keep_apart_and_leave_zeros() {
+    fn spans_do_not_overlap_and_unused_slots_are_zero() {
         let mut arena = Arena::<u32>::default();
         let (mut a, mut b) = (Span::default(), Span::default());
         arena.write(&mut a, &[1, 2, 3]);
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn what_outgrows_its_stretch_moves_and_its_room_is_used_again() {
+    fn an_outgrown_span_moves_and_its_space_is_reused() {
         let mut arena = Arena::<u32>::default();
         let [mut a, mut b, mut c] = [(); 3].map(|()| Span::default());
         arena.write(&mut a, &[1, 2]);
@@ -131,14 +131,14 @@ mod tests {
     }
 
     #[test]
-    fn new_room_is_told_whole() {
+    fn a_new_span_is_reported_as_changed_in_full() {
         let mut arena = Arena::<u32>::default();
         arena.write(&mut Span::default(), &[1, 2, 3]);
         assert_eq!(arena.take_changes(), [0..4]);
     }
 
     #[test]
-    fn changes_are_told_once_and_near_ones_together() {
+    fn changes_are_reported_once_and_nearby_ones_are_merged() {
         let mut arena = Arena::<u32>::default();
         let mut spans: Vec<Span> = (0..4).map(|_| Span::default()).collect();
         spans.iter_mut().for_each(|span| arena.write(span, &[1; 256]));

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use footprint::{footprint, slots_of};
 pub use hardware::Subject;
-use parted::{are_parted, passes, reference};
+use parted::{are_partitioned, passes, reference};
 use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
@@ -100,7 +100,7 @@ impl SceneBuilder {
     pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
         self.follow_traffic(world);
         let reference = reference(world);
-        let apart = |host: Endpoint| reference.is_some_and(|from| are_parted(world, from, host));
+        let apart = |host: Endpoint| reference.is_some_and(|from| are_partitioned(world, from, host));
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);

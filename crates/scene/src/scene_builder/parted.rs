@@ -15,12 +15,12 @@ pub(super) fn reference(world: &World) -> Option<Endpoint> {
     let leader = world.leader().map(|(leader, _)| Endpoint::Replica(leader.id()));
     let replicas = || world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
     replicas().max_by_key(|from| {
-        (replicas().filter(|to| !are_parted(world, *from, *to)).count(), Some(*from) == leader)
+        (replicas().filter(|to| !are_partitioned(world, *from, *to)).count(), Some(*from) == leader)
     })
 }
 
 /// Whether a partition separates the two endpoints in either direction.
-pub(super) fn are_parted(world: &World, one: Endpoint, other: Endpoint) -> bool {
+pub(super) fn are_partitioned(world: &World, one: Endpoint, other: Endpoint) -> bool {
     let net = world.network();
     net.separates(one, other) || net.muted().iter().any(|side| side.contains(&one) != side.contains(&other))
 }

@@ -10,7 +10,7 @@ use super::*;
 use crate::scene_state::Passes;
 
 #[test]
-fn running_jobs_stand_on_their_slots_and_the_head_has_its_frames() {
+fn running_jobs_fill_their_slots_and_the_reservation_is_outlined() {
     let jobs = vec![job(1, "a", 5, 500, 3), job(2, "b", 6, 100, 2), job(3, "a", 7, 50, 1)];
     let mut scene_builder = SceneBuilder::new(&jobs);
     let world = world(4, jobs, 20);
@@ -29,7 +29,7 @@ fn running_jobs_stand_on_their_slots_and_the_head_has_its_frames() {
 }
 
 #[test]
-fn a_job_that_needs_less_than_a_node_has_frames_on_as_many_gpus() {
+fn a_partial_node_reservation_outlines_only_its_gpus() {
     let two = |id, submit| {
         let mut job = job(id, "a", submit, 500, 1);
         let per_node = switchyard_model::Resources { cpus: 8, gpus: 6, memory_mib: 0 };
@@ -49,7 +49,7 @@ fn a_job_that_needs_less_than_a_node_has_frames_on_as_many_gpus() {
 }
 
 #[test]
-fn a_dead_leaf_and_a_dark_feed_are_on_the_stage() {
+fn a_failed_leaf_and_power_feed_appear_in_the_scene() {
     let mut world = world(8, Vec::new(), 20);
     let mut scene_builder = SceneBuilder::new(&[]);
     assert!(scene_builder.scene(&world, false).feeds.iter().all(|feed| feed.is_live));
@@ -62,7 +62,7 @@ fn a_dead_leaf_and_a_dark_feed_are_on_the_stage() {
 }
 
 #[test]
-fn the_leader_wears_the_crown_and_a_dead_replica_keeps_its_log() {
+fn the_leader_is_marked_and_a_dead_replica_keeps_its_log() {
     let mut world = world(2, vec![job(1, "a", 5, 500, 1)], 20);
     let mut scene_builder = SceneBuilder::new(world.jobs());
     let leader = world.leader().unwrap().0.id();
@@ -77,7 +77,7 @@ fn the_leader_wears_the_crown_and_a_dead_replica_keeps_its_log() {
 }
 
 #[test]
-fn a_cut_is_seen_from_the_leader_and_its_losses_burst() {
+fn a_partition_is_shown_from_the_leaders_side_with_its_lost_messages() {
     let mut world = world(2, Vec::new(), 20);
     let mut scene_builder = SceneBuilder::new(&[]);
     scene_builder.scene(&world, false);
@@ -93,7 +93,7 @@ fn a_cut_is_seen_from_the_leader_and_its_losses_burst() {
 }
 
 #[test]
-fn a_one_way_cut_says_which_way_is_open() {
+fn a_one_way_partition_shows_the_open_direction() {
     let mut world = world(2, Vec::new(), 20);
     let mut scene_builder = SceneBuilder::new(&[]);
     assert_eq!(scene_builder.scene(&world, false).passes, None);

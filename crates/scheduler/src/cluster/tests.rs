@@ -80,7 +80,7 @@ fn a_node_out_of_service_takes_no_jobs_and_keeps_those_it_has() {
 }
 
 #[test]
-fn what_is_impossible_is_refused_and_changes_nothing() {
+fn invalid_operations_are_refused_and_change_nothing() {
     let mut cluster = cluster();
     let job = JobId(1);
     cluster.submit(spec(1), at(0)).unwrap();

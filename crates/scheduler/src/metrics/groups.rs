@@ -123,7 +123,7 @@ mod tests {
     /// Account a demands 2 x 100 and 1 x 50 GPU-seconds and gets the first; b demands 40 and gets 20 of them before the
     /// window ends; c's only job was preempted for good.
     #[test]
-    fn accounts_are_compared_by_what_they_were_delivered_of_their_demand() {
+    fn accounts_are_compared_by_the_delivered_share_of_their_demand() {
         let jobs = [
             job(1, "a", 0, 200, 100, 1, 2),
             job(2, "a", 0, 50, 90, 1, 1),

@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_outside_is_cut_off() {
+    fn intervals_are_clipped_to_the_horizon() {
         let window = Window { from: at(10), to: at(20) };
         let overlap = |from, to| window.overlap(at(from), at(to)).as_micros() / 1_000_000;
         assert_eq!(

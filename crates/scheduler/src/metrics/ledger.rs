@@ -181,7 +181,7 @@ mod tests {
 
     /// One job ends exactly when the next one starts: the machine is full, never used twice.
     #[test]
-    fn half_open_intervals_never_use_more_than_the_whole_machine() {
+    fn half_open_intervals_never_use_more_than_the_whole_cluster() {
         let fleet = fleet(&[(1, 2, 4)], 0);
         let whole: &[_] = &[(0, 2, 0b11)];
         let spans = [span(1, 0, 0, 50, whole), span(2, 0, 50, 100, whole), span(3, 0, 50, 50, whole)];
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_outside_of_the_window_does_not_count() {
+    fn time_outside_the_window_does_not_count() {
         let fleet = fleet(&[(2, 1, 4)], 0);
         let spans = [span(1, 0, 0, 50, &[(0, 1, 1)]), preempted(2, 0, 40, 70, 90, &[(1, 1, 1)])];
         let ledgers = ledgers(&fleet, &spans, Window { from: at(30), to: at(80) });

@@ -290,7 +290,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn turning_the_pair_around_turns_the_signs(pairs in proptest::collection::vec((0u32..9, 0u32..9), 0..30)) {
+        fn swapping_the_pair_flips_the_signs(pairs in proptest::collection::vec((0u32..9, 0u32..9), 0..30)) {
             let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(a, b)| (f64::from(*a), f64::from(*b))).unzip();
             let (there, back) = (Paired::of(&a, &b, Better::Lower, "x"), Paired::of(&b, &a, Better::Lower, "x"));
             prop_assert_eq!((there.better, there.worse, there.equal), (back.worse, back.better, back.equal));

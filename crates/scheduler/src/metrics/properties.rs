@@ -167,7 +167,7 @@ fn stranded(nodes: &[Second], resource: usize, bound: u64) -> u64 {
 
 proptest! {
     #[test]
-    fn fragmentation_is_what_counting_each_second_gives(
+    fn fragmentation_matches_a_per_second_count(
         fleet in fleets(), drawn_jobs in drawn_jobs(), from in 0u64..30, length in 0u64..50,
     ) {
         let (run, jobs) = schedule(&fleet, drawn_jobs);
@@ -254,7 +254,7 @@ proptest! {
     }
 
     #[test]
-    fn every_figure_is_a_finite_number_in_its_range(fleet in fleets(), drawn_jobs in drawn_jobs()) {
+    fn every_metric_is_finite_and_in_range(fleet in fleets(), drawn_jobs in drawn_jobs()) {
         let (run, jobs) = schedule(&fleet, drawn_jobs);
         let metrics = Metrics::of(&run, &fleet, &jobs, MetricsOptions::default());
         for row in metrics.rows() {

@@ -82,7 +82,7 @@ mod tests {
 
     /// By hand: two jobs, submitted at 100 and 110, running [100, 200) on 4 CPUs and 2 GPUs and [200, 204) on 10 CPUs.
     #[test]
-    fn the_figures_of_two_jobs() {
+    fn the_metrics_of_two_jobs() {
         let passed = Span { backfilled: true, ..span(2, 110, 200, 204, &[(0, 10, 0)]) };
         let run = run(vec![span(1, 100, 100, 200, &[(0, 4, 0b11)]), passed]);
         let summary = Summary::of(&run, SummaryOptions::default());
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn no_jobs_no_figures() {
+    fn an_empty_run_has_no_metrics() {
         let summary = Summary::of(&run(Vec::new()), SummaryOptions::default());
         for figure in [summary.mean_wait_secs, summary.utilisation, summary.mean_bounded_slowdown] {
             near(figure, 0.0);

@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn many_ticks_at_once_charge_what_they_do_one_by_one() {
+    fn batched_ticks_charge_the_same_as_single_ticks() {
         for (months, half_life) in [(0, 200), (0, 0), (1, 7), (12, 0)] {
             let (at_once, singly) = (used(months, half_life, 500..=500), used(months, half_life, 1..=500));
             assert!((at_once / singly - 1.0).abs() < 1e-9, "{months}, {half_life}: {at_once}, {singly}");

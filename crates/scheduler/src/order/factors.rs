@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn the_site_knows_partitions_and_qualities_of_service() {
+    fn partition_and_qos_factors_come_from_the_site() {
         let mut debug = Partition::new("debug", None);
         (debug.job_factor, debug.tier) = (20, 3);
         let mut batch = Partition::new("batch", None);
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn whole_priorities_are_rounded_down_and_stay_in_range() {
+    fn integer_priorities_are_rounded_down_and_stay_in_range() {
         let priority = |integer, nice| {
             let mut spec = four_nodes();
             spec.terms.nice = nice;

@@ -265,7 +265,7 @@ mod tests {
 
     /// S = 1/4 for each. U of ada: science has 1, physics 0.7 + (1 - 0.7)/2 = 0.85, ada 0.3 + (0.85 - 0.3)/2 = 0.575.
     #[test]
-    fn classic_shares_below_the_root_pay_for_their_siblings() {
+    fn classic_fair_share_includes_sibling_usage_below_the_root() {
         let tree = tree(FairShare::Classic, two_departments(), &USED);
         let factor = |used: f64| libm::exp2(-(used / 0.25));
         for ((account, user), used) in
@@ -302,7 +302,7 @@ mod tests {
 
     /// The users of two departments with equal usage are ranked together.
     #[test]
-    fn users_of_accounts_that_are_level_compete_with_each_other() {
+    fn users_of_tied_accounts_compete_with_each_other() {
         let used = [
             ("physics", "ada", 10.0),
             ("physics", "bob", 40.0),

@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn usage_that_only_grows_is_refused() {
+    fn usage_without_decay_or_reset_is_refused() {
         let mut multifactor = Multifactor::seed_lab();
         assert_eq!(multifactor.check(), Ok(()));
         multifactor.half_life = SimDuration::ZERO;

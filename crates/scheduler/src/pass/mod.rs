@@ -212,7 +212,7 @@ impl<'a> Pass<'a> {
     }
 
     /// Discards the outcomes and reservations of pending jobs, before walking the queue again.
-    pub(crate) fn forget_those_who_stay(&mut self) {
+    pub(crate) fn clear_pending_outcomes(&mut self) {
         self.over_again = true;
         self.outcomes.clear();
         self.reservations.clear();

@@ -371,7 +371,7 @@ mod tests {
     proptest! {
         /// Inserting and removing in any order, then sifting, gives what sorting and filtering gives.
         #[test]
-        fn sifting_is_filtering(
+        fn sifting_matches_sorting_and_filtering(
             rows in prop::collection::vec((0u64..2000, amounts(), 0u64..100, any::<bool>()), 0..600),
             free in amounts(), spare in amounts(), left in 0u64..100, after in prop::option::of(0u64..2000),
         ) {

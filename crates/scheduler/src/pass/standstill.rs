@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn a_job_that_fits_behind_the_head_needs_ticks_only_while_priorities_move() {
+    fn a_job_that_fits_behind_a_blocked_one_needs_ticks_only_while_priorities_change() {
         let mut jobs = [job(1, 1, 3 * CENTURY), job(2, 2, 60), job(3, 1, 60)];
         let mut policy = configured("SchedulerType", "sched/builtin");
         assert_eq!(starts(&policy, &Site::default(), &jobs), [0]);

@@ -35,7 +35,7 @@ fn packing_places_what_spreading_leaves_pending() {
 
 /// Node 0 has few CPUs and many GPUs left, node 1 the other way round (volcano 1844: without the GPUs, packing goes wrong).
 #[test]
-fn what_counts_is_the_scarce_resource_that_the_job_asks_for() {
+fn placement_scores_the_scarce_requested_resource() {
     let mut yard = Yard::new(fleet(vec![class(2, amount(16, 8), 4, Domains::Node)], 0));
     yard.in_use(0, 12, 0b11);
     yard.in_use(1, 4, 0b11_1111);
@@ -89,7 +89,7 @@ fn one_node_is_the_smallest_subtree() {
 }
 
 #[test]
-fn the_rack_with_the_least_room_that_is_enough() {
+fn the_tightest_rack_that_fits_is_chosen() {
     let mut yard = two_switches();
     yard.gpus_in_use(4, 0b1);
     assert_eq!(on(&mut yard, Topology, nodes(2, amount(4, 4))), [3, 5]);
@@ -112,7 +112,7 @@ fn within_a_rack_best_fit() {
 
 /// Node 11 is in use: the second switch has room for 5 nodes, 3 in rack 2 and 2 in rack 3.
 #[test]
-fn as_few_switches_and_racks_as_can_be() {
+fn as_few_switches_and_racks_as_possible() {
     let mut yard = two_switches();
     yard.gpus_in_use(11, 0b1);
     assert_eq!(on(&mut yard, Topology, nodes(4, amount(4, 4))), [6, 7, 8, 9]);
@@ -204,7 +204,7 @@ fn domain_prefers_one_board_to_the_fullest_node() {
 
 /// A rack has four domains of two nodes. The first is full, and the second has one free node.
 #[test]
-fn a_job_that_no_domain_holds_gets_as_few_as_can_be() {
+fn a_job_that_no_domain_holds_gets_as_few_as_possible() {
     let pairs = class(8, amount(4, 4), 8, Domains::Nodes { nodes: 2 });
     let mut yard = Yard::new(fleet(vec![pairs], 0));
     (0..3).for_each(|node| yard.gpus_in_use(node, 0b1111));
@@ -216,7 +216,7 @@ fn a_job_that_no_domain_holds_gets_as_few_as_can_be() {
 
 /// Jobs of 2 GPUs wait. Taking one of node 0's last two makes the other one useless, taking one of node 1's three doesn't.
 #[test]
-fn least_fragmentation_keeps_what_the_queue_wants() {
+fn least_fragmentation_leaves_room_for_pending_jobs() {
     let mut yard = Yard::new(fleet(vec![class(2, amount(8, 4), 4, Domains::Node)], 0));
     yard.gpus_in_use(0, 0b0011);
     yard.gpus_in_use(1, 0b0001);

@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_tightest_run_that_is_enough() {
+    fn the_tightest_node_range_that_fits_is_chosen() {
         assert_eq!(nodes(1, 1, &[2, 2, 2, 2]), Some(vec![0]));
         // Two ranges of consecutive free nodes, of lengths 1 and 2.
         assert_eq!(nodes(1, 1, &[2, 0, 2, 2]), Some(vec![0]));

@@ -132,7 +132,7 @@ mod tests {
     proptest! {
         /// Compares with a naive loop that picks the smallest key each time.
         #[test]
-        fn each_part_goes_to_the_smallest_key_then(
+        fn each_part_goes_to_the_currently_smallest_key(
             keys in prop::collection::vec(prop::collection::vec(0u32..5, 1..5), 1..8),
             share in 0u32..=100,
         ) {

@@ -113,7 +113,7 @@ proptest! {
 
     /// A job that must be in one domain finds room exactly if some domain, looked at one by one, has it.
     #[test]
-    fn a_bound_job_finds_room_if_a_domain_has_it(
+    fn a_single_domain_job_fits_if_any_domain_has_room(
         fleet in fleets(),
         uses in uses(),
         shape in shapes(),

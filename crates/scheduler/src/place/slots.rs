@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn gpus_come_from_as_few_domains_as_can_be() {
+    fn gpus_come_from_as_few_domains_as_possible() {
         let free = [0b0110, 0b1110_0000, 0b1111_0000_0000].map(GpuSet);
         let pick = |n, spread| pick_from(free.to_vec(), n, spread).map(|gpus| gpus.0);
         assert_eq!(pick(1, false), Some(0b0010));

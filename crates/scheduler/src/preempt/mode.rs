@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quality_of_service_with_a_flag_alone_is_protected() {
+    fn a_qos_with_a_flag_alone_is_protected() {
         let of = |text: &str| text.parse::<PreemptSetting>().unwrap().of_qos();
         assert_eq!(of(""), None);
         assert_eq!(of("OFF"), None);

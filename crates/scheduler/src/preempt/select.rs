@@ -219,7 +219,7 @@ mod tests {
     /// Needs 3 nodes; candidates hold 0, 1, and 2-3. The first search gives up all three and chooses 0, 1 and 2; the second
     /// begins with 2-3 and is complete with 0, on 0, 2 and 3; the third begins with 0, and 1 is spared.
     #[test]
-    fn the_completing_one_comes_first_then_those_on_the_chosen_nodes() {
+    fn reordering_tries_the_last_victim_first_then_jobs_on_the_chosen_nodes() {
         assert_eq!(victims(3, 4, &[&[0], &[1], &[2, 3]], &Preempt::default()), Some(vec![0, 2]));
         let once = Preempt { reorder_count: 0, ..Preempt::default() };
         assert_eq!(victims(3, 4, &[&[0], &[1], &[2, 3]], &once), Some(vec![2, 0]));

@@ -136,7 +136,7 @@ fn a_configuration_makes_a_policy() {
 }
 
 #[test]
-fn basic_priorities_weigh_nothing_and_builtin_never_backfills() {
+fn basic_priority_has_no_weights_and_builtin_never_backfills() {
     let settings =
         [("PriorityType", "priority/basic"), ("PriorityWeightAge", "9"), ("SchedulerType", "sched/builtin")];
     let (policy, _) = configured(&settings).unwrap();
@@ -148,7 +148,7 @@ fn basic_priorities_weigh_nothing_and_builtin_never_backfills() {
 }
 
 #[test]
-fn configurations_that_make_no_sense_are_refused() {
+fn invalid_configurations_are_refused() {
     let said = |settings: &[(&str, &str)]| configured(settings).unwrap_err().to_string();
     insta::assert_snapshot!(said(&[("PriorityType", "priority/fancy")]), @r#"PriorityType must be priority/basic or priority/multifactor; found "priority/fancy""#);
     assert!(said(&[("SchedulerType", "sched/wiki")]).contains("sched/backfill or sched/builtin"));

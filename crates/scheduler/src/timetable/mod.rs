@@ -63,7 +63,7 @@ pub(crate) fn planned_end(expected: SimTime, now: SimTime) -> SimTime {
 
 /// Whether any free pieces will do for `job`, as long as they are enough: it asks for single units of one resource, and may
 /// have them anywhere.
-pub(crate) fn any_piece_will_do(job: &Pending, cluster: &Cluster) -> bool {
+pub(crate) fn needs_only_total_capacity(job: &Pending, cluster: &Cluster) -> bool {
     let units = match job.request.shape {
         Shape::Tasks { per_task, .. } => is_unit(&per_task),
         // If each node has only one unit, nodes are interchangeable units.

@@ -45,7 +45,7 @@ fn reserved_nodes_serve_others_only_as_long_as_those_end_in_time() {
 }
 
 #[test]
-fn a_reservation_for_nobody_is_maintenance() {
+fn a_reservation_without_users_is_maintenance() {
     let mut cluster = site_cluster(4, site(&[]));
     cluster.submit(spec(1, 0, 101, gpu_nodes(3, 8)), at(0)).unwrap();
     let sentence = "Needs 3 nodes; nodes are reserved for maintenance (\"course\").";
@@ -81,7 +81,7 @@ fn a_job_in_a_reservation_uses_only_its_nodes_within_its_time() {
 }
 
 #[test]
-fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
+fn a_job_that_can_never_run_in_its_reservation_gets_a_reason() {
     let alone = |users: &[&str], terms: JobConstraints, limit, nodes| {
         let mut cluster = site_cluster(4, site(users));
         cluster.submit(on(terms, spec(1, 0, limit, gpu_nodes(nodes, 8))), at(0)).unwrap();
@@ -106,7 +106,7 @@ fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
 /// Job 1 runs on nodes 2 and 3 until 150. Job 2 wants three nodes for 50 s: at 150 two of them are kept, so that it gets them when
 /// the reservation is over. Job 3 would still run then on what job 2 needs; job 4 is short enough.
 #[test]
-fn a_head_plans_around_reservations() {
+fn the_first_job_is_planned_around_reservations() {
     for policy in ["easy", "easy-machine"] {
         let mut cluster = site_cluster(4, site(&[]));
         cluster.submit(spec(1, 0, 150, gpu_nodes(2, 8)), at(0)).unwrap();
@@ -125,7 +125,7 @@ fn a_head_plans_around_reservations() {
 /// next, from 1100 on. Job 4 ends before the maintenance begins; job 5 fits on node 2 at once, but would delay job 2, and job 6 just
 /// doesn't.
 #[test]
-fn a_head_keeps_its_place_while_a_reservation_is_ahead() {
+fn the_first_job_keeps_its_place_before_an_upcoming_reservation() {
     let maintenance =
         AdvanceReservation { start: at(100), end: at(500), ..site(&[]).reservations[0].clone() };
     let site = Site { reservations: vec![maintenance], ..Site::default() };
@@ -174,7 +174,7 @@ fn a_head_keeps_its_place_while_a_reservation_is_ahead() {
 
 /// An active reservation has its own queue, whose first job doesn't block jobs outside it.
 #[test]
-fn those_inside_and_those_outside_do_not_block_each_other() {
+fn jobs_inside_and_outside_a_reservation_do_not_block_each_other() {
     let mut cluster = site_cluster(4, site(&["ada"]));
     for (id, terms, limit, nodes) in [
         (1, course(), 50, 1),

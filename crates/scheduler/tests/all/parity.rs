@@ -189,7 +189,7 @@ fn out_of_sample() {
 
 /// Ends that are less than a second apart in reality, with or without a pass in between.
 #[test]
-fn what_a_log_of_whole_seconds_cannot_tell() {
+fn traces_that_need_subsecond_timing_still_deviate() {
     for name in ["shared-11", "shared-12"] {
         let (rows, clock) = own_rows(name);
         assert!(!deviations(&rows, Some(clock)).0.is_empty(), "{name} is as it was: move it to the others");

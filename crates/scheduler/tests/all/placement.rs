@@ -87,7 +87,7 @@ fn in_one_domain_but_without_cpus() {
 
 /// No domain has 5 GPUs, and two nodes have none in common.
 #[test]
-fn what_no_domain_holds_never_fits() {
+fn a_job_larger_than_any_domain_never_fits() {
     let mut cluster = Cluster::new(boards(2));
     cluster.submit(bound(1, 100, gpus(5)), at(0)).unwrap();
     let two = Shape::Nodes { nodes: 2, per_node: Resources { cpus: 1, gpus: 1, memory_mib: 0 } };
@@ -126,7 +126,7 @@ fn a_domain_out_of_service() {
 
 /// At 100 the head fits on any of the three nodes, and each placement rule reserves the one it would choose.
 #[test]
-fn the_head_reserves_what_its_rule_would_choose() {
+fn the_reservation_follows_the_placement_rule() {
     let node = Resources { cpus: 8, gpus: 0, memory_mib: 0 };
     let mut cluster = Cluster::new(Arc::new(FleetSpec::uniform("f", 3, node).build().unwrap()));
     let on =
@@ -228,7 +228,7 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
 
 proptest! {
     #[test]
-    fn bound_jobs_run_in_one_domain(
+    fn single_domain_jobs_run_in_one_domain(
         fleet in fleets(),
         jobs in jobs(),
         name in prop::sample::select(vec!["fcfs", "easy", "easy-machine"]),
@@ -258,7 +258,7 @@ proptest! {
 
     /// Under every rule, and for jobs that need one domain too: a head starts by the shadow time that it was told.
     #[test]
-    fn easy_by_machine_keeps_its_promise(
+    fn easy_machine_honors_its_reservation(
         fleet in fleets(),
         jobs in jobs(),
         rule in prop::sample::select(PlacementRule::ALL.to_vec()),

@@ -158,7 +158,7 @@ fn a_start_is_predicted_whatever_a_job_waits_for() {
 
 /// Job 1 has 50 s left on node 0, job 2 is past its limit on node 1, which is drained, and job 3 is held.
 #[test]
-fn a_replay_resumes_a_cluster_that_is_at_work() {
+fn a_replay_resumes_a_busy_cluster() {
     let jobs = [(1, 100), (2, 10), (3, 10), (4, 20), (5, 20)]
         .map(|(id, secs)| job(id, id, secs, secs, gpu_nodes(1, 8)));
     let started = |id, node| {

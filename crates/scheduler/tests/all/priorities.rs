@@ -49,7 +49,7 @@ fn starts(procs: u32, jobs: &[Job], rules: Multifactor) -> BTreeMap<u64, f64> {
 
 /// Which job runs second, after account a has used all four CPUs for `first` seconds: a's job 2 or b's later
 /// job 3.
-fn who_is_next(first: u64, rules: Multifactor) -> u64 {
+fn second_job_to_run(first: u64, rules: Multifactor) -> u64 {
     let jobs = [job(1, "a", 0, first, 4), job(2, "a", 10, 50, 4), job(3, "b", 20, 50, 4)];
     let starts = starts(4, &jobs, rules);
     *starts.iter().find(|(_, start)| **start == first as f64).unwrap().0
@@ -58,9 +58,9 @@ fn who_is_next(first: u64, rules: Multifactor) -> u64 {
 /// A one-minute period picks up a's usage in time, and a one-hour period doesn't.
 #[test]
 fn the_calculation_period_flips_the_order() {
-    assert_eq!(who_is_next(500, by_share(FairShare::FairTree, 60)), 3);
-    assert_eq!(who_is_next(500, by_share(FairShare::FairTree, 3600)), 2);
-    assert_eq!(who_is_next(500, by_share(FairShare::FairTree, 0)), 3);
+    assert_eq!(second_job_to_run(500, by_share(FairShare::FairTree, 60)), 3);
+    assert_eq!(second_job_to_run(500, by_share(FairShare::FairTree, 3600)), 2);
+    assert_eq!(second_job_to_run(500, by_share(FairShare::FairTree, 0)), 3);
 }
 
 /// Priorities are updated at 100 s and 200 s. Usage before 100 s affects Fair Tree at the first update, but
@@ -68,14 +68,14 @@ fn the_calculation_period_flips_the_order() {
 #[test]
 fn classic_fair_share_trails_by_one_period() {
     for (first, tree, classic) in [(50, 2, 2), (150, 3, 2), (250, 3, 3)] {
-        assert_eq!(who_is_next(first, by_share(FairShare::FairTree, 100)), tree, "{first} s");
-        assert_eq!(who_is_next(first, by_share(FairShare::Classic, 100)), classic, "{first} s");
+        assert_eq!(second_job_to_run(first, by_share(FairShare::FairTree, 100)), tree, "{first} s");
+        assert_eq!(second_job_to_run(first, by_share(FairShare::Classic, 100)), classic, "{first} s");
     }
 }
 
 /// With a weight of 10, 2 and 7 of 100 CPUs add 0.2 and 0.7 to the QOS factor of 500.
 #[test]
-fn whole_priorities_tie_and_the_earlier_goes_first() {
+fn integer_priorities_tie_and_the_earlier_job_goes_first() {
     let weights = Weights { job_size: 10, qos: 500, ..Weights::default() };
     let rules = |integer| Multifactor { weights, integer, size: SizeRule::Cpus, ..Multifactor::slurm() };
     let mut jobs =
@@ -203,7 +203,7 @@ fn a_priority_is_a_snapshot_of_its_parts() {
 
 /// Toggling backfill makes the scheduler rescan all jobs.
 #[test]
-fn a_change_of_policy_charges_nobody_twice() {
+fn a_policy_change_charges_no_usage_twice() {
     let mut fixture = Fixture::new(without_decay(Charge::Periodic, 100));
     fixture.submit(&job(1, "a", 0, 1_000, 1));
     fixture.submit(&job(2, "a", 0, 1_000, 1));

@@ -125,7 +125,7 @@ fn heads_start_by_their_shadow_time(fleet: &Arc<Fleet>, jobs: &[Job], policy: &P
 
 proptest! {
     #[test]
-    fn no_node_ever_gives_more_than_it_has(fleet in fleets(), jobs in jobs(shapes()), policy in policies()) {
+    fn no_node_is_overcommitted(fleet in fleets(), jobs in jobs(shapes()), policy in policies()) {
         let run = run(&fleet, &jobs, &policy);
         for begun in &run.spans {
             let live = run.spans.iter().filter(|span| span.start <= begun.start && begun.start < span.end);
@@ -189,7 +189,7 @@ proptest! {
 
     /// On one resource that any task can use, counting is exact.
     #[test]
-    fn easy_by_counting_keeps_its_promise(
+    fn easy_by_counting_honors_its_reservation(
         procs in 1u32..40, jobs in jobs((1u32..40).prop_map(crate::harness::tasks)),
     ) {
         let fleet = Arc::new(FleetSpec::processors(procs).build().unwrap());
@@ -197,7 +197,7 @@ proptest! {
     }
 
     #[test]
-    fn easy_by_machine_keeps_its_promise(fleet in fleets(), jobs in jobs(shapes())) {
+    fn easy_machine_honors_its_reservation(fleet in fleets(), jobs in jobs(shapes())) {
         heads_start_by_their_shadow_time(&fleet, &jobs, &Policy::named("easy-machine").unwrap());
     }
 
@@ -226,7 +226,7 @@ proptest! {
 
     /// Jobs that aren't eligible yet have no reservation, and block no other job.
     #[test]
-    fn under_conservative_backfill_nobody_starts_before_the_begin_time(
+    fn conservative_backfill_starts_no_job_before_its_begin_time(
         fleet in fleets(), jobs in jobs(shapes()), begins in prop::collection::vec(0u64..90, 30),
         discipline in prop::sample::select(vec![
             Discipline::Conservative, Discipline::ConservativeReplan, Discipline::ConservativeMachine,
@@ -283,7 +283,7 @@ proptest! {
     }
 
     #[test]
-    fn a_scheduler_without_reasons_starts_the_same(
+    fn disabling_reasons_changes_no_start(
         fleet in fleets(), jobs in jobs(shapes()), policy in policies(),
     ) {
         let mut cluster = Cluster::new(fleet);

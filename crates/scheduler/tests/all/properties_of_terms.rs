@@ -105,7 +105,7 @@ fn is_below(case: &Case, account: &str, above: &str) -> bool {
 
 proptest! {
     #[test]
-    fn nodes_and_licences_never_give_more_than_they_have(case in cases(), policy in policies()) {
+    fn nodes_and_licenses_are_never_overcommitted(case in cases(), policy in policies()) {
         let run = run(&case, &policy);
         for begun in run.spans.iter().filter(|span| span.end > span.start) {
             let live: Vec<&Span> = live(&run, begun).collect();
@@ -251,7 +251,7 @@ proptest! {
     /// Partitions, node features, licenses and exclusive nodes: each head of EASY on certain nodes starts by
     /// its shadow time.
     #[test]
-    fn easy_by_machine_keeps_its_promises(case in simple_cases()) {
+    fn easy_machine_honors_its_reservations(case in simple_cases()) {
         let decisions = decisions(&case, &Policy::named("easy-machine").unwrap());
         let mut starts = BTreeMap::new();
         for decision in &decisions {

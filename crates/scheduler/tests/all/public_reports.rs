@@ -104,7 +104,7 @@ fn jobs_that_cannot_start_do_not_hide_those_that_can() {
 /// flux-framework/flux-sched#670: the first in line needs nodes that are down. It is skipped, not refused, and starts when they
 /// are back.
 #[test]
-fn a_head_for_nodes_that_are_down_is_skipped_and_kept() {
+fn a_first_job_that_needs_down_nodes_is_skipped_but_stays_pending() {
     for policy in ["fcfs", "easy", "easy-machine"] {
         let mut cluster = gpu_cluster(4);
         cluster.set_available(NodeId(0), false);
@@ -121,7 +121,7 @@ fn a_head_for_nodes_that_are_down_is_skipped_and_kept() {
 /// aws-samples/aws-eda-slurm-cluster#60: backfill did not look at licenses, so that a stream of small jobs
 /// starved the one that needed them all. They take part in the reservation.
 #[test]
-fn backfill_keeps_the_licences_that_the_head_will_need() {
+fn backfill_reserves_licenses_for_the_first_job() {
     let site = || Site { licences: [("vcs".into(), 4)].into(), ..Site::default() };
     let vcs = |count, row: Job| {
         let licences = vec![LicenceAsk { name: "vcs".into(), count }];
@@ -189,7 +189,7 @@ fn a_wide_gang_waits_no_longer_than_the_small_jobs_before_it() {
 
 /// The other request in those reports: the age factor stops growing at a maximum.
 #[test]
-fn ageing_has_a_bound() {
+fn aging_has_a_bound() {
     let weights = Weights { age: 1000, ..Weights::default() };
     let max_age = SimDuration::from_secs(1000);
     let order = Order::Multifactor(Multifactor { weights, max_age, ..Multifactor::slurm() });
@@ -252,7 +252,7 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
 /// opendc-simulator#4: tasks that went to machines without processing units never ended. Alibaba open-simulator PR#34: a pod that
 /// could not be placed kept the simulation from ending.
 #[test]
-fn nodes_without_capacity_are_no_candidates_and_what_fits_nowhere_ends_the_run() {
+fn nodes_without_capacity_are_skipped_and_unschedulable_jobs_do_not_hang_the_run() {
     let none = FleetSpec::uniform("none", 4, Resources { cpus: 0, gpus: 8, memory_mib: 0 });
     assert!(matches!(none.build(), Err(FleetError::NoCpus { .. })));
     let classes = vec![
@@ -309,7 +309,7 @@ fn a_blocked_job_stops_only_those_that_want_the_same_nodes() {
 /// aliyun/SimAI#60: the modeled NVSwitch topology and bandwidth were not those of a real H100 node, and
 /// nobody could tell where they came from. Each fleet that has a name says what it is modeled on.
 #[test]
-fn named_fleets_cite_the_source_of_their_numbers() {
+fn named_clusters_cite_the_source_of_their_numbers() {
     for name in FleetSpec::NAMES {
         let about = FleetSpec::about(name).unwrap();
         assert!(

@@ -151,7 +151,7 @@ mod kth {
 
     #[test]
     #[ignore = "needs KTH-SP2-1996-head1000.swf, golden/kth_head1000_fcfs_pyss2007.csv"]
-    fn head_first_come_first_served() {
+    fn log_prefix_first_come_first_served() {
         let workload = trace("KTH-SP2-1996-head1000.swf");
         let golden = golden("kth_head1000_fcfs_pyss2007.csv", &workload);
         let run = kth(&workload, "fcfs", Overrun::Both);
@@ -165,7 +165,7 @@ mod kth {
 
     #[test]
     #[ignore = "needs KTH-SP2-1996-head1000.swf"]
-    fn head_easy() {
+    fn log_prefix_easy() {
         let workload = trace("KTH-SP2-1996-head1000.swf");
         let summary = summary(&kth(&workload, "easy", Overrun::Both));
         assert_eq!(fixed(summary.mean_wait_secs, 2), "2929.54");
@@ -205,7 +205,7 @@ mod kth {
 
     #[test]
     #[ignore = "needs KTH-SP2-1996-head1000.swf, golden/kth_head1000_conservative_pyss2007.csv"]
-    fn head_conservative() {
+    fn log_prefix_conservative() {
         let workload = trace("KTH-SP2-1996-head1000.swf");
         let golden = golden("kth_head1000_conservative_pyss2007.csv", &workload);
         let run = kth(&workload, "conservative", Overrun::Both);
@@ -393,7 +393,7 @@ mod micro {
 
     #[test]
     #[ignore = "needs golden/micro_vectors.csv"]
-    fn conservative_planned_anew() {
+    fn conservative_with_replanning() {
         check("conservative-replan", 12, None);
     }
 }

@@ -63,7 +63,7 @@ fn would_delay_the_reservation() {
 
 /// With backfill off even a job that fits waits behind the first in line.
 #[test]
-fn behind_the_head() {
+fn behind_the_first_job() {
     let mut cluster = processors(8);
     cluster.submit(spec(1, 0, 100, tasks(4)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 100, tasks(8)), at(0)).unwrap();
@@ -118,7 +118,7 @@ fn never_fits() {
 
 /// The reservation says where and when the first job will run, and which jobs must end first.
 #[test]
-fn a_reservation_names_its_nodes_and_whom_it_waits_for() {
+fn a_reservation_names_its_nodes_and_the_jobs_it_waits_for() {
     let mut cluster = gpu_cluster(4);
     cluster.submit(spec(1, 0, 300, gpu_nodes(1, 8)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 100, gpu_nodes(1, 8)), at(0)).unwrap();
@@ -155,7 +155,7 @@ fn a_reservation_names_no_node_that_has_just_been_given_away() {
 
 /// Under Slurm only a backfill cycle lets job 3 pass job 2, and none has run since they arrived.
 #[test]
-fn behind_the_head_until_a_cycle_comes() {
+fn behind_the_first_job_until_a_backfill_cycle() {
     let on = Policy::named("slurm").unwrap();
     let on_evidence =
         "It fits now, but the main scheduler starts jobs in order, and no backfill cycle has started it yet.";
@@ -175,7 +175,7 @@ fn behind_the_head_until_a_cycle_comes() {
 
 /// Totals overstate capacity on shared nodes: at 100, 8 GPUs are free, but only 4 on each of two nodes.
 #[test]
-fn a_reservation_by_sums_may_not_fit_on_nodes() {
+fn an_aggregate_reservation_may_not_fit_on_nodes() {
     let mut cluster = gpu_cluster(2);
     cluster.submit(spec(1, 0, 100, gpu_nodes(2, 4)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 900, gpu_nodes(2, 4)), at(0)).unwrap();

@@ -202,7 +202,7 @@ fn partition_node_limit() {
 
 /// Three of 8 CPUs are free on each of three nodes, and a job of 8 tasks may have two nodes.
 #[test]
-fn too_spread_for_the_nodes_that_a_job_may_have() {
+fn free_resources_span_more_nodes_than_the_job_may_use() {
     let small = Partition { max_nodes: Some(2), ..Partition::new("small", None) };
     let mut cluster = site_cluster(3, one_partition(small));
     cluster.submit(spec(1, 0, 30, gpu_nodes(2, 5)), at(0)).unwrap();

@@ -78,7 +78,7 @@ fn beside_another(site: Site) -> (String, bool) {
 }
 
 #[test]
-fn what_one_job_may_hold() {
+fn per_job_limits() {
     let rows = [
         ("cpu", "QOSMaxCpuPerJobLimit", "AssocMaxCpuPerJobLimit"),
         ("gpu", "QOSMaxGRESPerJob", "AssocMaxGRESPerJob"),
@@ -96,7 +96,7 @@ fn what_one_job_may_hold() {
 }
 
 #[test]
-fn what_one_user_may_hold() {
+fn per_user_limits() {
     let rows = [
         ("cpu", 7, "QOSMaxCpuPerUserLimit", "AssocGrpCpuLimit"),
         ("gpu", 7, "QOSMaxGRESPerUser", "AssocGrpGRES"),
@@ -114,7 +114,7 @@ fn what_one_user_may_hold() {
 }
 
 #[test]
-fn what_all_may_hold_together() {
+fn group_limits() {
     let rows = [
         ("cpu", 7, "QOSGrpCpuLimit", "AssocGrpCpuLimit"),
         ("gpu", 7, "QOSGrpGRES", "AssocGrpGRES"),
@@ -133,7 +133,7 @@ fn what_all_may_hold_together() {
 
 /// The limit may sit on the user's own association or on any account above.
 #[test]
-fn limits_of_the_accounts_above_count_too() {
+fn limits_of_parent_accounts_apply() {
     let limits = Limits { running: cap("gpu", 7), ..Limits::default() };
     let free = Limits::default();
     let user = |limits| association("research", Some("ada"), None, limits);
@@ -152,7 +152,7 @@ fn limits_of_the_accounts_above_count_too() {
 }
 
 #[test]
-fn a_limit_says_whose_it_is_and_what_is_used() {
+fn a_limit_names_its_owner_and_current_usage() {
     let told_of_second = |site: Site| {
         let mut cluster = cluster(site);
         cluster.submit(job(1, "ada"), at(0)).unwrap();

@@ -68,7 +68,7 @@ fn conservative(order: Order) -> Policy {
 /// Two nodes of 8 GPUs; 5 of the first are taken until 100, 5 of the second until 200. Job 3 needs 6 GPUs of one node: in sum
 /// they are free now, on a node at 100.
 #[test]
-fn reservations_on_shared_nodes_can_be_honoured() {
+fn reservations_on_shared_nodes_can_be_honored() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
         let mut site = Site::named(gpu_cluster(2), policy);
         site.submit(1, 0, 100, gpu_nodes(1, 5));
@@ -276,7 +276,7 @@ fn a_plan_that_is_not_carried_out_is_made_again() {
 /// Single CPUs are planned by totals until a job needs two on one node. Then all reservations get nodes and
 /// keep their times.
 #[test]
-fn sums_become_nodes_and_keep_their_times() {
+fn aggregate_reservations_keep_their_times_when_assigned_to_nodes() {
     let fleet = FleetSpec::uniform("two", 2, Resources::cpus(4)).build().unwrap();
     let mut site = Site::named(Cluster::new(Arc::new(fleet)), "conservative");
     site.submit(1, 0, 100, tasks(6));
@@ -297,7 +297,7 @@ fn sums_become_nodes_and_keep_their_times() {
 
 /// Per-node planning keeps a job on the same nodes throughout, while totals don't require that.
 #[test]
-fn machines_are_stricter_than_sums() {
+fn per_node_planning_is_stricter_than_aggregate_planning() {
     let of = |policy| {
         let fleet = FleetSpec::uniform("machines", 2, Resources::cpus(1)).build().unwrap();
         let mut site = Site::named(Cluster::new(Arc::new(fleet)), policy);
@@ -329,7 +329,7 @@ fn a_job_that_would_delay_another_names_it_in_its_reason() {
 
 /// The same queue at once, without what was planned before.
 #[test]
-fn a_scheduler_that_comes_new_to_a_cluster_plans_in_queue_order() {
+fn a_new_scheduler_plans_in_queue_order() {
     let mut cluster = processors(10);
     cluster.submit(spec(1, 0, 100, tasks(6)), at(0)).unwrap();
     pass("conservative", &mut cluster, 0);

@@ -34,7 +34,7 @@ fn licensed(count: u32) -> JobConstraints {
 /// aws-eda-slurm-cluster issue 60: job 2 waits for both licenses until 100. Job 3 would take one of them
 /// beyond that, and waits; job 4 gives it back in time, and job 5 wants none.
 #[test]
-fn licences_are_reserved() {
+fn licenses_are_reserved() {
     for policy in ALL {
         let site = Site { licences: [("matlab".into(), 2)].into(), ..Site::default() };
         let jobs = [

@@ -156,7 +156,7 @@ fn missed(policy: &Policy, limits: &LimitModel) -> (usize, usize) {
 }
 
 #[test]
-fn planned_starts_are_no_promises() {
+fn planned_starts_are_not_guaranteed() {
     assert_eq!(missed(&seed_lab_policy(), &LimitModel::AsGiven), (591, 2708));
     let by_arrival = Policy { order: Order::Fifo, ..seed_lab_policy() };
     // The lab counts 426: in its floating point, three jobs start a rounding error after the moment that was planned.

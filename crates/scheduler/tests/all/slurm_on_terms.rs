@@ -78,7 +78,7 @@ fn a_job_that_lacks_a_license_is_skipped() {
 /// Job 2 wants both licenses and can have them at 100. Job 3 takes the free one for longer, unless cycles
 /// plan licenses, too: then it waits, and only job 4, which is through by then, gets it.
 #[test]
-fn cycles_plan_licences_where_they_are_told_to() {
+fn cycles_plan_licenses_when_configured_to() {
     let site = Site { licences: [("matlab".into(), 2)].into(), ..Site::default() };
     let jobs = [
         on(licensed(1), spec(1, 0, 100, nodes(1, 1))),
@@ -115,7 +115,7 @@ fn no_job_is_planned_into_maintenance() {
 
 /// Job 3 may have one node only. So it is planned for 100, when the first has room for all of it; job 4 goes to the second one.
 #[test]
-fn a_job_that_may_have_few_nodes_is_planned_on_few() {
+fn planning_respects_the_node_limit_of_a_job() {
     let few = Partition { max_nodes: Some(1), ..Partition::new("few", None) };
     let site = Site { partitions: vec![Partition { default: true, ..few }], ..Site::default() };
     let jobs = [

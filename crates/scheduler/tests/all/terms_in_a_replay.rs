@@ -114,7 +114,7 @@ fn jobs_of_a_higher_partition_tier_go_first() {
 /// An exclusive job holds its whole node, and the first node that fits exceeds its user's limit. Once another
 /// job takes that node, a smaller one is chosen, although nothing has ended.
 #[test]
-fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
+fn a_job_meets_its_limit_once_larger_nodes_are_taken() {
     let cpus = |cpus| Resources { cpus, gpus: 0, memory_mib: 0 };
     let classes = vec![
         NodeClass::new("big", 1, cpus(16)),
@@ -144,7 +144,7 @@ fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
 
 /// An exclusive job needs idle nodes, takes them whole, and shares them with no other job.
 #[test]
-fn exclusive_jobs_share_with_nobody() {
+fn exclusive_jobs_never_share_nodes() {
     let exclusive = || JobConstraints { exclusive: true, ..JobConstraints::default() };
     let jobs = [
         job(1, 0, 20, 20, tasks(1)),
@@ -220,7 +220,7 @@ fn a_job_held_by_a_limit_blocks_no_other() {
 /// Jobs 2 to 4 are each first in line for their own nodes, and need licenses. Job 2 gets all three at 11, and
 /// job 3 after it. Job 5 needs two, which are free once job 3 ends.
 #[test]
-fn heads_do_not_promise_themselves_the_same_licences() {
+fn blocked_jobs_do_not_reserve_the_same_licenses() {
     let left = |name, nodes: &[u32]| Partition::new(name, Some(nodes.iter().copied().map(NodeId).collect()));
     let site = Site {
         partitions: vec![left("a", &[0]), left("b", &[1]), left("c", &[2])],
@@ -275,7 +275,7 @@ fn a_job_refused_by_a_limit_frees_smaller_nodes_for_another() {
 /// Job 1 has one of two nodes until 100, and array task 2 needs both. Task 4 is backfilled and fills the
 /// array's throttle, so task 2 loses its reservation and job 3 starts too.
 #[test]
-fn a_head_throttled_by_a_backfilled_task_blocks_no_other_job() {
+fn a_first_job_throttled_by_a_backfilled_task_blocks_no_other_job() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
         JobConstraints { array, ..JobConstraints::default() }
@@ -297,7 +297,7 @@ fn a_head_throttled_by_a_backfilled_task_blocks_no_other_job() {
 /// Task 2 of the array is planned for 100, when job 1 leaves all of the node. Task 3 has ended by then, and starts at once; task 4 would
 /// run beside task 2, and waits for its end.
 #[test]
-fn a_task_that_ends_before_the_next_one_begins_starts() {
+fn a_throttled_task_backfills_if_it_ends_before_the_reserved_task_starts() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
         JobConstraints { array, ..JobConstraints::default() }

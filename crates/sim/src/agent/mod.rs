@@ -469,7 +469,7 @@ mod tests {
     }
 
     #[test]
-    fn a_limit_that_was_overtaken_by_a_newer_one_stops_nothing() {
+    fn a_superseded_time_limit_stops_nothing() {
         let Wire::Launch(first) = order(1) else { unreachable!() };
         for (revision, running) in [(1, 1), (3, 0)] {
             let (mut agent, mut context) = leased();

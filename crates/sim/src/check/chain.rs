@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_goes_with_the_chosen_log_until_it_parts_from_it() {
+    fn a_branch_follows_the_chosen_log_until_it_diverges() {
         let (chosen_links, other) = (links(&[1, 1, 2]), links(&[1, 1, 1, 1]));
         let mut chosen = Chain::default();
         chosen_links.iter().for_each(|link| chosen.push(*link));

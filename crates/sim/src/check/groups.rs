@@ -53,7 +53,7 @@ impl Groups {
 
 impl Consensus {
     /// Checks the membership entry that a leader wrote at `index`, given its term and commit index.
-    pub(super) fn leader_regroups(
+    pub(super) fn check_membership_entry(
         &self,
         leader: ReplicaId,
         (term, commit): (Term, Index),

@@ -137,7 +137,7 @@ impl InvariantChecker {
     }
 
     /// Stops checking, for speed. It can't resume, because it would have missed events.
-    pub(crate) fn fall_asleep(&mut self) {
+    pub(crate) fn disable_checks(&mut self) {
         *self = InvariantChecker {
             asleep: true,
             highest_applied: self.highest_applied,
@@ -198,7 +198,7 @@ impl InvariantChecker {
     }
 
     /// Records that a disk was repaired. Unless it was destroyed, its delayed writes finish by `busy_until`.
-    pub(crate) fn disk_is_mended(&mut self, replica: ReplicaId, destroyed: bool, busy_until: SimTime) {
+    pub(crate) fn disk_repaired(&mut self, replica: ReplicaId, destroyed: bool, busy_until: SimTime) {
         self.contact.disk(replica, destroyed);
         self.contact.disturbed(self.findings.now.max(busy_until));
     }

@@ -100,7 +100,7 @@ mod tests {
     use crate::sabotage::Broken;
 
     #[test]
-    fn licences_given_twice_and_preemptions_against_their_terms_are_seen() {
+    fn double_allocated_licenses_and_invalid_preemptions_are_detected() {
         let (job, attempt, at) = (JobId(1), 1, SimTime::ZERO);
         let mut spec =
             JobSpec::new(job, at, SimDuration::MAX, Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) });

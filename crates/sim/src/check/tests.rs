@@ -26,7 +26,7 @@ fn checker() -> InvariantChecker {
 }
 
 #[test]
-fn two_attempts_at_once_are_seen_and_one_after_the_other_is_fine() {
+fn two_attempts_at_once_are_detected_and_one_after_the_other_is_fine() {
     let part = |attempt| Part { job: JobId(1), attempt };
     let mut checker = checker();
     checker.part_starts(part(1), share(0, 1), NODE);
@@ -40,7 +40,7 @@ fn two_attempts_at_once_are_seen_and_one_after_the_other_is_fine() {
 }
 
 #[test]
-fn an_attempt_that_starts_again_where_it_ran_is_seen() {
+fn an_attempt_that_starts_again_where_it_ran_is_detected() {
     let part = Part { job: JobId(1), attempt: 1 };
     let mut checker = checker();
     checker.part_starts(part, share(0, 1), NODE);
@@ -51,7 +51,7 @@ fn an_attempt_that_starts_again_where_it_ran_is_seen() {
 }
 
 #[test]
-fn a_gpu_in_two_jobs_and_too_many_cpus_are_seen() {
+fn a_gpu_in_two_jobs_and_too_many_cpus_are_detected() {
     let part = |job| Part { job: JobId(job), attempt: 1 };
     let mut checker = checker();
     checker.part_starts(part(1), share(0, 0b011), NODE);
@@ -65,7 +65,7 @@ fn a_gpu_in_two_jobs_and_too_many_cpus_are_seen() {
 }
 
 #[test]
-fn a_broken_gpu_that_is_used_or_given_away_is_seen() {
+fn a_broken_gpu_that_is_used_or_given_away_is_detected() {
     let part = |job| Part { job: JobId(job), attempt: 1 };
     let mut checker = checker();
     checker.gpus_are(NodeId(0), GpuSet(0b10));
@@ -99,7 +99,7 @@ fn a_broken_gpu_that_is_used_or_given_away_is_seen() {
 }
 
 #[test]
-fn over_allocated_named_resources_and_wrong_models_are_seen() {
+fn over_allocated_named_resources_and_wrong_models_are_detected() {
     use switchyard_model::{JobSpec, NodeClass, Shape, SimDuration};
 
     use crate::cluster_state::{Evidence, NodeState, Op, Request};
@@ -172,7 +172,7 @@ fn message(from: u64, to: u64, term: Term, body: Body) -> Message {
 }
 
 #[test]
-fn a_vote_before_its_write_a_second_vote_and_a_leader_without_votes_are_seen() {
+fn a_vote_before_its_write_a_second_vote_and_a_leader_without_votes_are_detected() {
     let mut checker = checker();
     let grant = Body::VoteReply { granted: true, campaign_term: 1 };
     write(&mut checker, B, 1, Some(0), vec![]);
@@ -186,7 +186,7 @@ fn a_vote_before_its_write_a_second_vote_and_a_leader_without_votes_are_seen() {
 }
 
 #[test]
-fn what_is_acknowledged_must_be_on_the_disk_and_what_the_leader_has() {
+fn acknowledged_entries_must_be_durable_and_match_the_leader() {
     let accepted = |index| Body::AppendReply { outcome: AppendOutcome::Accepted { index }, round: 1 };
     let mut checker = checker();
     write(&mut checker, A, 1, Some(0), vec![entry(1, 1, b"a")]);
@@ -256,7 +256,7 @@ fn two_committed() -> (InvariantChecker, [Entry; 2]) {
 }
 
 #[test]
-fn another_entry_a_gap_and_another_state_are_seen() {
+fn a_conflicting_entry_a_gap_and_a_diverged_state_are_detected() {
     let (mut checker, log) = two_committed();
     for entry in &log {
         checker.applies(A, entry);
@@ -274,7 +274,7 @@ fn another_entry_a_gap_and_another_state_are_seen() {
 }
 
 #[test]
-fn a_follower_that_commits_what_no_leader_has_is_seen() {
+fn a_follower_that_commits_what_no_leader_has_is_detected() {
     let (mut checker, mut log) = two_committed();
     checker.stands(B, &node(B, 1, 2, &log));
     assert_eq!(broken(&checker), []);
@@ -287,7 +287,7 @@ fn a_follower_that_commits_what_no_leader_has_is_seen() {
 }
 
 #[test]
-fn a_term_or_a_commit_index_that_falls_is_seen() {
+fn a_term_or_a_commit_index_that_falls_is_detected() {
     for (term, commit) in [(1, 2), (2, 1)] {
         let (mut checker, log) = two_committed();
         checker.stands(B, &node(B, 2, 2, &log));
@@ -298,7 +298,7 @@ fn a_term_or_a_commit_index_that_falls_is_seen() {
 }
 
 #[test]
-fn a_connected_majority_without_a_leader_is_seen() {
+fn a_connected_majority_without_a_leader_is_detected() {
     let after_two_minutes = |up: &[ReplicaId], linked: bool| {
         let mut checker = checker();
         for replica in up {
@@ -316,7 +316,7 @@ fn a_connected_majority_without_a_leader_is_seen() {
 }
 
 #[test]
-fn a_group_that_changes_too_early_or_too_far_is_seen() {
+fn a_group_that_changes_too_early_or_too_far_is_detected() {
     let group = |index, voters: &[PeerId], outgoing: &[PeerId]| {
         let [voters, outgoing] = [voters, outgoing].map(<[PeerId]>::to_vec);
         let payload = Payload::Membership(Arc::new(Membership { voters, outgoing, learners: Vec::new() }));

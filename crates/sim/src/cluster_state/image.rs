@@ -47,7 +47,7 @@ impl ClusterState {
             Ok(bytes) => digest.absorb(&bytes),
             Err(error) => digest.absorb(error.to_string().as_bytes()),
         }
-        if let (false, Ok(bytes)) = (roster.is_as_founded(), postcard::to_stdvec(roster)) {
+        if let (false, Ok(bytes)) = (roster.has_initial_members(), postcard::to_stdvec(roster)) {
             digest.absorb(&bytes);
         }
         for part in self.optional_parts() {

@@ -90,7 +90,7 @@ impl Roster {
     }
 
     /// Whether the desired membership is still the initial one.
-    pub(super) fn is_as_founded(&self) -> bool {
+    pub(super) fn has_initial_members(&self) -> bool {
         self.assignments()
             .all(|(id, assignment)| assignment.life == 0 && assignment.takes_part == (id.0 < self.founders))
     }
@@ -145,13 +145,13 @@ mod tests {
     fn a_roster_is_settled_when_it_has_exactly_the_desired_members() {
         let mut roster = Roster::new(3, 1);
         let (b, d) = (ReplicaId(1), ReplicaId(3));
-        assert!(roster.is_settled() && roster.is_as_founded());
+        assert!(roster.is_settled() && roster.has_initial_members());
         roster.follow(Order::ReplaceReplica(b));
         assert!(!roster.is_settled());
         roster.regroup(&Membership { voters: vec![0, 2], ..Membership::default() });
         assert!(!roster.is_settled(), "B's next life is missing");
         roster.regroup(&Membership { voters: vec![0, 2, peer_id(b, 1)], ..Membership::default() });
-        assert!(roster.is_settled() && !roster.is_as_founded());
+        assert!(roster.is_settled() && !roster.has_initial_members());
         assert_eq!(roster.order_error(Order::AddReplica(d)), Ok(()));
         assert_eq!(roster.order_error(Order::RemoveReplica(d)), Err(OrderError::IsSo));
         assert_eq!(roster.order_error(Order::ReplaceReplica(d)), Err(OrderError::TakesNoPart(d)));

@@ -211,7 +211,7 @@ impl Replica {
 
     /// Repairs the disk and resumes its pending writes.
     pub(crate) fn mend_disk(&mut self, context: &mut SimContext) {
-        context.checker.disk_is_mended(self.id, self.disk.was_destroyed(), self.disk.busy_until());
+        context.checker.disk_repaired(self.id, self.disk.was_destroyed(), self.disk.busy_until());
         for _ in 0..self.disk.mend() {
             let done = SimDuration::from_micros(context.timing.fsync_micros);
             context.after(done, ScheduledEvent::Synced { replica: self.id, epoch: self.epoch });
@@ -226,7 +226,7 @@ impl Replica {
         context.after(tick, ScheduledEvent::Tick { replica: self.id, epoch });
         if let Some(controller) = &mut process.controller {
             controller.watch_nodes(&mut process.node, &process.cluster_state, context);
-            controller.tend_group(&mut process.node, &process.cluster_state, context);
+            controller.reconcile_members(&mut process.node, &process.cluster_state, context);
             controller.keep_accounts(&process.cluster_state, context);
         }
         self.carry_out(context);

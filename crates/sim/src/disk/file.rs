@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_keeps_its_bytes_when_the_original_is_cut_and_written_on() {
+    fn a_copy_is_unaffected_by_truncating_and_writing_the_original() {
         let mut file = file(9_000, 9_000);
         let (copy, before) = (file.clone(), file.read());
         file.truncate(4_100);

@@ -149,7 +149,7 @@ impl Disk {
         let mut record = Record { number, whole, hard_state, snapshot, entries };
         // A snapshot supersedes everything before it, so it starts a new file.
         let mut begins = whole && self.next.is_none();
-        if !whole && let Some(mut contents) = self.what_still_counts() {
+        if !whole && let Some(mut contents) = self.contents_to_rewrite() {
             contents.take(record);
             record = contents.into_record();
             begins = true;
@@ -183,7 +183,7 @@ impl Disk {
     }
 
     /// The live contents that a new file must start with, if a rewrite is due.
-    fn what_still_counts(&self) -> Option<Contents> {
+    fn contents_to_rewrite(&self) -> Option<Contents> {
         let due = self.next.is_none() && self.log.len() > REWRITE_FROM.max(2 * self.begun_with);
         let contents = due.then(|| Contents::read(&self.log.read(), true))?;
         (contents.end == self.log.len()).then_some(contents)

@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_is_read_as_it_was_written() {
+    fn a_record_round_trips() {
         let (record, mut frame) = record();
         let len = frame.len();
         frame.extend([1, 2, 3]);
@@ -134,7 +134,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_flipped_bit_and_any_cut_is_noticed(place in 0usize..1_000, bit in 0u32..8) {
+        fn bit_flips_and_truncation_are_detected(place in 0usize..1_000, bit in 0u32..8) {
             let (_, mut frame) = record();
             let place = place % frame.len();
             prop_assert!(Record::decode(&frame[..place], true).is_none());

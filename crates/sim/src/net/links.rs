@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_link_has_a_place_of_its_own() {
+    fn each_link_has_a_unique_index() {
         let mut links = Links::new(1, 3, 4);
         let mut seen = 0;
         links.each_mut(|_, _, state| {

@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_leave_the_links_that_their_names_say() {
+    fn each_partition_shape_leaves_the_expected_links() {
         assert_eq!(links(Topology::Chain, 2, 3), "AB AC BA CA ", "C leads, and does not see B");
         assert_eq!(links(Topology::Bridge, 0, 5), "AB BA BC BD CB CD DB DC ");
         assert_eq!(links(Topology::Star, 0, 3), "AB BA BC CB ");

@@ -57,13 +57,13 @@ impl<'a> FaultPattern<'a> {
     /// Draws a pattern, which ends by healing the network.
     pub(super) fn draw(mut self) -> VecDeque<Intervention> {
         let all: [fn(&mut Self); 11] = [
-            Self::ask_the_deposed,
-            Self::ask_the_newly_elected,
+            Self::read_from_deposed_leader,
+            Self::read_from_new_leader,
             Self::ask_for_votes_again,
             Self::answer_late,
             Self::hand_over_late,
-            Self::repeat_what_is_old,
-            Self::shrink_the_group_in_haste,
+            Self::redeliver_old_message,
+            Self::remove_two_replicas,
             Self::lose_power_while_writing,
             Self::hang_the_leaders_disk,
             Self::grant_a_lease_late,
@@ -140,7 +140,7 @@ impl<'a> FaultPattern<'a> {
     }
 
     /// Reads from a deposed leader while its successor accepts jobs.
-    fn ask_the_deposed(&mut self) {
+    fn read_from_deposed_leader(&mut self) {
         self.then(Command::Ask { at: self.leader, by: ReadConsistency::Quorum });
         self.wait(5..=20);
         self.wait_for_a_job();
@@ -157,7 +157,7 @@ impl<'a> FaultPattern<'a> {
     }
 
     /// A leader that has committed nothing yet doesn't know how much its predecessor has committed.
-    fn ask_the_newly_elected(&mut self) {
+    fn read_from_new_leader(&mut self) {
         self.wait_for_a_job();
         self.wait(0..=200);
         self.then(Command::Hold(all_of(MessageClass::Append)));
@@ -218,7 +218,7 @@ impl<'a> FaultPattern<'a> {
     }
 
     /// Lets a replica fall behind and catch up, and then delivers an old message again.
-    fn repeat_what_is_old(&mut self) {
+    fn redeliver_old_message(&mut self) {
         let (leader, other) = (Endpoint::Replica(self.leader), Endpoint::Replica(self.other));
         let (there, back) = (Link::one_way(leader, other), Link::one_way(other, leader));
         let filter = match self.chance.random_range(0..3) {
@@ -243,7 +243,7 @@ impl<'a> FaultPattern<'a> {
     }
 
     /// Removes two replicas at once, and partitions the network during the change.
-    fn shrink_the_group_in_haste(&mut self) {
+    fn remove_two_replicas(&mut self) {
         // No replica can be spared if disks may be destroyed.
         if self.plan.has_doomed() {
             return self.lose_power_while_writing();
@@ -301,7 +301,7 @@ impl<'a> FaultPattern<'a> {
     fn grant_a_lease_late(&mut self) {
         let busy = self.world.agents().iter().zip(0..).filter(|(agent, _)| agent.running().next().is_some());
         let busy: Vec<NodeId> = busy.map(|(_, node)| NodeId(node)).collect();
-        let Some(node) = busy.choose(self.chance) else { return self.ask_the_deposed() };
+        let Some(node) = busy.choose(self.chance) else { return self.read_from_deposed_leader() };
         let node = Endpoint::Node(*node);
         let leases = MessageFilter {
             on: Link { from: End::Everyone, to: End::One(node), both: false },

@@ -129,10 +129,10 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     };
     let failed = |world: &World, scenario: &Scenario| {
         let broke = breaks(world, wanted)?;
-        Some((Failure::Broke(broke.clone()), as_it_was(scenario, world, broke.at)))
+        Some((Failure::Broke(broke.clone()), recorded_scenario(scenario, world, broke.at)))
     };
     let end = |world: &World, failure: Option<(Failure, Scenario)>| {
-        let failure = failure.filter(|(failure, scenario)| is_due_to_the_first(scenario, failure, steps));
+        let failure = failure.filter(|(failure, scenario)| needs_first_broken_rule(scenario, failure, steps));
         Explored { steps: world.steps(), failure }
     };
     // Skip silent faults when testing a broken rule. They stop jobs, which would hide the violation.
@@ -158,7 +158,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             return end(&world, failure);
         }
     }
-    let (lead_by, done_by) = heal_a_core(&mut world, &plan);
+    let (lead_by, done_by) = repair_majority(&mut world, &plan);
     let bounds =
         [(lead_by, Expected::SomebodyLeads), (done_by, Expected::Finished(world.jobs().len() as u32))];
     for (by, expected) in bounds {
@@ -172,12 +172,12 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         }
         if let (Err(seen), None) = (expected.look(&world), broken) {
             let unmet = Unmet { at: world.now(), expected, seen };
-            let mut scenario = as_it_was(&plan.scenario, &world, world.now());
+            let mut scenario = recorded_scenario(&plan.scenario, &world, world.now());
             scenario.expect = vec![Expectation { by: Some(world.now()), that: expected }];
             return Explored { steps: world.steps(), failure: Some((Failure::Stuck(unmet), scenario)) };
         }
         if expected == Expected::SomebodyLeads {
-            take_back_orders(&mut world, steps);
+            undo_drains_and_holds(&mut world, steps);
         }
     }
     Explored { steps: world.steps(), failure: None }
@@ -188,14 +188,14 @@ fn breaks(world: &World, wanted: Option<Invariant>) -> Option<&Violation> {
 }
 
 /// The scenario with everything that was done to this world, up to the moment when it failed.
-fn as_it_was(scenario: &Scenario, world: &World, at: SimTime) -> Scenario {
+fn recorded_scenario(scenario: &Scenario, world: &World, at: SimTime) -> Scenario {
     let done = world.interventions().iter().filter(|intervention| intervention.at <= at);
     Scenario { interventions: done.cloned().collect(), until: Some(at), ..scenario.clone() }
 }
 
 /// Repairs a majority of replicas, all nodes and the network. The other replicas stay down. Returns the
 /// deadlines for electing a leader and for finishing all jobs.
-fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
+fn repair_majority(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     let replicas = plan.hosts();
     let everywhere = Link { from: End::Everyone, to: End::Everyone, both: false };
     let calm = [(LinkParameter::LossPpm, 0), (LinkParameter::TailPpm, 0), (LinkParameter::ClogPpm, 0)].into();
@@ -234,7 +234,7 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
 }
 
 /// Waits for pending requests to be answered, then resumes all nodes and releases all jobs.
-fn take_back_orders(world: &mut World, steps: u64) {
+fn undo_drains_and_holds(world: &mut World, steps: u64) {
     let patience = world.now() + world.timing().election_timeout_max().saturating_mul(TIMEOUTS_TO_LEAD);
     while world.login().unanswered() > 0 && world.now() < patience {
         let next = world.now() + SimDuration::from_secs(1);
@@ -252,11 +252,11 @@ fn take_back_orders(world: &mut World, steps: u64) {
 /// several rules are broken, the first is the one that must be detected.
 pub fn play(scenario: &Scenario, steps: u64) -> Option<Failure> {
     let wanted = scenario.broken.first().map(|broken| broken.caught_by());
-    run(scenario, wanted, steps).filter(|failure| is_due_to_the_first(scenario, failure, steps))
+    run(scenario, wanted, steps).filter(|failure| needs_first_broken_rule(scenario, failure, steps))
 }
 
 /// Whether the failure needs the first broken rule, meaning that the others alone don't cause it.
-fn is_due_to_the_first(scenario: &Scenario, failure: &Failure, steps: u64) -> bool {
+fn needs_first_broken_rule(scenario: &Scenario, failure: &Failure, steps: u64) -> bool {
     let (Failure::Broke(broke), [_, others @ ..]) = (failure, &*scenario.broken) else { return true };
     let interventions =
         scenario.interventions.iter().filter(|intervention| intervention.at <= broke.at).cloned().collect();

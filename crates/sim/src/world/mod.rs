@@ -107,7 +107,7 @@ pub enum Progress {
 impl World {
     /// Turns off invariant checking, for speed. It can't be turned back on.
     pub fn stop_checking(&mut self) {
-        self.context.checker.fall_asleep();
+        self.context.checker.disable_checks();
     }
 
     /// Advances to the next event and processes it.

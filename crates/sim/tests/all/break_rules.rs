@@ -56,7 +56,7 @@ fn entries_are_applied_with_the_rules_in_force_at_their_index() {
 }
 
 #[test]
-fn breaking_and_mending_belong_to_the_past_like_every_command() {
+fn breaking_and_restoring_rules_is_recorded_in_history() {
     let rule = Sabotage::RequeueWaitsForTheLease;
     let mut history = History::new("first", sabotaged(rule), SimDuration::from_secs(1_000), 2);
     history.run_until(SimTime::from_secs(80), u64::MAX);
@@ -70,7 +70,7 @@ fn breaking_and_mending_belong_to_the_past_like_every_command() {
 }
 
 #[test]
-fn a_rule_is_broken_once_and_mended_once() {
+fn a_rule_cannot_be_broken_or_restored_twice() {
     let rule = Sabotage::PreVote;
     let mut world = sabotaged(rule);
     assert_eq!(world.apply(Command::BreakRule(rule)), Err(CommandError::RuleIsBroken));

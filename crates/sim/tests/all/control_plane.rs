@@ -169,7 +169,7 @@ fn a_node_without_contact_keeps_its_jobs_until_its_lease_must_have_ended() {
 }
 
 #[test]
-fn a_node_that_reboots_gives_its_jobs_back_at_once() {
+fn jobs_on_a_rebooted_node_are_requeued_at_once() {
     let mut world = world(8, 3, 2, vec![job(1, 5, 600, 700, 2)]);
     pass(&mut world, 60);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();

@@ -103,7 +103,7 @@ fn a_cluster_keeps_what_it_acknowledged_wherever_power_is_lost() {
 }
 
 #[test]
-fn every_broken_rule_is_found_out() {
+fn every_broken_rule_is_detected() {
     for rule in DiskRule::ALL {
         let (_, broken) = sweep(start(1, 24, Some(rule)));
         assert!(broken.iter().any(|(.., one)| *one == Invariant::PromisesKept), "{rule:?}");

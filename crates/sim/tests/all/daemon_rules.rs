@@ -259,7 +259,7 @@ fn a_report_has_a_status_and_only_the_worst_reasons() {
 }
 
 #[test]
-fn a_port_is_a_job_s_only_while_it_has_it_alone() {
+fn a_port_is_attributed_to_a_job_only_while_it_is_the_sole_user() {
     let (one, two) = ([JobId(1)], [JobId(1), JobId(2)]);
     assert_eq!(attribute(Some(&one), false), Attribution::Job(JobId(1)));
     assert_eq!(

@@ -52,7 +52,7 @@ fn a_flipped_bit_is_found_and_the_replica_stays_down() {
 }
 
 #[test]
-fn a_disk_that_lies_or_was_wiped_is_found_out_at_the_next_start() {
+fn a_disk_that_lies_or_was_wiped_is_detected_at_the_next_start() {
     for fault in [DiskFault::Lies, DiskFault::Wiped] {
         let (mut world, replica) = busy(2);
         strike(&mut world, replica, &[fault]);
@@ -64,7 +64,7 @@ fn a_disk_that_lies_or_was_wiped_is_found_out_at_the_next_start() {
 }
 
 #[test]
-fn a_full_a_read_only_and_a_failing_disk_stop_the_process_until_it_is_mended() {
+fn a_full_read_only_or_failing_disk_stops_the_process_until_repaired() {
     for fault in [DiskFault::Full, DiskFault::ReadOnly, DiskFault::FsyncFails] {
         let (mut world, replica) = busy(3);
         strike(&mut world, replica, &[fault]);
@@ -78,7 +78,7 @@ fn a_full_a_read_only_and_a_failing_disk_stop_the_process_until_it_is_mended() {
 }
 
 #[test]
-fn a_hung_disk_keeps_a_replica_silent_until_it_is_mended() {
+fn a_hung_disk_keeps_a_replica_silent_until_it_is_repaired() {
     let (mut world, replica) = busy(4);
     strike(&mut world, replica, &[DiskFault::Hung]);
     let durable = world.replicas()[replica.index()].disk().durable_index();
@@ -92,7 +92,7 @@ fn a_hung_disk_keeps_a_replica_silent_until_it_is_mended() {
 }
 
 #[test]
-fn what_a_loss_of_power_leaves_of_unsynced_writes_is_cut_off() {
+fn torn_writes_are_truncated_after_a_power_loss() {
     let mut cut = 0;
     for seed in 0..20 {
         let (mut world, replica) = busy(seed);

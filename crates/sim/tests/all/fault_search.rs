@@ -79,7 +79,7 @@ fn a_redundant_rule_is_detected_once_both_are_broken() {
 }
 
 #[test]
-fn a_failing_run_becomes_a_small_file_that_fails_alike() {
+fn a_failing_run_shrinks_to_a_small_file_with_the_same_failure() {
     let rule = Sabotage::RequeueWaitsForTheLease;
     let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
     let (failure, scenario) = found.unwrap();

@@ -30,7 +30,7 @@ fn gpus(world: &World, job: u64) -> GpuSet {
 }
 
 #[test]
-fn a_memory_error_takes_one_job_with_it_and_the_gpu_is_left_alone_until_it_is_reset() {
+fn a_memory_error_kills_one_job_and_the_gpu_is_unused_until_reset() {
     let jobs = vec![small(1, 5, 100, 2), small(2, 5, 100, 3), small(3, 40, 30, 6), small(4, 41, 5, 1)];
     let mut world = world(1, 3, 1, jobs);
     pass(&mut world, 20);
@@ -83,7 +83,7 @@ fn a_job_that_needs_the_broken_gpu_waits_and_says_so_also_under_the_next_leader(
 }
 
 #[test]
-fn what_a_silent_node_lost_is_known_when_it_is_heard_again() {
+fn a_silent_node_reports_its_losses_when_it_reconnects() {
     let mut world = world(3, 3, 2, vec![small(1, 5, 200, 1)]);
     pass(&mut world, 20);
     world.apply(Command::Partition([Endpoint::Node(N0)].into())).unwrap();

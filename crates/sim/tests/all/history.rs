@@ -71,7 +71,7 @@ fn moments() -> impl Strategy<Value = Vec<u64>> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(60))]
     #[test]
-    fn a_past_moment_comes_back_as_it_was(
+    fn a_past_state_is_restored_exactly(
         moments in moments(),
         interval in 1..100u64,
         most in 1..30usize,
@@ -123,7 +123,7 @@ fn acting_in_the_past_begins_a_branch_and_leaves_the_old_future() {
 }
 
 #[test]
-fn what_is_played_again_goes_the_same_way_up_to_now() {
+fn replaying_the_past_reaches_the_same_present() {
     let at = [100, END].map(|secs| secs * 1_000_000);
     let (mut history, digests) = run("easy-machine", 10, 100, &at);
     for start in [0, 30, 100, 200] {

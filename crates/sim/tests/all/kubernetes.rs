@@ -29,7 +29,7 @@ fn finish(mut world: World) -> World {
 }
 
 #[test]
-fn a_half_started_job_holds_gpus_that_nobody_can_use() {
+fn a_partially_scheduled_job_strands_gpus() {
     let world = torn();
     assert_eq!((world.busy_units(), world.stranded().units, state(&world, 3)), (16, 8, JobState::Pending));
     let Reason::PodsPending { pods, bound, message, .. } = &world.plan().unwrap().waiting[0].reason else {
@@ -58,7 +58,7 @@ fn the_next_leader_keeps_the_bound_pods() {
 }
 
 #[test]
-fn a_pod_on_a_dead_node_is_bound_no_more() {
+fn a_pod_on_a_dead_node_is_unbound() {
     let mut world = torn();
     let node: NodeId = world.cluster_state().bound_pods(JobId(2))[0].share.node;
     world.apply(Command::CrashNode(node)).unwrap();

@@ -135,7 +135,7 @@ fn client_histories_are_linearizable() {
 
 /// A leader that is partitioned from its followers serves stale reads if it doesn't confirm with a quorum.
 #[test]
-fn a_stale_answer_is_found_out() {
+fn a_stale_answer_is_detected() {
     let stale = [Sabotage::ReadsAskQuorum, Sabotage::CheckQuorum];
     for (broken, expected) in [(&[][..], CheckResult::Ok), (&stale, CheckResult::Illegal)] {
         let (mut world, mut clerk) = (world(7, broken), Clerk::default());

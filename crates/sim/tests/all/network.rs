@@ -25,7 +25,7 @@ fn term(world: &World, id: ReplicaId) -> u64 {
 }
 
 #[test]
-fn a_clogged_link_lets_nothing_through_and_then_everything() {
+fn a_clogged_link_holds_messages_and_then_delivers_all() {
     let mut world = world(1, 1, 1, vec![job(1, 30, 5, 10, 1)]);
     pass(&mut world, 29);
     let lasts = SimDuration::from_secs(4);
@@ -57,7 +57,7 @@ fn a_full_link_drops_what_is_beyond_its_capacity() {
 }
 
 #[test]
-fn doubled_and_late_messages_change_nothing() {
+fn duplicate_and_late_messages_change_nothing() {
     let mut world = world(3, 5, 4, jobs());
     let set =
         BTreeMap::from([(LinkParameter::DuplicatePpm, 500_000), (LinkParameter::ReplayMicros, 20_000_000)]);
@@ -69,7 +69,7 @@ fn doubled_and_late_messages_change_nothing() {
 }
 
 #[test]
-fn held_messages_come_when_they_are_released_again_when_replayed_and_never_when_dropped() {
+fn held_messages_can_be_released_replayed_or_dropped() {
     let mut world = world(4, 3, 2, vec![job(1, 30, 5, 10, 1)]);
     pass(&mut world, 25);
     let requests = MessageFilter { on: link("login > *"), only: Some(MessageClass::Request) };
@@ -102,7 +102,7 @@ fn held_messages_come_when_they_are_released_again_when_replayed_and_never_when_
 }
 
 #[test]
-fn a_vote_that_comes_late_elects_nobody() {
+fn a_late_vote_elects_no_leader() {
     let mut world = world(5, 3, 1, Vec::new());
     pass(&mut world, 10);
     let old = leader(&world).unwrap();
@@ -119,7 +119,7 @@ fn a_vote_that_comes_late_elects_nobody() {
 }
 
 #[test]
-fn cuts_are_mended_one_by_one_or_all_at_once() {
+fn partitions_are_healed_one_by_one_or_all_at_once() {
     let mut world = world(6, 3, 2, Vec::new());
     let [a, b, n] = [ReplicaId(0), ReplicaId(1)]
         .map(Endpoint::Replica)
@@ -190,7 +190,7 @@ fn a_dead_leaf_switch_takes_its_whole_rack_off_the_network() {
 }
 
 #[test]
-fn the_control_plane_outlives_swizzled_clogs_and_random_cuts() {
+fn the_control_plane_survives_swizzled_clogs_and_random_partitions() {
     let mut world = world(9, 5, 4, jobs());
     let mut chance = switchyard_model::stream(9, "cuts");
     let all: Vec<_> = (0..5).map(|id| Endpoint::Replica(ReplicaId(id))).collect();

@@ -71,7 +71,7 @@ fn a_held_job_keeps_its_place_and_others_pass_it() {
 }
 
 #[test]
-fn a_cancelled_job_ends_when_all_its_nodes_have_stopped_it() {
+fn a_canceled_job_ends_when_all_its_nodes_have_stopped_it() {
     let jobs = vec![job(1, 5, 600, 600, 3), job(2, 6, 600, 600, 3), job(3, 7, 30, 30, 3)];
     let mut world = world(3, 3, 3, jobs);
     pass(&mut world, 10);
@@ -135,7 +135,7 @@ fn invalid_orders_are_rejected_with_a_message() {
 /// Found by fault injection: a job ends while a leadership transfer blocks proposals, and its node dies
 /// before it can report the end again.
 #[test]
-fn an_end_that_could_not_be_entered_at_once_is_not_forgotten() {
+fn a_job_end_that_cannot_be_committed_at_once_is_not_lost() {
     let mut world = world(8, 3, 1, vec![job(1, 5, 12, 60, 1), job(2, 6, 5, 60, 1)]);
     pass(&mut world, 10);
     let leader = world.leader().unwrap().0.id();

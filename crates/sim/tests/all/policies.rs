@@ -19,7 +19,7 @@ fn running(world: &World) -> Vec<u64> {
 }
 
 #[test]
-fn another_policy_decides_once_it_is_committed() {
+fn a_new_policy_applies_once_it_is_committed() {
     // The first takes three of four nodes, the second waits for all of them, the third would fit beside the first.
     let jobs = vec![job(1, 10, 600, 600, 3), job(2, 20, 60, 60, 4), job(3, 30, 60, 60, 1)];
     let mut setup = scenario(1, 5, 4);
@@ -38,7 +38,7 @@ fn another_policy_decides_once_it_is_committed() {
 }
 
 #[test]
-fn without_a_leader_a_policy_is_a_request_and_the_next_leader_follows_it() {
+fn a_policy_requested_without_a_leader_is_applied_by_the_next_leader() {
     let mut world = world(2, 5, 4, Vec::new());
     pass(&mut world, 30);
     let leader = world.leader().unwrap().0.id();

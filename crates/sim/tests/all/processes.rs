@@ -13,7 +13,7 @@ fn role_is_leader(world: &World, id: ReplicaId) -> bool {
 }
 
 #[test]
-fn a_leader_that_slept_knows_at_once_that_it_leads_no_more() {
+fn a_paused_leader_steps_down_as_soon_as_it_resumes() {
     let mut world = world(1, 3, 2, vec![job(1, 40, 10, 20, 1)]);
     pass(&mut world, 20);
     let old = leader(&world).unwrap();
@@ -48,7 +48,7 @@ fn a_short_pause_has_no_effect() {
 }
 
 #[test]
-fn a_node_that_sleeps_beyond_its_lease_is_stopped_by_its_watchdog() {
+fn a_node_paused_beyond_its_lease_is_stopped_by_its_watchdog() {
     let mut world = world(3, 3, 2, vec![job(1, 5, 600, 700, 1)]);
     pass(&mut world, 30);
     let node = world.cluster_state().job(JobId(1)).unwrap().placement.0[0].node;
@@ -127,7 +127,7 @@ fn deposed_with_drift(bound: u32, drift: i32) -> World {
 }
 
 #[test]
-fn a_deposed_leader_does_not_act_beside_the_next_within_the_stated_drift() {
+fn old_and_new_leaders_never_overlap_within_the_stated_drift() {
     assert_sound(&deposed_with_drift(200, 200));
     assert_sound(&deposed_with_drift(300_000, 300_000));
     let beyond = deposed_with_drift(200, 300_000);
@@ -135,7 +135,7 @@ fn a_deposed_leader_does_not_act_beside_the_next_within_the_stated_drift() {
 }
 
 #[test]
-fn a_power_feed_takes_replicas_and_nodes_with_it_and_brings_them_back() {
+fn a_power_feed_stops_and_restarts_its_replicas_and_nodes() {
     let mut world = world(5, 3, 24, vec![job(1, 5, 300, 400, 24)]);
     pass(&mut world, 30);
     let up = |world: &World| {

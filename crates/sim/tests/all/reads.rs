@@ -64,7 +64,7 @@ fn ask_a_deposed_leader(broken: &[Sabotage], by: ReadConsistency) -> World {
 }
 
 #[test]
-fn a_leader_that_was_deposed_gives_no_answer_and_without_the_rule_a_stale_one() {
+fn a_deposed_leader_serves_a_stale_read_only_without_the_rule() {
     for by in [ReadConsistency::Quorum, ReadConsistency::Lease] {
         let world = ask_a_deposed_leader(&[], by);
         assert_eq!((answers(&world).len(), world.login().unanswered_questions()), (0, 1));
@@ -78,7 +78,7 @@ fn a_leader_that_was_deposed_gives_no_answer_and_without_the_rule_a_stale_one() 
 }
 
 #[test]
-fn the_leadership_is_handed_over_and_no_job_notices() {
+fn a_leadership_transfer_affects_no_job() {
     let mut world = start(3, &[]);
     pass(&mut world, 12);
     let old = leader(&world);
@@ -98,7 +98,7 @@ fn the_leadership_is_handed_over_and_no_job_notices() {
 }
 
 #[test]
-fn a_timer_that_fires_does_not_depose_a_leader_that_is_heard() {
+fn an_election_timeout_does_not_depose_a_reachable_leader() {
     let mut world = start(4, &[]);
     pass(&mut world, 12);
     let (old, term) = world.leader().map(|(leader, term)| (leader.id(), term)).unwrap();

@@ -227,7 +227,7 @@ fn the_workload_is_one_that_tells_policies_apart() {
 }
 
 #[test]
-fn a_world_that_begins_at_any_moment_with_any_limits_goes_on_as_the_replay() {
+fn a_late_start_matches_the_replay_at_any_time_with_any_limits() {
     let given = jobs(1, 60, true);
     for (name, model) in [("fcfs", "as-given"), ("easy", "exact"), ("easy-machine", "padded:3")] {
         let mut workload = Workload::new("", given.clone());

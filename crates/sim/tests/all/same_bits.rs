@@ -38,7 +38,7 @@ fn from_file() -> World {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(40))]
     #[test]
-    fn frames_and_budgets_leave_no_trace(frame_micros in 900u64..20_000_000, budget in 1u64..2_000) {
+    fn frames_and_budgets_do_not_affect_the_run(frame_micros in 900u64..20_000_000, budget in 1u64..2_000) {
         let mut world = start(&scenario(11, 3, 3));
         let mut todo = commands().into_iter().peekable();
         while world.now() < END {
@@ -57,7 +57,7 @@ proptest! {
 }
 
 #[test]
-fn another_seed_or_another_command_is_another_run() {
+fn a_different_seed_or_command_changes_the_run() {
     let with = |seed, commands: &[Intervention]| {
         let mut scenario = scenario(seed, 3, 3);
         scenario.interventions = commands.to_vec();
@@ -82,7 +82,7 @@ fn a_copy_of_the_world_goes_on_like_the_original() {
 }
 
 #[test]
-fn hardware_faults_and_failures_have_one_digest_however_time_is_cut() {
+fn hardware_faults_and_failures_have_one_digest_for_any_step_size() {
     let text = include_str!("../../../../traces/scenarios/hardware-failures.json");
     let (mut whole, _) = World::from_scenario(&Scenario::from_json(text).unwrap(), None).unwrap();
     let (mut cut, end) = (whole.clone(), SimTime::from_secs(3_600));

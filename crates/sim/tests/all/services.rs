@@ -44,7 +44,7 @@ fn while_the_database_is_frozen_jobs_start_and_end_and_their_records_wait() {
 }
 
 #[test]
-fn a_job_that_is_cancelled_before_it_starts_is_accounted_for_once() {
+fn a_job_that_is_canceled_before_it_starts_is_accounted_for_once() {
     let mut world = world(1, 3, 1, vec![job(1, 5, 30, 60, 1), job(2, 6, 30, 60, 1)]);
     pass(&mut world, 20);
     world.apply(Command::Order(switchyard_sim::Order::Cancel(JobId(2)))).unwrap();
@@ -58,7 +58,7 @@ fn a_job_that_is_cancelled_before_it_starts_is_accounted_for_once() {
 }
 
 #[test]
-fn an_idle_world_has_nothing_to_say_to_the_accounting() {
+fn an_idle_world_sends_nothing_to_accounting() {
     let steps = |freeze: bool| {
         let mut world = world(1, 3, 3, Vec::new());
         pass(&mut world, 10);
@@ -130,7 +130,7 @@ fn without_storage_new_jobs_are_refused_and_running_jobs_continue() {
 }
 
 #[test]
-fn a_refusal_stands_even_if_the_request_arrives_again_when_the_storage_is_well() {
+fn a_retried_request_stays_refused_after_storage_recovers() {
     let mut scenario = scenario(1, 3, 2);
     scenario.timing.duplicate_ppm = 1_000_000;
     let fleet = scenario.fleet.clone().unwrap().build().unwrap();

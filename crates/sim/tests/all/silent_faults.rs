@@ -164,7 +164,7 @@ fn reaped(mode: Mode, kind: FaultKind, acts_on_absent_evidence: bool) -> World {
 }
 
 #[test]
-fn the_reaper_goes_as_far_as_signature_and_mode_allow() {
+fn the_reaper_escalates_as_far_as_signature_and_mode_allow() {
     let outcome = |world: &World| (findings(world).len(), drained(world), course(world, 1).0);
     let (observed, enforced) =
         (reaped(Mode::Observe, FaultKind::JobIdle, false), reaped(Mode::Enforce, FaultKind::JobIdle, false));
@@ -261,7 +261,7 @@ fn a_fault_needs_just_its_targets() {
 }
 
 #[test]
-fn a_job_between_two_rounds_of_the_monitor_meets_its_node_s_fault() {
+fn a_node_fault_affects_a_job_that_runs_between_monitor_rounds() {
     for (kind, state) in
         [(FaultKind::GpuEcc, JobState::Finished(Outcome::Failed)), (FaultKind::DriverHang, JobState::Running)]
     {

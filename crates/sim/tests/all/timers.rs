@@ -32,7 +32,7 @@ fn a_job_with_a_begin_time_starts_by_itself_then() {
 }
 
 #[test]
-fn a_new_leader_looks_at_the_clock_anew() {
+fn a_new_leader_resets_scheduling_timers() {
     let begin = SimTime::from_secs(500);
     let mut world = world(2, 3, 2, vec![with(job(1, 10, 60, 60, 1), |terms| terms.begin = begin)]);
     for _ in 0..3 {
@@ -57,7 +57,7 @@ fn a_job_that_waits_for_another_to_start_starts_with_it() {
 }
 
 #[test]
-fn a_new_leader_knows_how_those_ended_that_others_depend_on() {
+fn a_new_leader_knows_the_outcomes_of_dependencies() {
     let after = |kind| Dependency { job: JobId(1), kind };
     let well = with(job(2, 300, 60, 60, 1), |terms| terms.after = vec![after(DependencyKind::AfterOk)]);
     let ill = with(job(3, 300, 60, 60, 1), |terms| terms.after = vec![after(DependencyKind::AfterNotOk)]);
@@ -71,7 +71,7 @@ fn a_new_leader_knows_how_those_ended_that_others_depend_on() {
 }
 
 #[test]
-fn timers_run_while_jobs_wait_and_rest_when_all_is_done() {
+fn timers_run_only_while_jobs_are_pending() {
     // Priorities are recalculated every five minutes.
     let mut setup = scenario(5, 3, 2);
     setup.policy = "seed-lab-off".into();

@@ -37,7 +37,7 @@ fn blocked(plan: &[(u64, Command)]) -> World {
 }
 
 #[test]
-fn the_scheduler_plans_with_the_new_limit_of_a_waiting_or_running_job() {
+fn the_scheduler_plans_with_the_new_limit_of_a_pending_or_running_job() {
     for (change, expected) in [
         (limit(3, 400), (370, 470, Outcome::Completed)),
         (limit(3, 120), (30, 130, Outcome::Completed)),
@@ -98,7 +98,7 @@ fn a_node_that_missed_the_new_limit_hears_it_from_the_next_leader() {
 }
 
 #[test]
-fn a_limit_model_counts_for_waiting_and_later_jobs_and_can_be_taken_back() {
+fn a_limit_model_applies_to_pending_and_later_jobs_and_can_be_undone() {
     let limits_after = |models: &[&str]| {
         let plan: Vec<_> = models.iter().map(|model| (30, Command::SetLimits((*model).into()))).collect();
         let mut world = blocked(&plan);

@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stamps_count_from_1970() {
+    fn timestamps_count_from_1970() {
         let secs = |text| stamp(text).map(|at| at.as_micros() / 1_000_000);
         assert_eq!(secs("1970-01-01T00:00:00"), Some(0));
         assert_eq!(secs("2015-06-26T13:57:00"), Some(1_435_327_020)); // XDMoD's expected value

@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn brackets_multiply_and_keep_their_width() {
+    fn bracket_ranges_expand_and_keep_their_padding() {
         for (list, expected) in [
             ("n[0-3]", "n0 n1 n2 n3"),
             ("n[08-11],login", "n08 n09 n10 n11 login"),

@@ -50,7 +50,7 @@ mod tests {
     use super::lines;
 
     #[test]
-    fn comments_go_and_continued_lines_are_joined() {
+    fn comments_are_stripped_and_continued_lines_are_joined() {
         let text = "# head\nA=1 # one\n\nB=\\\n  2 \\\n  C=3\nD=a\\#b\nE=5 \\";
         let read: Vec<(u64, String)> =
             lines(text).map(|line| (line.number, line.text.trim().to_owned())).collect();

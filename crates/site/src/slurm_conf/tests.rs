@@ -49,7 +49,7 @@ fn alpha() -> (SlurmConf, Fleet) {
 }
 
 #[test]
-fn settings_of_the_scheduler_are_handed_on_as_text() {
+fn scheduler_settings_are_passed_on_as_text() {
     let conf = read(CONF).unwrap();
     let settings: Vec<(&str, &str, u64)> =
         conf.settings.iter().map(|one| (one.key, one.value.as_str(), one.at.line)).collect();
@@ -60,7 +60,7 @@ fn settings_of_the_scheduler_are_handed_on_as_text() {
 }
 
 #[test]
-fn machines_have_the_names_of_the_file() {
+fn nodes_keep_their_configured_names() {
     let (_, fleet) = alpha();
     let names: Vec<&str> = fleet.nodes().iter().map(|node| &*node.name).collect();
     assert_eq!((fleet.name(), names), ("alpha", vec!["cpu01", "cpu02", "cpu03", "gpu1", "gpu2"]));
@@ -92,7 +92,7 @@ fn partitions_find_their_nodes() {
 }
 
 #[test]
-fn another_fleet_is_reported_where_the_partitions_do_not_fit() {
+fn another_cluster_is_reported_where_the_partitions_do_not_fit() {
     let conf = read(CONF).unwrap();
     let (site, notes) = conf.site(&FleetSpec::seed_lab().build().unwrap());
     assert_eq!(site.partitions[1].nodes, Some(Vec::new()));
@@ -106,14 +106,14 @@ fn another_fleet_is_reported_where_the_partitions_do_not_fit() {
 }
 
 #[test]
-fn partitions_have_all_machines_that_nobody_named() {
+fn site_on_all_gives_every_partition_all_nodes() {
     let site = read(CONF).unwrap().site_on_all();
     assert!(site.partitions.iter().all(|partition| partition.nodes.is_none()));
     assert_eq!((site.partitions[1].tier, site.licences.len()), (10, 2));
 }
 
 #[test]
-fn what_is_not_used_is_reported_with_its_line() {
+fn unused_settings_are_reported_with_their_line() {
     assert_eq!(
         said(&alpha().0.notes()),
         [
@@ -144,7 +144,7 @@ fn whole_nodes_and_memory_that_is_not_counted() {
 }
 
 #[test]
-fn files_can_be_included_but_not_without_end() {
+fn includes_work_but_cannot_recurse_forever() {
     let mut include = |file: &str| match file {
         "nodes.conf" => Ok("NodeName=n1 CPUs=4\nKillWait=40".to_owned()),
         "loop.conf" => Ok("include loop.conf".to_owned()),

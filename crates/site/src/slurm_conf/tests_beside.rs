@@ -169,7 +169,7 @@ const YAML: &str = "\
 ";
 
 #[test]
-fn of_the_topologies_in_yaml_the_default_one_counts() {
+fn the_default_yaml_topology_is_used() {
     let (fleet, said) = with_topology(YAML);
     assert_eq!(
         racks(&fleet),
@@ -290,7 +290,7 @@ fn gpus_that_slurm_conf_leaves_open_are_filled_in() {
 }
 
 #[test]
-fn a_line_without_nodes_is_about_all_that_have_gpus() {
+fn a_line_without_nodes_applies_to_all_gpu_nodes() {
     let (fleet, _) = with_gres(NODES, "Name=gpu Type=t4 File=/dev/nvidia0,/dev/nvidia1");
     let t4 = (2, Some("t4"));
     assert_eq!(gpus(&fleet), [t4, t4, t4, t4, t4, t4, t4, t4, (0, None)]);
@@ -321,7 +321,7 @@ fn contradictions_are_reported_with_both_lines() {
 }
 
 #[test]
-fn lines_of_a_gres_conf_that_make_no_sense_are_refused() {
+fn invalid_gres_conf_lines_are_refused() {
     for (text, expected) in [
         (
             "NodeName=a File=/dev/x",
@@ -342,7 +342,7 @@ fn lines_of_a_gres_conf_that_make_no_sense_are_refused() {
 proptest::proptest! {
     /// For any input, each node is in exactly one rack.
     #[test]
-    fn any_topology_makes_a_fleet(
+    fn any_topology_makes_a_cluster(
         words in proptest::collection::vec("(SwitchName=s[0-4] (Nodes=[cg]\\[1-[1-6]\\]|Switches=s[0-4],s[0-4]))?\n", 0..9),
         gpus in proptest::collection::vec("(NodeName=[cg][1-5] )?Name=gpu (Type=[ab])?( Count=[0-9])?\n", 0..5),
     ) {

@@ -14,7 +14,7 @@ fn said(text: &str) -> String {
 }
 
 #[test]
-fn what_is_kept_for_the_system_is_not_for_jobs() {
+fn system_reserved_resources_are_unavailable_to_jobs() {
     for (keys, cpus, memory) in [
         ("CoreSpecCount=2 MemSpecLimit=24", 12, 1000),
         ("CPUs=8 CoreSpecCount=2 MemSpecLimit=1024", 6, 1024),
@@ -65,7 +65,7 @@ fn unmodeled_settings_are_reported_unless_they_are_neutral() {
 }
 
 #[test]
-fn typed_forms_mean_the_same() {
+fn alternative_spellings_are_equivalent() {
     let plain = "SchedulerParameters=defer,bf_window=60\nNodeName=n[1-2],m Feature=\"a,b\" CPUs=4\n";
     let meaning =
         |text: &str| (read(text).fleet(), read(text).settings[0].value.replace(' ', ""), said(text));
@@ -88,7 +88,7 @@ fn typed_forms_mean_the_same() {
 }
 
 #[test]
-fn what_scontrol_prints_is_a_configuration() {
+fn scontrol_output_is_read_as_a_configuration() {
     let text = "$ scontrol show config\nConfiguration data as of 2026-01-05T10:00:00\nBOOT_TIME = 2026-01-01T00:00:00\n\
         KillWait     = 45 sec\nLicenses     = (null)\nOverTimeLimit = 0 min\nPriorityFlags =\nPriorityType = priority/multifactor\n\
         PriorityWeightFairShare = 7\nSlurmctldHost[0] = head(10.0.0.1)\n\nCgroup Support Configuration:\n\

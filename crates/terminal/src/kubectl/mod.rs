@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn ages_have_the_digits_that_matter() {
+    fn ages_show_only_significant_units() {
         let said = [5, 119, 200, 900, 11_000, 30_000, 172_800, 200_000, 700_000, 63_600_000]
             .map(|secs| age(SimDuration::from_secs(secs)));
         assert_eq!(said, ["5s", "119s", "3m20s", "15m", "3h3m", "8h", "2d", "2d7h", "8d", "2y6d"]);

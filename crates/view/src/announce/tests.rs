@@ -21,7 +21,7 @@ fn answers_come_first_and_a_newer_sentence_replaces_its_topic() {
 }
 
 #[test]
-fn trouble_of_one_kind_is_told_once_but_an_answer_each_time() {
+fn repeated_problems_are_announced_once_but_answers_every_time() {
     let mut announcer = Announcer::default();
     let mut heard = Vec::new();
     for now in [0, 10, 100] {
@@ -43,7 +43,7 @@ fn a_long_text_is_not_interrupted_and_what_grew_stale_meanwhile_is_dropped() {
 }
 
 #[test]
-fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
+fn leader_changes_are_announced_but_ordinary_jobs_are_not() {
     let mut world = world(4, vec![job(1, "a", 40, 20, 3), job(2, "a", 41, 600, 2)], 30);
     let topics = |seen: Seen, world: &_| {
         seen.news(world, &[], false).into_iter().map(|(topic, _)| topic).collect::<Vec<_>>()

@@ -94,7 +94,7 @@ fn a_new_price_changes_the_results_without_running_again() {
 }
 
 #[test]
-fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
+fn one_click_shows_waits_winners_and_the_first_differing_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
     insta::assert_snapshot!(results.headline, @"Waits are shortest under EASY backfill: 3 min on average, compared with 7.3 min under FCFS. No size of job waits much longer than under FCFS.");
     assert!(results.cautions[0].starts_with("These results cover only 1 workload"));
@@ -148,7 +148,7 @@ fn recorded_waits_are_shown_and_every_policy_gets_the_same_calibration() {
 }
 
 #[test]
-fn the_sentence_claims_no_more_than_there_is() {
+fn the_summary_does_not_overstate_the_result() {
     let said = |jobs: &[[u32; 5]], intents: &[CompareIntent]| headline(&after(&source(jobs), intents));
     let days = |count| {
         (0..count)
@@ -242,7 +242,7 @@ fn a_dump_is_replayed_from_its_first_pod() {
 }
 
 #[test]
-fn what_is_beyond_the_limits_is_refused() {
+fn requests_beyond_the_limits_are_refused() {
     let mut state = after(&RunSource::yard(None, 1), &[ToggleLimits("exact".into())]);
     for (intent, why) in [
         (ToggleLimits("padded:3".into()), "at most 8"),

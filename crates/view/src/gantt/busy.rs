@@ -48,7 +48,7 @@ mod tests {
     use switchyard_actions::testing::{job, world};
 
     #[test]
-    fn the_strip_begins_with_what_held_then_and_ends_now() {
+    fn the_strip_spans_from_the_window_start_to_now() {
         let world = world(4, vec![job(1, "a", 1, 600, 3)], 95);
         let whole = Busy::of(&world, SimTime::ZERO);
         assert_eq!((whole.now.as_str(), whole.points.first()), ("75.0%", Some(&(0.0, 0.0))));

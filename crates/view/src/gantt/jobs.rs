@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn those_who_started_stand_above_those_who_wait() {
+    fn started_jobs_are_listed_above_pending_ones() {
         let jobs = vec![
             job(7, "a", 1, 600, 3),
             job(8, "b", 2, 600, 4),
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_leader_nobody_knows_when_a_job_starts() {
+    fn start_times_are_unknown_without_a_leader() {
         let mut world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

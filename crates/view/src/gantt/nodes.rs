@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn past_limits_and_the_reservation_of_the_first_in_line() {
+    fn bars_show_past_runs_time_limits_and_the_first_reservation() {
         let jobs = vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4), job(9, "a", 3, 60, 1)];
         let world = world(4, jobs, 120);
         let (whole, view) = lanes(&world);
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_planned_for_others_is_told_from_the_reservation() {
+    fn planned_starts_are_distinguished_from_the_reservation() {
         let jobs = vec![job(7, "a", 1, 600, 4), job(8, "b", 2, 600, 3), job(9, "a", 3, 600, 1)];
         let mut world = world(4, jobs, 10);
         world.apply(switchyard_sim::Command::SetPolicy("conservative-machine".into())).unwrap();
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_lost_attempt_ran_on_stays_in_sight_after_the_next_one_began() {
+    fn a_lost_attempt_stays_visible_after_the_next_one_starts() {
         let mut world = world(3, vec![job(7, "a", 1, 3_000, 2)], 60);
         world.apply(switchyard_sim::Command::CrashNode(NodeId(1))).unwrap();
         switchyard_actions::testing::pass(&mut world, 120);

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn jobs_that_share_processors_stand_beside_each_other() {
+    fn jobs_that_share_processors_are_drawn_side_by_side() {
         let fleet = switchyard_model::FleetSpec::uniform("t", 1, switchyard_model::Resources::cpus(8))
             .build()
             .unwrap();

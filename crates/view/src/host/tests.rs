@@ -18,7 +18,7 @@ fn one_runs_one_waits() -> World {
 }
 
 #[test]
-fn what_the_world_would_refuse_is_refused_and_what_stands_is_not_done_again() {
+fn invalid_requests_are_refused_and_redundant_ones_do_nothing() {
     let world = one_runs_one_waits();
     let admit = |line| Request::admit(line, Some(&world));
     for line in [r#"act "heal""#, r#"act {"select":{"job":9}}"#, r#"act {"set_policy":"nonesuch"}"#] {
@@ -31,7 +31,7 @@ fn what_the_world_would_refuse_is_refused_and_what_stands_is_not_done_again() {
 }
 
 #[test]
-fn a_private_run_is_neither_told_nor_probed() {
+fn a_private_run_hides_its_state_and_refuses_queries() {
     let shown = Shown { link: "v=1&t=5", speed: 2.0, ..Shown::default() };
     assert_eq!(
         state(None, &shown),
@@ -59,7 +59,7 @@ fn the_state_says_why_a_job_waits_and_then_when_it_started() {
 }
 
 #[test]
-fn events_are_told_once_and_those_over_the_limit_are_counted() {
+fn events_are_reported_once_and_those_over_the_limit_are_counted() {
     let mut world = world(4, (1..=30).map(|id| job(id, "a", 100 + id, 600, 4)).collect(), 60);
     let mut cursor = EventCursor::default();
     cursor.skip(&world);

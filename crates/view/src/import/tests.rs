@@ -71,7 +71,7 @@ fn example() -> String {
 }
 
 #[test]
-fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
+fn a_trace_is_reported_by_reason_and_offered_two_clusters() {
     let import = of(&[("t.swf", SWF)]);
     let Some(ImportView::Read(TraceReport { headline, skipped, changed, fleets, .. })) = import.report()
     else {
@@ -210,7 +210,7 @@ fn a_scenario_finds_its_trace_among_others_and_a_refusal_outlasts_its_start() {
 }
 
 #[test]
-fn too_large_is_refused_unread_and_cancelling_keeps_what_was_read() {
+fn too_large_is_refused_unread_and_canceling_keeps_what_was_read() {
     let mut import = of(&[JOBS]);
     import.add(
         vec![InputFile::stored("huge", 257 << 20, 0.into()), InputFile::stored("large", 99 << 20, 1.into())],

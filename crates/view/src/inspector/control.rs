@@ -73,7 +73,7 @@ pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
     } else if cut {
         view.chip("partially reachable", Tone::Warn, Some(Mark::Cut));
     }
-    view.acts_of_hosts(world, cut);
+    view.add_host_actions(world, cut);
     Some(view)
 }
 

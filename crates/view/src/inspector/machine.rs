@@ -57,7 +57,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     view.about("Increases each time the node boots or fences itself.");
     view.link("Rack", rack_name(node.rack), Thing::Rack(node.rack));
     super::part::list(world, id, &mut view);
-    view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
+    view.add_host_actions(world, is_cut(world, Endpoint::Node(id)));
     let drained = world.cluster_state().node(id).is_some_and(|record| record.drained);
     let order = if drained { Order::Resume(id) } else { Order::Drain(id) };
     view.acts.push(command_act(world, Command::Order(order)));
@@ -295,7 +295,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
         view.detail = "No job is running here.".to_owned();
     }
     view.link("Node", node.name.to_string(), Thing::Node(id));
-    view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
+    view.add_host_actions(world, is_cut(world, Endpoint::Node(id)));
     super::part::complete_gpu(world, id, slot, &mut view);
     Some(view)
 }
@@ -332,7 +332,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         view.detail = "A network partition separates some or all of its nodes from the leader.".to_owned();
         view.chip("partitioned", Tone::Bad, Some(Mark::Cut));
     }
-    view.acts_of_hosts(world, cut);
+    view.add_host_actions(world, cut);
     Some(view)
 }
 

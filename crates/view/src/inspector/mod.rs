@@ -230,7 +230,7 @@ impl InspectorView {
     }
 
     /// Kill or restart, and isolate or heal.
-    fn acts_of_hosts(&mut self, world: &World, is_cut: bool) {
+    fn add_host_actions(&mut self, world: &World, is_cut: bool) {
         let power = if has_power(world, self.thing) { "Kill" } else { "Restart" };
         self.acts.push(act(Intent::KillOrRestartSelected, power));
         self.acts.push(act(Intent::CutSelected, "Isolate"));

@@ -16,7 +16,7 @@ fn fact<'a>(view: &'a InspectorView, label: &str) -> &'a str {
 }
 
 #[test]
-fn a_backfilled_job_says_whom_it_passed_and_why_it_may() {
+fn a_backfilled_job_says_which_job_it_passed_and_why() {
     let evidence = |limit| {
         let jobs = vec![job(1, "a", 1, 600, 2), job(2, "a", 2, 600, 3), job(3, "a", 3, limit, 1)];
         let view = view(&world(4, jobs, 60), Thing::Job(JobId(3)));
@@ -29,7 +29,7 @@ fn a_backfilled_job_says_whom_it_passed_and_why_it_may() {
 }
 
 #[test]
-fn every_thing_of_a_world_is_explained_and_nothing_else() {
+fn only_objects_that_exist_can_be_inspected() {
     let world = world(4, vec![job(7, "a", 1, 600, 2), job(8, "a", 2, 600, 4)], 60);
     let things = [
         Thing::Job(JobId(7)),
@@ -57,7 +57,7 @@ fn every_thing_of_a_world_is_explained_and_nothing_else() {
 }
 
 #[test]
-fn a_waiting_job_shows_its_reason_the_free_units_and_when_it_starts() {
+fn a_pending_job_shows_its_reason_the_free_units_and_when_it_starts() {
     let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
     let view = view(&world, Thing::Job(JobId(8)));
     insta::assert_snapshot!(view.headline, @"Job 8 is first in the queue and will start by 00:11.");
@@ -122,7 +122,7 @@ fn a_frozen_database_has_a_queue_and_can_be_thawed() {
 }
 
 #[test]
-fn the_leader_wears_its_mark_and_knows_its_followers() {
+fn the_leader_shows_its_mark_and_its_followers() {
     let mut world = world(4, vec![], 60);
     let leader = world.leader().unwrap().0.id();
     let shown = view(&world, Thing::Replica(leader));
@@ -162,7 +162,7 @@ fn under_kubernetes_a_start_time_is_only_expected() {
 }
 
 #[test]
-fn long_names_give_way_before_a_line_is_cut() {
+fn long_names_are_shortened_before_a_line_is_truncated() {
     let mut view = view(&world(2, vec![], 30), Thing::Node(NodeId(0)));
     view.title = "Node ip-10-0-123-45.us-west-2.compute.internal".to_owned();
     view.say("is healthy and idle");

@@ -27,7 +27,7 @@ fn settle(state: &mut NowState, worker: &mut Forecaster) -> Arc<Answer> {
 }
 
 #[test]
-fn a_question_that_changes_on_the_way_is_asked_again() {
+fn a_question_that_changes_in_flight_is_asked_again() {
     let (mut state, mut worker) = opened();
     settle(&mut state, &mut worker);
     state.apply(&NowIntent::Find("x".into()));
@@ -40,7 +40,7 @@ fn a_question_that_changes_on_the_way_is_asked_again() {
 }
 
 #[test]
-fn orders_in_the_scene_count_and_faults_are_said_not_to() {
+fn scene_orders_affect_the_forecast_and_faults_get_a_note() {
     let (mut state, mut worker) = opened();
     let drain = |node| Command::Order(Order::Drain(NodeId(node)));
     let acts = [drain(0), Command::CrashNode(NodeId(1)), drain(2)]

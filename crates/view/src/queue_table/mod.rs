@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_leader_nobody_can_decide_and_every_job_says_so() {
+    fn every_job_reports_the_missing_leader() {
         let jobs = vec![job(1, "a", 1, 600, 3), job(3, "a", 3, 900, 4), job(2, "b", 4, 600, 4)];
         let mut world = world(4, jobs, 60);
         let leader = world.leader().map(|(leader, _)| leader.id()).unwrap();
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_sort_the_rows_and_a_second_click_turns_them_round() {
+    fn columns_sort_the_rows_and_a_second_click_reverses_them() {
         let limits = [(2, 600, 4), (3, 900, 1), (4, 60, 2), (5, 900, 3)];
         let mut jobs = vec![job(1, "a", 1, 2_000, 4)];
         jobs.extend(limits.map(|(id, limit, nodes)| job(id, "a", id, limit, nodes)));

@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_have_mean_and_distribution() {
+    fn samples_have_the_expected_mean_and_distribution() {
         let mut chance = stream(1, "gamma");
         for (shape, scale) in [(1.0, 2.0), (4.2, 0.94), (639.1, 0.0156)] {
             let drawn: Vec<f64> = (0..40_000).map(|_| gamma(&mut chance, shape, scale)).collect();

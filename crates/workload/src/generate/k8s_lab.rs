@@ -198,7 +198,7 @@ mod tests {
 
     /// Job 4 of seed 0: one pod of 8 GPUs with priority 500 for 382.871 s.
     #[test]
-    fn pods_become_nodes_and_priority_a_quality_of_service() {
+    fn pods_become_nodes_and_priority_a_qos() {
         let job = &k8s_lab(4, 0, K8S_LAB_GAP_SECS)[3];
         assert_eq!(job.spec.limit, SimDuration::from_secs(420));
         let per_node = Resources { cpus: 1, gpus: 8, memory_mib: 0 };

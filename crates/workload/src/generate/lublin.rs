@@ -354,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn tiny_machines_get_tiny_jobs() {
+    fn tiny_clusters_get_tiny_jobs() {
         for procs in [1, 2, 3] {
             assert!(sizes(&lublin(LublinJobs::Both, 500, 1, procs)).iter().all(|&size| size <= procs));
         }

@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_makes_a_strange_workload_but_no_panic() {
+    fn invalid_parameters_do_not_panic() {
         for load in [0.0, -1.0, f64::NAN, f64::INFINITY] {
             for largest_share in [0.0, -3.0, f64::NAN] {
                 let jobs = Poisson { load, largest_share, ..Poisson::on(0) }.jobs(10, 1);

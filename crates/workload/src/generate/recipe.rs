@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_recipe_is_read_as_it_is_written() {
+    fn a_recipe_round_trips() {
         for text in [
             "seed-lab:4000:0:11.25",
             "seed-lab-v01:300:5",
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn every_generator_makes_jobs_in_order_that_fit_the_machine_it_is_made_for() {
+    fn every_generator_makes_jobs_in_order_that_fit_the_cluster_it_is_made_for() {
         for generator in Generator::ALL {
             let recipe = Recipe::new(generator, 300, 2);
             let workload = recipe.generate(Some(1024)).unwrap();
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn poisson_fits_its_load_to_the_machine() {
+    fn poisson_fits_its_load_to_the_cluster() {
         let last = |procs| {
             let workload = Recipe::new(Generator::Poisson, 500, 1).generate(procs).unwrap();
             (workload.declared_procs, workload.jobs.last().unwrap().spec.submit)

@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_newer_dump_lacks_is_gone_in_whichever_order_they_come() {
+    fn objects_missing_from_a_newer_dump_are_dropped_in_either_order() {
         let old = [
             pod("a", "Job", 1, None),
             pod("b", "Job", 2, None),

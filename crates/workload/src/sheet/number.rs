@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_has_one_reading_or_two() {
+    fn a_number_can_have_one_or_two_interpretations() {
         assert_eq!(readings("1,234"), [Some(1234.0), Some(1.234)]);
         assert_eq!(readings("1.234,5"), [None, Some(1234.5)]);
         assert_eq!(readings("0.125"), [Some(0.125), None]);

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moments_are_seconds_or_stamps() {
+    fn times_are_seconds_or_timestamps() {
         assert_eq!(moment("12.5"), Some(SimTime::from_micros(12_500_000)));
         let stamp = |text| moment(text).map(SimTime::as_micros);
         assert_eq!(stamp("1970-01-02 00:00:01"), Some(86_401_000_000));

@@ -85,13 +85,13 @@ mod tests {
     }
 
     #[test]
-    fn partitions_can_be_exchanged_and_the_rest_goes_where_it_is_sent() {
+    fn partitions_can_be_swapped_and_a_wildcard_maps_the_rest() {
         assert_eq!(moved(&["a=b", "b=a"]).unwrap(), ["b", "a", "c", "-"]);
         assert_eq!(moved(&["a=x", "*=y"]).unwrap(), ["x", "y", "y", "y"]);
     }
 
     #[test]
-    fn a_misspelt_partition_is_an_error() {
+    fn a_misspelled_partition_is_an_error() {
         insta::assert_snapshot!(moved(&["d=a"]).unwrap_err(), @r#"no job is in partition "d"; the jobs use these partitions: a, b, c"#);
         assert!("a".parse::<PartitionMove>().is_err() && "=a".parse::<PartitionMove>().is_err());
     }

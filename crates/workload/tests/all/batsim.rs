@@ -83,7 +83,7 @@ fn missing_limits_and_processors_are_counted() {
 }
 
 #[test]
-fn names_become_numbers_above_all_others_and_repeated_numbers_new_ones() {
+fn named_and_duplicate_jobs_get_new_ids() {
     let job = |id: &str, subtime: u32| {
         format!(
             "{{\"id\": {id}, \"subtime\": {subtime}, \"walltime\": 60, \"res\": 1, \"profile\": \"ten\"}}"
@@ -172,7 +172,7 @@ fn other_json_is_rejected_with_a_message() {
 
 /// Very long or exponentially growing chains of sequences are resolved or rejected quickly.
 #[test]
-fn chains_of_profiles_end() {
+fn profile_chains_are_bounded() {
     let chain = |length: u32, parts: &str| {
         let link = |n: u32| {
             let seq = parts.replace('N', &format!("\"p{}\"", n + 1));
@@ -255,7 +255,7 @@ const COLLECTION: [(&str, u64, u64); 33] = [
 
 #[test]
 #[ignore = "needs workloads_batsim/*"]
-fn the_whole_collection_is_read_or_refused_with_a_sentence() {
+fn the_whole_collection_is_read_or_refused_with_a_message() {
     for (name, rows, told) in COLLECTION {
         let bytes = trace_bytes(&format!("workloads_batsim/{name}.json"));
         match read(name, &bytes, &ReadOptions::default()) {
@@ -282,7 +282,7 @@ fn the_whole_collection_is_read_or_refused_with_a_sentence() {
 /// Two files say themselves how long their sequences take, and how many jobs have no time limit.
 #[test]
 #[ignore = "needs workloads_batsim/*"]
-fn what_the_collection_says_about_itself() {
+fn the_collection_matches_its_own_expected_values() {
     let open = |name: &str| {
         let bytes = trace_bytes(&format!("workloads_batsim/{name}.json"));
         read(name, &bytes, &ReadOptions::default()).unwrap()

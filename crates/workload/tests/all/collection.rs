@@ -52,7 +52,7 @@ fn survives(name: &str, workload: &Workload) {
             CEA-Curie-sample.swf, lublin_256.swf, sacct_xdmod_phillips.txt, philly_sia_head60000.csv, \
             openb_node_list_gpu_node.csv, openb_pod_list_default.csv, openb_pod_list_gpuspec33.csv, \
             golden/*, sacct_small/*, workloads_batsim/*"]
-fn every_file_has_the_counts_that_are_known_of_it() {
+fn every_file_has_its_expected_counts() {
     for (name, expected) in collection() {
         let refused = |error: ReadError| format!("refused: {}", error.to_string().replace(name, "it"));
         assert_eq!(described(name, &trace_bytes(name)).unwrap_or_else(refused), expected, "{name}");
@@ -71,7 +71,7 @@ fn fields(text: &str) -> (Vec<Vec<f64>>, Vec<String>) {
 #[test]
 #[ignore = "needs KTH-SP2-1996-2.1-cln.swf, KTH-SP2-1996-head1000.swf, NASA-iPSC-1993-3.1-cln.swf, \
             CEA-Curie-sample.swf, lublin_256.swf"]
-fn files_in_the_standard_workload_format_come_back_without_loss() {
+fn swf_files_round_trip_without_loss() {
     let is_swf = |name: &&str| name.ends_with(".swf") && !name.ends_with("sst_jobs500.swf");
     let names: Vec<&str> = collection().map(|(name, _)| name).filter(is_swf).collect();
     assert_eq!(names.len(), 5);

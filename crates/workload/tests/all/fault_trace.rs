@@ -28,7 +28,7 @@ fn one_fault_is_written_in_many_ways() {
 }
 
 #[test]
-fn times_that_can_not_be_placed_are_refused() {
+fn times_that_cannot_be_placed_are_refused() {
     for (text, advice) in [
         ("node,start,end\n3,1,2\n", "have a unit in its name"),
         ("node,start,end\n3,2026-03-10 12:00,2026-03-11 12:00\n", "the jobs don't"),

@@ -40,7 +40,7 @@ fn processors_are_declared_or_the_largest_request() {
 
 /// The published experiment has 16 nodes of 8 CPUs and 2 GPUs: what its jobs ask for at most.
 #[test]
-fn the_fleet_of_the_published_experiment_is_derived_from_its_jobs() {
+fn the_cluster_of_the_published_experiment_is_derived_from_its_jobs() {
     let workload = Recipe::new(Generator::SeedLabV01, 300, 5).generate(None).unwrap();
     for workload in [Workload { made_for: None, ..workload.clone() }, workload] {
         let fleet = fleet_for(&workload).build().unwrap();
@@ -49,7 +49,7 @@ fn the_fleet_of_the_published_experiment_is_derived_from_its_jobs() {
 }
 
 #[test]
-fn nodes_are_as_large_as_asked_and_as_many_as_were_in_use() {
+fn derived_nodes_match_the_largest_request_and_peak_usage() {
     // Two 8-CPU jobs at once share a 16-CPU node; at hour 2 the 3-node job runs alone, for [1, 2) is over then.
     let workload = sacct(&[(1, 1, 1, 8, 0), (1, 1, 1, 8, 1), (2, 1, 3, 48, 0)]);
     let class = fleet_for(&workload).classes.remove(0);
@@ -63,7 +63,7 @@ fn nodes_are_as_large_as_asked_and_as_many_as_were_in_use() {
 }
 
 #[test]
-fn processors_scale_with_the_fleet() {
+fn processors_scale_with_the_cluster() {
     let workload = swf("; MaxProcs: 100\n", &[1, 10, 100]);
     let half = FleetSpec::processors(50).build().unwrap();
     let (scaled, report) = scale_to(&workload, &half);
@@ -79,7 +79,7 @@ fn processors_scale_with_the_fleet() {
 }
 
 #[test]
-fn processors_become_gpus_on_a_fleet_with_gpus() {
+fn processors_become_gpus_on_a_cluster_with_gpus() {
     let workload = swf("; MaxProcs: 128\n", &[1, 64, 128]);
     let (scaled, report) = scale_to(&workload, &FleetSpec::yard().build().unwrap());
     assert_eq!(tasks(&scaled), [2, 128, 256]);
@@ -88,7 +88,7 @@ fn processors_become_gpus_on_a_fleet_with_gpus() {
 }
 
 #[test]
-fn what_is_larger_than_the_fleet_is_cut() {
+fn jobs_larger_than_the_cluster_are_clamped() {
     let workload = swf("; MaxProcs: 100\n", &[1, 300]);
     let (scaled, report) = scale_to(&workload, &FleetSpec::processors(100).build().unwrap());
     assert_eq!(tasks(&scaled), [1, 100]);

@@ -197,7 +197,7 @@ fn pods_are_drawn_until_the_demand_is_reached_and_not_exceeded() {
 }
 
 #[test]
-fn demands_that_can_not_be_reached() {
+fn unreachable_demands_are_errors() {
     let cpu_only = [PodRecord::cpu_only("p", 1000)];
     let error = inflate(&cpu_only, 1000, 1.3, 1).unwrap_err();
     assert_eq!(error, InflateError::NoGpuPods { pods: 1 });

@@ -46,7 +46,7 @@ fn partition_limit_is_no_limit_until_the_partition_is_known() {
 /// aws-samples/hpc-cost-simulator#17 and PR#20: `0n`, suffixes, totals over several nodes; and jobs that were
 /// canceled before they started are no errors.
 #[test]
-fn memory_scales_by_cpus_or_nodes_and_cancelled_jobs_are_counted() {
+fn memory_scales_by_cpus_or_nodes_and_canceled_jobs_are_counted() {
     let dump = |memory: &str, tres: &str| {
         let text = format!(
             "{HEADER}1|2024-01-01T00:00:00|2024-01-01T00:00:00|00:10:00|01:00:00|COMPLETED|2|8|{memory}|{tres}|n[1-2]|p\n"

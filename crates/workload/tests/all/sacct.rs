@@ -54,7 +54,7 @@ fn a_job_takes_its_allocation() {
 }
 
 #[test]
-fn rows_that_are_no_jobs_are_skipped_with_their_reason() {
+fn rows_that_are_not_jobs_are_skipped_with_their_reason() {
     skips(&[("JobID", "100.batch")], SkipReason::Step);
     skips(&[("JobID", "200+1.0")], SkipReason::StepWithoutJob);
     for state in ["RUNNING", "PENDING", "SUSPENDED"] {
@@ -94,7 +94,7 @@ fn attempts_before_the_last_are_skipped() {
 }
 
 #[test]
-fn cancelled_after_the_start_is_a_job() {
+fn a_job_canceled_after_its_start_is_kept() {
     let job = remarks(&[("State", "CANCELLED by 1300204")], &[]);
     assert_eq!(runtime_secs(&job), 600);
 }
@@ -228,7 +228,7 @@ fn missing_columns_are_named_with_what_to_type() {
 
 /// Partition and quality of service go with the job, so that a site can tell what they mean.
 #[test]
-fn jobs_keep_their_partition_and_quality_of_service() {
+fn jobs_keep_their_partition_and_qos() {
     let dump = "JobID|Submit|Elapsed|State|NCPUS|Partition|QOS\n\
                 1|2020-01-01T00:00:00|00:10:00|COMPLETED|4|gpu|high\n\
                 2|2020-01-01T00:00:01|00:10:00|COMPLETED|4||\n";

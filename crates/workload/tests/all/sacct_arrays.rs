@@ -19,7 +19,7 @@ fn tasks(workload: &Workload) -> Vec<(u64, u32, u32)> {
 
 /// The pending tasks of a running array share one row, and only that row has the throttle.
 #[test]
-fn the_row_of_waiting_tasks_has_the_throttle_of_all() {
+fn the_pending_row_sets_the_throttle_for_the_whole_array() {
     let waiting = row("100_[3-9%2]", 100, "PENDING", "01:00", "sbatch job.sh");
     let text = [
         HEADER,
@@ -37,7 +37,7 @@ fn the_row_of_waiting_tasks_has_the_throttle_of_all() {
 }
 
 #[test]
-fn the_command_has_the_throttle_of_an_array_that_has_ended() {
+fn the_submit_line_gives_the_throttle_of_a_finished_array() {
     let of = |command| {
         let text = [HEADER, &row("100_7", 108, "COMPLETED", "01:00", command)].concat();
         tasks(&read_text(&text).unwrap().0)

@@ -24,7 +24,7 @@ fn names(names: &[std::sync::Arc<str>]) -> Vec<&str> {
 }
 
 #[test]
-fn the_model_of_gpu_that_was_asked_for_counts() {
+fn the_requested_gpu_model_is_used() {
     let a100 = "cpu=8,gres/gpu:a100=2,gres/gpu=2";
     let (asked, said) = terms("", a100, a100);
     assert_eq!((names(&asked.gpu_models), said), (vec!["a100"], vec![]));
@@ -53,7 +53,7 @@ fn constraints_are_found_though_they_hold_separators() {
 
 /// A stray separator, as in `x|y`, can be read in several ways. The earlier rows decide.
 #[test]
-fn names_of_other_rows_tell_how_a_row_is_read() {
+fn names_in_other_rows_disambiguate_a_row() {
     let header = "JobID|JobName|Cluster|User|Partition|QOS|Constraints|Submit|Start|Elapsed|State|NCPUS\n";
     let row = |id, name, constraint| {
         format!(

@@ -193,7 +193,7 @@ fn start_and_end_tell_the_unit_of_all_durations() {
 }
 
 #[test]
-fn the_last_row_may_decide_for_the_first() {
+fn the_last_row_can_disambiguate_the_first() {
     let with = |first: &str, last: &str| jobs(&format!("submit;runtime;procs\n{}{last}", first.repeat(1500)));
     assert_eq!(with("1/2/1970;9;1\n", "1/13/1970;9;1").origin.as_micros(), 86_400_000_000);
     assert_eq!(with("46027;9;1\n", "90000;9;1").origin.as_micros(), 46_027_000_000);

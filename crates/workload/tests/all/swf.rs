@@ -38,7 +38,7 @@ fn a_job_takes_its_request_and_counts_from_the_first_submission() {
 }
 
 #[test]
-fn rows_that_are_no_jobs_are_skipped_with_their_reason() {
+fn rows_that_are_not_jobs_are_skipped_with_their_reason() {
     skips("2 10 5 -1 4 -1 -1 4 60 -1 5 1 1 -1 -1 -1 -1 -1", SkipReason::CancelledBeforeStart);
     skips("2 10 5 0 0 -1 -1 4 60 -1 5 1 1 -1 -1 -1 -1 -1", SkipReason::CancelledBeforeStart);
     skips("2 10 5 9 4 -1 -1 4 60 -1 2 1 1 -1 -1 -1 -1 -1", SkipReason::Burst);
@@ -49,7 +49,7 @@ fn rows_that_are_no_jobs_are_skipped_with_their_reason() {
 }
 
 #[test]
-fn what_is_odd_about_a_job_is_remarked() {
+fn job_anomalies_are_reported() {
     let over = remarks("2 10 0 90 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1", &[ChangeKind::OverLimit]);
     assert_eq!((runtime_secs(&over), limit_secs(&over)), (90, 60));
     let zero = remarks("2 10 0 0 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1", &[ChangeKind::ZeroRuntime]);
@@ -72,7 +72,7 @@ fn what_is_odd_about_a_job_is_remarked() {
 }
 
 #[test]
-fn jobs_are_sorted_by_submission_and_stay_in_order_among_equals() {
+fn jobs_are_stably_sorted_by_submission() {
     let row = |id, submit| format!("{id} {submit} -1 60 4 -1 -1 4 120 -1 1 7 3 -1 -1 -1 -1 -1\n");
     let (workload, report) = read_text(&[row(5, 30), row(4, 20), row(3, 20)].concat()).unwrap();
     assert_eq!(workload.jobs.iter().map(|job| job.spec.id.0).collect::<Vec<_>>(), [4, 3, 5]);

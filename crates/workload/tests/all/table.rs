@@ -21,7 +21,7 @@ fn shape(header: &str, row: &str) -> Shape {
 }
 
 #[test]
-fn sizes_have_their_meanings() {
+fn size_columns_determine_the_job_shape() {
     let each = |cpus, gpus, memory_mib| Resources { cpus, gpus, memory_mib };
     assert_eq!(
         shape("nodes,cpus,gpus,memory_mib", "2,8,4,1000"),
@@ -36,7 +36,7 @@ fn sizes_have_their_meanings() {
 }
 
 #[test]
-fn rows_that_are_no_jobs_are_skipped() {
+fn rows_that_are_not_jobs_are_skipped() {
     let text = "id,submit,runtime,procs,limit,status,wait\n1,0,10,4,20,completed,3\n2,,10,4,20,,\n3,5,-1,4,,,\n4,5,,4,20,,\n5,5,10,0,20,,\n6,1,-1,2,30,killed,\n";
     let (workload, report) = read_text(text).unwrap();
     assert_eq!(report.format, Some(Format::Csv));
@@ -63,14 +63,14 @@ fn negative_times_are_named_and_jobs_need_something_to_run_on() {
 }
 
 #[test]
-fn of_two_columns_with_one_name_none_is_chosen() {
+fn a_duplicate_column_name_is_ambiguous() {
     let said = error_of("submit,runtime,procs,note,note,Submit\n0,10,1,,,5\n");
     insta::assert_snapshot!(said, @r#"test, line 1: duplicate column "submit"; remove or rename one of them"#);
     assert!(read_text("submit,runtime,procs,note,note\n0,10,1,,\n").is_ok());
 }
 
 #[test]
-fn other_names_separators_quotes_and_stamps() {
+fn other_names_separators_quotes_and_timestamps() {
     let text = "Who;When;\"How; long\";Size;Note\n\"ann \"\"A\"\"\";2024-01-01 00:00:10;00:01:40;4.0;\"two\nlines\"\nbob;2024-01-01T00:00:00Z;1-00:00:00;2;\n";
     let (workload, report) = named(text, "user=Who,submit=When,runtime=How; long,procs=Size");
     assert_eq!((report.rows, report.changed.count(ChangeKind::OutOfOrder)), (2, 1));

@@ -78,7 +78,7 @@ fn lublin_declares_nodes_only() {
 
 #[test]
 #[ignore = "needs sacct_xdmod_phillips.txt"]
-fn phillips_is_recognised_without_a_header() {
+fn phillips_is_recognized_without_a_header() {
     let (workload, report) = open("sacct_xdmod_phillips.txt");
     assert_eq!((report.rows, report.jobs), (4_285, 4_046));
     assert_eq!(report.skipped.count(SkipReason::CancelledBeforeStart), 239); // NodeList is "None assigned"
@@ -100,7 +100,7 @@ fn phillips_is_recognised_without_a_header() {
 
 #[test]
 #[ignore = "needs sacct_xdmod_phillips.txt"]
-fn phillips_fits_the_fleet_that_is_derived_from_it() {
+fn phillips_fits_the_cluster_that_is_derived_from_it() {
     let (workload, _) = open("sacct_xdmod_phillips.txt");
     let fleet = fleet_for(&workload).build().unwrap();
     assert_eq!(fleet.nodes()[0].capacity, Resources { cpus: 12, gpus: 2, memory_mib: 31_000 });

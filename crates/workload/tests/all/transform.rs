@@ -29,7 +29,7 @@ fn sliced(slice: &str) -> Vec<(u64, f64)> {
 }
 
 #[test]
-fn slices_by_place_and_by_time() {
+fn slices_by_index_and_by_time() {
     assert_eq!(sliced("1..3"), [(2, 200.0), (3, 3700.0)]);
     assert_eq!(sliced("3.."), [(4, 3700.0), (5, 90_000.0)]);
     assert_eq!(sliced("..1"), [(1, 100.0)]);
@@ -45,7 +45,7 @@ fn slices_by_place_and_by_time() {
 }
 
 #[test]
-fn a_slice_takes_along_what_the_trace_says() {
+fn a_slice_keeps_the_trace_metadata() {
     let mut workload = jobs(&[100, 200, 300]);
     "1..".parse::<Slice>().unwrap().apply(&mut workload).unwrap();
     let mut out = Vec::new();
@@ -61,7 +61,7 @@ fn a_slice_takes_along_what_the_trace_says() {
 
 /// Three jobs of 10 s on one processor within 60 s ask for half of it.
 #[test]
-fn loads_by_factor_and_by_part() {
+fn load_scales_by_factor_or_percentage() {
     let load = |text: &str| {
         let mut workload = jobs(&[100, 130, 160]);
         text.parse::<LoadScale>().unwrap().apply(&mut workload, 1).unwrap();
@@ -82,7 +82,7 @@ fn loads_by_factor_and_by_part() {
 
 proptest! {
     #[test]
-    fn a_shaken_job_stays_near_and_the_same(
+    fn shaking_only_moves_submit_times_within_the_bound(
         gaps in vec(0u64..1_000, 1..60), by in 0u32..500, seed: u64,
     ) {
         let submits: Vec<u64> = gaps.iter().scan(50, |at, gap| { *at += gap; Some(*at) }).collect();
@@ -104,7 +104,7 @@ proptest! {
     }
 
     #[test]
-    fn a_load_is_what_was_asked_for(gaps in vec(1u64..1_000, 2..60), percent in 1u32..300, procs in 1u32..64) {
+    fn scaling_reaches_the_requested_load(gaps in vec(1u64..1_000, 2..60), percent in 1u32..300, procs in 1u32..64) {
         let submits: Vec<u64> = gaps.iter().scan(0, |at, gap| { *at += gap; Some(*at) }).collect();
         let mut workload = jobs(&submits);
         format!("{percent}%").parse::<LoadScale>().unwrap().apply(&mut workload, procs).unwrap();

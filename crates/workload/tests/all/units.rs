@@ -49,7 +49,7 @@ fn durations_follow_submit_times_in_milliseconds() {
 }
 
 #[test]
-fn what_cannot_be_right_gets_a_warning() {
+fn implausible_values_get_a_warning() {
     for (text, warning) in [
         ("submit,runtime,gpus\n0,3600000000,1\n", "1 job ran for over a year, and up to 114.2 years"),
         ("1 0 0 3600000000 1 -1 -1 1 -1 -1 1 1 1 1 1 1 -1 -1\n", "1 job ran for over a year"),

@@ -82,7 +82,7 @@ fn a_changed_job_is_written_as_it_is_now() {
 }
 
 #[test]
-fn names_become_numbers_and_come_back() {
+fn names_round_trip_through_numeric_ids() {
     let dump = "JobID|User|Account|Submit|Start|Elapsed|Timelimit|State|NNodes|NCPUS|AllocTRES|Partition|QOS\n\
         7|ann|bio|2020-01-01T00:00:00|2020-01-01T00:01:00|00:10:00|01:00:00|COMPLETED|2|8|cpu=8,mem=16G,node=2,gres/gpu=2|gpu|high\n\
         8|u12|bio|2020-01-01T00:00:09|2020-01-01T00:01:00|00:10:00|Partition_Limit|CANCELLED by 12|1|8|cpu=8|cpu|\n\
@@ -162,7 +162,7 @@ fn jobs_in_json_need_something_to_run_on() {
 }
 
 #[test]
-fn every_generators_jobs_come_back() {
+fn generated_jobs_round_trip() {
     for generator in Generator::ALL {
         let workload = Recipe::new(generator, 200, 3).generate(None).unwrap();
         for format in [WriteFormat::Csv, WriteFormat::Json] {
@@ -195,7 +195,7 @@ fn the_lublin_model_matches_the_published_output() {
 }
 
 #[test]
-fn json_brings_its_machines_along() {
+fn json_includes_the_cluster() {
     let workload = Recipe::new(Generator::K8sLab, 20, 0).generate(None).unwrap();
     let again = back(&written(&workload, WriteFormat::Json));
     assert_eq!((&again.made_for, &again.name), (&workload.made_for, &workload.name));
@@ -210,7 +210,7 @@ fn numbers(text: &str) -> Vec<Vec<f64>> {
 #[test]
 #[ignore = "needs KTH-SP2-1996-2.1-cln.swf, NASA-iPSC-1993-3.1-cln.swf, CEA-Curie-sample.swf, \
             lublin_256.swf"]
-fn whole_traces_come_back_row_by_row() {
+fn whole_traces_round_trip_row_by_row() {
     for (name, jobs) in [
         ("KTH-SP2-1996-2.1-cln.swf", 28_476),
         ("NASA-iPSC-1993-3.1-cln.swf", 18_239),
@@ -333,7 +333,7 @@ proptest! {
     }
 
     #[test]
-    fn tables_and_json_bring_every_job_back(jobs in vec(job(), 1..40), origin in 0u64..2_000_000_000_000_000) {
+    fn every_job_round_trips_through_tables_and_json(jobs in vec(job(), 1..40), origin in 0u64..2_000_000_000_000_000) {
         let mut workload = workload(jobs, origin);
         let again = back(&written(&workload, WriteFormat::Json));
         prop_assert_eq!(held(&again, WriteFormat::Json), held(&workload, WriteFormat::Json));
@@ -347,7 +347,7 @@ proptest! {
 }
 
 #[test]
-fn json_keeps_all_terms() {
+fn json_keeps_all_constraints() {
     let terms = JobConstraints {
         nice: -5,
         begin: SimTime::from_secs(100),

@@ -95,7 +95,7 @@ fn partitions() {
 }
 
 #[test]
-fn licences() {
+fn licenses() {
     assert_as_replay("licences", &CONF.replace("cad:99", "cad:2"), &[]);
 }
 
@@ -109,7 +109,7 @@ fn preemption() {
 }
 
 #[test]
-fn qualities_of_service() {
+fn qos_levels() {
     let site = r#"{"qos": [{"name": "low"}, {"name": "high", "priority": 9}]}"#;
     assert_as_replay(
         "qos",

@@ -111,7 +111,7 @@ fn a_gpu_that_is_not_allocatable_is_unhealthy() {
 }
 
 #[test]
-fn the_cause_of_a_failed_pull_outlasts_its_echoes() {
+fn the_cause_of_a_failed_pull_is_kept_despite_later_events() {
     let failed = |message: &str, second| recent(event("Pod", "train", "Failed", message), second);
     let cause = format!("Failed to pull image: {}401 Unauthorized", "failed to resolve: ".repeat(30));
     let pod = waiting(running("train", "g1", 18, gpus(1)), "ImagePullBackOff", "");

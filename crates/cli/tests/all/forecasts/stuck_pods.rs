@@ -125,7 +125,7 @@ fn what_rules_out_each_node_is_named() {
 }
 
 #[test]
-fn a_taint_that_keeps_a_waiting_pod_off_free_gpus_is_named() {
+fn a_taint_that_keeps_a_pending_pod_off_free_gpus_is_named() {
     let items = [
         tainted(g1(), "dedicated", "vision"),
         node("g2", gpus(1)),
@@ -398,7 +398,7 @@ fn a_dump_without_nodes_gives_no_start_time() {
 }
 
 #[test]
-fn text_for_people_is_refused_with_the_command_for_a_dump() {
+fn human_readable_output_is_refused_with_the_command_for_a_dump() {
     for (text, words) in [
         (
             "Name:  train\nNamespace:  ml\nEvents:\n  Warning  FailedScheduling  0/1 nodes are available: 1 Too many pods.\n",

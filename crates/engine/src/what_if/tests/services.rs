@@ -29,7 +29,7 @@ fn values(answer: &Answer, metric: Metric) -> [f64; 2] {
 /// The job runs from 1:00 until it is evicted at noon: 11 hours on 8 GPUs. The second replica is then missing while it loads,
 /// which is half an hour of 16 replica-hours of demand.
 #[test]
-fn sharing_lends_the_morning_and_pays_at_noon() {
+fn sharing_lends_gpus_in_the_morning_and_falls_short_at_noon() {
     let answer = ask(&shared("kai", ""), "split=fixed");
     assert_eq!(answer.labels, ["Shared", "Fixed split"]);
     assert_eq!(values(&answer, Metric::GainedByTraining), [88.0, 0.0]);

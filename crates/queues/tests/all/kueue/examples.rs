@@ -147,7 +147,7 @@ fn quota_without_room_is_explained_and_times_out() {
 }
 
 #[test]
-fn a_strict_head_is_named_by_the_jobs_that_it_blocks() {
+fn jobs_blocked_under_strict_fifo_name_the_first_in_the_queue() {
     let strict = cluster_queue("a", 4, json!({"cohortName": "all", "queueingStrategy": "StrictFIFO"}));
     let borrower = cluster_queue("b", 0, json!({"cohortName": "all"}));
     let mut scheduler = scheduler(&queues(&[strict, borrower]), &[8]).unwrap();

@@ -280,7 +280,7 @@ mod tests {
 
     /// With no pending jobs, 2 free GPUs out of 4 are idle but not fragmented.
     #[test]
-    fn what_nobody_wants_is_idle_and_not_stranded() {
+    fn capacity_without_demand_is_idle_not_stranded() {
         let fleet = fleet(&[(1, 4, 4)], 0);
         let spans = vec![span(1, 0, 0, 10, &[(0, 2, 0b11)])];
         let jobs = [job(1, "a", 0, 10, 10, 1, 2)];

@@ -42,7 +42,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_sums_what_is_below(amounts in prop::collection::vec(0u32..=20, 0..30), gone in 0usize..30, bound in 0u32..30) {
+        fn it_sums_amounts_below_the_bound(amounts in prop::collection::vec(0u32..=20, 0..30), gone in 0usize..30, bound in 0u32..30) {
             let mut sums = PrefixSums::new(20);
             amounts.iter().for_each(|&amount| sums.set(amount, true));
             amounts.iter().take(gone).for_each(|&amount| sums.set(amount, false));

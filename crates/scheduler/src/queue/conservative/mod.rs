@@ -108,7 +108,7 @@ impl Conservative {
         self.plan_and_start(pass, freed);
         match pass.explains {
             true => self.tell(pass),
-            false => self.tell_first(pass),
+            false => self.report_first_reservation(pass),
         }
     }
 

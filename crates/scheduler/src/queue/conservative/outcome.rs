@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_model::{JobId, NodeId, Placement, SimTime};
 
 use super::{Booking, Conservative, Waiter};
-use crate::forecast::{beside_promises, expect_released};
+use crate::forecast::{expect_released, with_other_bookings};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Key;
@@ -16,7 +16,7 @@ use crate::{Pending, Reservation};
 
 impl Conservative {
     /// Reports only the first job's reservation, which is all that a replay needs.
-    pub(super) fn tell_first(&self, pass: &mut Pass<'_>) {
+    pub(super) fn report_first_reservation(&self, pass: &mut Pass<'_>) {
         let promise = |booking: &Booking| Reservation::bare(booking.who.key.job, booking.slot.at);
         pass.reservations.extend(self.reserved.first().map(promise));
     }
@@ -50,7 +50,7 @@ impl Conservative {
         }
         let promised = |booking: &Booking| Some((booking.slot.at, pass.job(booking.who.key)?));
         let promises = self.reserved.iter().filter_map(promised).collect();
-        let table = beside_promises(pass, &self.table, promises);
+        let table = with_other_bookings(pass, &self.table, promises);
         expect_released(pass, table);
     }
 

@@ -9,7 +9,7 @@ use crate::cluster::Rules;
 use crate::consumables::LicenceNeed;
 use crate::pass::ranking::{Key, Ranking};
 use crate::request::Request;
-use crate::timetable::{Claim, Slot, any_piece_will_do, planned_length};
+use crate::timetable::{Claim, Slot, needs_only_total_capacity, planned_length};
 use crate::{Cluster, Pending};
 
 /// The fields of a pending job that planning needs.
@@ -31,7 +31,7 @@ impl Waiter {
             key,
             request: job.request,
             limit: job.spec.limit,
-            fluid: any_piece_will_do(job, cluster),
+            fluid: needs_only_total_capacity(job, cluster),
             rules: job.rules.clone(),
             steps_before: 0,
         }

@@ -81,7 +81,7 @@ impl EasyBackfill {
         }
         // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
         while self.heads.iter().any(|head| is_out(head.waiter.key, pass)) {
-            pass.forget_those_who_stay();
+            pass.clear_pending_outcomes();
             self.start_over(pass);
         }
         if pass.explains {
@@ -190,7 +190,7 @@ impl EasyBackfill {
         }
         match self.way_past(job, pass) {
             Ok(placement) => {
-                self.tell_gates(job, &placement, pass);
+                self.update_constraints(job, &placement, pass);
                 pass.start(job, placement, passes);
             }
             Err(PassOutcome::NoRoom) if !passes => {
@@ -264,7 +264,7 @@ impl EasyBackfill {
         self.heads.iter().filter_map(|head| Some((head.waiter.key.job, head.constraint.as_ref()?)))
     }
 
-    fn tell_gates(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
+    fn update_constraints(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
         let end = pass.now + job.spec.limit;
         let constraints = self.heads.iter_mut().filter_map(|head| head.constraint.as_mut());
         constraints

@@ -105,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_are_kept_between_two_times() {
+    fn nodes_are_reserved_for_an_interval() {
         let at = SimTime::from_secs;
         let mut segments = Segments::default();
         segments.clear(70);

@@ -77,7 +77,7 @@ fn a_completing_node_is_included_in_the_plan() {
 }
 
 #[test]
-fn a_filler_that_is_too_long_waits() {
+fn a_backfill_candidate_that_is_too_long_stays_pending() {
     let long = [HOLE[0], HOLE[1], (2, 500, 500, 1)];
     // The wide job is planned for 1000 s but could start at 100. The 500 s job seems to fit, and delays it.
     assert_eq!(of(4, &long, Order::Fifo, ""), [0.0, 530.0, 30.0]);
@@ -92,7 +92,7 @@ fn a_filler_that_is_too_long_waits() {
 }
 
 #[test]
-fn the_shadow_time_counts_what_ends() {
+fn the_shadow_time_accounts_for_ending_jobs() {
     let rows = [(0, 100, 100, 2), (0, 50, 50, 2), (1, 10, 10, 3)];
     assert_eq!(of(4, &rows, Order::Fifo, ""), [0.0, 0.0, 100.0]);
     assert_eq!(easy(4, &rows, Order::Fifo), [0.0, 0.0, 100.0]);
@@ -106,7 +106,7 @@ fn the_second_blocked_job_is_protected_too() {
 }
 
 #[test]
-fn scattered_processors_fool_sums_and_not_the_plan() {
+fn scattered_cpus_mislead_aggregate_backfill_but_not_the_node_plan() {
     let rows = [(0, 100, 2), (0, 300, 2), (0, 100, 2), (0, 300, 2), (1, 100, 4), (2, 150, 2)];
     let row = |(id, (submit, time, cpus))| {
         job(id, submit, time, time, Shape::Nodes { nodes: 1, per_node: Resources::cpus(cpus) })
@@ -136,7 +136,7 @@ fn a_cycle_respects_bf_max_job_test() {
 }
 
 #[test]
-fn what_is_beyond_the_window_is_not_protected() {
+fn jobs_beyond_the_window_get_no_reservation() {
     let rows = [(0, 1000, 1000, 1), (1, 100, 100, 2), (2, 5000, 5000, 1)];
     assert_eq!(of(2, &rows, Order::Largest, ""), [0.0, 1000.0, 1100.0]);
     assert_eq!(of(2, &rows, Order::Largest, "bf_window=5"), [0.0, 5030.0, 30.0]);
@@ -157,7 +157,7 @@ fn a_cycle_respects_bf_max_job_start() {
 }
 
 #[test]
-fn a_pass_after_an_event_has_a_depth() {
+fn an_event_triggered_pass_has_a_depth_limit() {
     let rows = [
         (0, 1000, 1000, 1),
         (10, 1000, 1000, 1),

@@ -49,7 +49,7 @@ fn a_reservation_closes_whole_nodes_from_the_moment_it_begins() {
 /// and n2 at 100. But both ends are in the window up to 120 + 30, so it reserves n0 and n1 at 115, and job 4
 /// may use n2. If job 2 ends at 151 instead, job 3 reserves n0 and n2 at 100, and job 4 has to wait.
 #[test]
-fn ends_that_are_close_count_as_one() {
+fn close_end_times_are_merged() {
     let rows =
         |second| [(0, 100, 100, 1, 2), (0, second, second, 1, 2), (1, 60, 60, 2, 2), (2, 500, 500, 1, 2)];
     let close = run(3, &rows(115), COARSE);
@@ -63,7 +63,7 @@ fn ends_that_are_close_count_as_one() {
 /// The first job soon frees n0, while the second keeps n1. The third gets n0, the smaller gap, and the fourth
 /// gets n2 and n3. The fifth takes n0's remaining CPU.
 #[test]
-fn jobs_go_to_the_tightest_run_of_neighbours() {
+fn jobs_get_the_tightest_range_of_consecutive_nodes() {
     let rows = [
         (0, 5, 5, 1, 2),
         (0, 1000, 1000, 1, 2),

@@ -43,7 +43,7 @@ fn the_quick_start() {
 
 /// Nodes with 4, 4 and 2 GPUs, pods with 2, 4 and 4: the pod of two belongs on the node with two.
 #[test]
-fn packing_leaves_room_for_the_last_pod_and_chance_does_not() {
+fn packing_leaves_room_for_the_last_pod_and_random_placement_does_not() {
     let nodes = [node("a", 64, 4), node("b", 64, 4), node("c", 64, 2)];
     let pods = [pod("two", 1, 2, 1000), pod("four", 1, 4, 1000), pod("four more", 1, 4, 1000)];
     for policy in ["dotprod", "packing", "bestfit", "fgd"] {

@@ -36,7 +36,7 @@ fn each_class() {
 
 /// One pod of each class on the node above, where 1800 are free: 200 of them are too little for the pod that fits.
 #[test]
-fn what_is_lost_on_each_class() {
+fn fragmented_gpus_for_each_class() {
     let typical = TypicalPods::of(&[
         pod("q1", 16, 2, 1000),
         pod("q2", 8, 2, 1000),

@@ -128,7 +128,7 @@ fn every_pod_gets_the_published_node_and_gpus() {
 /// Scheduled pods, GPU, CPU and fragmented share of the idle GPU in percent.
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
-fn the_end_is_the_published_one_within_half_a_point() {
+fn the_final_result_is_within_half_a_point_of_the_published_one() {
     let golden = golden();
     let order = golden.order();
     for (policy, scheduled, gpu, cpu, fragmented) in [
@@ -152,7 +152,7 @@ fn the_end_is_the_published_one_within_half_a_point() {
 /// A different tie-breaking order changes the placements, but hardly the totals.
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
-fn the_order_among_equals_matters_little() {
+fn tie_breaking_has_little_effect() {
     let golden = golden();
     let theirs = golden.order();
     for (policy, _) in FILES {

@@ -55,7 +55,7 @@ proptest! {
 
     /// No GPU, no node gives more than it has, and pods get what they ask for, of a model that will do.
     #[test]
-    fn nothing_is_given_twice(nodes in nodes(), pods in pods(), policy in policy(), seed in 0u64..5) {
+    fn nothing_is_allocated_twice(nodes in nodes(), pods in pods(), policy in policy(), seed in 0u64..5) {
         let run = run_pods(&nodes, &pods, policy, &PodOptions { seed, ..PodOptions::default() });
         let mut left: Vec<NodeRoom> = nodes.iter().map(NodeRoom::all_of).collect();
         for (pod, outcome) in pods.iter().zip(&run.outcomes) {
@@ -80,7 +80,7 @@ proptest! {
 
     /// The sum that is kept up to date is the sum over all nodes, and its parts are the free GPU.
     #[test]
-    fn fragments_are_of_the_free_gpus(nodes in nodes(), pods in pods(), policy in policy()) {
+    fn fragments_add_up_to_the_free_gpus(nodes in nodes(), pods in pods(), policy in policy()) {
         let typical = Arc::new(TypicalPods::of(&pods));
         let mut cluster = PodCluster::new(&nodes, Arc::clone(&typical), policy, Ties::Shuffled, 1);
         for pod in &pods {

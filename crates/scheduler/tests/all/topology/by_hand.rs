@@ -65,7 +65,7 @@ fn sixteen_nodes_wait_beside_forty_free_ones_unless_they_come_in_segments() {
 }
 
 #[test]
-fn a_job_that_can_never_run_says_why_and_blocks_nobody() {
+fn a_job_that_can_never_run_says_why_and_blocks_no_other() {
     let policy = || Policy::named("slurm-block").unwrap();
     let uneven = plan(ten_free_in_each_rack(), segmented(spec(9, 16, 600), 5), policy());
     insta::assert_snapshot!(words(&uneven)[0], @"Can never run: 16 nodes don't divide into segments of 5.");

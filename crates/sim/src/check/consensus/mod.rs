@@ -308,7 +308,7 @@ impl Consensus {
             }
         }
         if let Some(index) = self.replicas.get_mut(replica.index()).and_then(|seen| seen.regroups.take()) {
-            self.leader_regroups(replica, (term, commit), index, findings);
+            self.check_membership_entry(replica, (term, commit), index, findings);
         }
     }
 

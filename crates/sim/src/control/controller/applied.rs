@@ -56,7 +56,7 @@ impl LeaderController {
                 }
                 self.follow_availability(*node, cluster_state);
                 // A start proposed for the previous incarnation may have just been applied.
-                self.lose_parts_of_past_lives(*node, cluster_state, context);
+                self.lose_parts_before_reboot(*node, cluster_state, context);
                 self.want_pass(context);
             }
             Entry::Gpus { node, faults, .. } => self.gpus_applied(*node, *faults, cluster_state, context),

@@ -15,7 +15,7 @@ use crate::context::SimContext;
 type Charge<'a> = (SimTime, &'a JobSpec, f64);
 
 /// Charges accounts for jobs that have already ended. The scheduler tracks later ones itself.
-pub(super) fn charge_for_the_past(
+pub(super) fn charge_ended_jobs(
     cluster_state: &ClusterState,
     scheduler: &mut Scheduler,
     context: &SimContext,

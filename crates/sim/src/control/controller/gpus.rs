@@ -9,7 +9,7 @@ use crate::wire::Report;
 
 impl LeaderController {
     /// Compares what a node says of its GPUs with what the cluster state says, and proposes what is new.
-    pub(super) fn hear_of_gpus(
+    pub(super) fn reconcile_gpus(
         &mut self,
         report: &Report,
         core: &mut Core,

@@ -60,7 +60,7 @@ impl Health<'_> {
 
 impl LeaderController {
     /// Takes the next step towards the group that the cluster state wants, if it isn't there yet.
-    pub(crate) fn tend_group(
+    pub(crate) fn reconcile_members(
         &mut self,
         core: &mut Core,
         cluster_state: &ClusterState,

@@ -75,7 +75,7 @@ impl LeaderController {
     }
 
     /// Treats parts started in an earlier incarnation of this node as lost.
-    pub(super) fn lose_parts_of_past_lives(
+    pub(super) fn lose_parts_before_reboot(
         &mut self,
         node: NodeId,
         cluster_state: &ClusterState,

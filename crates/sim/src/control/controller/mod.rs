@@ -272,7 +272,7 @@ impl LeaderController {
             context.send(self.endpoint(), Endpoint::Node(node), Wire::Greeting { term: self.term });
         }
         for index in 0..self.parts.len() {
-            self.lose_parts_of_past_lives(NodeId(index as u32), cluster_state, context);
+            self.lose_parts_before_reboot(NodeId(index as u32), cluster_state, context);
         }
         for (job, _) in cluster_state.jobs().iter().filter(|(_, record)| record.stop.is_some()) {
             self.stop_as_ordered(*job, cluster_state, context);

@@ -67,7 +67,7 @@ impl LeaderController {
             acknowledged,
         });
         context.send(self.endpoint(), Endpoint::Node(node), heard);
-        self.hear_of_gpus(report, core, cluster_state, context);
+        self.reconcile_gpus(report, core, cluster_state, context);
         if granted {
             self.reconcile(report, cluster_state, context);
         }
@@ -175,13 +175,13 @@ impl LeaderController {
         }
         let now = self.clock(context);
         if now > self.calm_until || context.broken != Broken::default() {
-            self.look_for_silence(now, core, cluster_state, context);
+            self.check_silent_nodes(now, core, cluster_state, context);
         }
         self.conclude_ended(core, cluster_state);
         self.conclude_stopped(core, cluster_state, context);
     }
 
-    fn look_for_silence(
+    fn check_silent_nodes(
         &mut self,
         now: SimTime,
         core: &mut Core,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, StepwiseReplay, Waiting};
 
-use super::cluster::{charge_for_the_past, cluster_of};
+use super::cluster::{charge_ended_jobs, cluster_of};
 use super::mistakes::mislead;
 use super::planner::{Planner, scheduler_for};
 use super::{Core, LeaderController};
@@ -47,7 +47,7 @@ impl LeaderController {
     /// Rebuilds the scheduler and its cluster from the cluster state.
     pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         self.planner.scheduler = scheduler_for(context.policies.in_force(cluster_state.setting()));
-        charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
+        charge_ended_jobs(cluster_state, &mut self.planner.scheduler, context);
         self.restore_pods(cluster_state);
         self.restore_admissions(cluster_state);
         self.is_out_of_step = false;
@@ -193,7 +193,7 @@ impl LeaderController {
         } else {
             // A different queue order tracks usage differently, so rebuild it as a new leader would.
             self.planner.scheduler = scheduler_for(policy);
-            charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
+            charge_ended_jobs(cluster_state, &mut self.planner.scheduler, context);
         }
     }
 }

@@ -145,7 +145,7 @@ impl Case {
         self.replay_until(SimTime::MAX).finish()
     }
 
-    pub(crate) fn assert_goes_as_the_replay(&self, mut world: World, what: &str) {
+    pub(crate) fn assert_matches_replay(&self, mut world: World, what: &str) {
         let run = self.replay();
         finish(&mut world);
         for (place, span) in run.spans.iter().cloned().enumerate() {

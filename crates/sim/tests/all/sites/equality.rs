@@ -18,23 +18,23 @@ fn each_feature_changes_the_schedule_and_the_world_follows() {
             (spans != before.spans && preempts == case.policy.preempt.is_some()).then_some(case)
         });
         assert!(changed.is_some(), "{name} changes nothing");
-        changed.iter().for_each(|case| case.assert_goes_as_the_replay(case.world(), name));
+        changed.iter().for_each(|case| case.assert_matches_replay(case.world(), name));
     }
 }
 
 #[test]
-fn any_mixture_of_features_goes_as_the_replay() {
+fn any_mix_of_features_matches_the_replay() {
     for case in seeds(40).map(Case::mixed) {
-        case.assert_goes_as_the_replay(case.world(), "from the start");
+        case.assert_matches_replay(case.world(), "from the start");
     }
 }
 
 #[test]
-fn a_late_start_goes_on_as_the_replay() {
+fn a_late_start_matches_the_replay() {
     for case in seeds(40).map(Case::mixed) {
         let preempted = case.replay().spans.iter().filter_map(|span| span.preempted_at).nth(2);
         let moment = preempted.unwrap_or(at(1 + case.seed * 35 % 600));
-        case.assert_goes_as_the_replay(case.world_from(moment), "begun late");
+        case.assert_matches_replay(case.world_from(moment), "begun late");
     }
 }
 
@@ -44,7 +44,7 @@ fn a_job_without_a_runtime_outlasts_the_pass_that_follows_a_preemption() {
     let mut case = Case::of(2, jobs);
     case.preempt();
     case.every(3, |job| job.terms.partition = Some("high".into()));
-    case.assert_goes_as_the_replay(case.world(), "no runtime");
+    case.assert_matches_replay(case.world(), "no runtime");
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn reason(world: &World, node: u32) -> Option<(&str, bool)> {
 }
 
 #[test]
-fn at_its_moment_the_state_is_the_given_one() {
+fn the_run_starts_in_the_given_state() {
     let case = snapshot();
     let mut world = case.world();
     pass(&mut world, 0);
@@ -61,7 +61,7 @@ fn at_its_moment_the_state_is_the_given_one() {
         [0, 1, 2].map(|node| reason(&world, node)),
         [None, Some(("fan", false)), Some(("no power", true))]
     );
-    case.assert_goes_as_the_replay(world, "from a snapshot");
+    case.assert_matches_replay(world, "from a snapshot");
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn resumed_nodes_and_released_jobs_go_to_work_under_a_new_leader() {
 }
 
 #[test]
-fn any_snapshot_goes_on_as_the_resumed_replay() {
+fn any_snapshot_matches_the_resumed_replay() {
     for mut case in seeds(30).map(Case::mixed) {
         let moment = at(case.seed * 35 % 400);
         let replay = case.replay_until(moment);
@@ -94,7 +94,7 @@ fn any_snapshot_goes_on_as_the_resumed_replay() {
             vec![UnavailableNode { node: NodeId(5), down: case.seed % 4 < 2, reason: "".into() }];
         case.environment.initial = Some(Arc::new(initial));
         let from = if case.seed % 5 == 4 { moment + secs(100) } else { SimTime::ZERO };
-        case.assert_goes_as_the_replay(case.world_from(from), "from a snapshot");
+        case.assert_matches_replay(case.world_from(from), "from a snapshot");
     }
 }
 

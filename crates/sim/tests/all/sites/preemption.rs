@@ -46,7 +46,7 @@ fn grace_time_requeue_delay_and_checkpoint_outlast_their_leaders() {
 }
 
 #[test]
-fn nodes_end_the_grace_time_while_nobody_leads() {
+fn nodes_enforce_the_grace_time_without_a_leader() {
     let mut world = contest(PreemptMode::Cancel).world();
     change_leader(&mut world, 139);
     pass(&mut world, 1);
@@ -81,7 +81,7 @@ fn a_victim_can_be_disrupted_during_its_grace_time() {
 }
 
 #[test]
-fn a_new_leader_lets_nobody_preempt_a_job_that_ranked_higher() {
+fn a_new_leader_does_not_preempt_a_job_that_ranked_higher() {
     let mut case = Case::of(1, vec![job(1, 0, 90, 90, 1), job(2, 5, 10, 10, 1)]);
     let rules = case.preempt();
     (rules.by, rules.within) = (PreemptBy::Qos, true);

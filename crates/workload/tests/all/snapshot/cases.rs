@@ -58,7 +58,7 @@ fn a_running_job_holds_the_gpus_that_its_details_list() {
 }
 
 #[test]
-fn one_odd_job_is_left_out_and_the_others_are_told() {
+fn one_invalid_job_is_skipped_and_the_others_get_a_warning() {
     for pairs in [
         "NumCPUs=many",
         "JobState=NEW",
@@ -105,7 +105,7 @@ fn memory_per_gpu_counts_before_the_default_per_cpu() {
 }
 
 #[test]
-fn what_nodes_report_beyond_the_queue_is_hidden_unless_it_has_just_ended() {
+fn usage_beyond_the_queue_becomes_hidden_jobs_unless_it_just_ended() {
     let mut lines = vec![
         job(1, "NodeList=n1 NumCPUs=2 TresPerNode=gpu:1 MinMemoryNode=1000"),
         job(2, "NodeList=n2 NumCPUs=3"),
@@ -132,7 +132,7 @@ fn uneven_jobs_that_share_nodes_leave_nothing_hidden() {
 }
 
 #[test]
-fn no_node_gives_more_than_it_has() {
+fn no_node_is_overcommitted() {
     let all = "NodeList=n1 NumCPUs=8 Nodes=n1 CPU_IDs=0-7 Mem=6000 GRES=gpu:3(IDX:0-2)";
     let snapshot = of(&[job(1, all), job(2, all), node("n1", "State=DOWN*")]);
     assert_eq!([size(&snapshot, "1"), size(&snapshot, "2")], ["n1 7/[0, 1, 2]/6000", "n1 1/[3]/2000"]);
@@ -288,7 +288,7 @@ fn configured_nodes_keep_their_numbers_and_partitions() {
 }
 
 #[test]
-fn refusals_name_place_and_remedy() {
+fn errors_give_a_location_and_a_fix() {
     for (text, expected) in [
         (
             &*(node("n1", "") + &job(2, "NumCPUs=many")),

@@ -39,7 +39,7 @@ fn run(test: &str, commands: &str, options: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn a_bundle_says_what_its_parts_say_without_private_texts() {
+fn a_bundle_matches_its_parts_without_private_text() {
     let (code, text) = run("whole", "", &[]);
     assert_eq!(code, Some(0));
     for private in ["secret", "/scratch", "/dev/null", "localhost", "127.0.0.1", "root@"] {
