@@ -224,7 +224,7 @@ mod tests {
         assert_eq!((shares.better, shares.worse, shares.equal), (1, 2, 1));
     }
 
-    /// By hand: 10 of 10 has 2 / 1024; 9 of 10 has 2 (1 + 10) / 1024; 1 of 1 and 5 of 10 say nothing.
+    /// By hand: 10 of 10 gives 2 / 1024; 9 of 10 gives 2 (1 + 10) / 1024; 1 of 1 and 5 of 10 are not significant.
     #[test]
     fn the_sign_test_is_the_binomial_tail() {
         for (better, worse, p) in [(10, 0, 2.0 / 1024.0), (1, 9, 22.0 / 1024.0), (1, 0, 1.0), (5, 5, 1.0)] {
@@ -290,7 +290,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn turning_the_pair_around_turns_the_signs(pairs in proptest::collection::vec((0u32..9, 0u32..9), 0..30)) {
+        fn swapping_the_pair_flips_the_signs(pairs in proptest::collection::vec((0u32..9, 0u32..9), 0..30)) {
             let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(a, b)| (f64::from(*a), f64::from(*b))).unzip();
             let (there, back) = (Paired::of(&a, &b, Better::Lower, "x"), Paired::of(&b, &a, Better::Lower, "x"));
             prop_assert_eq!((there.better, there.worse, there.equal), (back.worse, back.better, back.equal));

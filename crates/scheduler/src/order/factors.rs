@@ -36,7 +36,7 @@ pub struct PriorityBreakdown {
     pub nice: i32,
 }
 
-/// What a site says about priorities, and what factors are relative to.
+/// The site's priority settings, and the values that normalize the factors.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scale {
     site: Arc<Site>,
@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn the_site_knows_partitions_and_qualities_of_service() {
+    fn partition_and_qos_factors_come_from_the_site() {
         let mut debug = Partition::new("debug", None);
         (debug.job_factor, debug.tier) = (20, 3);
         let mut batch = Partition::new("batch", None);
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn whole_priorities_are_rounded_down_and_stay_in_range() {
+    fn integer_priorities_are_rounded_down_and_stay_in_range() {
         let priority = |integer, nice| {
             let mut spec = four_nodes();
             spec.terms.nice = nice;

@@ -212,7 +212,7 @@ impl<'a> Pass<'a> {
     }
 
     /// Discards the outcomes and reservations of pending jobs, before walking the queue again.
-    pub(crate) fn forget_those_who_stay(&mut self) {
+    pub(crate) fn clear_pending_outcomes(&mut self) {
         self.over_again = true;
         self.outcomes.clear();
         self.reservations.clear();
@@ -256,7 +256,7 @@ impl<'a> Pass<'a> {
     fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
         let by_cycles = self.policy.discipline.slurm_params().is_some();
         match outcome {
-            // It did fit when it was its turn, and others have taken the room since.
+            // The job fit when it was considered, but later jobs have taken the capacity.
             PassOutcome::WouldDelay { .. } if let Err(now) = self.attempt(job, None) => now,
             PassOutcome::WouldDelay { head, until }
                 if self.now + job.spec.limit <= until || (by_cycles && self.fits_beside(head, job)) =>

@@ -112,7 +112,7 @@ fn in_300_streams_no_healthy_job_is_hurt_and_all_waste_is_found_in_its_time() {
             furthest,
             "{seed}: {record:?}"
         );
-        // The evidence of a moment reaches back to the onset, the end of the warm-up or the last hole.
+        // Evidence counts from the onset, the end of the warm-up or the last telemetry gap, whichever is latest.
         let clean_since = |at: u64| {
             holes.iter().copied().filter(|hole| *hole < at).max().unwrap_or(0).max(onset).max(15 * MINUTE)
         };
@@ -259,7 +259,7 @@ fn a_report_has_a_status_and_only_the_worst_reasons() {
 }
 
 #[test]
-fn a_port_is_a_job_s_only_while_it_has_it_alone() {
+fn a_port_is_attributed_to_a_job_only_while_it_is_the_sole_user() {
     let (one, two) = ([JobId(1)], [JobId(1), JobId(2)]);
     assert_eq!(attribute(Some(&one), false), Attribution::Job(JobId(1)));
     assert_eq!(

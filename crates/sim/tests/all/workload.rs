@@ -1,4 +1,4 @@
-//! Time limits are changed and jobs added while a world runs, and a branch leaves out one such act.
+//! Changing time limits and adding jobs during a run, and branches that omit one such action.
 
 use crate::harness::{assert_sound, job, pass, scenario, world};
 use rand::RngExt as _;
@@ -37,7 +37,7 @@ fn blocked(plan: &[(u64, Command)]) -> World {
 }
 
 #[test]
-fn the_scheduler_plans_with_the_new_limit_of_a_waiting_or_running_job() {
+fn the_scheduler_plans_with_the_new_limit_of_a_pending_or_running_job() {
     for (change, expected) in [
         (limit(3, 400), (370, 470, Outcome::Completed)),
         (limit(3, 120), (30, 130, Outcome::Completed)),
@@ -98,7 +98,7 @@ fn a_node_that_missed_the_new_limit_hears_it_from_the_next_leader() {
 }
 
 #[test]
-fn a_limit_model_counts_for_waiting_and_later_jobs_and_can_be_taken_back() {
+fn a_limit_model_applies_to_pending_and_later_jobs_and_can_be_undone() {
     let limits_after = |models: &[&str]| {
         let plan: Vec<_> = models.iter().map(|model| (30, Command::SetLimits((*model).into()))).collect();
         let mut world = blocked(&plan);
@@ -179,7 +179,7 @@ fn a_branch_without_one_intervention_is_the_run_that_never_had_it() {
         let mut history =
             History::new("", blocked(if by_hand { &[] } else { &acts }), SimDuration::from_secs(20), 50);
         for (secs, command) in acts.iter().filter(|_| by_hand) {
-            // Each act begins a branch, so that `branch_before` has to find its way back.
+            // Each action starts a branch, so `branch_before` has to search earlier branches.
             history.run_until(SimTime::from_secs(*secs), u64::MAX);
             history.branch("", SimTime::from_secs(*secs), command.clone()).unwrap();
         }

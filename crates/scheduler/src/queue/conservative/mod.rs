@@ -50,7 +50,7 @@ use reservation_list::{Booking, Keys, ReservationList, Waiter};
 struct Held {
     until: SimTime,
     total: Resources,
-    /// Empty where only sums count.
+    /// Empty when planning by aggregate capacity.
     on: Vec<(NodeId, Resources)>,
     rules: Option<Arc<Rules>>,
 }
@@ -108,7 +108,7 @@ impl Conservative {
         self.plan_and_start(pass, freed);
         match pass.explains {
             true => self.tell(pass),
-            false => self.tell_first(pass),
+            false => self.report_first_reservation(pass),
         }
     }
 

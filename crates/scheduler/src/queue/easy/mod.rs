@@ -66,7 +66,7 @@ pub(crate) struct EasyBackfill {
     others: Vec<Waiter>,
     /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
     unsettled: bool,
-    /// What was refused in this pass since it would delay a head.
+    /// Requests rejected in this pass because they would delay a reservation.
     delays: Vec<((Shape, u32), PassOutcome)>,
 }
 
@@ -81,7 +81,7 @@ impl EasyBackfill {
         }
         // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
         while self.heads.iter().any(|head| is_out(head.waiter.key, pass)) {
-            pass.forget_those_who_stay();
+            pass.clear_pending_outcomes();
             self.start_over(pass);
         }
         if pass.explains {
@@ -190,7 +190,7 @@ impl EasyBackfill {
         }
         match self.way_past(job, pass) {
             Ok(placement) => {
-                self.tell_gates(job, &placement, pass);
+                self.update_constraints(job, &placement, pass);
                 pass.start(job, placement, passes);
             }
             Err(PassOutcome::NoRoom) if !passes => {
@@ -216,7 +216,7 @@ impl EasyBackfill {
         }
     }
 
-    /// Where a job may start now without delaying a head.
+    /// Where a job can start now without delaying a reservation.
     fn way_past(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let end = pass.now + job.spec.limit;
         // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
@@ -264,7 +264,7 @@ impl EasyBackfill {
         self.heads.iter().filter_map(|head| Some((head.waiter.key.job, head.constraint.as_ref()?)))
     }
 
-    fn tell_gates(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
+    fn update_constraints(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
         let end = pass.now + job.spec.limit;
         let constraints = self.heads.iter_mut().filter_map(|head| head.constraint.as_mut());
         constraints

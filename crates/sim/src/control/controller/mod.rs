@@ -108,7 +108,7 @@ pub struct LeaderController {
     planned_at: SimTime,
     /// Nothing has happened since the last pass.
     plan_is_current: bool,
-    /// The last pass freed nodes at once. As in a replay, the next one comes before jobs without a runtime end.
+    /// The last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,
@@ -272,7 +272,7 @@ impl LeaderController {
             context.send(self.endpoint(), Endpoint::Node(node), Wire::Greeting { term: self.term });
         }
         for index in 0..self.parts.len() {
-            self.lose_parts_of_past_lives(NodeId(index as u32), cluster_state, context);
+            self.lose_parts_before_reboot(NodeId(index as u32), cluster_state, context);
         }
         for (job, _) in cluster_state.jobs().iter().filter(|(_, record)| record.stop.is_some()) {
             self.stop_as_ordered(*job, cluster_state, context);
