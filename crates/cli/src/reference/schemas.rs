@@ -1,4 +1,4 @@
-//! The tables of keys for labs, scenarios and sites, from the descriptions in their JSON schemas.
+//! The tables of keys for labs, scenarios, sites and some JSON output, from the descriptions in their JSON schemas.
 //!
 //! A description is Markdown, and its links are relative to `docs/`, where the schemas are.
 
@@ -55,6 +55,7 @@ fn scenario_keys() {
         ("class", "/definitions/node_class"),
         ("reliability", "/definitions/reliability"),
         ("queues", "/definitions/queues"),
+        ("expected", "/definitions/expected/anyOf/1"),
         ("timing", "/definitions/timing"),
     ];
     assert_tables("reference/scenario.md", "scenario.schema.json", &tables);
@@ -68,4 +69,23 @@ fn site_keys() {
         ("limits", "/definitions/limits"),
     ];
     assert_tables("reference/sites.md", "scenario.schema.json", &tables);
+}
+
+#[test]
+fn output_keys() {
+    let tables = [
+        ("now", "/definitions/now"),
+        ("now_job", "/definitions/now_job"),
+        ("recorded", "/definitions/recorded"),
+        ("what_if", "/definitions/what_if"),
+        ("bar", "/definitions/bar"),
+        ("backtest", "/definitions/backtest"),
+        ("score", "/definitions/score"),
+        ("inspect", "/definitions/inspect"),
+        ("profile", "/definitions/profile"),
+        ("dump", "/definitions/dump"),
+    ];
+    assert_tables("reference/metrics.md", "output.schema.json", &tables);
+    assert_tables("reference/scenario.md", "output.schema.json", &[("baseline", "/definitions/baseline")]);
+    assert_tables("models/kubernetes.md", "output.schema.json", &[("team", "/definitions/team")]);
 }
