@@ -128,7 +128,7 @@ fn invariants_and_rules() {
         ("invariants", table(["invariant", "statement"], invariants)),
         ("rules", table(["rule", "statement"], rules)),
     ];
-    assert_current("models/control-plane.md", &parts);
+    assert_current("models/overview.md", &parts);
 }
 
 #[test]
