@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Scores `switchyard now` on the recorded snapshots of a real Slurm, and prints the table of docs/evidence/predictions.md.
+"""Scores `switchyard now` on the recorded snapshots of a real Slurm, and prints the table of tests/data/README.md.
 
 usage: recorded-forecasts.py [SWITCHYARD]
 """
