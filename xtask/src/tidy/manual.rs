@@ -5,14 +5,14 @@ use super::files::File;
 
 /// The most handwritten words that the Markdown files under each path may have together.
 const BUDGETS: [(&str, usize); 8] = [
-    ("ARCHITECTURE.md", 2_550),
-    ("docs/open/", 4_650),
+    ("ARCHITECTURE.md", 1_900),
+    ("docs/open/", 3_575),
     ("docs/teach/", 9_150),
-    ("docs/embed/", 9_050),
-    ("docs/cluster/", 9_068),
-    ("docs/models/", 6_995),
-    ("docs/reference/", 8_750),
-    ("docs/evidence/", 7_073),
+    ("docs/embed/", 8_350),
+    ("docs/cluster/", 8_000),
+    ("docs/models/", 6_375),
+    ("docs/reference/", 7_925),
+    ("docs/evidence/", 5_850),
 ];
 
 /// How the first and last lines of examples and generated tables begin.
