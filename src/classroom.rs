@@ -1,17 +1,19 @@
 //! Connects the app to the teacher's and the student's dialogs, which are HTML: see `web/shell/classroom/`.
 
 use bevy::prelude::*;
+use switchyard_actions::intent::TeachIntent;
 use switchyard_lessons::lab::{Move, Session, Task};
 use switchyard_link::write_moves;
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::driver::Simulation;
+use crate::intents::Routed;
 use crate::labs::Labs;
 use crate::modes::Lesson;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_systems(Update, tell_shell.in_set(AppSystems::Publish));
+    app.add_systems(Update, (open_dialogs, tell_shell).in_set(AppSystems::Publish));
     app.add_systems(OnExit(Lesson::Lab), |browser: Res<Browser>| browser.run(Command::LeftLab));
 }
 
@@ -24,6 +26,18 @@ pub(crate) fn task(session: &Session, browser: &Browser) -> Option<Task> {
         task.script = script.into();
     }
     Some(task)
+}
+
+fn open_dialogs(mut requests: MessageReader<Routed<TeachIntent>>, labs: Res<Labs>, browser: Res<Browser>) {
+    for Routed(request) in requests.read() {
+        browser.run(match request {
+            TeachIntent::Assign => Command::OpenAssignDialog,
+            TeachIntent::Record => Command::OpenRecorder,
+            TeachIntent::Edit => Command::OpenLabEditor(None),
+            TeachIntent::CopyLab => Command::OpenLabEditor(labs.last().map(|(_, lab)| &*lab.text)),
+            TeachIntent::HandOut => Command::OpenHandOutDialog,
+        });
+    }
 }
 
 fn tell_shell(

@@ -1,7 +1,5 @@
 //! Present: pauses after an action and moves the run from slide to slide, with buttons or a clicker's keys.
 
-mod resume;
-
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
@@ -15,6 +13,7 @@ use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slide
 
 use crate::access::Announce;
 use crate::app::{AppSystems, BeforeSimulate, InputSource};
+use crate::browser::{Browser, Command};
 use crate::driver::{Notice, Simulation};
 use crate::gui::EguiContext;
 use crate::intents::{IntentMessage, Routed};
@@ -32,6 +31,8 @@ pub(crate) struct Presenter {
     talk: Option<Talk>,
     /// Where a link or the browser's history has asked to go.
     requested: Option<Presentation>,
+    /// The index of the slide that a link or a click on a phase has asked for.
+    wanted_slide: Option<usize>,
     /// The demonstration that Next starts.
     next: usize,
     /// The number of interventions before this frame's intents were carried out.
@@ -50,8 +51,8 @@ struct Talk {
     /// A demonstration's actions are undone at its end, so that the next one starts with a healthy cluster.
     undoes: bool,
     demonstration: Option<usize>,
-    /// The index of the current slide.
-    slide: usize,
+    /// The index of the slide that the address leads to.
+    linked_slide: usize,
 }
 
 impl Presenter {
@@ -63,8 +64,8 @@ impl Presenter {
         self.talk.as_ref().map_or(PresentView::Choice { next: self.next }, |talk| talk.slides.view())
     }
 
-    pub(crate) const fn request(&mut self, presentation: Presentation) {
-        self.requested = Some(presentation);
+    pub(crate) const fn request(&mut self, presentation: Presentation, slide: Option<usize>) {
+        (self.requested, self.wanted_slide) = (Some(presentation), slide);
     }
 
     pub(crate) const fn has_request(&self) -> bool {
@@ -90,7 +91,7 @@ impl Presenter {
             speed: simulation.playback.speed,
             undoes,
             demonstration: self.starting,
-            slide: 0,
+            linked_slide: 0,
         });
     }
 
@@ -119,7 +120,7 @@ impl Presenter {
             self.finish(simulation);
             return Ok(());
         }
-        talk.slide = talk.slide.saturating_add_signed(by);
+
         if let Some(command) = &talk.slides.current().command {
             simulation.apply_once(talk.slides.current().at, command)?;
         }
@@ -141,12 +142,15 @@ pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Presenter>();
     app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
     app.add_systems(PreUpdate, update_mode);
-    app.add_systems(Update, resume::keep_slide.in_set(AppSystems::Direct).before(steer));
+
     app.add_systems(OnEnter(Presenting::On), close_details);
     app.add_systems(OnExit(Presenting::On), end_talk);
     app.add_systems(
         Update,
-        (steer.in_set(AppSystems::Direct), follow.in_set(BeforeSimulate::FollowSlides))
+        (
+            (approach_slide, steer).chain().in_set(AppSystems::Direct),
+            follow.in_set(BeforeSimulate::FollowSlides),
+        )
             .run_if(in_state(Presenting::On)),
     );
 }
@@ -207,6 +211,25 @@ fn next_in_lab(lab: &LabView) -> Option<Intent> {
     Some(lab.buttons.iter().find(|button| button.is_main).or_else(skip)?.intent.clone())
 }
 
+/// Turns one slide at a time toward the wanted one, because a slide on the way may act on the run.
+fn approach_slide(
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    browser: Res<Browser>,
+) {
+    if presenter.has_request() || simulation.playback.goal.is_some() {
+        return;
+    }
+    let wanted = presenter.wanted_slide.take();
+    let Some(talk) = &mut presenter.talk else { return };
+    let index = talk.slides.index();
+    if let Some(by) = wanted.and_then(|wanted| talk.slides.step_toward(wanted)) {
+        presenter.wanted_slide = presenter.turn(by, &mut simulation).ok().and(wanted);
+    } else if std::mem::replace(&mut talk.linked_slide, index) != index && talk.demonstration.is_some() {
+        browser.run(Command::SetSlide(index));
+    }
+}
+
 fn steer(
     mut requests: MessageReader<Routed<PresentIntent>>,
     mut presenter: ResMut<Presenter>,
@@ -227,6 +250,11 @@ fn steer(
     for intent in linked.iter().chain(requests.read().map(|Routed(intent)| intent)) {
         let index = match intent {
             PresentIntent::Start(index) => *index,
+            PresentIntent::Phase(phase) => {
+                presenter.wanted_slide =
+                    presenter.talk.as_ref().map(|talk| talk.slides.first_of_phase(*phase));
+                continue;
+            }
             PresentIntent::Next if presenter.talk.is_none() => presenter.next,
             direction => {
                 let by = if *direction == PresentIntent::Next { 1 } else { -1 };

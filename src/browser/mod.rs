@@ -44,7 +44,6 @@ impl From<String> for LoadError {
 pub(crate) enum Saved {
     Lab,
     Incident,
-    Demonstration,
 }
 
 /// What the app needs from a browser. Everything that returns no result is a [`Command`].
@@ -167,6 +166,8 @@ pub(crate) enum Command<'a> {
     SetRun(u64),
     /// An empty title stands for the page's own.
     SetTitle(&'a str),
+    /// Puts the index of a demonstration's slide in the address.
+    SetSlide(usize),
     HideOpening,
     /// Says why a link failed. An empty string removes the message.
     ShowLinkError(&'a str),
@@ -193,6 +194,9 @@ pub(crate) enum Command<'a> {
     ResetProgress,
     OpenAssignDialog,
     OpenRecorder,
+    /// Opens the lab editor, with a copy of this lab file if there is one.
+    OpenLabEditor(Option<&'a str>),
+    OpenHandOutDialog,
     /// Stores the moves that a student has made in the lab with this file.
     RecordMoves {
         lab_file: &'a str,

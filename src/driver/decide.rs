@@ -73,7 +73,7 @@ pub(super) fn decide(
             continue;
         }
         if simulation.is_for_table(intent) {
-            notices.write_batch(simulation.edit_table(intent, &browser, &mut selected));
+            notices.write_batch(simulation.edit_table(intent, &mut selected));
             continue;
         }
         match intent {

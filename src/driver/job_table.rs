@@ -9,7 +9,7 @@ use switchyard_actions::words::{counted, listed};
 use switchyard_model::SimTime;
 
 use super::{Notice, Simulation, new_run};
-use crate::browser::Browser;
+
 use crate::scene::Selected;
 
 const CANNOT_RUN: &str = "these jobs can't be run";
@@ -43,17 +43,11 @@ impl Simulation {
     }
 
     /// Returns what to tell the visitor.
-    pub(super) fn edit_table(
-        &mut self,
-        intent: &Intent,
-        browser: &Browser,
-        selected: &mut Selected,
-    ) -> Option<Notice> {
+    pub(super) fn edit_table(&mut self, intent: &Intent, selected: &mut Selected) -> Option<Notice> {
         let table = JobTable::of(&self.source)?;
         let mut edits = std::mem::take(&mut self.table_edits);
         let now = self.playback.goal.unwrap_or(self.world().now());
-        let result =
-            Editor { simulation: self, selected, edits: &mut edits, table, now }.apply(intent, browser);
+        let result = Editor { simulation: self, selected, edits: &mut edits, table, now }.apply(intent);
         self.table_edits = edits;
         result.unwrap_or_else(Some).map(|clause| Notice(format!("{}.", capitalised(&clause))))
     }
@@ -77,7 +71,7 @@ struct Editor<'a> {
 
 impl Editor<'_> {
     /// Both a remark and an error are clauses.
-    fn apply(&mut self, intent: &Intent, browser: &Browser) -> Result<Option<String>, String> {
+    fn apply(&mut self, intent: &Intent) -> Result<Option<String>, String> {
         if let Intent::JobTable(TableIntent::Type(field, text)) = intent {
             return self.type_in(field, text).map(|()| None);
         }
@@ -127,7 +121,7 @@ impl Editor<'_> {
                 self.simulation.playback.playing = false;
                 self.simulation.go_to(at.ok_or("every job has ended")?);
             }
-            Intent::JobTable(TableIntent::HandOut) => crate::link::share_table(browser, &table)?,
+
             _ => {}
         }
         Ok(remark)

@@ -11,12 +11,13 @@ use switchyard_actions::intent::{
     ScriptIntent, Tab, TeachIntent,
 };
 use switchyard_actions::thing::Thing;
+use switchyard_lessons::lab::LabView;
 
 use crate::app::AppSystems;
 use crate::baseline::BaselineMessage;
 use crate::captions::TourMessage;
 use crate::driver::{DriverMessage, Simulation};
-use crate::labs::LabMessage;
+use crate::labs::{LabMessage, Labs};
 use crate::link::Share;
 use crate::modes::{Lesson, Presenting};
 use crate::now::ForecastFile;
@@ -39,6 +40,7 @@ pub(crate) fn plugin(app: &mut App) {
         .add_message::<Routed<NowIntent>>()
         .add_message::<Routed<PlannerIntent>>()
         .add_message::<Routed<PresentIntent>>()
+        .add_message::<Routed<TeachIntent>>()
         .add_message::<Routed<ScriptIntent>>();
     app.add_plugins(reactions::plugin);
     // After every set that sends intents, so that a handler later in the frame gets them in the same frame.
@@ -85,6 +87,9 @@ fn send(world: &mut World, message: impl Message) {
 fn route(world: &mut World, intent: Intent) {
     match intent {
         Intent::Lab(intent) => send(world, LabMessage::Intent(intent)),
+        Intent::Raft(intent) if world.resource::<Labs>().view().is_some_and(LabView::has_open_board) => {
+            send(world, LabMessage::Intent(LabIntent::Raft(intent)));
+        }
         Intent::SameStartAgain if world.resource::<State<Lesson>>().is_active() => {
             send(world, LabMessage::Restart);
         }
@@ -110,8 +115,7 @@ fn route(world: &mut World, intent: Intent) {
         Intent::OpenFilePicker => send(world, OpenDialog::FilePicker),
         Intent::OpenEssay => send(world, OpenDialog::Essay),
         Intent::OpenManual => send(world, OpenDialog::Manual),
-        Intent::Teach(TeachIntent::Assign) => send(world, OpenDialog::Assign),
-        Intent::Teach(TeachIntent::Record) => send(world, OpenDialog::Recorder),
+        Intent::Teach(intent) => send(world, Routed(intent)),
 
         Intent::ToggleTheme => send(world, PageMessage::ToggleTheme),
         Intent::Enter(line) => send(world, PageMessage::Enter(line)),

@@ -1,7 +1,7 @@
 //! Saves the visitor's place in a lab or an incident, and asks before a restart would lose it.
 
 use bevy::prelude::*;
-use switchyard_lessons::incident::Notebook;
+use switchyard_lessons::incident::Progress;
 use switchyard_lessons::lab::Move;
 use switchyard_link::{Base, Link, Origin, Writer};
 
@@ -41,22 +41,21 @@ pub(super) fn save_lab(
     browser.run(Command::SavePlace { kind: Saved::Lab, name, text: &text });
 }
 
-pub(super) fn save_incident(labs: Res<Labs>, browser: Res<Browser>, mut seen: Local<Notebook>) {
+pub(super) fn save_incident(labs: Res<Labs>, browser: Res<Browser>, mut seen: Local<Option<Progress>>) {
     let Some((investigation, _)) = &labs.investigation else { return };
-    let empty = Notebook::default();
-    let notes = if investigation.is_finished() { Some(&empty) } else { investigation.notes() };
-    if let Some(notes) = notes.filter(|notes| **notes != *seen) {
-        seen.clone_from(notes);
+    let progress = investigation.progress();
+    if progress != *seen {
+        let text = &progress.as_ref().map(Progress::to_json).unwrap_or_default();
+        *seen = progress;
         let name = &investigation.case.ticket.to_string();
-        browser.run(Command::SavePlace { kind: Saved::Incident, name, text: &notes.to_json() });
+        browser.run(Command::SavePlace { kind: Saved::Incident, name, text });
     }
 }
 
 impl Labs {
     /// A frame never asks, because its host may be the one that restarts it.
     pub(super) fn must_confirm_restart(&self) -> bool {
-        let has_notes =
-            self.investigation.iter().filter_map(|(own, _)| own.notes()).any(|notes| !notes.cards.is_empty());
+        let has_notes = self.investigation.as_ref().is_some_and(|(own, _)| own.progress().is_some());
         let has_work = has_notes || self.current.as_ref().is_some_and(|current| current.session.has_work());
         has_work && !self.browser.surroundings().framed
     }

@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
-use switchyard_actions::job_table::JobTable;
+
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
-use switchyard_lessons::lab::{Lab, Session};
+use switchyard_lessons::lab::Session;
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_model::Price;
 
@@ -85,16 +85,6 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
         "The link opens this round with the same jobs, but without your schedule.",
         &report,
     );
-}
-
-/// Opens the Share dialog with a link to a board that has the table's jobs.
-pub(crate) fn share_table(browser: &Browser, table: &JobTable) -> Result<(), String> {
-    let origin = Origin { base: Base::LabFile(Arc::new(Lab::of_table(table)?)), ..default() };
-    let about = "The link asks students to schedule these jobs themselves, on the board of the Backfill lab. It numbers the jobs \
-        in order of arrival, uses exact time limits, and has no preemption. To set an exercise on another policy, such as round robin, \
-        turn on Hide answers and choose Share instead.";
-    share(browser, &Link { origin, questions: true, ..default() }, about, "");
-    Ok(())
 }
 
 fn share(browser: &Browser, link: &Link, about: &str, report: &str) {

@@ -10,7 +10,7 @@ mod pending;
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-pub(crate) use current::{fragment, is_private, share_plan, share_round, share_table};
+pub(crate) use current::{fragment, is_private, share_plan, share_round};
 pub(crate) use open::Opener;
 
 use crate::app::{AppSystems, BeforeSimulate};

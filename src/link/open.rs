@@ -210,7 +210,7 @@ impl Shown<'_> {
         let is_lesson = link.questions || matches!(link.origin.base, Base::Incident(_));
         if let Some(presentation) = link.present {
             self.page.0.projector = true;
-            self.presenter.request(if is_lesson { Presentation::Menu } else { presentation });
+            self.presenter.request(if is_lesson { Presentation::Menu } else { presentation }, link.slide);
         } else if is_from_history && !is_lesson && link.page.is_none() {
             self.page.0.projector = false;
         }

@@ -20,8 +20,6 @@ pub(crate) enum OpenDialog {
     FilePicker,
     Manual,
     Essay,
-    Assign,
-    Recorder,
 }
 
 pub(crate) fn plugin(app: &mut App) {
@@ -42,8 +40,6 @@ fn open_dialogs(mut dialogs: MessageReader<OpenDialog>, browser: Res<Browser>) {
             OpenDialog::FilePicker => Command::PickFile,
             OpenDialog::Essay => Command::OpenEssay,
             OpenDialog::Manual => Command::OpenManual,
-            OpenDialog::Assign => Command::OpenAssignDialog,
-            OpenDialog::Recorder => Command::OpenRecorder,
         });
     }
 }

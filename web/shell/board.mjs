@@ -87,6 +87,7 @@ function onPointerDown(down) {
   if (!down.isPrimary || down.button !== 0) return;
   dragging?.abort();
   hasDragged = false;
+  if (down.target instanceof HTMLInputElement && down.target.dataset.handle) send({ pick: Number(down.target.dataset.handle) });
   const element = down.target instanceof Element && down.target.closest('[data-piece]');
   if (!(element instanceof HTMLElement)) return;
   const piece = Number(element.dataset.piece);

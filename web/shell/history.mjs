@@ -26,6 +26,11 @@ export function setAddress(fragment) {
   write('replaceState', fragment);
 }
 
+/** A demonstration's address stays at the moment before it, so only its slide changes. @param {number} index */
+export function setSlide(index) {
+  setAddress(location.hash.slice(1).replace(/&slide=[^&]*/, '') + (index > 0 ? `&slide=${index + 1}` : ''));
+}
+
 /** @param {string} fragment */
 export function pushAddress(fragment) {
   write('pushState', fragment);

@@ -2,6 +2,7 @@
 // the loader and the tests one object, `window.switchyardShell`.
 
 import { watchBoard } from './board.mjs';
+import { resumeEditing } from './classroom/editor/main.mjs';
 import * as classroom from './classroom/main.mjs';
 import { resumeRecording } from './classroom/recorder.mjs';
 import { watchAssignments } from './classroom/student.mjs';
@@ -68,5 +69,6 @@ watchHero();
 history.watchHistory();
 watchAssignments();
 resumeRecording();
+resumeEditing();
 messages.watchMessages();
 loading.whenReady.then(takeKeys).then(takeUpRun);

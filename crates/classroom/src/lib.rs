@@ -32,6 +32,7 @@ mod class;
 mod export;
 mod gradebook;
 mod hand_in;
+mod handout;
 mod pasted;
 mod recording;
 mod replays;
@@ -47,6 +48,7 @@ pub use gradebook::{COLUMNS, Gradebook, Row, Status};
 pub use hand_in::{
     Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
 };
+pub use handout::Handout;
 pub use recording::{Listed, Recorded, Recording, Stop, check_start};
 pub use replays::Replays;
 pub use roster::Column;

@@ -1,17 +1,16 @@
 //! Turns the stops of a recording into a lab file. Each stop is a link to what the page showed, with the teacher's words.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_actions::events::sentence;
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_id, thing_name};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_lessons::lab::{Lab, Player, StepError, Text};
+use switchyard_lessons::lab::{Lab, Phrase, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Event, Intervention, World};
@@ -38,6 +37,9 @@ pub struct Stop {
     /// Shown while students watch the run reach this stop. If it is empty, the previous stop's text stays.
     #[serde(default)]
     pub watching: String,
+    /// The label of a button with which students take the first action on the way here. If it is empty, they only watch.
+    #[serde(default)]
+    pub task: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -63,11 +65,16 @@ pub struct Recorded {
 pub struct Listed {
     /// The index of the stop that it comes from.
     pub stop: usize,
-    /// `stop`, `watch` on the way to it, or `reply` to its question.
+    /// `stop`, `task` or `watch` on the way to it, or `reply` to its question.
     pub kind: &'static str,
     pub text: String,
     /// A description of the recording.
     pub about: String,
+    /// Whether it begins with the first action since the previous stop, which students could take themselves.
+    pub has_action: bool,
+    /// Whether its text is that of the last stop before it.
+    #[serde(skip)]
+    repeats: bool,
 }
 
 impl Recording {
@@ -85,28 +92,42 @@ impl Recording {
         let world = source.world().map_err(|error| error.to_string())?;
         // The scenario plans what happened before the first stop.
         source.scenario.interventions.extend(actions(first));
-        let (mut lines, mut steps) = (Vec::new(), Vec::new());
-        for (listed, mut step) in self.steps(&links, &world)? {
-            step["text"] = escaped(&listed.text).into();
-            lines.push(step.to_string());
-            steps.push(listed);
-        }
+        let (steps, mut keys): (Vec<_>, Vec<_>) = self.steps(&links, &world)?.into_iter().unzip();
         let mut optional = String::new();
         if let Some(question) = &self.question {
-            let question = json!({ "text": escaped(&question.text), "answers": answers(question)? });
+            let label = self
+                .phrases
+                .get(Phrase::CorrectAnswer.key())
+                .map_or(Phrase::CorrectAnswer.english(), String::as_str);
+            let question =
+                json!({ "text": escaped(&question.text), "answers": answers(question, Some(label))? });
             optional += &format!("\"question\": {question},\n");
         }
         if !self.phrases.is_empty() {
             optional += &format!("\"phrases\": {},\n", json!(self.phrases));
         }
-        let file = format!(
-            "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n{optional}\"scenario\": {},\n\"jobs\": {}}}\n",
-            Value::from(self.title.trim()),
-            lines.join(",\n"),
-            source.scenario.to_json().trim_end(),
-            Value::from(job_lines(&source, &world, moment(last))?),
-        );
-        check(&file).map(|()| Recorded { file, steps })
+        let jobs = Value::from(job_lines(&source, &world, moment(last))?);
+        let file = |keys: &[Value]| {
+            format!(
+                "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n{optional}\"scenario\": {},\n\"jobs\": {jobs}}}\n",
+                Value::from(self.title.trim()),
+                keys.iter().map(Value::to_string).collect::<Vec<_>>().join(",\n"),
+                source.scenario.to_json().trim_end(),
+            )
+        };
+        for (listed, step) in steps.iter().zip(&mut keys) {
+            step["text"] = escaped(&listed.text).into();
+        }
+        // Repeated text keeps the values that its metrics had, because the teacher wrote it about that moment.
+        let (texts, mut frozen) = (rehearse(&file(&keys))?, String::new());
+        for ((listed, step), text) in steps.iter().zip(&mut keys).zip(texts) {
+            if listed.kind == "stop" {
+                frozen = text.replace('{', "{{");
+            } else if listed.repeats {
+                step["text"] = frozen.as_str().into();
+            }
+        }
+        Ok(Recorded { file: file(&keys), steps })
     }
 
     /// Each step's JSON, without its text.
@@ -117,6 +138,8 @@ impl Recording {
             kind,
             text: text.to_owned(),
             about: about.to_owned(),
+            has_action: false,
+            repeats: kind == "reply",
         };
         let reply = |stop: usize| {
             listed(
@@ -136,17 +159,33 @@ impl Recording {
             let mut new = new.ok_or(
                 "This step doesn't follow from the previous one, because the run was rewound or replaced. Return to the previous step, or delete it.",
             )?;
-            while now < at {
+            let action_count = new.len();
+            let has_task = !stop.task.trim().is_empty();
+            loop {
                 let (due, later) = new.split_at(new.partition_point(|act| act.at <= now));
-                let until = later.first().map_or(at, |act| act.at);
-                let text = if stop.watching.trim().is_empty() { &previous.text } else { &stop.watching };
-                let about =
-                    format!("{}Students watch {} pass.", described(world, due), span(until.since(now)));
-                steps.push((
-                    listed(index, "watch", text, &about),
-                    watching_step(steps.len(), due, until.since(now)),
-                ));
-                (new, now) = (later, until);
+                let has_action = !due.is_empty() && new.len() == action_count;
+                if has_action && has_task {
+                    let about = format!("Students do this: {}", described(world, due));
+                    let button = json!({ "text": escaped(&stop.task), "do": intents(due) });
+                    steps.push((
+                        Listed { has_action, ..listed(index, "task", &stop.task, about.trim_end()) },
+                        json!({ "id": format!("task-{index}"), "buttons": [button] }),
+                    ));
+                } else if now < at {
+                    let (until, repeats) =
+                        (later.first().map_or(at, |act| act.at), stop.watching.trim().is_empty());
+                    let text = if repeats { &previous.text } else { &stop.watching };
+                    let about =
+                        format!("{}Students watch {} pass.", described(world, due), span(until.since(now)));
+                    steps.push((
+                        Listed { has_action, repeats, ..listed(index, "watch", text, &about) },
+                        watching_step(steps.len(), due, until.since(now)),
+                    ));
+                    now = until;
+                } else {
+                    break;
+                }
+                new = later;
             }
             let mut step = stop_step(link, new, world, is_english);
             let mut about = described(world, new);
@@ -156,7 +195,7 @@ impl Recording {
                 _ => step["reply"] = (!previous.answers.is_empty()).into(),
             }
             if !stop.answers.is_empty() {
-                step["answers"] = answers(stop)?;
+                step["answers"] = answers(stop, None)?;
                 about += "This prediction isn't graded.";
                 // A step with answers forgets the last reply, so that needs a step of its own.
                 if step["reply"] == true {
@@ -166,7 +205,8 @@ impl Recording {
                     (step["do"], step["reply"]) = (json!([]), false.into());
                 }
             }
-            steps.push((listed(index, "stop", &stop.text, about.trim_end()), step));
+            let has_action = action_count > 0 && new.len() == action_count;
+            steps.push((Listed { has_action, ..listed(index, "stop", &stop.text, about.trim_end()) }, step));
             done = all;
         }
         if self.stops.last().is_some_and(|stop| !stop.answers.is_empty()) {
@@ -208,12 +248,14 @@ fn escaped(text: &str) -> String {
     })
 }
 
-fn answers(stop: &Stop) -> Result<Value, String> {
+/// A closing question's reply is a headline above cards that mark the correct answer, so it has a `label` instead of an arrow.
+fn answers(stop: &Stop, label: Option<&str>) -> Result<Value, String> {
     let correct = stop.answers.get(stop.correct).filter(|_| stop.answers.len() > 1);
     let correct = correct.ok_or("A question needs at least two answers, with one marked as correct.")?;
     let answers = stop.answers.iter().enumerate().map(|(index, text)| {
         // The arrow points to the correct answer in any language.
-        let reply = match (stop.explanation.trim(), index == stop.correct) {
+        let reply = match (stop.explanation.trim(), index == stop.correct || label.is_some()) {
+            ("", _) if let Some(label) = label => format!("{label}: {correct}"),
             ("", _) => format!("→ {correct}"),
             (explanation, true) => explanation.to_owned(),
             (explanation, false) => format!("{explanation} → {correct}"),
@@ -298,18 +340,12 @@ fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<Stri
     Ok(text.lines().map(str::to_owned).collect())
 }
 
-/// Plays the lab to its end.
-fn check(file: &str) -> Result<(), String> {
+/// Plays the lab to its end, and returns the text of each step.
+fn rehearse(file: &str) -> Result<Vec<String>, String> {
     let invalid = |problem| format!("This can't be recorded: {problem}.");
     let lab = Lab::read_generated(file.as_bytes()).map_err(invalid)?;
-    let mut player = Player::new(Arc::new(lab), None).map_err(invalid)?;
-    loop {
-        match player.prepare() {
-            Ok(false) => {}
-            Ok(true) if player.view().is_last => return Ok(()),
-            Ok(true) => player.press(&LabIntent::Next).map_err(invalid)?,
-            Err(StepError::Invalid(problem)) => return Err(invalid(problem)),
-            Err(StepError::TooLong(_)) => return Err(TOO_LATE.to_owned()),
-        }
-    }
+    lab.rehearse().map_err(|error| match error {
+        StepError::Invalid(problem) => invalid(problem),
+        StepError::TooLong(_) => TOO_LATE.to_owned(),
+    })
 }

@@ -5,7 +5,7 @@
 //! Version 1 also grades predictions, and scores the latest script on hidden seeds.
 
 use serde::{Deserialize, Serialize};
-use switchyard_lessons::lab::{GoalResult, Question};
+use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question};
 
 use crate::hand_in::{Solution, Work};
 use crate::replays::{Grades, Replayed, Replays};
@@ -17,7 +17,7 @@ pub enum Kind {
     Prediction,
     /// The first answer counts.
     Question,
-    /// A challenge, a board, a set of rounds, or finishing the lab. The best try counts.
+    /// A challenge, a board, a set of rounds, or finishing the lab. The best try counts, except in rounds.
     Goal,
 }
 
@@ -33,6 +33,8 @@ pub(crate) struct Response {
     pub chosen: Option<usize>,
     /// The student's first wrong board.
     pub mistake: Option<String>,
+    /// Whether the student has used up their tries at this goal without meeting it.
+    pub is_lost: bool,
 }
 
 impl Response {
@@ -47,6 +49,7 @@ impl Response {
                 .map(|answer| (answer.text.clone(), answer.is_correct()))
                 .collect(),
             chosen: question.chosen,
+            is_lost: false,
             mistake: None,
         }
     }
@@ -59,6 +62,7 @@ impl Response {
             text,
             options,
             chosen: is_met.map(|met| usize::from(!met)),
+            is_lost: false,
             mistake: None,
         }
     }
@@ -101,11 +105,12 @@ impl LabScore {
             ));
             responses.push(Response {
                 mistake: goal.mistake.map(str::to_owned),
+                is_lost: goal.is_lost,
                 ..Response::for_goal(goal.step, text, is_met)
             });
         }
         let possible = responses.len() + usize::from(lab.lab.has_closing_question());
-        let is_finished = responses.iter().all(Response::earns_point)
+        let is_finished = responses.iter().all(|goal| goal.earns_point() || goal.is_lost)
             && lab.attempts.iter().any(|attempt| {
                 // Where finishing earns the point, it takes an answer to every question.
                 let mut required =
@@ -151,7 +156,8 @@ impl LabScore {
         for response in &later.responses {
             match self.responses.iter_mut().find(|own| own.is_to_same(response)) {
                 None => self.responses.push(response.clone()),
-                Some(own) if own.kind == Kind::Goal && !own.earns_point() => {
+                Some(own) if own.kind == Kind::Goal && !own.earns_point() && !own.is_lost => {
+                    own.is_lost = response.is_lost;
                     own.chosen = response.chosen.or(own.chosen);
                     own.mistake = own.mistake.take().or_else(|| response.mistake.clone());
                 }
@@ -170,15 +176,18 @@ impl LabScore {
     }
 
     /// Tells the student where points were lost.
-    fn remark(&self) -> String {
-        let missed = self.responses.iter().filter(|response| !response.earns_point());
-        let remarks = missed.filter_map(|response| match (response.kind, response.chosen) {
-            (Kind::Question, None) => Some("You skipped the closing question the first time.".to_owned()),
-            (Kind::Question, Some(_)) => {
-                Some("Your first answer to the closing question was incorrect.".to_owned())
-            }
-            (Kind::Goal, _) if !response.step.is_empty() => Some(format!("{} isn't met yet.", response.text)),
-            _ => None,
+    fn remark(&self, phrases: &Phrases) -> String {
+        // The goals come first, so a response's position is its goal's number.
+        let missed = self.responses.iter().zip(1..).filter(|(response, _)| !response.earns_point());
+        let remarks = missed.filter_map(|(response, number): (_, u32)| {
+            let phrase = match (response.kind, response.chosen) {
+                (Kind::Question, None) => Phrase::QuestionSkipped,
+                (Kind::Question, Some(_)) => Phrase::QuestionMissed,
+                (Kind::Goal, _) if response.is_lost => Phrase::RoundsMissed,
+                (Kind::Goal, _) if !response.step.is_empty() => Phrase::GoalOpen,
+                _ => return None,
+            };
+            Some(phrases.get(phrase).replace("{number}", &number.to_string()))
         });
         remarks.collect::<Vec<_>>().join(" ")
     }
@@ -208,8 +217,8 @@ pub struct Standing {
     pub valid_moves: Vec<usize>,
     /// The indexes of the attempts that earned a goal's point.
     pub winners: Vec<usize>,
-    /// The steps that are worth a point.
-    pub graded: Vec<(String, Kind)>,
+    /// The steps that are worth a point, each with the key of the phrase that says how it is graded.
+    pub graded: Vec<(String, &'static str)>,
     /// The best script for each challenge.
     pub scripts: Vec<Solution>,
 }
@@ -224,28 +233,38 @@ impl Replays {
         let score = LabScore::of(&lab, version);
         let goals = score.responses.iter().filter(|response| response.kind == Kind::Goal);
         let question = lab.lab.graded_steps().last().filter(|_| lab.lab.has_closing_question());
+        let results = graded_goals(&lab, version);
+        let rule = |goal: &Response| match results
+            .iter()
+            .any(|result| result.step == goal.step && result.has_rounds)
+        {
+            _ if goal.earns_point() => Phrase::PointEarned,
+            true if goal.is_lost => Phrase::RoundsOver,
+            true => Phrase::GradedRounds,
+            false => Phrase::GradedGoal,
+        };
         let graded = goals
-            .map(|goal| (goal.step.clone(), Kind::Goal))
-            .chain(question.map(|step| (step.to_owned(), Kind::Question)))
+            .map(|goal| (goal.step.clone(), rule(goal).key()))
+            .chain(question.map(|step| (step.to_owned(), Phrase::GradedQuestion.key())))
             .collect();
         Ok(Standing {
             points: score.points(),
             possible: score.possible,
             is_finished: score.is_finished,
-            remark: match score.remark() {
+            remark: match score.remark(&lab.lab.phrases) {
                 _ if lab.attempts.is_empty() => String::new(),
                 remark
                     if remark.is_empty()
                         && !score.is_finished
                         && lab.attempts.iter().any(|attempt| attempt.is_finished) =>
                 {
-                    "You skipped a challenge or a question.".to_owned()
+                    lab.lab.phrases.get(Phrase::StepSkipped).to_owned()
                 }
                 remark => remark,
             },
             ended: lab.attempts.iter().map(|attempt| attempt.is_finished).collect(),
             valid_moves: work.attempts.iter().map(Vec::len).collect(),
-            winners: graded_goals(&lab, version).iter().filter_map(|goal| goal.met_in).collect(),
+            winners: results.iter().filter_map(|goal| goal.met_in).collect(),
             graded,
             scripts: lab.best.into_iter().map(|(solution, _)| solution).collect(),
         })

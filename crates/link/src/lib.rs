@@ -78,6 +78,8 @@ pub struct Link {
     /// A link to a page says nothing else, and leaves the run behind the page alone.
     pub page: Option<FullPage>,
     pub present: Option<Presentation>,
+    /// The index of the demonstration's slide.
+    pub slide: Option<usize>,
     /// Raft by hand. The cluster is then only its backdrop, so the link has no keys for that.
     pub raft: Option<Script>,
 }

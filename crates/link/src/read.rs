@@ -315,6 +315,9 @@ impl Link {
             page: None,
             raft: None,
             present,
+            slide: keys.get("slide", "a slide number, starting at 1", |text| {
+                text.parse::<usize>().ok()?.checked_sub(1)
+            })?,
         };
         if !keys.is_known.get() && !keys.pairs.is_empty() {
             return Err(LinkError::NoKeys);

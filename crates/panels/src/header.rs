@@ -2,7 +2,7 @@
 
 use egui::{Context, Rect, Ui, pos2, vec2};
 use switchyard_actions::intent::{
-    CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab,
+    CutDirection, ExportIntent, FullPage, ImportIntent, Intent, LabIntent, Tab, TeachIntent,
 };
 use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
@@ -152,7 +152,18 @@ fn main_items(view: &PageView) -> Vec<Element> {
     ];
     if view.scene.raft.is_some() {
         // There is no node to look into.
-        items.remove(0);
+        items[0] =
+            item("Hand out", &Intent::Teach(TeachIntent::HandOut), "Give students this state, with a goal");
+    }
+    if view.lab.as_ref().is_some_and(|lab| lab.step_number.is_some()) {
+        items.insert(
+            0,
+            item(
+                "Copy and edit this lab",
+                &Intent::Teach(TeachIntent::CopyLab),
+                "Reword it, translate it or add exercises",
+            ),
+        );
     }
     if view.bar.can_check {
         let about = "Compare the replay's waits with those that your trace recorded";

@@ -1,6 +1,8 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use egui::{Align2, Color32, Context, Frame, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2};
+use egui::{
+    Align2, Color32, Context, CursorIcon, Frame, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2,
+};
 use switchyard_actions::intent::{Intent, PresentIntent, RaftIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
@@ -70,7 +72,7 @@ impl PageUi {
                     } else {
                         steps.max.x -= 236.0;
                     }
-                    phases_ui(ui, steps, phases, *current);
+                    phases_ui(ui, steps, phases, *current, out);
                     let next = take_right(&mut buttons, 132.0);
                     let back = take_right(&mut buttons, 96.0).translate(vec2(-8.0, 0.0));
                     Control::new("Back", Look::Quiet).size(19.0).sends(
@@ -158,7 +160,7 @@ fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox
 }
 
 /// Numbered circles with names. Without room for all names, only the current phase has one.
-fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize) {
+fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize, out: &mut Outbox) {
     let (colors, painter) = (UiColours::of(ui), ui.painter());
     let said = ui.interact(row, ui.id().with("phases"), Sense::hover());
     said.reads(|| format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]));
@@ -174,7 +176,8 @@ fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize) {
             let line = take_left(&mut row, gap).shrink2(vec2(gap / 4.0, 0.0));
             painter.hline(line.x_range(), line.center().y, Stroke::new(1.5, colors.line_strong));
         }
-        let center = take_left(&mut row, DISC).center();
+        let disc = take_left(&mut row, DISC);
+        let center = disc.center();
         let (fill, ink) =
             if index == current { (colors.text, colors.panel) } else { (colors.raised, colors.muted) };
         painter.circle_filled(center, DISC / 2.0, fill);
@@ -192,6 +195,13 @@ fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize) {
             };
             let at = take_left(&mut row, width(name)).left_center() + vec2(8.0, 0.0);
             painter.text(at, Align2::LEFT_CENTER, name, font, ink);
+        }
+        let button = ui.interact(disc.with_max_x(row.left()), ui.id().with(("phase", index)), Sense::click());
+        button.widget_info(|| {
+            WidgetInfo::labeled(WidgetType::Button, true, format!("Go to phase {}: {name}", index + 1))
+        });
+        if button.on_hover_cursor(CursorIcon::PointingHand).clicked() {
+            out.push(Intent::Present(PresentIntent::Phase(index)));
         }
     }
 }

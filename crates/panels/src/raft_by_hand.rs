@@ -1,7 +1,7 @@
 //! Raft by hand: the diagram, the selection's card, and the column beside them. `web/raft.css` lays them out.
 
 use egui::{Context, Frame, Rect, Ui, vec2};
-use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::intent::{Intent, RaftIntent, TeachIntent};
 use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::StripChart;
@@ -29,35 +29,46 @@ pub(crate) fn stage_area(
 ) -> Rect {
     let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.95);
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
-        let (is_narrow, is_wide) = (room.width() < NARROW, room.width() >= WIDE && room.height() >= 400.0);
-        let mut parts = vec![html::chart(ctx, "replicas", &|canvas| {
-            diagram(ui, stage, canvas.bounds.into(), is_narrow, is_interactive)
-        })];
-        if is_interactive {
-            parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
-            parts.extend(is_narrow.then(|| {
-                group(
-                    "div.traffic",
-                    (0..stage.group.in_flight.len()).map(|position| message_button(stage, position)),
-                )
-                .with(bulk_buttons(stage))
-            }));
-        }
-        parts.extend(if has_history {
+        let links = [
+            text("button", "Hand out")
+                .sends(&Intent::Teach(TeachIntent::HandOut))
+                .set("title", "Give students this state, with a goal"),
+            crate::metrics::lab_link(RaftStage::LAB),
+        ];
+        let side = if has_history {
             Some(history(stage))
         } else {
-            (is_wide || is_narrow && is_interactive).then(|| column(stage, is_interactive))
-        });
-        let content = group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
-            .set("--replicas", stage.group.members.len())
-            .set("data-focus-group", "raft");
+            column(stage, room, is_interactive)
+                .map(|column| column.with(links.into_iter().filter(|_| is_interactive)))
+        };
         // The timeline reaches into the bottom of the room.
-        html::show(ui, "raft", room.with_max_y(room.bottom() - 9.0), content);
+        html::show(
+            ui,
+            "raft",
+            room.with_max_y(room.bottom() - 9.0),
+            replicas(ui, stage, is_interactive).with(side),
+        );
     });
     if let Some(initial) = &stage.editor {
         editor_ui(ctx, initial);
     }
     room.with_max_x(room.left() + 0.78 * room.width())
+}
+
+/// The diagram, with the controls for what is selected in it.
+pub(crate) fn replicas(ui: &Ui, stage: &RaftStage, is_interactive: bool) -> Element {
+    let is_narrow = ui.max_rect().width() < NARROW;
+    let mut parts = vec![html::chart(ui.ctx(), "replicas", &|canvas| {
+        diagram(ui, stage, canvas.bounds.into(), is_narrow, is_interactive)
+    })];
+    if is_interactive {
+        parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
+        let messages = (0..stage.group.in_flight.len()).map(|position| message_button(stage, position));
+        parts.extend(is_narrow.then(|| group("div.traffic", messages).with(bulk_buttons(stage))));
+    }
+    group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
+        .set("--replicas", stage.group.members.len())
+        .set("data-focus-group", "raft")
 }
 
 fn diagram(ui: &Ui, stage: &RaftStage, room: Rect, is_narrow: bool, is_interactive: bool) -> Vec<Element> {
@@ -156,7 +167,11 @@ fn selection(ui: &Ui, card: Card) -> Element {
     group("div.selection", parts).set("role", "group").set("aria-label", "Selection")
 }
 
-fn column(stage: &RaftStage, has_link: bool) -> Element {
+/// It goes beside the diagram if there is room, and below it on a narrow page that scrolls.
+pub(crate) fn column(stage: &RaftStage, room: Rect, scrolls: bool) -> Option<Element> {
+    if !(room.width() >= WIDE && room.height() >= 400.0 || room.width() < NARROW && scrolls) {
+        return None;
+    }
     let note = match stage.group.worst_violation() {
         Some(violation) => text("p.violation", format!("{}.", violation_title(violation.invariant)))
             .set("title", capitalised(&violation.seen)),
@@ -184,10 +199,7 @@ fn column(stage: &RaftStage, has_link: bool) -> Element {
             text("li.erased", "Will be erased"),
         ],
     );
-    group("div.column", [lead])
-        .with(table)
-        .with([key])
-        .with(has_link.then(|| crate::metrics::lab_link(RaftStage::LAB)))
+    Some(group("div.column", [lead]).with(table).with([key]))
 }
 
 fn history(stage: &RaftStage) -> Element {

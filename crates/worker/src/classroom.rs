@@ -3,10 +3,10 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 use switchyard_classroom::{
-    Assignment, COLUMNS, Checked, Checker, Class, Column, DISCLAIMER, Format, Gradebook, HandIn, Recording,
-    Row, Work, check_start, lab_link, work_in_link, work_link,
+    Assignment, COLUMNS, Checked, Checker, Class, Column, DISCLAIMER, Format, Gradebook, HandIn, Handout,
+    Recording, Row, Work, check_start, lab_link, work_in_link, work_link,
 };
-use switchyard_lessons::lab::{Lab, PHRASES};
+use switchyard_lessons::lab::{Lab, PHRASES, TableSpec};
 
 pub(crate) const NAME: &str = "classroom";
 
@@ -18,6 +18,11 @@ enum Request {
     Open(String),
     /// Reads the lab file that is attached.
     ReadLab,
+    /// Reads the lab file that is attached, for the editor. The flag says whether to click through it too.
+    CheckLab(bool),
+    /// Makes a board from a link to a scene.
+    Handout(String),
+    MeanWaits(TableSpec),
     /// Checks that a recording can start at this link.
     CheckStart(String),
     Record(Recording),
@@ -67,12 +72,26 @@ fn answer(
         Request::Assign(assignment) => assignment.link()?.into(),
         Request::Open(fragment) => json!(Assignment::of_link(&fragment)?),
         Request::ReadLab => lab(file?)?,
+        Request::CheckLab(rehearses) => {
+            let refusal =
+                |problem: String| format!("This can't be saved: {}.", problem.trim_end_matches('.'));
+            let lab = Lab::read_generated(file?).map_err(refusal)?;
+            if rehearses {
+                lab.rehearse().map_err(|error| refusal(error.into()))?;
+            }
+            Value::Null
+        }
+        Request::Handout(link) => json!(Handout::of_link(&link)?),
+        Request::MeanWaits(table) => json!(table.mean_waits()?),
         Request::CheckStart(link) => check_start(&link)?.into(),
         Request::Record(recording) => {
             let recorded = recording.build()?;
             json!({ "lab": lab(recorded.file.as_bytes())?, "steps": recorded.steps })
         }
-        Request::Phrases => PHRASES.iter().map(|(_, key, english)| json!([key, english])).collect(),
+        Request::Phrases => PHRASES
+            .iter()
+            .map(|(phrase, key, english)| json!([key, english, phrase.is_for_assignments()]))
+            .collect(),
         Request::Score(work, version) => json!(checker.replays.standing(work, version)?),
         Request::PackWork(labs) => work_link(labs)?.into(),
         Request::UnpackWork(link) => json!(work_in_link(&link)?),

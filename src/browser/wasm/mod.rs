@@ -78,7 +78,6 @@ const fn storage_name(kind: Saved) -> &'static str {
     match kind {
         Saved::Lab => "lab",
         Saved::Incident => "incident",
-        Saved::Demonstration => "demonstration",
     }
 }
 
@@ -110,6 +109,7 @@ impl Platform for Shell {
             Command::PushAddress(fragment) => shell::push_address(fragment),
             Command::SetRun(run) => shell::set_run(&run.to_string()),
             Command::SetTitle(title) => shell::set_title(title),
+            Command::SetSlide(index) => shell::set_slide(index),
             Command::HideOpening => shell::hide_opening(),
             Command::ShowLinkError(message) => shell::notify(message),
             Command::Share { fragment, about, report } => shell::share(fragment, about, report),
@@ -121,6 +121,8 @@ impl Platform for Shell {
             Command::ResetProgress => shell::reset_progress(),
             Command::OpenAssignDialog => shell::assign(),
             Command::OpenRecorder => shell::record(),
+            Command::OpenLabEditor(file) => shell::edit_lab(file),
+            Command::OpenHandOutDialog => shell::hand_out(),
             Command::LeftLab => shell::left_lab(),
             Command::RecordMoves { lab_file, moves, step, is_finished } => {
                 shell::played(lab_file, moves, step, is_finished);

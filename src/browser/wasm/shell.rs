@@ -80,6 +80,10 @@ extern "C" {
 extern "C" {
     pub(super) fn assign();
     pub(super) fn record();
+    #[wasm_bindgen(js_name = editLab)]
+    pub(super) fn edit_lab(file: Option<&str>);
+    #[wasm_bindgen(js_name = handOut)]
+    pub(super) fn hand_out();
     #[wasm_bindgen(js_name = isAssigned)]
     pub(super) fn is_assigned(file: &str) -> bool;
     #[wasm_bindgen(js_name = assignedScript)]
@@ -146,6 +150,8 @@ extern "C" {
     pub(super) fn set_run(run: &str);
     #[wasm_bindgen(js_name = setTitle)]
     pub(super) fn set_title(title: &str);
+    #[wasm_bindgen(js_name = setSlide)]
+    pub(super) fn set_slide(index: usize);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "text"])]

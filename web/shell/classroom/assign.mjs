@@ -10,7 +10,9 @@ import { attempt, button, buttons, field, hint, linkField, MAIN, pick, showDialo
 /** @param {Lab} [recorded] starts out checked */
 export function assign(recorded) {
   /** @type {Lab[]} */
-  const own = load('sessionStorage', 'own-labs') ?? [];
+  const earlier = load('sessionStorage', 'own-labs') ?? [];
+  // An edited lab replaces its earlier version, which would look the same in the list.
+  const own = earlier.filter((lab) => lab.title !== recorded?.title);
   /** @type {Map<HTMLInputElement, { name: string } | { file: string }>} */
   const choices = new Map();
   /** @type {Map<string, HTMLElement>} */

@@ -1,6 +1,7 @@
 // Asks who is working: which of this browser's students, and their name, ID and partner.
 
 import { make } from '../make.mjs';
+import { phrase } from './phrases.mjs';
 import { newProfile, storedProfiles } from './profiles.mjs';
 import { button, buttons, field, hint, QUIET, showDialog } from './widgets.mjs';
 
@@ -9,11 +10,11 @@ import { button, buttons, field, hint, QUIET, showDialog } from './widgets.mjs';
 /** @param {string} key of the assignment @param {(profile: string) => unknown} choose */
 export function showStudents(key, choose) {
   const rows = storedProfiles(key).map(({ profile, name, time }) => {
-    const words = make('span', {}, make('bdi', {}, name || 'No name yet'), make('small', {}, time ? `Last worked ${new Date(time).toLocaleString()}` : ''));
-    return make('li', {}, words, button('Continue', () => choose(profile), { ariaLabel: name ? `Continue as ${name}` : 'Continue without a name' }));
+    const words = make('span', {}, make('bdi', {}, name || phrase('no_name')), make('small', {}, time ? phrase('last_worked', { date: new Date(time).toLocaleString() }) : ''));
+    return make('li', {}, words, button(phrase('continue'), () => choose(profile), { ariaLabel: name ? phrase('continue_as', { name }) : 'Continue without a name' }));
   });
-  showDialog('Who is working?', hint('This browser keeps each student’s work separately.'), make('ul', { className: 'rows' }, ...rows),
-    buttons(button('Start as someone else', () => choose(newProfile()))));
+  showDialog(phrase('student_title'), hint(phrase('student_help')), make('ul', { className: 'rows' }, ...rows),
+    buttons(button(phrase('new_student'), () => choose(newProfile()))));
 }
 
 /**
@@ -32,26 +33,26 @@ export function identityFields(work, switchStudent) {
   });
   const [name, id, partnerName, partnerId] = inputs;
   const partner = make('div', { className: 'pair' });
-  const addPartner = button('Add a partner', () => {
+  const addPartner = button(phrase('add_partner'), () => {
     showPartner();
     partnerName.focus();
   }, QUIET);
   function showPartner() {
-    if (!partner.hasChildNodes()) partner.append(field('Partner’s name', partnerName), field('Partner’s ID', partnerId));
+    if (!partner.hasChildNodes()) partner.append(field(phrase('partner_name'), partnerName), field(phrase('partner_id'), partnerId));
     addPartner.remove();
   }
   const isLocked = Boolean(work.student.name && (work.student.id || work.version === 1));
   for (const input of [name, id]) input.readOnly = isLocked;
-  const unlock = button('Fix a typo', () => {
+  const unlock = button(phrase('fix_typo'), () => {
     for (const input of [name, id]) input.readOnly = false;
     name.focus();
     unlock.remove();
   }, QUIET);
   return {
     fields: [
-      make('div', { className: 'pair' }, field('Your name', name), work.version > 1 ? field('Student ID', id) : ''),
+      make('div', { className: 'pair' }, field(phrase('your_name'), name), work.version > 1 ? field(phrase('student_id'), id) : ''),
       partner,
-      buttons(work.isStored ? button('Switch student', switchStudent, QUIET) : '', work.version > 2 ? addPartner : '', isLocked ? unlock : ''),
+      buttons(work.isStored ? button(phrase('switch_student'), switchStudent, QUIET) : '', work.version > 2 ? addPartner : '', isLocked ? unlock : ''),
     ],
     update() {
       for (const [index, key] of keys.entries()) {

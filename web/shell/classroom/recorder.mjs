@@ -3,14 +3,15 @@
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
-import { assign } from './assign.mjs';
+import { editPhrases, showResult, stepRow } from './authoring.mjs';
+import { editLab } from './editor/main.mjs';
 import { ask, keep, load } from './service.mjs';
 import { counted } from './summary.mjs';
-import { button, buttons, closeDialog, confirmDialog, download, field, hint, linkField, MAIN, QUIET, say, showBar, showDialog } from './widgets.mjs';
+import { button, buttons, closeDialog, confirmDialog, field, hint, MAIN, QUIET, say, showBar, showDialog } from './widgets.mjs';
 
 /** @import { Lab } from './service.mjs' */
-/** @typedef {{ link: string, text: string, answers: string[], correct: number, explanation: string, watching?: string }} Stop */
-/** @typedef {{ stop: number, kind: string, text: string, about: string }} Listed */
+/** @typedef {{ link: string, text: string, answers: string[], correct: number, explanation: string, watching?: string, task?: string }} Stop */
+/** @typedef {{ stop: number, kind: string, text: string, about: string, has_action?: boolean }} Listed */
 /**
  * @typedef {object} Recording
  * @property {string} title
@@ -177,21 +178,16 @@ function editWatching(stop, index) {
   showDialog('Edit step', field('Text while students watch', text), hint('If you leave it empty, the text of the previous step stays.'), buttons(button('Save step', save, MAIN)));
 }
 
-async function editPhrases() {
-  /** @type {[string, string][]} */
-  const all = await ask('phrases');
-  const inputs = all.map(([key]) => make('input', { name: key, maxLength: 100, dir: 'auto', value: recording?.phrases?.[key] ?? '' }));
-  const save = () => change({ phrases: Object.fromEntries(inputs.map(({ name, value }) => [name, value.trim()]).filter(([, value]) => value)) });
-  const fields = make('div', { className: 'pair' }, ...all.map(([, english], index) => field(english, inputs[index])));
-  showDialog('Translate buttons', hint('The page adds these phrases to a lab. Any that you leave empty stay in English.'), fields, buttons(button('Save phrases', save, MAIN))).className = 'wide';
+/** @param {Stop} stop that the action leads to @param {number} index */
+function editTask(stop, index) {
+  const text = make('input', { maxLength: 40, dir: 'auto', placeholder: 'Kill the leader', value: stop.task ?? '' });
+  const save = () => change(withStop(index, { ...stop, task: text.value }));
+  const about = hint('The lab waits until students take this action, with a button or in the scene. If you leave it empty, they only watch.');
+  showDialog('The student does this', field('What to do', text), about, buttons(button('Save step', save, MAIN)));
 }
 
 /** Every step that students will see. @param {Recording} own @param {Listed[]} steps */
 function stepList(own, steps) {
-  /** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools */
-  const row = (number, text, about, tools) => make('li', {},
-    make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about)),
-    ...Object.entries(tools).map(([label, action]) => button(label, action, { ...QUIET, ariaLabel: `${label} step ${number}` })));
   /** Unlike `change`, it also works if the lab is then invalid. @param {Partial<Recording>} rest */
   function remove(rest) {
     Object.assign(own, rest);
@@ -199,13 +195,14 @@ function stepList(own, steps) {
     return review();
   }
   const { stops, question } = own;
-  const rows = steps.map(({ stop: index, kind, text, about }, position) => {
+  const rows = steps.map(({ stop: index, kind, text, about, has_action: hasAction }, position) => {
     const stop = stops[index];
-    const Edit = () => (kind === 'watch' ? editWatching : editStep)(stop, index);
+    const Edit = () => ({ watch: editWatching, task: editTask }[kind] ?? editStep)(stop, index);
     const Delete = () => remove({ stops: stops.filter((other) => other !== stop) });
-    return row(position + 1, text, about, kind === 'stop' ? { 'Go to': () => goTo(stop.link), Delete, Edit } : { Edit });
+    const task = hasAction && kind !== 'task' && { 'The student does this': () => editTask(stop, index) };
+    return stepRow(position + 1, text, about, { ...task, ...(kind === 'stop' && { 'Go to': () => goTo(stop.link), Delete }), Edit });
   });
-  if (question) rows.push(row(rows.length + 1, question.text, 'This closing question is graded.', { Delete: () => remove({ question: undefined }), Edit: () => editStep(question) }));
+  if (question) rows.push(stepRow(rows.length + 1, question.text, 'This closing question is graded.', { Delete: () => remove({ question: undefined }), Edit: () => editStep(question) }));
   return make('ol', { className: 'rows' }, ...rows);
 }
 
@@ -228,6 +225,10 @@ async function review() {
     closeDialog();
     update();
   }
+  async function finish() {
+    const { lab } = await build();
+    showResult(lab, () => editLab(lab.file));
+  }
   if (own.stops.length === 0) return showDialog('Record a lab', hint('There are no steps yet. Close this dialog and click Add a step.'), buttons(button('Stop recording', stop)));
 
   let problem = '';
@@ -241,17 +242,8 @@ async function review() {
     field('Title', title),
     stepList(own, steps),
     own.question ? '' : hint('Without a closing question, an assignment gives one point for finishing this lab.'),
-    buttons(own.question ? '' : button('Add a closing question', () => editStep(EMPTY), QUIET), button('Translate buttons', editPhrases, QUIET)),
-    buttons(button('Get file and link', async () => showResult((await build()).lab), MAIN), button('Preview', preview), button('Stop recording', askToStop)),
+    buttons(own.question ? '' : button('Add a closing question', () => editStep(EMPTY), QUIET), button('Translate', () => editPhrases(own.phrases ?? {}, (phrases) => change({ phrases }), review), QUIET)),
+    buttons(button('Get file and link', finish, MAIN), button('Preview', preview), button('Stop recording', askToStop)),
   );
   if (problem) say(problem);
-}
-
-/** @param {Lab} lab */
-function showResult(lab) {
-  const save = button('Download lab file', () => download(lab.title, 'json', lab.file));
-  const about = hint('To play the lab, open its link or drop its file on the page.');
-  if (!lab.link) return showDialog(lab.title, hint('This lab is too large for a link. To play it, drop its file on the page.'), buttons(save));
-  const { shown, copy } = linkField(lab.link);
-  showDialog(lab.title, about, shown, buttons(copy, save, button('Share as assignment', () => assign(lab))));
 }

@@ -8,6 +8,7 @@ import { options, setOptions } from '../options.mjs';
 import { assignmentIn, carry } from './address.mjs';
 import { bestScript } from './attempts.mjs';
 import { identityFields, showStudents } from './identity.mjs';
+import { phrase, usePhrasesOf } from './phrases.mjs';
 import { profileFor, setProfile, storedProfiles } from './profiles.mjs';
 import { ask, keep, load } from './service.mjs';
 import { showResume, showSubmission, showWorkLink, storageNotice } from './transfer.mjs';
@@ -62,6 +63,7 @@ async function open(link, showsLabs, chosen) {
   if (!current) showBar('Assignment', make('p', {}, 'Opening the assignment…'));
   try {
     const contents = await ask({ open: assignment });
+    await usePhrasesOf(contents.labs);
     if (wanted !== assignment) return;
     const key = keyOf(contents);
     const [own, [latest]] = [profileFor(key), storedProfiles(key)];
@@ -70,7 +72,7 @@ async function open(link, showsLabs, chosen) {
       const choose = () => showStudents(key, (profile) => open(link, showsLabs || profile !== latest.profile, profile));
       [current, previousFile] = [undefined, undefined];
       setProfile(null);
-      showBar('Assignment', make('p', {}, make('b', { className: 'warning' }, 'Not saved'), ` ${contents.title}`), button('Choose student', choose, MAIN), closeButton());
+      showBar('Assignment', make('p', {}, make('b', { className: 'warning' }, phrase('not_saved')), ` ${contents.title}`), button(phrase('choose_student'), choose, MAIN), closeButton());
       return choose();
     }
     const profile = chosen ?? own ?? latest?.profile ?? '';
@@ -120,7 +122,7 @@ function closeButton() {
     showBar('Assignment');
   }
   // In a frame, or without storage, there would be no way back.
-  return options.framed || current?.isStored === false ? '' : button('×', close, { ariaLabel: 'Close assignment' });
+  return options.framed || current?.isStored === false ? '' : button('×', close, { ariaLabel: phrase('close_assignment') });
 }
 
 /** @param {string} file the text of a lab */
@@ -150,19 +152,19 @@ export function played(file, moves, step, hasEnded) {
   // A bookmark or the browser's Back button can lead into the previous student's attempt.
   if (lab && hasJustOpened && current.isSomeoneElses(lab, moves)) {
     leaveLab();
-    return notify('That attempt belongs to another student. Start your own from Show assignment.');
+    return notify(phrase('other_student'));
   }
   previousFile = lab?.file ?? '';
   currentStep = step;
   isAtEnd = Boolean(lab) && hasEnded;
-  if (!lab && hasJustOpened) notify('This run doesn’t count toward your assignment. To get credit, start the lab from Show assignment.');
+  if (!lab && hasJustOpened) notify(phrase('not_counted'));
   const record = () => (lab && moves.length > 0 && current?.record(lab, moves, step, hasEnded) ? rescore() : updateBar());
   // A link to the end of a lab may be someone else's, and the first answer to the closing question is final.
   if (hasJustOpened && isAtEnd && current.version > 1 && !lab?.attempts.some((one) => one.hasEnded)) {
-    confirmDialog('Are these your answers?', 'This link leads to the end of a lab. If you add its answers to your work, they will be graded as yours.', 'Add to my work', showLabs, () => {
+    confirmDialog(phrase('answers_title'), phrase('answers_help'), phrase('add_answers'), showLabs, () => {
       closeDialog();
       return record();
-    });
+    }, phrase('cancel'));
   } else record();
 }
 
@@ -178,12 +180,12 @@ function updateBar() {
   const finished = work.labs.filter((lab) => work.isFinished(lab)).length;
   const isDone = finished === work.labs.length;
   const hasMore = isAtEnd && work.labs.some((lab) => !lab.standing?.ended.includes(true));
-  const show = button(isDone ? 'Submit work' : hasMore ? 'Choose the next lab' : 'Show assignment', showLabs, isDone || isAtEnd ? MAIN : {});
-  const warning = work.isStored ? '' : make('b', { className: 'warning' }, ' Not saved');
-  const kind = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(([step]) => step === currentStep)?.[1];
-  const graded = kind ? make('b', { className: 'warning' }, `Graded: ${kind === 'goal' ? 'best try' : 'first answer'} counts. `) : '';
+  const show = button(isDone ? phrase('submit_work') : hasMore ? phrase('choose_next_lab') : phrase('show_assignment'), showLabs, isDone || isAtEnd ? MAIN : {});
+  const warning = work.isStored ? '' : make('b', { className: 'warning' }, ` ${phrase('not_saved')}`);
+  const rule = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(([step]) => step === currentStep)?.[1];
+  const graded = rule ? make('b', { className: 'warning' }, `${phrase(rule)} `) : '';
   const name = work.student.name && ` (${work.student.name})`;
-  showBar('Assignment', make('p', {}, graded, make('b', {}, `${finished} of ${work.labs.length} finished`), warning, ` ${work.title}${name}`), show, closeButton());
+  showBar('Assignment', make('p', {}, graded, make('b', {}, phrase('labs_finished', { count: finished, total: work.labs.length })), warning, ` ${work.title}${name}`), show, closeButton());
 }
 
 /** @param {Work} work @param {LabWork} lab */
@@ -197,12 +199,12 @@ function row(work, lab) {
     if (problem) throw new Error(problem);
     closeDialog();
   }
-  const [state, label] = open ? ['Started', 'Continue'] : attempts.length > 0 ? [isFinished ? 'Finished' : 'Not finished', 'Try again'] : ['', 'Start'];
+  const [state, label] = open ? [phrase('started'), phrase('continue')] : attempts.length > 0 ? [isFinished ? phrase('finished') : phrase('not_finished'), phrase('try_again')] : ['', phrase('start')];
   const scored = work.version > 1 ? standing : undefined;
   const isNext = lab === work.labs.find((other) => !work.isFinished(other));
   const words = make('span', {}, make('bdi', {}, title), make('small', {}, scored?.remark ? `${state}. ${scored.remark}` : state));
-  if (lab.damaged?.size) words.append(make('small', { className: 'warning' }, 'Part of an attempt can’t be replayed, and is left out. The rest of your work counts.'));
-  return make('li', {}, words, hint(scored ? `${scored.points} of ${scored.possible}` : ''), button(label, start, { ariaLabel: `${label}: ${title}`, ...(isNext && MAIN) }));
+  if (lab.damaged?.size) words.append(make('small', { className: 'warning' }, phrase('damaged_attempt')));
+  return make('li', {}, words, hint(scored ? phrase('points', scored) : ''), button(label, start, { ariaLabel: `${label}: ${title}`, ...(isNext && MAIN) }));
 }
 
 function showLabs() {
@@ -210,24 +212,24 @@ function showLabs() {
   if (!work) return;
   const back = () => rescore().then(showLabs);
   const identity = identityFields(work, () => switchStudent(work));
-  const erase = () => confirmDialog('Erase your work?', 'This removes your name, your ID and your progress in this assignment. Scripts stay in the editor’s list of attempts.', 'Erase', showLabs, () => {
+  const erase = () => confirmDialog(phrase('erase_title'), phrase('erase_help'), phrase('erase'), showLabs, () => {
     work.erase();
     leaveLab();
     return back();
-  });
+  }, phrase('cancel'));
   const [list, total] = [make('ol', { className: 'rows' }), make('p', { className: 'total' })];
-  const submit = button('Download submission', () => showSubmission(work, true, showLabs));
+  const submit = button(phrase('download_submission'), () => showSubmission(work, true, showLabs));
   redraw = () => {
     const sum = (/** @type {'points' | 'possible'} */ key) => work.labs.reduce((sum, { standing }) => sum + (standing?.[key] ?? 0), 0);
     list.replaceChildren(...work.labs.map((lab) => row(work, lab)));
-    total.textContent = work.version > 1 ? `Your score: ${sum('points')} of ${sum('possible')}` : '';
+    total.textContent = work.version > 1 ? phrase('your_score', { points: sum('points'), possible: sum('possible') }) : '';
     submit.classList.toggle('first', work.labs.every((lab) => work.isFinished(lab)));
     identity.update();
   };
   work.save();
   redraw();
   const rules = work.version > 1
-    ? `Predictions aren’t graded. Your first answer to each closing question counts. ${work.version > 2 ? 'Each goal is also worth a point, and you can try it as often as you like.' : 'If a lab asks for code, your best script counts.'}`
+    ? `${phrase('question_rules')} ${work.version > 2 ? phrase('goal_rules') : 'If a lab asks for code, your best script counts.'}`
     : 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
   showDialog(
     work.title,
@@ -236,7 +238,7 @@ function showLabs() {
     list,
     total,
     ...identity.fields,
-    buttons(submit, button('Copy as text', () => showSubmission(work, false, showLabs))),
-    buttons(button('Resume from a file', () => showResume(work, back), QUIET), button('Link to my work', () => showWorkLink(work, showLabs), QUIET), button('Erase my work', erase, QUIET)),
+    buttons(submit, button(phrase('copy_as_text'), () => showSubmission(work, false, showLabs))),
+    buttons(button(phrase('resume_from_file'), () => showResume(work, back), QUIET), button(phrase('work_link'), () => showWorkLink(work, showLabs), QUIET), button(phrase('erase_work'), erase, QUIET)),
   );
 }

@@ -60,8 +60,8 @@ export function showDialog(title, ...contents) {
  * Asks before something is lost. A sandboxed frame can't use `confirm`.
  * @param {string} title @param {string} text @param {string} label @param {() => unknown} cancel @param {() => unknown} action
  */
-export function confirmDialog(title, text, label, cancel, action) {
-  showDialog(title, make('p', {}, text), buttons(button('Cancel', cancel), button(label, action)));
+export function confirmDialog(title, text, label, cancel, action, cancelLabel = 'Cancel') {
+  showDialog(title, make('p', {}, text), buttons(button(cancelLabel, cancel), button(label, action)));
 }
 
 /**
@@ -169,7 +169,7 @@ new ResizeObserver(() => { element('stage').style.bottom = `${element('bars').of
  * Read-only text, and the button that copies it.
  * @param {string} name @param {string} value @param {string} label of the button
  */
-export function copyField(name, value, label) {
+export function copyField(name, value, label, done = `${name} copied.`) {
   const text = make('textarea', { className: 'link', readOnly: true, rows: 3, value });
   // Otherwise the field scrolls to its end when it gets the focus.
   text.setSelectionRange(0, 0);
@@ -177,7 +177,7 @@ export function copyField(name, value, label) {
     text.select();
     // The older command comes first in a frame, which usually has no access to the clipboard.
     const isCopied = (options.framed && document.execCommand('copy')) || (await copyText(text.value)) || document.execCommand('copy');
-    say(isCopied ? `${name} copied.` : 'The browser blocked the clipboard. Copy the selected text manually.');
+    say(isCopied ? done : 'The browser blocked the clipboard. Copy the selected text manually.');
   }, MAIN);
   return { text, shown: field(name, text), copy };
 }

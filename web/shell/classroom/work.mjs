@@ -8,7 +8,7 @@ import { ask, fetchLab, keep, load } from './service.mjs';
 /** @import { Lab } from './service.mjs' */
 /**
  * @typedef {{ points: number, possible: number, is_finished: boolean, remark: string, ended: boolean[], scripts: Solution[],
- *   valid_moves: number[], winners: number[], graded: [string, 'goal' | 'question'][] }} Standing see crates/classroom/src/score.rs
+ *   valid_moves: number[], winners: number[], graded: [string, string][] }} Standing see crates/classroom/src/score.rs
  */
 /** @typedef {Lab & { attempts: Attempt[], scripts: Solution[], standing?: Standing, winners?: string[][], damaged?: Map<string, number> }} LabWork `damaged` has the number of valid moves of each attempt that can't be replayed. */
 /** @typedef {{ file: string, attempts: string[][], times?: number[], scripts?: Solution[], ended?: boolean[] }} Saved as in a submission */
@@ -24,8 +24,6 @@ const score = (work, version) => ask({ score: [work, version] });
 /** @param {unknown} assignment */
 export const keyOf = (assignment) => `work-${JSON.stringify(assignment)}`;
 
-/** As in crates/lessons/src/lab/adjustment.rs. */
-const RUN_MOVE = 's113.';
 const NOBODY = { name: '', id: '', partnerName: '', partnerId: '', time: 0 };
 
 export class Work {
@@ -118,8 +116,8 @@ export class Work {
     lab.attempts = mergeAttempts([...lab.attempts, { moves, time, hasEnded }], this.version, lab.winners);
     lab.scripts = mergeScripts([...lab.scripts, ...scripts]);
     this.save();
-    // A goal is met by running a round, or by reaching the step that judges a board.
-    return hasEnded || scripts.length > 0 || (this.version > 2 && (last.startsWith(RUN_MOVE) || !last.startsWith('s')));
+    // Any move on a board can meet a goal.
+    return hasEnded || scripts.length > 0 || this.version > 2;
   }
 
   /** Whether only another student in this browser has made these moves. @param {LabWork} lab @param {string[]} moves */

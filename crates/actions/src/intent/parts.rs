@@ -14,6 +14,8 @@ pub enum PresentIntent {
     Back,
     /// Starts the demonstration with this index.
     Start(usize),
+    /// Goes to the first slide of the phase with this index.
+    Phase(usize),
     /// Blanks the screen, or shows it again.
     ToggleBlank,
 }
@@ -25,6 +27,12 @@ pub enum TeachIntent {
     Assign,
     /// Record a lab.
     Record,
+    /// Choose a lab to edit.
+    Edit,
+    /// Edit a copy of the open lab.
+    CopyLab,
+    /// Turn the state of Raft or Jobs by hand into a step with a goal.
+    HandOut,
 }
 
 /// What a student may do with an incident's evidence.
@@ -77,6 +85,8 @@ pub enum LabIntent {
     Script(Arc<str>),
     /// Previews a job on the schedule board.
     Board(BoardIntent),
+    /// Selects something or makes a move on a Raft board.
+    Raft(super::RaftIntent),
     /// Offers a link to the same round, without the visitor's moves.
     ShareRound,
 }
@@ -93,6 +103,8 @@ pub enum BoardIntent {
     MoveBy(i32, i32),
     Drop,
     Cancel,
+    /// Takes back the last drag of an exercise's handle.
+    Undo,
 }
 
 /// What a visitor may ask of the Script view.

@@ -56,8 +56,6 @@ pub enum TableIntent {
     Example(usize),
     NextEvent,
     PreviousEvent,
-    /// Offers a link to a board on which students schedule these jobs.
-    HandOut,
 }
 
 /// The name of the job in this row.

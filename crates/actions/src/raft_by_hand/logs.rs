@@ -7,7 +7,7 @@ use switchyard_raft::Term;
 use crate::events::decisions::letter;
 
 pub const REPLICAS: RangeInclusive<usize> = 3..=7;
-pub(super) const MOST_ENTRIES: usize = 24;
+pub const MOST_ENTRIES: usize = 24;
 const TERMS: RangeInclusive<Term> = 1..=99;
 
 /// Logs that keep Raft's invariants.

@@ -16,7 +16,7 @@ use switchyard_raft::PeerId;
 
 pub use self::examples::{EXAMPLES, Example};
 pub use self::group::{Group, Member};
-pub use self::logs::{Logs, REPLICAS};
+pub use self::logs::{Logs, MOST_ENTRIES, REPLICAS};
 pub use self::moves::{Move, RULES, Slot};
 pub use self::session::{Script, Session};
 pub use self::words::{Outcome, message_name, violation_title};

@@ -1,9 +1,9 @@
 //! Version 3: points for boards and rounds, and pairs.
 
 use switchyard_actions::intent::Intent;
-use switchyard_classroom::{Author, HandIn, Replays, Work};
+use switchyard_classroom::{Author, HandIn, Handout, Replays, Work};
 use switchyard_lessons::lab::{Adjustment, BoardContent};
-use switchyard_lessons::testing::{Page, text_of};
+use switchyard_lessons::testing::{Page, lab_with_board, text_of};
 use switchyard_link::write_moves;
 
 use super::class::{class_of, hand_in};
@@ -87,7 +87,7 @@ fn only_the_first_answer_to_a_round_counts() {
     let points = |attempts| Replays::default().standing(work("inference.3", attempts), 3).unwrap().points;
     assert_eq!(points(vec![play(7, 2), play(7, 0)]), 1);
     assert_eq!(points(vec![play(7, 1), play(7, 3), play(20, 1)]), 0);
-    assert_eq!(points(vec![play(7, 0), play(20, 3)]), 1);
+    assert_eq!(points(vec![play(7, 0), play(20, 3)]), 0);
 }
 
 #[test]
@@ -96,4 +96,33 @@ fn a_stored_submission_of_version_3_keeps_its_grades() {
         checked(&[text_of("tests/compatibility/files/hand-in-3.html").as_bytes()]).classes().remove(0);
     let grades: Vec<_> = class.students.iter().map(|one| (&*one.id, one.score, one.possible)).collect();
     assert_eq!(grades, [("s1", 4, 4), ("s2", 4, 4)]);
+}
+
+/// These moves are stored in links and submissions, so their numbers must keep their meaning.
+#[test]
+fn a_handout_earns_its_point_only_when_its_goal_is_met() {
+    let mut raft =
+        Handout::of_link("v=1&scene=raft&logs=1.1,1.1,1&moves=kill:B,kill:A&step=1").unwrap().board;
+    raft["raft"]["goal"] = "leader C".into();
+    let jobs = Handout::of_link("v=1&scene=jobs&nodes=1&jobs=0:1:24,0:1:3,3:1:3").unwrap().board;
+    for (board, right, wrong, mistake) in [
+        (raft, "s200.0,s207.0,s200.2,s204.2,s204.20", "s200.2,s207.0", "timeout C"),
+        (jobs, "s201.1,s202.2", "s201.1", "job 2 at 0 min"),
+    ] {
+        let file = |(id, path): (&str, String)| {
+            let work =
+                Work { file: lab_with_board(&board).text, attempts: vec![moves(&path)], ..Work::default() };
+            HandIn { version: 3, ..hand_in(id, id, 1, work) }
+        };
+        let paths = [
+            ("a", right.to_owned()),
+            ("b", format!("{wrong},s111.0,{right},n")),
+            ("c", format!("{wrong},n")),
+            ("d", "n".to_owned()),
+        ];
+        let class = class_of(paths.map(file));
+        assert_eq!(class.students.iter().map(|one| one.score).collect::<Vec<_>>(), [1, 1, 0, 0]);
+        let first = &class.labs[0].charts[0].mistakes[0];
+        assert_eq!((&*first.text, first.students.len()), (mistake, 2));
+    }
 }

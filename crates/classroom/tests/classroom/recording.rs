@@ -119,3 +119,16 @@ fn students_see_the_listed_steps_with_only_the_teachers_words() {
     }
     assert_eq!(page.is_at("question").view().phrases.get(switchyard_lessons::lab::Phrase::Next), "下一步");
 }
+
+#[test]
+fn students_take_the_action_themselves_and_repeated_text_keeps_its_values() {
+    let task = Stop {
+        task: "Kill B".to_owned(),
+        ..stop("v=1&t=30&i=20:crash_replica:B", "Now {replicas_off}.", &[])
+    };
+    let file = record("Task", &[stop("v=1&t=20", "{replicas_off} are down.", &[]), task]).unwrap();
+    let mut page = Page::of(lab_link(&file).unwrap().0);
+    page.send(&LabIntent::Next).is_at("task-1").act(r#"{"crash_replica": "B"}"#);
+    assert_eq!(page.frame(0.5).view().text, "0 are down.");
+    assert_eq!(page.watch(1.0).view().text, "Now 1.");
+}

@@ -36,6 +36,7 @@ pub use library::Library;
 use notebook::MOST_PINS;
 pub use notebook::{Notebook, Place};
 pub use output::{Card, Line};
+pub use saved::Progress;
 use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
@@ -76,6 +77,8 @@ pub struct Investigation {
     step: Step,
     replay: Replay,
     notebook: Notebook,
+    /// The notebook as it was before the answer added the clues that the student missed.
+    own_notes: Option<Notebook>,
     shows_all_checks: bool,
     /// What the picture shows, unless that is the whole cluster.
     subject: Option<Thing>,
@@ -108,6 +111,7 @@ impl Investigation {
             step: Step::Look,
             replay: Replay::There,
             notebook: Notebook::default(),
+            own_notes: None,
             shows_all_checks: false,
             reveal: (0, Place::Top),
             news: String::new(),
@@ -222,6 +226,7 @@ impl Investigation {
             (Step::Look, LabIntent::Next) => Step::Choose,
             (Step::Choose, LabIntent::Next) if self.cause.is_some() => {
                 score.add(&case.incident, self.answer().as_ref());
+                self.own_notes = Some(self.notebook.clone());
                 self.grade_clues(page);
                 Step::Verdict
             }

@@ -1,35 +1,82 @@
-//! Saves an investigation's cards and pins, so that they survive a reload.
+//! Saves an investigation's cards, pins, answer and step, so that they survive a reload.
 //!
 //! A card keeps its output, because running its command again at a later time could move the lines under the pins.
 
+use std::mem::discriminant;
+
 use serde_json::{Value, json};
+use switchyard_incident::Component;
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 
-use super::{Card, ClueKind, Investigation, Notebook, Step};
+use super::steps::{CAUSES, CONFIDENCES};
+use super::{Card, ClueKind, Investigation, Notebook, Replay, Step};
+
+/// A red herring or a repair resumes at its list.
+const STEPS: [Step; 5] =
+    [Step::Look, Step::Choose, Step::Verdict, Step::Distractors(None), Step::Repair(None)];
+
+/// What is saved of an investigation. It is cheap to compare.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    notes: Notebook,
+    /// An index into [`STEPS`].
+    step: usize,
+    cause: Option<Component>,
+    confidence: u8,
+}
+
+impl Progress {
+    pub fn to_json(&self) -> String {
+        json!({
+        "notes": self.notes.to_json(),
+        "step": self.step,
+        "cause": self.cause.map(Component::name),
+        "confidence": self.confidence,
+        })
+        .to_string()
+    }
+}
 
 impl Investigation {
-    /// The student's own notes. Answering adds the clues that they missed, so from then on there are none.
-    pub const fn notes(&self) -> Option<&Notebook> {
-        if self.is_answered() { None } else { Some(&self.notebook) }
+    /// `None` if the student hasn't begun, or has finished.
+    pub fn progress(&self) -> Option<Progress> {
+        let step = STEPS.iter().position(|step| discriminant(step) == discriminant(&self.step))?;
+        let notes = self.own_notes.as_ref().unwrap_or(&self.notebook);
+        (self.cause.is_some() || !notes.cards.is_empty()).then(|| Progress {
+            notes: notes.clone(),
+            step,
+            cause: self.cause,
+            confidence: self.confidence,
+        })
     }
 
-    pub fn is_finished(&self) -> bool {
-        self.step == Step::Lesson
-    }
-
-    /// Takes the notes from [`Notebook::to_json`], unless they are damaged.
+    /// Continues from [`Progress::to_json`], unless that is damaged.
     pub fn restore(&mut self, saved: &str, page: &World) {
-        if let Some(notebook) = Notebook::from_json(saved, page) {
-            self.notebook = notebook;
-            // A new investigation enters `clear`, which would remove the cards again.
-            self.effects.clear();
+        let saved: Value = serde_json::from_str(saved).unwrap_or_default();
+        let Some(notebook) = Notebook::from_json(&saved["notes"], page) else { return };
+        self.notebook = notebook;
+        // A new investigation enters `clear`, which would remove the cards again.
+        self.effects.clear();
+        self.cause = CAUSES
+            .iter()
+            .flat_map(|row| row.1)
+            .map(|cause| cause.1)
+            .find(|cause| saved["cause"] == cause.name());
+        self.confidence = CONFIDENCES
+            .into_iter()
+            .find(|percent| saved["confidence"] == *percent)
+            .unwrap_or(self.confidence);
+        self.step = *saved["step"].as_u64().and_then(|step| STEPS.get(step as usize)).unwrap_or(&Step::Look);
+        if self.is_answered() {
+            (self.own_notes, self.replay) = (Some(self.notebook.clone()), Replay::Wanted);
+            self.grade_clues(page);
         }
     }
 }
 
 impl Notebook {
-    pub fn to_json(&self) -> String {
+    fn to_json(&self) -> Value {
         let cards: Value = self
             .cards
             .iter()
@@ -37,11 +84,10 @@ impl Notebook {
             .collect();
         let index = |id| self.cards.iter().take_while(|card| card.id != id).count();
         let pins: Value = self.clues.iter().map(|clue| json!([index(clue.card), clue.line])).collect();
-        json!({ "cards": cards, "pins": pins }).to_string()
+        json!({ "cards": cards, "pins": pins })
     }
 
-    fn from_json(text: &str, page: &World) -> Option<Self> {
-        let saved: Value = serde_json::from_str(text).ok()?;
+    fn from_json(saved: &Value, page: &World) -> Option<Self> {
         let (mut notebook, mut ids) = (Notebook::default(), Vec::new());
         for card in saved["cards"].as_array()? {
             let output = card[1].as_str().filter(|output| !output.trim().is_empty())?.to_owned();
@@ -61,6 +107,6 @@ impl Notebook {
                 ClueKind::Pinned,
             );
         }
-        (!ids.is_empty()).then_some(notebook)
+        Some(notebook)
     }
 }

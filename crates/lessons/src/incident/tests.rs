@@ -185,3 +185,18 @@ fn a_failed_fetch_is_reported_and_retried() {
     );
     assert_eq!(library.want(), Some(index));
 }
+
+#[test]
+fn a_restored_investigation_keeps_its_answer_and_its_verdict() {
+    let (case, _, report) = reported(&library().catalogue.all()[0]);
+    let mut game = Investigation::new(Arc::clone(&case));
+    assert_eq!(game.progress(), None);
+    game.enter("sinfo", &report);
+    for intent in [LabIntent::Next, LabIntent::Set(3, 1), LabIntent::Set(6, 0), LabIntent::Next] {
+        game.press(&intent, &report, &mut Score::default());
+    }
+    let mut restored = Investigation::new(case);
+    restored.restore(&game.progress().unwrap().to_json(), &report);
+    assert_eq!(settle(&mut restored, &mut report.clone()).0.step, "verdict");
+    assert_eq!((restored.progress(), restored.findings), (game.progress(), game.findings));
+}

@@ -57,7 +57,7 @@ pub struct Lab {
     diagram: Option<Diagram>,
     pub(super) sweep: Option<Sweep>,
     #[serde(default)]
-    pub(super) phrases: super::Phrases,
+    pub phrases: super::Phrases,
     /// The lines of a job table, which replaces the scenario's workload.
     #[serde(default)]
     jobs: Vec<String>,
@@ -418,6 +418,10 @@ impl Step {
     /// Whether the student makes moves within the step that leave the lab's run alone.
     pub(super) const fn has_board(&self) -> bool {
         self.board.is_some() || self.exercise.is_some()
+    }
+
+    pub(super) fn has_own_goal(&self) -> bool {
+        self.board.as_ref().is_some_and(BoardSpec::stands_alone)
     }
 
     pub(super) fn is_free(&self) -> bool {

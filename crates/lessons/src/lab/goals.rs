@@ -2,10 +2,8 @@
 //!
 //! Submissions are scored by these rules, so counting another kind of existing step needs a new version of their format.
 
-use std::collections::BTreeMap;
-
-use super::exercise::{ExerciseSpec, WINS_TO_PASS};
-use super::{Lab, Player, Transcript};
+use super::exercise::{ExerciseSpec, ROUNDS, WINS_TO_PASS};
+use super::{Adjustment, Lab, Move, Player, Transcript};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Try {
@@ -19,10 +17,8 @@ pub(super) struct Try {
 pub(super) enum TryKind {
     /// The student's choices, in words.
     Board(String),
-    Round {
-        seed: u32,
-        number: usize,
-    },
+    /// The round's index within its set.
+    Round(usize),
 }
 
 /// How a student did on one goal, over all attempts.
@@ -31,6 +27,8 @@ pub struct GoalResult<'a> {
     pub step: &'a str,
     pub has_rounds: bool,
     pub is_tried: bool,
+    /// Whether the student has missed so many rounds that they can't pass anymore.
+    pub is_lost: bool,
     /// The index of the first attempt that met it.
     pub met_in: Option<usize>,
     /// The first board that missed it before then.
@@ -38,12 +36,14 @@ pub struct GoalResult<'a> {
 }
 
 impl Lab {
-    /// Each set of rounds is a goal. So is each board that has a step with `"goal_met": true` before the next board.
+    /// Each set of rounds is a goal. So is each board that has its own, or has a step with `"goal_met": true` before the next board.
     pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript]) -> Vec<GoalResult<'a>> {
         let goals = self.steps.iter().enumerate().filter_map(|(index, step)| {
             let has_rounds = step.exercise.is_some_and(ExerciseSpec::has_rounds);
             let mut later = self.steps[index + 1..].iter().take_while(|step| step.board.is_none());
-            let is_goal = has_rounds || step.board.is_some() && later.any(|step| step.goal_met == Some(true));
+            let is_goal = has_rounds
+                || step.has_own_goal()
+                || step.board.is_some() && later.any(|step| step.goal_met == Some(true));
             is_goal.then(|| GoalResult { step: &step.id, has_rounds, ..result_of(index, attempts) })
         });
         goals.collect()
@@ -51,7 +51,7 @@ impl Lab {
 }
 
 fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
-    let (mut result, mut rounds) = (GoalResult::default(), BTreeMap::new());
+    let (mut result, mut rounds) = (GoalResult::default(), [None; ROUNDS]);
     for (index, attempt) in attempts.iter().enumerate() {
         for one in attempt.tries.iter().filter(|one| one.step == step) {
             result.is_tried = true;
@@ -61,11 +61,12 @@ fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
                     result.mistake.get_or_insert(choices);
                     false
                 }
-                &TryKind::Round { seed, number } => {
-                    // A round shows its solution, so only the first answer to it counts.
-                    rounds.entry((seed, number)).or_insert(one.is_won);
-                    rounds.range((seed, 0)..=(seed, number)).filter(|(_, is_won)| **is_won).count()
-                        >= WINS_TO_PASS
+                &TryKind::Round(round) => {
+                    // Only the first try at each round counts, because guessing would pass sooner or later.
+                    rounds[round].get_or_insert(one.is_won);
+                    let count = |is_won| rounds.iter().filter(|result| **result == Some(is_won)).count();
+                    result.is_lost = count(false) > ROUNDS - WINS_TO_PASS;
+                    count(true) >= WINS_TO_PASS
                 }
             };
             if is_met {
@@ -77,9 +78,22 @@ fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
 }
 
 impl Player {
-    /// The try whose result the current step shows.
-    pub(super) fn judged_try(&self) -> Option<Try> {
+    /// The try whose result the current step shows, or that the student gives up with the `next` move.
+    pub(super) fn judged_try(&self, next: Option<&Move>) -> Option<Try> {
+        if self.step().has_own_goal() {
+            let board = self.board.as_ref().filter(|board| board.is_touched())?;
+            let gives_up = next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
+            let is_won = board.meets_own_goal();
+            return (is_won || gives_up).then(|| board.as_try(is_won));
+        }
         let round = self.exercise.as_ref().and_then(|exercise| exercise.judged_round(self.index));
-        round.or_else(|| Some(self.board.as_ref()?.as_try(self.step().goal_met?)))
+        round.or_else(|| {
+            Some(
+                self.board
+                    .as_ref()
+                    .filter(|board| !self.lab.steps[board.step].has_own_goal())?
+                    .as_try(self.step().goal_met?),
+            )
+        })
     }
 }

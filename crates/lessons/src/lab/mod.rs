@@ -18,6 +18,7 @@ mod lookahead;
 mod phrases;
 mod player;
 mod question;
+mod rehearsal;
 mod reservation;
 mod retrace;
 mod run_cache;
@@ -35,12 +36,15 @@ mod view;
 pub use adjustment::Adjustment;
 pub use board::{
     Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, PackingView, Pod, QueuedJob,
-    ScheduleView, Toggle, place_piece,
+    RaftBoard, ScheduleView, TableSpec, Toggle, place_piece,
 };
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};
 pub use edition::{base_name, latest_edition};
-pub use exercise::{Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, Picture, RoundView, Strip};
+pub use exercise::{
+    Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, LastRound, NodeGroup, Picture, RoundView, Score,
+    Strip,
+};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;

@@ -1,4 +1,4 @@
-//! The words that the page adds to every lab. A lab can replace them, so that it can be written in any language.
+//! The words that the page adds to labs and assignments. A lab can replace them, so that it can be written in any language.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -38,6 +38,93 @@ phrases! {
     ReturnToLab: "return_to_lab", "Return to the lab";
     AllLabs: "all_labs", "All labs";
     Exit: "exit", "Exit lab";
+    GoalMet: "goal_met", "Goal met.";
+    RunIt: "run_it", "Run it";
+    NextRound: "next_round", "Next round";
+    NewNumbers: "new_numbers", "Try new numbers";
+    SkipPractice: "skip_practice", "Skip the practice";
+
+    // The rest are for an assignment's bar and dialogs. `web/shell/classroom/` looks them up by key.
+    LabsFinished: "labs_finished", "{count} of {total} finished";
+    GradedQuestion: "graded_question", "Graded: first answer counts.";
+    GradedGoal: "graded_goal", "Graded: best try counts.";
+    GradedRounds: "graded_rounds", "Graded: one try at each round.";
+    RoundsOver: "rounds_over", "Your graded rounds are over. You can keep practicing.";
+    PointEarned: "point_earned", "You earned this point.";
+    QuestionRules: "question_rules", "Predictions aren’t graded. Your first answer to each closing question counts.";
+    GoalRules: "goal_rules", "Each goal is also worth a point. You can retry a puzzle or a script, but only your first try at each round counts.";
+    Points: "points", "{points} of {possible}";
+    YourScore: "your_score", "Your score: {points} of {possible}";
+    GoalOpen: "goal_open", "Goal {number} isn't met yet.";
+    RoundsMissed: "rounds_missed", "You missed two of the three graded rounds.";
+    QuestionMissed: "question_missed", "Your first answer to the closing question was incorrect.";
+    QuestionSkipped: "question_skipped", "You skipped the closing question the first time.";
+    StepSkipped: "step_skipped", "You skipped a challenge or a question.";
+    LastWorked: "last_worked", "Last worked {date}";
+    ContinueAs: "continue_as", "Continue as {name}";
+    Unfinished: "unfinished", "You haven’t finished: {labs}.";
+    SendFile: "send_file", "Send the downloaded file to your teacher without changing it. If no file was saved, use Copy as text.";
+    DownloadBlocked: "download_blocked", "If a file was downloaded, send it to your teacher. If not, this course page blocks downloads, so use this text instead.";
+    SendText: "send_text", "Paste the whole text into your course site’s text box or an email.";
+    Cancel: "cancel", "Cancel";
+    Copied: "copied", "Copied.";
+    NameNeeded: "name_needed", "Enter your name and your student ID.";
+    ShowAssignment: "show_assignment", "Show assignment";
+    ChooseNextLab: "choose_next_lab", "Choose the next lab";
+    SubmitWork: "submit_work", "Submit work";
+    CloseAssignment: "close_assignment", "Close assignment";
+    NotSaved: "not_saved", "Not saved";
+    Start: "start", "Start";
+    TryAgain: "try_again", "Try again";
+    Started: "started", "Started";
+    Finished: "finished", "Finished";
+    NotFinished: "not_finished", "Not finished";
+    YourName: "your_name", "Your name";
+    StudentId: "student_id", "Student ID";
+    AddPartner: "add_partner", "Add a partner";
+    PartnerName: "partner_name", "Partner’s name";
+    PartnerId: "partner_id", "Partner’s ID";
+    FixTypo: "fix_typo", "Fix a typo";
+    DownloadSubmission: "download_submission", "Download submission";
+    CopyAsText: "copy_as_text", "Copy as text";
+    Replaying: "replaying", "Replaying your attempts…";
+    SubmitTitle: "submit_title", "Submit your work";
+    Submission: "submission", "Submission";
+    CopyText: "copy_text", "Copy text";
+    SavedHere: "saved_here", "Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.";
+    StorageBlocked: "storage_blocked", "Your work can’t be saved here, because storage is blocked. Before you close or reload this page, click Link to my work.";
+    FrameWarning: "frame_warning", "Safari, and any browser on an iPhone or iPad, erases the work in this frame when it quits. Use a separate tab, or download a backup when you stop.";
+    SeparateTab: "separate_tab", "Use a separate tab";
+    DownloadBackup: "download_backup", "Download a backup";
+    WorkLink: "work_link", "Link to my work";
+    WorkLinkHelp: "work_link_help", "This link opens the assignment with your work so far, in any browser. It contains your answers, so don’t share it.";
+    Link: "link", "Link";
+    CopyLink: "copy_link", "Copy link";
+    NewTab: "new_tab", "Open in a new tab";
+    ResumeFromFile: "resume_from_file", "Resume from a file";
+    ResumeTitle: "resume_title", "Resume your work";
+    ResumeHelp: "resume_help", "Choose or drop the submission that you downloaded earlier. It is added to the work that you have here.";
+    ChooseFile: "choose_file", "Choose file";
+    PasteText: "paste_text", "Or paste its text";
+    UseText: "use_text", "Use pasted text";
+    Reading: "reading", "Reading your submission…";
+    Resumed: "resumed", "Your earlier work was added.";
+    EraseWork: "erase_work", "Erase my work";
+    EraseTitle: "erase_title", "Erase your work?";
+    EraseHelp: "erase_help", "This removes your name, your ID and your progress in this assignment. Scripts stay in the editor’s list of attempts.";
+    Erase: "erase", "Erase";
+    SwitchStudent: "switch_student", "Switch student";
+    ChooseStudent: "choose_student", "Choose student";
+    StudentTitle: "student_title", "Who is working?";
+    StudentHelp: "student_help", "This browser keeps each student’s work separately.";
+    NoName: "no_name", "No name yet";
+    NewStudent: "new_student", "Start as someone else";
+    OtherStudent: "other_student", "That attempt belongs to another student. Start your own from Show assignment.";
+    NotCounted: "not_counted", "This run doesn’t count toward your assignment. To get credit, start the lab from Show assignment.";
+    DamagedAttempt: "damaged_attempt", "Part of an attempt can’t be replayed, and is left out. The rest of your work counts.";
+    AnswersTitle: "answers_title", "Are these your answers?";
+    AnswersHelp: "answers_help", "This link leads to the end of a lab. If you add its answers to your work, they will be graded as yours.";
+    AddAnswers: "add_answers", "Add to my work";
 }
 
 impl Phrase {
@@ -45,12 +132,20 @@ impl Phrase {
         PHRASES.iter().find(|row| row.1 == key).map(|row| row.0)
     }
 
-    pub(super) const fn english(self) -> &'static str {
+    pub const fn key(self) -> &'static str {
+        PHRASES[self as usize].1
+    }
+
+    pub const fn is_for_assignments(self) -> bool {
+        self as usize >= Phrase::LabsFinished as usize
+    }
+
+    pub const fn english(self) -> &'static str {
         PHRASES[self as usize].2
     }
 }
 
-const MOST_CHARACTERS: usize = 100;
+const MOST_CHARACTERS: usize = 300;
 
 /// Pairs of a phrase and its replacement.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -63,11 +158,15 @@ impl TryFrom<BTreeMap<String, String>> for Phrases {
     fn try_from(written: BTreeMap<String, String>) -> Result<Self, String> {
         let check = |(key, text): (String, String)| {
             let Some(phrase) = Phrase::with_key(&key) else {
-                let keys = PHRASES.iter().map(|row| row.1).collect::<Vec<_>>().join(", ");
-                return Err(format!("unknown phrase \"{key}\"; choose one of {keys}"));
+                return Err(format!("unknown phrase \"{key}\"; Translate in the lab editor lists the keys"));
             };
             if text.trim().is_empty() || text.chars().count() > MOST_CHARACTERS {
                 return Err(format!("the phrase \"{key}\" must have 1 to {MOST_CHARACTERS} characters"));
+            }
+            let mut values =
+                phrase.english().split_inclusive('}').filter_map(|part| part.get(part.find('{')?..));
+            if let Some(missing) = values.find(|value| !text.contains(value)) {
+                return Err(format!("the phrase \"{key}\" must contain {missing}"));
             }
             Ok((phrase, text))
         };

@@ -191,6 +191,12 @@ impl Session {
                     .hold(*intent)
                     .map_or(Ok(()), |placed| self.player.make(Move::Press(placed)));
             }
+            LabIntent::Raft(intent) => {
+                return self
+                    .player
+                    .steer_raft(intent)
+                    .map_or(Ok(()), |made| self.player.make(Move::Press(made)));
+            }
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
             LabIntent::Continue => {

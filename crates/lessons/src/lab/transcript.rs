@@ -105,7 +105,7 @@ impl Transcript {
             let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
             *valid = position;
-            tries.extend(player.judged_try());
+            tries.extend(player.judged_try(moves.get(position)));
             // A board's view takes a replay, and only its last one matters.
             if let Some(next @ Move::Press(LabIntent::Set(..))) = moves.get(position)
                 && player.step().has_board()

@@ -135,6 +135,7 @@ fn other_links(is_presenting: bool) -> Element {
             Intent::ToggleProjector,
         ),
         leaves(text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
+        leaves(text("button.quiet", "Edit a lab"), Intent::Teach(TeachIntent::Edit)),
         leaves(text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
     ];
     group("div.links", links)

@@ -108,6 +108,20 @@ impl Slides {
         &self.all[self.index.saturating_sub(usize::from(now < self.current().at))]
     }
 
+    pub const fn index(&self) -> usize {
+        self.index
+    }
+
+    pub fn first_of_phase(&self, phase: usize) -> usize {
+        self.all.chunk_by(|one, next| one.phase == next.phase).take(phase).map(<[Slide]>::len).sum()
+    }
+
+    /// The direction of the slide with this index, unless the current one is as close as any.
+    pub fn step_toward(&self, index: usize) -> Option<isize> {
+        let order = index.min(self.all.len() - 1).cmp(&self.index);
+        order.is_ne().then_some(order as isize)
+    }
+
     /// Moves by one slide, and returns false if there is none in that direction.
     pub fn turn(&mut self, by: isize) -> bool {
         let next = self.index.checked_add_signed(by).filter(|next| *next < self.all.len());

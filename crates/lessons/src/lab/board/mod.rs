@@ -1,10 +1,11 @@
-//! Boards, on which the student makes the decisions: when jobs run, where pods go, or what fails.
+//! Boards, on which the student makes the decisions: when jobs run, where pods go, what fails, or which message arrives.
 //!
 //! A board stores only the student's choices. A later step turns them into commands, and the simulation shows what they lead to.
 
 mod faults;
 mod packing;
 mod play;
+mod raft;
 mod rounds;
 mod schedule;
 mod schedule_view;
@@ -17,11 +18,13 @@ use std::sync::Arc;
 
 pub use faults::{FaultsView, Host, Toggle};
 pub use packing::{PackingView, Pod};
+pub use raft::RaftBoard;
 pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 use serde::Deserialize;
 use switchyard_actions::intent::LabIntent;
 use switchyard_model::{Fleet, SimDuration};
 use switchyard_sim::{Command, DetailedJob, World};
+pub use table::TableSpec;
 
 use self::faults::Faults;
 use self::packing::Packing;
@@ -41,12 +44,20 @@ pub(super) enum BoardSpec {
     /// The nodes and minutes of each job, in the order of the queue.
     Schedule(Vec<(u32, u32)>),
     /// A schedule whose jobs arrive at different times.
-    Table(Vec<table::TableJob>),
+    Table(TableSpec),
+    Raft(raft::RaftSpec),
     /// A schedule with random jobs of this difficulty.
     Round(usize),
     /// The GPUs of each pod, in the order in which they arrive.
     Packing(Vec<u32>),
     Faults(Faults),
+}
+
+impl BoardSpec {
+    /// Whether it has its own goal and cluster, so that it needs nothing else from its lab.
+    pub(super) const fn stands_alone(&self) -> bool {
+        matches!(self, BoardSpec::Table(_) | BoardSpec::Raft(_))
+    }
 }
 
 /// Whose decisions a later step shows.
@@ -70,7 +81,8 @@ pub enum BoardContent {
     Schedule(ScheduleView),
     Packing(PackingView),
     Faults(FaultsView),
-    Exercise(super::ExerciseView),
+    Raft(RaftBoard),
+    Exercise(Box<super::ExerciseView>),
 }
 
 impl BoardView {
@@ -84,6 +96,7 @@ impl BoardView {
 enum Kind {
     Schedule(Arc<Puzzle>),
     Packing(Packing),
+    Raft(RaftBoard),
     Faults(Faults),
 }
 
@@ -99,7 +112,7 @@ struct Held {
 #[derive(Clone, Debug)]
 pub(super) struct Board {
     /// The index of its step.
-    step: usize,
+    pub(super) step: usize,
     seed: u64,
     kind: Kind,
     choices: Vec<Choice>,
@@ -112,9 +125,8 @@ impl Board {
     fn new(spec: &BoardSpec, step: usize, seed: u64, world: &World) -> Result<Self, String> {
         let kind = match spec {
             BoardSpec::Schedule(jobs) => Kind::Schedule(Arc::new(Puzzle::new(jobs, &board_fleet(world)?)?)),
-            BoardSpec::Table(jobs) => {
-                Kind::Schedule(Arc::new(Puzzle::of_table(jobs, &fleet_within(world, 1, 16)?)?))
-            }
+            BoardSpec::Table(table) => Kind::Schedule(Arc::new(table.puzzle()?)),
+            BoardSpec::Raft(raft) => Kind::Raft(RaftBoard::new(raft)?),
             BoardSpec::Round(level) => {
                 Kind::Schedule(Arc::new(rounds::generate(*level, seed, &board_fleet(world)?)?))
             }
@@ -126,7 +138,8 @@ impl Board {
 
     /// Makes a move or notes why it isn't possible, and returns whether it was made.
     fn choose(&mut self, choice: Choice) -> bool {
-        self.refusal = match &self.kind {
+        self.refusal = match &mut self.kind {
+            Kind::Raft(raft) => raft.make(choice).err(),
             Kind::Schedule(puzzle) => puzzle.refusal(&self.choices, choice),
             Kind::Packing(packing) => packing.refusal(&self.choices, choice),
             Kind::Faults(faults) => faults.refusal(&self.choices, choice),
@@ -137,8 +150,17 @@ impl Board {
         is_made
     }
 
+    /// Keeps only the first choices, and returns whether there were more.
+    fn rewind(&mut self, kept: usize) -> bool {
+        if let Kind::Raft(raft) = &mut self.kind {
+            raft.rewind(kept);
+        }
+        !self.choices.split_off(kept).is_empty()
+    }
+
     fn commands(&self) -> Vec<Command> {
         match &self.kind {
+            Kind::Raft(_) => Vec::new(),
             Kind::Schedule(puzzle) => puzzle.commands(&self.choices),
             Kind::Packing(packing) => packing.commands(&self.choices),
             Kind::Faults(faults) => faults.commands(&self.choices),
@@ -152,22 +174,16 @@ fn place_of(choices: &[Choice], piece: usize) -> usize {
     choices.iter().rfind(|choice| choice.0 == piece).map_or(0, |choice| choice.1)
 }
 
-fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
-    fleet_within(world, 2, 8)
-}
-
 /// Jobs can't ask for nodes by name, so a board needs each node to have its name as a feature.
-fn fleet_within(world: &World, least: usize, most: usize) -> Result<Arc<Fleet>, String> {
+fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
     let nodes = world.fleet().nodes();
     let is_usable = nodes.iter().all(|node| {
         node.features.contains(&node.name)
             && node.capacity == nodes[0].capacity
             && (1..=8).contains(&node.capacity.gpus)
     });
-    if !is_usable || !(least..=most).contains(&nodes.len()) {
-        return Err(format!(
-            "this board needs {least} to {most} identical nodes with 1 to 8 GPUs that each have their own name as a feature"
-        ));
+    if !is_usable || !(2..=8).contains(&nodes.len()) {
+        return Err("this board needs 2 to 8 identical nodes with 1 to 8 GPUs that each have their own name as a feature".to_owned());
     }
     Ok(Arc::new(Fleet::clone(world.fleet())))
 }

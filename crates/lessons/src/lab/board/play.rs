@@ -1,6 +1,6 @@
 //! How the player sets up a step's board, takes the student's moves, and shows the result.
 
-use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_actions::intent::{BoardIntent, LabIntent, RaftIntent};
 use switchyard_sim::World;
 
 use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
@@ -20,6 +20,10 @@ impl Player {
                 .board
                 .as_mut()
                 .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
+            if self.lab.steps[board.step].has_own_goal() {
+                return Err("\"apply_board\" and \"show_board\" can't follow a \"table\" or \"raft\" board"
+                    .to_owned());
+            }
             (board.held, board.refusal) = (None, None);
             for command in board.commands().into_iter().filter(|_| step.apply_board) {
                 self.world.apply(command).map_err(|error| error.to_string())?;
@@ -38,8 +42,8 @@ impl Player {
         };
         (board.held, board.refusal) = (None, None);
         Ok(match adjustment {
-            Adjustment::Undo => board.choices.pop().is_some(),
-            Adjustment::StartOver => !std::mem::take(&mut board.choices).is_empty(),
+            Adjustment::Undo => board.rewind(board.choices.len().saturating_sub(1)),
+            Adjustment::StartOver => board.rewind(0),
             Adjustment::NewJobs => {
                 *board = Board::new(spec, board.step, board.seed.wrapping_add(1), &self.world)?;
                 true
@@ -96,9 +100,17 @@ impl Player {
                 );
                 held.place = puzzle.place_near(held.piece, column, row);
             }
-            BoardIntent::Cancel => *held = None,
+            BoardIntent::Cancel | BoardIntent::Undo => *held = None,
         }
         None
+    }
+
+    /// Selects something on a Raft board, or returns the move to make.
+    pub(in crate::lab) fn steer_raft(&mut self, intent: &RaftIntent) -> Option<LabIntent> {
+        self.step().board.as_ref()?;
+        let Board { kind: Kind::Raft(raft), refusal, .. } = self.board.as_mut()? else { return None };
+        *refusal = None;
+        raft.steer(intent).map(|(piece, place)| place_piece(piece, place))
     }
 
     /// The seed of the jobs, if the step is a round.
@@ -116,11 +128,7 @@ impl Player {
         let (content, headline, is_finished) = match &board.kind {
             Kind::Schedule(puzzle) if is_open => {
                 let (schedule, headline) = puzzle.open_view(&board.choices, board.held);
-                (
-                    BoardContent::Schedule(schedule),
-                    headline,
-                    puzzle.meets_goal(&puzzle.outcome(&board.choices)),
-                )
+                (BoardContent::Schedule(schedule), headline, board.meets_own_goal())
             }
             Kind::Schedule(puzzle) => {
                 let mut schedule = puzzle.view(&board.choices, shown);
@@ -133,6 +141,10 @@ impl Player {
                 let (headline, is_finished) =
                     (packing.headline(), packing.is_stuck || packing.next.is_none());
                 (BoardContent::Packing(packing), headline, is_finished)
+            }
+            Kind::Raft(raft) => {
+                let headline = raft.is_met().then(|| view.phrases.get(Phrase::GoalMet).to_owned());
+                (BoardContent::Raft(raft.clone()), headline, raft.is_met())
             }
             Kind::Faults(faults) => {
                 (BoardContent::Faults(faults.view(&board.choices, is_open, world)), None, true)

@@ -52,10 +52,10 @@ pub(super) struct Puzzle {
     pub backfill: Vec<Slot>,
     /// A schedule that meets the goal, which is to match backfill or, if this does better, to beat it.
     pub goal: Vec<Slot>,
-    /// Shortest job first, on a board where backfill doesn't help. No job has a reservation there, and `head` is 0.
+    /// Shortest job first, on a teacher's table where that beats backfill.
     pub shortest: Option<Vec<Slot>>,
-    /// Mean waits are rounded to a multiple of this, which is at most a minute.
-    pub precision: Minutes,
+    /// A teacher's table has this mean wait in place of `goal`. No job has a reservation there, and `head` is 0.
+    pub target: Option<Minutes>,
 }
 
 impl Puzzle {
@@ -84,13 +84,13 @@ impl Puzzle {
             backfill,
             minutes_per_column: MINUTES_PER_COLUMN,
             shortest: None,
-            precision: Minutes(100),
+            target: None,
         })
     }
 
     /// Whether the first pending job has a reservation.
     pub(super) const fn reserves(&self) -> bool {
-        self.shortest.is_none()
+        self.target.is_none()
     }
 
     pub(super) fn duration(&self, columns: u32) -> SimDuration {
@@ -196,12 +196,13 @@ impl Puzzle {
         self.plan(choices).into_iter().map(submit).collect()
     }
 
-    /// The mean wait of the pending jobs.
+    /// The mean wait of the pending jobs. Only a teacher's table keeps fractions of a minute.
     pub(super) fn mean_wait(&self, slots: &[Slot]) -> Minutes {
         let count = (self.jobs.len() - self.head) as u32;
         let columns: u32 = slots.iter().zip(&self.jobs).map(|(slot, job)| slot.start - job.arrival).sum();
-        let total = columns * self.minutes_per_column * (100 / self.precision.0);
-        Minutes((total + count / 2) / count * self.precision.0)
+        let precision = if self.reserves() { 100 } else { 1 };
+        let total = columns * self.minutes_per_column * (100 / precision);
+        Minutes((total + count / 2) / count * precision)
     }
 
     /// How many minutes later than under FCFS the first pending job starts.
@@ -211,8 +212,9 @@ impl Puzzle {
     }
 
     pub(super) fn goal_wait(&self) -> Minutes {
-        let enough = if self.reserves() { self.mean_wait(&self.backfill).0.saturating_sub(100) } else { 0 };
-        self.mean_wait(&self.goal).max(Minutes(enough))
+        self.target.unwrap_or_else(|| {
+            self.mean_wait(&self.goal).max(Minutes(self.mean_wait(&self.backfill).0.saturating_sub(100)))
+        })
     }
 
     pub(super) fn meets_goal(&self, slots: &[Slot]) -> bool {

@@ -1,4 +1,4 @@
-//! A student's board in one line, by which the class page groups wrong answers.
+//! A student's board as a try at a goal, with the line by which the class page groups wrong answers.
 
 use switchyard_model::SharedSort;
 
@@ -10,6 +10,21 @@ impl Board {
         let parts = self.summary();
         let words = if parts.is_empty() { "no moves".to_owned() } else { parts.join(", ") };
         Try { step: self.step, is_won, kind: TryKind::Board(words) }
+    }
+
+    /// The other kinds of boards are judged by the steps that follow them.
+    pub(in crate::lab) fn meets_own_goal(&self) -> bool {
+        match &self.kind {
+            Kind::Schedule(puzzle) => {
+                (puzzle.reserves() || self.is_touched()) && puzzle.meets_goal(&puzzle.outcome(&self.choices))
+            }
+            Kind::Raft(raft) => raft.is_met(),
+            Kind::Packing(_) | Kind::Faults(_) => false,
+        }
+    }
+
+    pub(in crate::lab) const fn is_touched(&self) -> bool {
+        !self.choices.is_empty()
     }
 
     /// Nodes are interchangeable, so it doesn't name them.
@@ -32,6 +47,7 @@ impl Board {
                 sums.collect()
             }
             Kind::Faults(faults) => faults.summary(&self.choices),
+            Kind::Raft(_) => super::raft::summary(&self.choices),
         }
     }
 }

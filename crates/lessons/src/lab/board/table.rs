@@ -1,106 +1,147 @@
-//! Hands a table of Jobs by hand to students, as a lab with a schedule board.
+//! The table board: the student schedules the jobs of a teacher's table, to reach a mean wait.
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_actions::job_table::{JobTable, Minutes};
-use switchyard_model::{Fleet, SharedSort};
+use switchyard_model::{FleetSpec, NodeClass, Resources, SharedSort};
 
-use super::schedule::{BACKFILL, Puzzle, Size, simulate};
-use crate::lab::Lab;
+use super::schedule::{BACKFILL, Puzzle, Size, Slot, simulate};
 
 /// A job's arrival, nodes and minutes.
-pub(super) type TableJob = (u32, u32, u32);
+type TableJob = (u32, u32, u32);
 
 /// Columns would be too narrow to drag a job into if there were more.
 const MOST_COLUMNS: u32 = 100;
 const MOST_MINUTES: u32 = 2_000;
 
-impl Puzzle {
-    /// Where backfill helps, the goal is to match it. Otherwise every job can move, and the goal is the better of FCFS and
-    /// shortest job first.
-    pub(super) fn of_table(jobs: &[TableJob], fleet: &Arc<Fleet>) -> Result<Self, String> {
-        let is_valid = |&(arrival, nodes, minutes): &TableJob| {
-            arrival <= MOST_MINUTES
-                && (1..=fleet.nodes().len()).contains(&(nodes as usize))
-                && (1..=MOST_MINUTES).contains(&minutes)
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TableSpec {
+    nodes: u32,
+    jobs: Vec<TableJob>,
+    /// The highest mean wait that meets the goal, in minutes.
+    goal: f64,
+}
+
+impl TableSpec {
+    /// A table of Jobs by hand, with the best known mean wait as its goal. If its times had to be rounded up to fit the
+    /// grid, this also returns the grid's step in minutes.
+    pub fn of(table: &JobTable) -> Result<(TableSpec, Option<u32>), String> {
+        let end = table.schedule().ok_or("these jobs can't be run")?.end().0;
+        let step =
+            [1, 5, 10, 30, 60].into_iter().find(|step| end <= 100 * step * MOST_COLUMNS).unwrap_or(300);
+        let minutes = |time: Minutes| time.0.div_ceil(100 * step) * step;
+        let mut rows = table.rows.clone();
+        rows.shared_sort_by_key(|row| row.arrival);
+        let is_rounded =
+            rows.iter().flat_map(|row| [row.arrival, row.runtime]).any(|time| 100 * minutes(time) != time.0);
+        let jobs = rows.iter().map(|row| (minutes(row.arrival), row.nodes, minutes(row.runtime))).collect();
+        let spec = TableSpec { nodes: table.nodes, jobs, goal: 0.0 };
+        let [.., best] = spec.mean_waits()?;
+        Ok((TableSpec { goal: best, ..spec }, is_rounded.then_some(step)))
+    }
+
+    /// The mean wait under FCFS, under backfill, and in the best schedule that a search finds.
+    pub fn mean_waits(&self) -> Result<[f64; 3], String> {
+        let puzzle = self.puzzle()?;
+        Ok([&puzzle.fcfs, &puzzle.backfill, &best_schedule(&puzzle)]
+            .map(|slots| f64::from(puzzle.mean_wait(slots).0) / 100.0))
+    }
+
+    pub(super) fn puzzle(&self) -> Result<Puzzle, String> {
+        self.check()?;
+        let divides_all = |step: &u32| {
+            self.jobs.iter().all(|job| job.0.is_multiple_of(*step) && job.2.is_multiple_of(*step))
         };
-        if !(1..=JobTable::MOST_JOBS).contains(&jobs.len())
-            || !jobs.iter().all(is_valid)
-            || !jobs.is_sorted_by_key(|job| job.0)
-        {
-            return Err(format!(
-                "a \"table\" needs 1 to 26 jobs that fit the cluster, in order of arrival, with times up to {MOST_MINUTES} minutes"
-            ));
-        }
-        let divides_all =
-            |step: &u32| jobs.iter().all(|job| job.0.is_multiple_of(*step) && job.2.is_multiple_of(*step));
-        let step = (1..=jobs[0].2).rfind(divides_all).unwrap_or(1);
+        let step = (1..=self.jobs[0].2).rfind(divides_all).unwrap_or(1);
         let size = |&(arrival, nodes, minutes): &TableJob| Size {
             arrival: arrival / step,
             nodes,
             columns: minutes / step,
         };
-        let jobs: Vec<Size> = jobs.iter().map(size).collect();
-        let (fcfs, backfill) = (simulate(fleet, &jobs, "fcfs", &[])?, simulate(fleet, &jobs, BACKFILL, &[])?);
-        let head = fcfs.iter().zip(&jobs).position(|(slot, job)| slot.start > job.arrival).unwrap_or(0);
-        let mut puzzle = Puzzle {
-            fleet: Arc::clone(fleet),
+        let jobs: Vec<Size> = self.jobs.iter().map(size).collect();
+        let fleet = FleetSpec::of("table", (1..=self.nodes).map(node).collect());
+        let fleet = Arc::new(fleet.build().map_err(|error| error.to_string())?);
+        let under = |policy| simulate(&fleet, &jobs, policy, &[]);
+        let (fcfs, backfill, shortest) = (under("fcfs")?, under(BACKFILL)?, under("sjf")?);
+        let starts = |slots: &[Slot]| slots.iter().map(|slot| slot.start).sum::<u32>();
+        let puzzle = Puzzle {
+            fleet,
             minutes_per_column: step,
             jobs,
-            head,
+            head: 0,
             fcfs,
-            goal: backfill.clone(),
+            goal: Vec::new(),
+            shortest: (starts(&shortest) < starts(&backfill)).then_some(shortest),
             backfill,
-            shortest: None,
-            precision: Minutes(1),
+            target: Some(Minutes((100.0 * self.goal).round() as u32)),
         };
-        if puzzle.meets_goal(&puzzle.fcfs) {
-            let shortest = simulate(fleet, &puzzle.jobs, "sjf", &[])?;
-            puzzle.head = 0;
-            let is_better = puzzle.mean_wait(&shortest) < puzzle.mean_wait(&puzzle.fcfs);
-            puzzle.goal = if is_better { &shortest } else { &puzzle.fcfs }.clone();
-            puzzle.shortest = Some(shortest);
-        }
         if puzzle.columns() > 20 * MOST_COLUMNS {
             return Err("the schedule of this \"table\" has too many steps; use rounder times".to_owned());
         }
         Ok(puzzle)
     }
+
+    fn check(&self) -> Result<(), String> {
+        let is_valid = |&(arrival, nodes, minutes): &TableJob| {
+            arrival <= MOST_MINUTES
+                && (1..=self.nodes).contains(&nodes)
+                && (1..=MOST_MINUTES).contains(&minutes)
+        };
+        if self.nodes > JobTable::MOST_NODES || !(0.0..=100_000.0).contains(&self.goal) {
+            return Err("a \"table\" needs 1 to 16 nodes, and a goal of 0 to 100,000 minutes".to_owned());
+        }
+        if !(1..=JobTable::MOST_JOBS).contains(&self.jobs.len())
+            || !self.jobs.iter().all(is_valid)
+            || !self.jobs.is_sorted_by_key(|job| job.0)
+        {
+            return Err(format!(
+                "a \"table\" needs 1 to 26 jobs that fit its nodes, in order of arrival, with times up to {MOST_MINUTES} minutes"
+            ));
+        }
+        Ok(())
+    }
 }
 
-impl Lab {
-    /// The lab "Schedule these yourself". Times are rounded up if they don't fit a grid of whole minutes, and it then says so.
-    pub fn of_table(table: &JobTable) -> Result<Lab, String> {
-        let end = table.schedule().ok_or("these jobs can't be run")?.end().0;
-        let step =
-            [1, 5, 10, 30, 60].into_iter().find(|step| end <= 100 * step * MOST_COLUMNS).unwrap_or(300);
-        let minutes = |hundredths: u32| hundredths.div_ceil(100 * step) * step;
-        let mut rows = table.rows.clone();
-        rows.shared_sort_by_key(|row| row.arrival);
-        let is_exact = rows
-            .iter()
-            .flat_map(|row| [row.arrival.0, row.runtime.0])
-            .all(|time| 100 * minutes(time) == time);
-        let rounding =
-            if is_exact { String::new() } else { format!(" Times are rounded up to {step}-minute steps.") };
-        let jobs: Vec<String> = rows
-            .iter()
-            .map(|row| format!("[{},{},{}]", minutes(row.arrival.0), row.nodes, minutes(row.runtime.0)))
-            .collect();
-        let node = |n| {
-            format!(
-                r#"{{"name":"n{n}","names":["n{n}"],"features":["n{n}"],"count":1,"node":{{"cpus":8,"gpus":8,"memory_mib":0}},"nodes_per_rack":1}}"#
-            )
-        };
-        let (jobs, nodes) = (jobs.join(","), (1..=table.nodes).map(node).collect::<Vec<_>>().join(","));
-        let text = format!(
-            r#"{{"lab":1,"title":"Schedule these yourself","focused":true,
-"scenario":{{"version":1,"name":"Jobs by hand","seed":1,"fleet":{{"name":"small","classes":[{nodes}]}},"policy":"fcfs","replicas":1,"instant":true}},
-"steps":[
-{{"id":"place","text":"Schedule these jobs yourself. Drag them onto the nodes to meet the goal. No job can start before it arrives.{rounding}",
-"board":{{"table":[{jobs}]}},"buttons":[{{"text":"Compare my schedule"}}]}},
-{{"id":"compare","text":"Here is your schedule next to those of two policies. Which jobs wait longer in yours, and why?","show_board":"all"}}]}}"#
-        );
-        Lab::read_generated(text.as_bytes())
+/// A node with its name as a feature, so that a job can ask for it.
+fn node(number: u32) -> NodeClass {
+    let class = NodeClass::new(&format!("n{number}"), 1, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
+    NodeClass { names: vec![Arc::clone(&class.name)], features: vec![Arc::clone(&class.name)], ..class }
+}
+
+/// A schedule that a student can make. It moves one job in the order for as long as that helps, so it may not be optimal.
+pub(super) fn best_schedule(puzzle: &Puzzle) -> Vec<Slot> {
+    let (count, mut best) = (puzzle.jobs.len(), puzzle.outcome(&[]));
+    let (mut order, mut has_improved) = (Vec::from_iter(0..count), true);
+    while std::mem::take(&mut has_improved) {
+        for (from, to) in (0..count).flat_map(|from| (0..count).map(move |to| (from, to))) {
+            let mut other = order.clone();
+            let job = other.remove(from);
+            other.insert(to, job);
+            if let Some(slots) = place_in_order(puzzle, &other)
+                .filter(|slots| puzzle.mean_wait(slots) < puzzle.mean_wait(&best))
+            {
+                (order, best, has_improved) = (other, slots, true);
+            }
+        }
     }
+    best
+}
+
+/// Starts each job as early as it fits on adjacent nodes, unless one would end beyond the grid.
+fn place_in_order(puzzle: &Puzzle, order: &[usize]) -> Option<Vec<Slot>> {
+    let (mut slots, mut busy) = (vec![Slot::default(); order.len()], vec![0_u32; puzzle.columns() as usize]);
+    for &job in order {
+        let size = puzzle.jobs[job];
+        let slot = (size.arrival..=busy.len() as u32 - size.columns).find_map(|start| {
+            let end = start + size.columns;
+            let taken = busy[start as usize..end as usize].iter().fold(0_u32, |all, nodes| all | nodes);
+            let mut rows = (0..=puzzle.rows() - size.nodes).map(|row| ((1_u32 << size.nodes) - 1) << row);
+            Some(Slot { start, end, nodes: rows.find(|nodes| nodes & taken == 0)? })
+        })?;
+        busy[slot.start as usize..slot.end as usize].iter_mut().for_each(|nodes| *nodes |= slot.nodes);
+        slots[job] = slot;
+    }
+    Some(slots)
 }

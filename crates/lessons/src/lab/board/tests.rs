@@ -2,13 +2,13 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use rand::Rng as _;
-use switchyard_actions::intent::BoardIntent;
+use switchyard_actions::intent::{BoardIntent, RaftIntent};
 use switchyard_actions::job_table::{EXAMPLES, JobTable};
 use switchyard_model::{JobId, SimTime, stream};
 
 use super::*;
 use crate::lab::{Condition, Lab, Player};
-use crate::testing::{Page, assert_fits, text_of};
+use crate::testing::{Page, assert_fits, lab_with_board, text_of};
 
 fn backfill() -> Page {
     let mut page = Page::open("backfill.2");
@@ -204,17 +204,28 @@ fn mistakes_in_a_board_are_explained() {
 }
 
 fn handed_out(keys: &str) -> Page {
-    Page::of(Arc::new(Lab::of_table(&JobTable::from_keys(keys).unwrap()).unwrap()))
+    let (table, _) = TableSpec::of(&JobTable::from_keys(keys).unwrap()).unwrap();
+    Page::of(Arc::new(lab_with_board(&serde_json::json!({ "table": table }))))
 }
 
 #[test]
-fn any_table_can_be_handed_out() {
+fn any_table_can_be_handed_out_and_won() {
     let largest = format!("nodes=16&jobs={}", ["999:16:999"; 26].join(","));
     for keys in
         EXAMPLES.map(|(_, keys)| keys).into_iter().chain([&largest, "jobs=0:1:0.01", "jobs=9:3:4.5,2:2:7"])
     {
-        let scores = scores(handed_out(keys).press("Compare my schedule"));
-        assert_eq!(scores[0], scores[1], "an untouched board is FCFS: {keys}");
+        let mut page = handed_out(keys);
+        assert_eq!(scores(&page)[0], scores(&page)[1], "an untouched board is FCFS: {keys}");
+        let Some(Board { kind: Kind::Schedule(puzzle), .. }) = page.session.player.board.clone() else {
+            panic!()
+        };
+        for (job, slot) in table::best_schedule(&puzzle).into_iter().enumerate() {
+            page.send(&place_piece(
+                job,
+                puzzle.place_near(job, slot.start.cast_signed(), slot.nodes.trailing_zeros().cast_signed()),
+            ));
+        }
+        assert_eq!(page.view().goal_met, Some(true), "{keys}");
     }
 }
 
@@ -230,4 +241,57 @@ fn on_one_node_the_goal_is_shortest_first_and_no_job_starts_before_it_arrives() 
     assert_eq!(scores(&page), [(16, 0), (16, 0), (2, 0)]);
     assert_eq!(page.send(&place_piece(2, 1)).view().caption().0, "Job 3 doesn't arrive until 00:03.");
     assert_eq!(page.send(&place_piece(1, 1)).send(&place_piece(2, 2)).view().goal_met, Some(true));
+}
+
+fn raft_lab(logs: &str, moves: &[&str], goal: &str) -> Lab {
+    lab_with_board(&serde_json::json!({ "raft": { "logs": logs, "moves": moves, "goal": goal, "most": 5 } }))
+}
+
+fn make<'a>(page: &'a mut Page, moves: &str) -> &'a mut Page {
+    for step in moves.split(' ') {
+        page.send(&LabIntent::Raft(RaftIntent::Do(step.to_owned())));
+    }
+    page
+}
+
+#[test]
+fn each_raft_goal_is_met_by_its_last_move_and_no_sooner() {
+    for (logs, start, goal, moves) in [
+        ("1.1,1.1,1", &[][..], "leader C", "timeout:A deliver timeout:C deliver"),
+        ("0,0,0", &["timeout:A", "deliver"], "commit 1", "request:A duplicate:AB deliver:AB2 deliver:BA"),
+        ("1.3,1.2,1", &[], "overwrite B", "timeout:A deliver"),
+        ("0,0,0", &["timeout:A", "deliver"], "two_leaders", "cut:AB timeout:B deliver"),
+        ("0,0,0", &["off:election_majority"], "violation", "timeout:A"),
+    ] {
+        let mut page = Page::of(Arc::new(raft_lab(logs, start, goal)));
+        assert_eq!(make(&mut page, moves).view().goal_met, Some(true), "{goal}");
+        assert_eq!(page.send(&crate::lab::Adjustment::Undo.intent()).view().goal_met, None, "{goal}");
+    }
+}
+
+#[test]
+fn students_cannot_change_the_rules_or_exceed_their_moves() {
+    let mut page = Page::of(Arc::new(raft_lab("1.1,1.1,1", &[], "leader C")));
+    make(&mut page, "off:up_to_date_votes kill:D restart:A")
+        .send(&place_piece(0, 9))
+        .send(&place_piece(4, usize::MAX));
+    assert_eq!(page.session.path(), []);
+    assert_eq!(
+        make(&mut page, "timeout:C deliver timeout:A deliver timeout:C deliver").view().goal_met,
+        None
+    );
+    assert_eq!(page.session.path().len(), 5);
+}
+
+#[test]
+fn a_raft_goal_that_makes_no_exercise_is_refused() {
+    for (goal, problem) in [
+        ("leader A", "already met"),
+        ("leader D", "must be like"),
+        ("violation", "turn one off"),
+        ("overwrite B", "no uncommitted"),
+    ] {
+        let error = String::from(raft_lab("0,0,0", &["timeout:A", "deliver"], goal).rehearse().unwrap_err());
+        assert!(error.contains(problem), "{error}");
+    }
 }

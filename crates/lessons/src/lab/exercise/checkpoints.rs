@@ -3,13 +3,15 @@
 use switchyard_model::{JobId, Reliability, SimTime, stream};
 use switchyard_sim::{ProgressStrip, StretchKind};
 
-use super::picture::{BarKind, Lane, Picture, Strip, in_minutes, minutes};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::{duration, world};
 
 const INTERVAL: Handle = Handle { name: "Save every", unit: "min", min: 2, max: 150, step: 1, start: 120 };
 const RESTART: u32 = 10;
+/// Far shorter than on real hardware, so that the nodes fit in the picture.
+const NODE_BETWEEN_FAILURES: u32 = 1_440;
 const PLAN_SPAN: u32 = 160;
 const SAMPLE_SPAN: u32 = 720;
 /// How far below the best an answer's useful work may be, in tenths of a percentage point.
@@ -149,12 +151,23 @@ impl Problem for Checkpoints {
             let label = if from == 0 { "" } else { "Checkpoint" };
             lane.add(BarKind::Checkpoint, from + interval..from + interval + self.write, label);
         }
-        let sample = vec![Lane::hidden("A sample 12 hours, with failures", 3)];
+        let sample = vec![Lane::hidden("A typical 12 hours", 3)];
         let strips = vec![
             Strip::new("", PLAN_SPAN, 30, in_minutes, vec![lane]),
             Strip::new("", SAMPLE_SPAN, 120, |at| format!("{} h", at / 60), sample),
         ];
-        Picture::new(strips, &["Average useful work within 0.5 points of the best"])
+        // Only the job's own failure rate matters, so the simulation lets one node stand for all of them.
+        let nodes = NodeGroup::new(BarKind::Yours, NODE_BETWEEN_FAILURES / self.between_failures, "Your job");
+        Picture::new(
+            vec![nodes],
+            strips,
+            ["Useful work, on average", "%"],
+            &["Average useful work within 0.5 points of the best"],
+        )
+    }
+
+    fn key_lane(&self) -> (usize, usize) {
+        (1, 0)
     }
 
     fn run(&self, answer @ [interval, _]: Positions) -> Result<Picture, String> {
@@ -172,6 +185,7 @@ impl Problem for Checkpoints {
                 _ => {}
             }
         }
+        lane.failures = self.sample_failures();
         let (own, best) = (self.breakdown(interval), self.breakdown(self.best));
         let rows = [
             (BarKind::Yours, "Useful work"),
@@ -184,6 +198,7 @@ impl Problem for Checkpoints {
         }
         let [useful, writing, lost, _] = own.map(percent);
         picture.judge(0, self.wins(answer), &format!("{useful}, and the best is {}", percent(best[0])));
+        picture.measure(self.wins(answer), &useful.trim_end_matches('%'));
         picture.verdict = if self.wins(answer) {
             (
                 format!("On average, {useful} of the time is useful work."),

@@ -1,6 +1,6 @@
 //! Fair share: keep usage divided by shares just below the other team's. Times are in minutes.
 
-use super::picture::{BarKind, Lane, Picture, Strip, clock, in_minutes, minutes};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, clock, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::small_runs::{SmallJob, scenario, schedule};
 
@@ -107,9 +107,28 @@ impl Problem for FairShare {
             ..Strip::new("Time", MORNING + 2 * NEXT_JOB_RUNS, 180, clock, lanes)
         };
         let lanes = vec![Lane::hidden("Climate's usage", 1), Lane::hidden("Your usage", 1)];
-        let usage =
-            Strip { axis: "", span: self.usage(LENGTH.max), ticks: Vec::new(), lanes, guides: Vec::new() };
-        Picture::new(vec![night, usage], &["Go first at 09:00", "Use at least 90% of what you could"])
+        let usage = Strip {
+            axis: "",
+            span: self.usage(LENGTH.max),
+            ticks: Vec::new(),
+            lanes,
+            guides: Vec::new(),
+            deadline: None,
+        };
+        let nodes = vec![
+            NodeGroup::new(BarKind::Other, self.their_nodes, "Climate"),
+            NodeGroup::new(BarKind::Yours, self.nodes, "Your job"),
+        ];
+        Picture::new(
+            nodes,
+            vec![night, usage],
+            ["Your next job waited", "min"],
+            &["Go first at 09:00", "Use at least 90% of what you could"],
+        )
+    }
+
+    fn key_lane(&self) -> (usize, usize) {
+        (0, 1)
     }
 
     fn run(&self, answer @ [length, _]: Positions) -> Result<Picture, String> {
@@ -143,6 +162,7 @@ impl Problem for FairShare {
         let (is_first, percent) = (spans[3].start < spans[2].start, self.percent_of_most(length));
         picture.judge(0, is_first, &format!("Started at {}", clock(minutes(spans[3].start))));
         picture.judge(1, percent >= 90, &format!("You used {percent}%"));
+        picture.measure(is_first, &(minutes(spans[3].start) - MORNING));
         let (headline, hint) = match (is_first, percent >= 90) {
             (false, _) if length == self.tie() => {
                 ("It was a tie, and Climate submitted first.", "Use a little less.")

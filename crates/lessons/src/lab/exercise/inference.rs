@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, SimTime};
 
-use super::picture::{BarKind, Lane, Picture, Strip, clock, in_minutes, minutes};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, clock, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::{duration, world};
@@ -78,7 +78,20 @@ impl Problem for Inference {
             Lane::hidden("Requests", 2),
         ];
         let strip = Strip { guides: vec![rises], ..Strip::new("Time", SPAN, 60, time_of_day, lanes) };
-        Picture::new(vec![strip], &["Serve every request", "Leave GPUs idle for at most 5 min"])
+        let nodes = vec![
+            NodeGroup::new(BarKind::Yours, 2, "Chat"),
+            NodeGroup::new(BarKind::Other, 4, "Training").noting("4 borrowed nodes"),
+        ];
+        Picture::new(
+            nodes,
+            vec![strip],
+            ["Requests went unserved for", "min"],
+            &["Serve every request", "Leave GPUs idle for at most 5 min"],
+        )
+    }
+
+    fn key_lane(&self) -> (usize, usize) {
+        (0, 1)
     }
 
     fn run(&self, answer @ [early, _]: Positions) -> Result<Picture, String> {
@@ -117,6 +130,7 @@ impl Problem for Inference {
 
         picture.judge(0, short == 0, &format!("Ready at {}", time_of_day(ready)));
         picture.judge(1, idle <= MAX_IDLE, &format!("Idle for {idle} min"));
+        picture.measure(short == 0, &short);
         picture.verdict = if short > 0 {
             (
                 format!("Requests went unserved for {short} minutes."),

@@ -3,7 +3,7 @@
 
 use switchyard_model::SimTime;
 
-use super::picture::{BarKind, Lane, Picture, Strip};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::world;
@@ -113,10 +113,25 @@ impl Problem for Leases {
                 .with(BarKind::Planned, restart..SPAN, "Job 1 runs elsewhere")
                 .with_handle(1, 0),
         ];
-        let strip =
-            Strip { guides: vec![self.glitch], ..Strip::new("Since last contact", SPAN, 30, seconds, lanes) };
+        let strip = Strip {
+            guides: vec![self.glitch],
+            deadline: Some(self.restart_by),
+            ..Strip::new("Since last contact", SPAN, 30, seconds, lanes)
+        };
         let in_time = format!("Restart within {}\u{a0}s", self.restart_by);
-        Picture::new(vec![strip], &["Survive the glitch", "Never run twice", &in_time])
+        let nodes = vec![
+            NodeGroup::new(BarKind::Yours, 1, "Job 1").noting("still running"),
+            NodeGroup::new(BarKind::Planned, 1, "A free node").noting("ready for job 1"),
+        ];
+        let goals = ["Survive the glitch", "Never run twice", &in_time];
+        Picture {
+            has_cut_link: true,
+            ..Picture::new(nodes, vec![strip], ["Job 1 ran twice for", "s"], &goals)
+        }
+    }
+
+    fn key_lane(&self) -> (usize, usize) {
+        (0, 2)
     }
 
     fn run(&self, answer @ [stop, _]: Positions) -> Result<Picture, String> {
@@ -150,6 +165,12 @@ impl Problem for Leases {
         picture.judge(0, interrupted.is_none(), &fate);
         picture.judge(1, twice == 0, if twice == 0 { "The node stopped first" } else { &overlap });
         picture.judge(2, restarted <= self.restart_by, &format!("Restarted at {restarted} s"));
+        picture.measure(twice == 0, &twice);
+        let [old, new] = if twice > 0 { [BarKind::Bad; 2] } else { [BarKind::Waiting, BarKind::Yours] };
+        picture.nodes = vec![
+            NodeGroup::new(old, 1, "Job 1").noting(&format!("ran until {stopped} s")),
+            NodeGroup::new(new, 1, "Job 1 again").noting(&format!("started at {restarted} s")),
+        ];
         let (headline, hint) = if restarted < stop {
             (
                 "Job 1 restarted before the node stopped it, so it ran twice.",

@@ -20,15 +20,16 @@ mod view;
 
 use std::sync::Arc;
 
-pub use picture::{Bar, BarKind, Goal, Lane, Picture, Strip};
+pub use picture::{Bar, BarKind, Goal, Lane, NodeGroup, Picture, Score, Strip};
 pub use problem::Handle;
 use serde::Deserialize;
-pub use view::{ExerciseView, Fact, RoundView};
+pub use view::{ExerciseView, Fact, LastRound, RoundView};
 
-use self::problem::{Positions, Problem, ROUNDS, Topic};
+use self::problem::{Positions, Problem, Topic};
 use super::Adjustment;
 use super::goals::{Try, TryKind};
 
+pub(super) const ROUNDS: usize = 3;
 pub(super) const WINS_TO_PASS: usize = 2;
 
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -59,9 +60,15 @@ pub(super) struct Exercise {
     answers: Vec<Positions>,
     /// Moving a handle isn't recorded. Only running an answer is.
     positions: Positions,
+    /// What Undo returns to, latest last.
+    earlier_positions: Vec<Positions>,
+    /// The handle that is being moved. All of that movement is one step for Undo.
+    held: Option<usize>,
     has_run: bool,
     /// The simulation of `positions`, once the page has asked for it.
     result: Option<Picture>,
+    /// Likewise for the previous round.
+    last_result: Option<Picture>,
     /// Whether the student has solved the practice problem, or has ever passed or finished a set of rounds.
     is_complete: bool,
     /// Whether the student pressed Run it without moving anything.
@@ -84,6 +91,9 @@ impl Exercise {
             answers: Vec::new(),
             has_run: is_solved,
             result: None,
+            last_result: None,
+            earlier_positions: Vec::new(),
+            held: None,
             is_complete: is_solved,
             needs_answer: false,
         }
@@ -107,11 +117,10 @@ impl Exercise {
 
     /// The current round, once it has been answered.
     pub(super) fn judged_round(&self, step: usize) -> Option<Try> {
-        let kind = TryKind::Round { seed: self.seed, number: self.round };
         (self.spec.has_rounds() && self.has_run).then(|| Try {
             step,
             is_won: self.problem().wins(self.positions),
-            kind,
+            kind: TryKind::Round(self.round - 1),
         })
     }
 
@@ -121,6 +130,7 @@ impl Exercise {
         match adjustment {
             Adjustment::Run(answer) if !self.is_locked() && self.problem().allows(answer) => {
                 (self.positions, self.has_run, self.result) = (answer, true, None);
+                self.held = None;
                 self.is_complete |= if has_rounds {
                     self.answers.push(answer);
                     self.round == ROUNDS || self.wins() >= WINS_TO_PASS
@@ -130,7 +140,9 @@ impl Exercise {
             }
             Adjustment::NextRound if has_rounds && self.has_run && self.round < ROUNDS => {
                 self.round += 1;
-                (self.positions, self.has_run, self.result) = (self.problem().start(), false, None);
+                (self.positions, self.has_run, self.last_result) =
+                    (self.problem().start(), false, self.result.take());
+                self.earlier_positions.clear();
             }
             Adjustment::NewRounds(seed) if has_rounds => {
                 *self = Exercise { is_complete: self.is_complete, ..Exercise::new(self.spec, seed) };

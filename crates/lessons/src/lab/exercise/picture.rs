@@ -2,10 +2,16 @@
 
 use std::ops::Range;
 
+use switchyard_actions::words::counted;
 use switchyard_model::SimTime;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Picture {
+    /// The nodes that the problem is about.
+    pub nodes: Vec<NodeGroup>,
+    /// Whether the scheduler stands between the two groups of nodes, and has lost its link to the first.
+    pub has_cut_link: bool,
+    pub score: Score,
     pub strips: Vec<Strip>,
     pub goals: Vec<Goal>,
     /// For each kind of bar: its name, and its long-run share with this answer and with the best one.
@@ -15,9 +21,20 @@ pub struct Picture {
 }
 
 impl Picture {
-    pub(super) fn new(strips: Vec<Strip>, goals: &[&str]) -> Self {
+    /// `score` is the label and the unit of the number that a run measures.
+    pub(super) fn new(
+        nodes: Vec<NodeGroup>,
+        strips: Vec<Strip>,
+        score: [&'static str; 2],
+        goals: &[&str],
+    ) -> Self {
         let goals = goals.iter().map(|text| Goal { text: (*text).to_owned(), result: None }).collect();
-        Picture { strips, goals, ..Picture::default() }
+        let score = Score { label: score[0], unit: score[1], result: None };
+        Picture { nodes, strips, score, goals, ..Picture::default() }
+    }
+
+    pub(super) fn measure(&mut self, is_good: bool, value: &dyn ToString) {
+        self.score.result = Some((is_good, value.to_string()));
     }
 
     pub(super) fn judge(&mut self, goal: usize, is_met: bool, detail: &str) {
@@ -30,6 +47,33 @@ impl Picture {
         lane.bars.clear();
         lane
     }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeGroup {
+    pub kind: BarKind,
+    pub count: u32,
+    pub name: &'static str,
+    pub note: String,
+}
+
+impl NodeGroup {
+    pub(super) fn new(kind: BarKind, count: u32, name: &'static str) -> Self {
+        NodeGroup { kind, count, name, note: counted(count.into(), "node") }
+    }
+
+    pub(super) fn noting(self, note: &str) -> Self {
+        NodeGroup { note: note.to_owned(), ..self }
+    }
+}
+
+/// The leading number.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Score {
+    pub label: &'static str,
+    pub unit: &'static str,
+    /// After a run, whether it is good and its value.
+    pub result: Option<(bool, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,6 +92,8 @@ pub struct Strip {
     pub lanes: Vec<Lane>,
     /// Lines across all lanes.
     pub guides: Vec<u32>,
+    /// The time by which a goal has to be met.
+    pub deadline: Option<u32>,
 }
 
 impl Strip {
@@ -59,7 +105,7 @@ impl Strip {
         lanes: Vec<Lane>,
     ) -> Self {
         let ticks = (0..span).step_by(step).map(|at| (at, label(at))).collect();
-        Strip { axis, span, ticks, lanes, guides: Vec::new() }
+        Strip { axis, span, ticks, lanes, guides: Vec::new(), deadline: None }
     }
 }
 
@@ -70,6 +116,8 @@ pub struct Lane {
     pub weight: u32,
     /// Later bars cover earlier ones.
     pub bars: Vec<Bar>,
+    /// The times of failures.
+    pub failures: Vec<u32>,
     /// A handle's index, and where on the axis its value is 0.
     pub handle: Option<(usize, u32)>,
     /// Whether that value grows toward the left.
@@ -78,7 +126,14 @@ pub struct Lane {
 
 impl Lane {
     pub(super) fn new(name: &str, weight: u32) -> Self {
-        Lane { name: name.to_owned(), weight, bars: Vec::new(), handle: None, is_reversed: false }
+        Lane {
+            name: name.to_owned(),
+            weight,
+            bars: Vec::new(),
+            failures: Vec::new(),
+            handle: None,
+            is_reversed: false,
+        }
     }
 
     /// A lane that only a run fills in.

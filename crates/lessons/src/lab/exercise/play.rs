@@ -6,15 +6,28 @@ use super::{Exercise, Mode};
 use crate::lab::{Adjustment, Move, Player};
 
 impl Exercise {
-    /// `Drag` moves a handle to the value in its column, and `Drop` returns the move that runs the answer.
+    /// `Pick` grabs a handle, `Drag` moves it to the value in its column, and `Drop` returns the move that runs the answer.
     pub(in crate::lab) fn hold(&mut self, intent: BoardIntent) -> Option<LabIntent> {
         match intent {
             _ if self.is_locked() => None,
             BoardIntent::Drag(index, Some((value, _))) => {
                 let value = self.problem().handles().get(index)?.snap(value.try_into().unwrap_or(0));
-                if std::mem::replace(&mut self.positions[index], value) != value {
+                if self.positions[index] != value {
+                    if self.held.replace(index) != Some(index) {
+                        self.earlier_positions.push(self.positions);
+                    }
+                    self.positions[index] = value;
                     (self.has_run, self.result, self.needs_answer) = (false, None, false);
                 }
+                None
+            }
+            BoardIntent::Pick(_) => {
+                self.held = None;
+                None
+            }
+            BoardIntent::Undo => {
+                self.positions = self.earlier_positions.pop()?;
+                (self.has_run, self.result, self.needs_answer, self.held) = (false, None, false, None);
                 None
             }
             BoardIntent::Drop => {
@@ -44,6 +57,10 @@ impl Player {
         let Some(exercise) = &mut self.exercise else { return Ok(()) };
         if exercise.has_run && exercise.result.is_none() {
             exercise.result = Some(exercise.problem().run(exercise.positions)?);
+        }
+        if exercise.round > 1 && exercise.last_result.is_none() {
+            exercise.last_result =
+                Some(exercise.problems[exercise.round - 1].run(exercise.answers[exercise.round - 2])?);
         }
         if !exercise.answers.is_empty() {
             *seen_seed = Some(exercise.seed);

@@ -8,9 +8,7 @@ use serde::Deserialize;
 use switchyard_model::{Stream, stream};
 
 use super::picture::Picture;
-use super::{checkpoints, fair_share, inference, leases, time_limits};
-
-pub(super) const ROUNDS: usize = 3;
+use super::{ROUNDS, checkpoints, fair_share, inference, leases, time_limits};
 
 /// The value of each handle, in minutes or seconds. The second is 0 if there is only one.
 pub(super) type Positions = [u32; 2];
@@ -49,6 +47,8 @@ pub(super) trait Problem: Debug + Send + Sync {
     fn explanation(&self) -> String;
     /// An answer before it has run, which must not give away its result.
     fn plan(&self, answer: Positions) -> Picture;
+    /// The strip and the lane that sum up a result.
+    fn key_lane(&self) -> (usize, usize);
     /// Simulates an answer.
     fn run(&self, answer: Positions) -> Result<Picture, String>;
 }

@@ -164,3 +164,15 @@ fn an_exercise_has_its_step_to_itself() {
     let text = text_of("traces/labs/checkpoints.3.json").replace("\"solution\"", "\"practice\"");
     assert!(Lab::read(text.as_bytes()).unwrap_err().contains("\"exercise\" can't"));
 }
+
+#[test]
+fn undo_takes_back_a_whole_drag_but_not_an_answer() {
+    let (mut page, undo) = (at_rounds(), LabIntent::Board(BoardIntent::Undo));
+    for values in [[100, 90], [60, 50]] {
+        page.send(&LabIntent::Board(BoardIntent::Pick(0)));
+        drag(drag(&mut page, values[0]), values[1]);
+    }
+    assert_eq!(exercise(page.send(&undo)).positions, [90, 0]);
+    assert_eq!(exercise(page.press("Run it").send(&undo)).positions, [90, 0]);
+    assert!(page.press("Next round").view().tools.is_empty());
+}

@@ -4,7 +4,7 @@ use switchyard_actions::words::counted;
 use switchyard_model::Outcome;
 use switchyard_scheduler::Policy;
 
-use super::picture::{BarKind, Lane, Picture, Strip, clock, in_minutes, minutes};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, clock, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::small_runs::{SmallJob, schedule};
 
@@ -80,7 +80,21 @@ impl Problem for TimeLimits {
         ];
         let span = (begins + LIMIT.max).max(ends + LARGE_JOB_RUNS + self.shortest) + 10;
         let strip = Strip { guides: vec![begins, ends], ..Strip::new("Time", span, 30, clock, lanes) };
-        Picture::new(vec![strip], &["Start before job 3", "Never time out"])
+        let nodes = vec![
+            NodeGroup::new(BarKind::Other, NODES - self.nodes, "Job 1"),
+            NodeGroup::new(BarKind::Waiting, self.nodes, "The gap")
+                .noting(&format!("{} idle nodes", self.nodes)),
+        ];
+        Picture::new(
+            nodes,
+            vec![strip],
+            ["Your job waited", "min"],
+            &["Start before job 3", "Never time out"],
+        )
+    }
+
+    fn key_lane(&self) -> (usize, usize) {
+        (0, 4)
     }
 
     fn run(&self, answer @ [limit, _]: Positions) -> Result<Picture, String> {
@@ -107,6 +121,10 @@ impl Problem for TimeLimits {
         }
         picture.judge(0, is_backfilled, &format!("Started at {}", clock(start)));
         picture.judge(1, timeouts == 0, &format!("{} of 2 runs completed", 2 - timeouts));
+        picture.measure(is_backfilled, &start);
+        if is_backfilled {
+            picture.nodes[1] = NodeGroup::new(BarKind::Yours, self.nodes, "Your job");
+        }
         picture.verdict = if !is_backfilled {
             (
                 format!("Your job had to wait until {}.", clock(start)),

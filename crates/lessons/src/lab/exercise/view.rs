@@ -2,8 +2,8 @@
 
 use switchyard_actions::intent::{BoardIntent, LabIntent};
 
-use super::problem::{Handle, Positions, ROUNDS};
-use super::{Exercise, Mode, Picture, WINS_TO_PASS};
+use super::problem::{Handle, Positions};
+use super::{Exercise, Lane, Mode, Picture, ROUNDS, Strip, WINS_TO_PASS};
 use crate::lab::{Adjustment, BoardContent, BoardView, Control, LabView, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +17,16 @@ pub struct ExerciseView {
     /// The heading of the rounds, or of the practice.
     pub status: String,
     pub rounds: Vec<RoundView>,
+    /// The number of the current round, or 0 in practice.
+    pub round: usize,
+    pub last_round: Option<LastRound>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LastRound {
+    pub headline: String,
+    /// One lane of its result.
+    pub strip: Strip,
 }
 
 /// A number that the student is given.
@@ -44,16 +54,18 @@ impl Exercise {
             before: (before != value).then_some(before),
             value,
         });
-        let content = BoardContent::Exercise(ExerciseView {
+        let exercise = Box::new(ExerciseView {
             facts: facts.collect(),
             picture: self.result.clone().unwrap_or_else(|| problem.plan(self.positions)),
             handles: problem.handles(),
             positions: self.positions,
             is_locked: self.is_locked(),
             status: self.status(),
+            round: self.round,
+            last_round: self.last_round(),
             rounds: (1..self.problems.len()).map(|round| self.round_view(round)).collect(),
         });
-        view.board = Some(BoardView { is_open: true, content });
+        view.board = Some(BoardView { is_open: true, content: BoardContent::Exercise(exercise) });
         if self.spec.mode != Mode::Solution {
             self.add_caption(view);
             self.add_buttons(view);
@@ -70,6 +82,13 @@ impl Exercise {
             }
             (Mode::Rounds, _) => format!("Win {WINS_TO_PASS} of {ROUNDS} rounds to pass"),
         }
+    }
+
+    fn last_round(&self) -> Option<LastRound> {
+        let (result, (strip, lane)) = (self.last_result.as_ref()?, self.problem().key_lane());
+        let strip = &result.strips[strip];
+        let lanes = vec![Lane { handle: None, weight: 1, ..strip.lanes[lane].clone() }];
+        Some(LastRound { headline: result.verdict.0.clone(), strip: Strip { lanes, ..strip.clone() } })
     }
 
     fn round_view(&self, round: usize) -> RoundView {
@@ -103,20 +122,26 @@ impl Exercise {
     /// The step has one button so far, which leads to the next step.
     fn add_buttons(&self, view: &mut LabView) {
         let (is_practice, is_over) = (self.spec.mode == Mode::Practice, self.answers.len() == ROUNDS);
+        if !self.earlier_positions.is_empty() && !self.is_locked() {
+            view.tools = vec![Control {
+                leads_on: false,
+                ..Control::saying(Phrase::Undo, LabIntent::Board(BoardIntent::Undo))
+            }];
+        }
         if !self.is_complete {
             // An assignment counts a skipped challenge as unfinished work, and practice is optional.
             view.buttons = vec![if is_practice {
-                Control::new("Skip the practice", LabIntent::Next)
+                Control::saying(Phrase::SkipPractice, LabIntent::Next)
             } else {
                 Control::saying(Phrase::SkipChallenge, LabIntent::Next)
             }];
         }
         let own = if is_practice || !self.has_run {
-            Control::staying("Run it", LabIntent::Board(BoardIntent::Drop))
+            Control::saying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop))
         } else if is_over {
-            Control::staying("Try new numbers", Adjustment::NewRounds(self.seed.wrapping_add(1)).intent())
+            Control::saying(Phrase::NewNumbers, Adjustment::NewRounds(self.seed.wrapping_add(1)).intent())
         } else {
-            Control::staying("Next round", Adjustment::NextRound.intent())
+            Control::saying(Phrase::NextRound, Adjustment::NextRound.intent())
         };
         let is_done = if is_practice {
             self.is_complete && self.has_run
@@ -126,6 +151,6 @@ impl Exercise {
         for button in &mut view.buttons {
             button.is_main = is_done;
         }
-        view.buttons.insert(0, Control { is_main: !is_done, ..own });
+        view.buttons.insert(0, Control { is_main: !is_done, leads_on: false, ..own });
     }
 }

@@ -1,7 +1,9 @@
 //! An exercise: its numbers, its timelines with their handles, and its goals. `web/exercise.css` lays it out.
 
 use egui::Ui;
-use switchyard_lessons::lab::{Bar, BarKind, ExerciseView, Fact, Lane, RoundView, Strip};
+use switchyard_lessons::lab::{
+    Bar, BarKind, ExerciseView, Fact, Lane, NodeGroup, Picture, RoundView, Score, Strip,
+};
 
 use super::colored;
 use crate::html::{Element, group, text};
@@ -10,29 +12,78 @@ use crate::html::{Element, group, text};
 const YOUR_COLOR: usize = 2;
 const OTHER_COLOR: usize = 1;
 
+const NODES_PER_RACK: u32 = 4;
+
 pub(super) fn board(ui: &Ui, view: &ExerciseView) -> Element {
     let goals = view.picture.goals.iter().map(|goal| check(&goal.text, goal.result.as_ref()));
-    let round = |(round, number): (&RoundView, u32)| {
-        check(&format!("Round {number}"), round.result.as_ref())
-            .set_some("aria-current", round.is_current.then_some("step"))
-    };
     let side = [
         text("h3", &view.status),
         group("ul.rounds", view.rounds.iter().zip(1..).map(round)),
+        score(&view.picture.score),
         group("ul.aims", goals),
     ];
+    let last_round = view.last_round.as_ref().map(|last| {
+        let title =
+            group("p", [text("b", format!("Round {}: ", view.round - 1)), text("span", &last.headline)]);
+        group("div.last-round", [title, strip(ui, view, &last.strip)])
+    });
     let parts = [
-        group("dl.givens", view.facts.iter().map(fact)),
-        group("div.strips", view.picture.strips.iter().map(|one| strip(ui, view, one))),
+        group("div.problem", [hardware(ui, &view.picture), facts(view)]),
+        group("div.strips", last_round).with(view.picture.strips.iter().map(|one| strip(ui, view, one))),
         group("div.outcome", side).with(averages(view)),
     ];
     colored(ui, group("div.board.exercise", parts), YOUR_COLOR)
 }
 
-fn fact(fact: &Fact) -> Element {
-    let before = fact.before.as_ref().map(|before| text("span", format!("was {before}")));
-    group("div", [text("dt", fact.label), group("dd", [text("b", &fact.value)]).with(before)])
-        .set("data-changed", fact.before.is_some())
+/// The racks only illustrate what the timelines say, so screen readers skip them.
+fn hardware(ui: &Ui, picture: &Picture) -> Element {
+    let racks = |nodes: &NodeGroup| {
+        let node = |number| {
+            text("i", "").set_some("data-node", (number < nodes.count).then(|| kind_name(nodes.kind)))
+        };
+        let rack = |first| group("div.rack", (first..first + NODES_PER_RACK).map(node));
+        let racks = group("div", (0..nodes.count).step_by(NODES_PER_RACK as usize).map(rack));
+        let label = group("p", [text("b", nodes.name), text("span", &nodes.note)]);
+        colored(ui, group("div.racks", [racks, label]), color_of(nodes.kind))
+    };
+    let mut parts: Vec<Element> = picture.nodes.iter().map(racks).collect();
+    if picture.has_cut_link {
+        let scheduler = group("div.scheduler", [text("i", "A"), text("b", "Scheduler")]);
+        parts.insert(
+            1,
+            group("div.wiring", [text("p.cut", "Link cut"), scheduler, text("p", "Restart job 1")]),
+        );
+    }
+    group("div.hardware", parts).set("aria-hidden", true)
+}
+
+fn facts(view: &ExerciseView) -> Element {
+    let fact = |fact: &Fact| {
+        let before = fact.before.as_ref().map(|before| text("span", format!("was {before}")));
+        group("div", [text("dt", fact.label), group("dd", [text("b", &fact.value)]).with(before)])
+            .set("data-changed", fact.before.is_some())
+    };
+    group("dl.givens", view.facts.iter().map(fact))
+}
+
+fn round((round, number): (&RoundView, u32)) -> Element {
+    let state = match round.result {
+        Some((true, _)) => "Won",
+        Some((false, _)) => "Missed",
+        None if round.is_current => "Now",
+        None => "",
+    };
+    check(&format!("Round {number}"), round.result.as_ref())
+        .with([text("small", state)])
+        .set_some("aria-current", round.is_current.then_some("step"))
+}
+
+fn score(score: &Score) -> Element {
+    let (tag, value) = match &score.result {
+        Some((is_good, value)) => (if *is_good { "p.good" } else { "p.bad" }, value.as_str()),
+        None => ("p", "?"),
+    };
+    group("div.measured", [text("h3", score.label), group(tag, [text("b", value), text("span", score.unit)])])
 }
 
 /// A goal or a round, with its result if it has one.
@@ -56,7 +107,8 @@ fn strip(ui: &Ui, view: &ExerciseView, strip: &Strip) -> Element {
     let ticks = group("div.ticks", strip.ticks.iter().map(|(at, label)| text("span", label).set("--x", at)));
     let axis = group("div.time-axis", [text("p", strip.axis), ticks]).set("aria-hidden", true);
     let guides = group("div.guides", strip.guides.iter().map(|at| text("i", "").set("--x", at)));
-    group("div.lanes", [guides])
+    let deadline = strip.deadline.map(|at| text("i.good", "").set("--x", at));
+    group("div.lanes", [guides.with(deadline)])
         .with(strip.lanes.iter().map(|one| lane(ui, view, one, strip.span)))
         .with((!strip.ticks.is_empty()).then_some(axis))
         .set("--columns", strip.span)
@@ -69,10 +121,12 @@ fn lane(ui: &Ui, view: &ExerciseView, lane: &Lane, span: u32) -> Element {
             .set("data-bar", kind_name(*kind))
             .set("--x", range.start)
             .set("--w", range.end.min(span) - range.start);
-        colored(ui, element, if *kind == BarKind::Other { OTHER_COLOR } else { YOUR_COLOR })
+        colored(ui, element, color_of(*kind))
     };
     let bars = group("div.periods", lane.bars.iter().filter(|bar| bar.range.start < span).map(bar));
-    let track = group("div.track", [bars]).with(handle(view, lane));
+    let failures =
+        lane.failures.iter().filter(|at| **at < span).map(|at| text("i.failure", "").set("--x", at));
+    let track = group("div.track", [bars]).with(failures).with(handle(view, lane));
     group(
         if lane.handle.is_some() { "div.lane.adjustable" } else { "div.lane" },
         [text("p", &lane.name), track],
@@ -100,6 +154,10 @@ fn handle(view: &ExerciseView, lane: &Lane) -> Option<Element> {
         .set("--w", handle.max - handle.min);
     let parts = [text("i", ""), text("b", format!("{} {}", handle.name, handle.text(value)))];
     Some(group("div.grip", (!view.is_locked).then_some(input)).with(parts).set("--x", place(value)))
+}
+
+const fn color_of(kind: BarKind) -> usize {
+    if matches!(kind, BarKind::Other) { OTHER_COLOR } else { YOUR_COLOR }
 }
 
 const fn kind_name(kind: BarKind) -> &'static str {

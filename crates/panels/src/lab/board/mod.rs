@@ -3,6 +3,7 @@
 mod exercise;
 mod faults;
 mod packing;
+mod raft;
 mod schedule;
 
 use egui::Ui;
@@ -18,6 +19,8 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Schedule(schedule) => schedule::results(ui, schedule),
         BoardContent::Packing(packing) => packing::board(ui, packing, view.is_open),
         BoardContent::Exercise(exercise) => exercise::board(ui, exercise),
+        // A double-click on Time out would spend two moves, so this board doesn't repeat clicks.
+        BoardContent::Raft(board) => return html::show(ui, "board", ui.max_rect(), raft::board(ui, board)),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
     html::show(ui, "board", ui.max_rect(), content.repeats());

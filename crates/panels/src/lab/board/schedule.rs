@@ -145,7 +145,8 @@ fn job_block(ui: &Ui, view: &ScheduleView, block: &Block, is_open: bool) -> Elem
 
 /// A card with the student's result in minutes, and a bar for each schedule.
 fn score(view: &ScheduleView, title: &str, goal: Minutes, of: fn(&Chart) -> Minutes) -> Element {
-    let longest = view.charts.iter().map(|chart| chart.mean_wait.max(of(chart)).0).max().unwrap_or(0).max(1);
+    let longest =
+        view.charts.iter().map(|chart| chart.mean_wait.max(of(chart)).0).fold(goal.0.max(1), u32::max);
     let share = |minutes: Minutes| format!("{}%", 100 * minutes.0 / longest);
     let row = |chart: &Chart| {
         group(

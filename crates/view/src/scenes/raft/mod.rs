@@ -38,9 +38,10 @@ pub struct RaftStage {
     pub editor: Option<String>,
 }
 
-pub fn view(session: &Session) -> SceneView {
+/// The stage, and what the selected message would do.
+pub fn stage(session: &Session) -> (RaftStage, Option<Outcome>) {
     let (group, (preview, predicted)) = (session.group(), session.preview().unzip());
-    let stage = Arc::new(RaftStage {
+    let stage = RaftStage {
         group: group.clone(),
         selection: session.selection,
         preview,
@@ -50,12 +51,18 @@ pub fn view(session: &Session) -> SceneView {
         editor: session
             .is_editing
             .then(|| Logs::typed(&group.members.iter().map(Member::terms).collect::<Vec<_>>())),
-    });
+    };
+    (stage, predicted)
+}
+
+pub fn view(session: &Session) -> SceneView {
+    let (stage, predicted) = stage(session);
+    let stage = Arc::new(stage);
     SceneView {
         name: Some("Raft by hand"),
         caption: Some(caption(session, predicted.as_ref())),
         controls: controls::controls(session),
-        size: Some(controls::size(group)),
+        size: Some(controls::size(session.group())),
         clicker: Some(Clicker { back: Intent::Raft(RaftIntent::Back), next: Intent::Raft(RaftIntent::Next) }),
         slide: Some(stage.clone()),
         raft: Some(stage),

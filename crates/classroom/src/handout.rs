@@ -1,0 +1,37 @@
+//! Turns a link to Raft or Jobs by hand into a board for a lab.
+
+use serde::Serialize;
+use serde_json::{Value, json};
+use switchyard_lessons::lab::TableSpec;
+use switchyard_link::{Base, Link};
+
+#[derive(Debug, Serialize)]
+pub struct Handout {
+    /// A step's `board`. That of Raft has no goal yet.
+    pub board: Value,
+    /// If the times of the jobs were rounded up, the step in minutes.
+    pub rounded_to: Option<u32>,
+}
+
+impl Handout {
+    /// # Errors
+    /// When the link leads to another scene.
+    pub fn of_link(fragment: &str) -> Result<Self, String> {
+        match Link::read(fragment).map(|link| (link.raft, link.origin.base)) {
+            Ok((Some(script), _)) => {
+                let moves: Vec<String> =
+                    script.moves[..script.position].iter().map(ToString::to_string).collect();
+                Ok(Handout {
+                    board: json!({ "raft": { "logs": script.logs.to_link(), "moves": moves } }),
+                    rounded_to: None,
+                })
+            }
+            Ok((_, Base::Jobs(table))) => {
+                let (table, rounded_to) = TableSpec::of(&table)
+                    .map_err(|problem| format!("This can't be handed out: {problem}."))?;
+                Ok(Handout { board: json!({ "table": table }), rounded_to })
+            }
+            _ => Err("Set up the exercise in Raft by hand or Jobs by hand first.".to_owned()),
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! Clicks through a lab before it is shared, to find the mistakes that reading its file doesn't.
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::{Intent, LabIntent};
+
+use super::{Lab, Move, Player, StepError};
+
+impl Lab {
+    /// Takes a different way out of a step on each visit, until the lab ends or seems to go in circles. Returns the text
+    /// of each step on the way.
+    pub fn rehearse(self) -> Result<Vec<String>, StepError> {
+        let mut player = Player::new(Arc::new(self), None).map_err(StepError::Invalid)?;
+        let mut texts = Vec::new();
+        for _ in 0..4 * player.lab.steps.len() {
+            while !player.prepare()? {}
+            let view = player.view();
+            texts.push(view.text);
+            if view.is_last {
+                break;
+            }
+            let ways = view.answers.iter().chain(&view.buttons).filter(|control| control.leads_on);
+            let next = match ways
+                .cycle()
+                .nth(player.visits[player.index] as usize - 1)
+                .map(|control| &control.intent)
+            {
+                // A free step can wait for days.
+                Some(Intent::Lab(LabIntent::Next)) if player.step().is_free() => Move::EndStep,
+                Some(Intent::Lab(intent)) => Move::Press(intent.clone()),
+                _ => Move::EndStep,
+            };
+            player.make(next).map_err(StepError::Invalid)?;
+        }
+        Ok(texts)
+    }
+}

@@ -1,0 +1,59 @@
+// The parts that the recorder and the lab editor share.
+
+import { make } from '../make.mjs';
+import { assign } from './assign.mjs';
+import { listPhrases } from './phrases.mjs';
+import { button, buttons, download, field, hint, linkField, MAIN, QUIET, say, showDialog } from './widgets.mjs';
+
+/** @import { Lab } from './service.mjs' */
+
+/** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools by label */
+export function stepRow(number, text, about, tools) {
+  const controls = Object.entries(tools).map(([label, action]) => button(label, action, { ...QUIET, ariaLabel: `${label} step ${number}` }));
+  return make('li', { className: 'step' }, make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about)), ...controls);
+}
+
+/** Shows a form that asks before Escape or the close button would lose what was typed. @param {string} title @param {(Node | string)[]} contents */
+export function showForm(title, ...contents) {
+  const dialog = showDialog(title, ...contents);
+  let hasChanges = false;
+  dialog.oninput = () => { hasChanges = true; };
+  /** @param {Event} event */
+  function warn(event) {
+    if (!hasChanges) return;
+    hasChanges = false;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    say('Your changes aren’t saved. Close this again to discard them.');
+  }
+  dialog.oncancel = warn;
+  dialog.querySelector('.close')?.addEventListener('click', warn, true);
+  return dialog;
+}
+
+/** @param {Record<string, string>} phrases @param {(phrases: Record<string, string>) => unknown} save @param {() => unknown} cancel */
+export async function editPhrases(phrases, save, cancel) {
+  const rows = (await listPhrases()).map(([key, english, isForAssignments]) => {
+    const input = make('input', { name: key, placeholder: key, maxLength: 300, dir: 'auto', value: phrases[key] ?? '' });
+    const shown = field(english, input);
+    shown.classList.toggle('long', english.length > 40);
+    return { input, shown, isForAssignments };
+  });
+  const group = (/** @type {boolean} */ wanted) => make('div', { className: 'pair phrases' }, ...rows.filter((row) => row.isForAssignments === wanted).map((row) => row.shown));
+  const typed = () => Object.fromEntries(rows.map(({ input }) => [input.name, input.value.trim()]).filter(([, text]) => text));
+  showForm(
+    'Translate',
+    hint('The page adds these phrases to a lab. Any that you leave empty stay in English. Keep the names in braces, such as {count}.'),
+    group(false),
+    make('details', {}, make('summary', {}, 'The assignment’s bar and dialogs'), group(true)),
+    buttons(button('Save phrases', () => save(typed()), MAIN), button('Cancel', cancel)),
+  ).className = 'wide';
+}
+
+/** @param {Lab} lab @param {() => unknown} edit */
+export function showResult(lab, edit) {
+  const others = [button('Download lab file', () => download(lab.title, 'json', lab.file)), button('Edit this lab', edit)];
+  if (!lab.link) return showDialog(lab.title, hint('This lab is too large for a link. To play it, drop its file on the page.'), buttons(...others));
+  const { shown, copy } = linkField(lab.link);
+  showDialog(lab.title, hint('To play the lab, open its link or drop its file on the page.'), shown, buttons(copy, button('Share as assignment', () => assign(lab)), ...others));
+}

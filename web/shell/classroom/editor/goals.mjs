@@ -1,0 +1,62 @@
+// The fields that set the goal of a board from Raft or Jobs by hand. They change the board in place.
+
+import { make } from '../../make.mjs';
+import { ask } from '../service.mjs';
+import { counted } from '../summary.mjs';
+import { field, hint } from '../widgets.mjs';
+
+/** @import { RaftBoard, TableBoard } from './types.js' */
+/** @typedef {{ fields: HTMLElement[], sentence: () => string, check: () => void }} GoalForm `sentence` states the goal for students, and `check` throws if it can't be used. */
+
+/** As in crates/actions/src/raft_by_hand/logs.rs. */
+const MOST_ENTRIES = 24;
+
+/** @param {RaftBoard} board @returns {GoalForm} */
+export function raftGoal(board) {
+  const letters = [...'ABCDEFG'.slice(0, board.logs.split(',').length)];
+  const goals = [
+    ...letters.map((letter) => new Option(`Make ${letter} the leader`, `leader ${letter}`)),
+    new Option('Get two replicas to act as the leader at once', 'two_leaders'),
+    new Option('Break one of Raft’s guarantees', 'violation'),
+    ...letters.map((letter) => new Option(`Make ${letter} lose a log entry`, `overwrite ${letter}`)),
+    ...Array.from({ length: MOST_ENTRIES }, (_, index) => new Option(`Commit entry ${index + 1}`, `commit ${index + 1}`)),
+  ];
+  const goal = make('select', { ariaLabel: 'Goal' }, ...goals);
+  board.goal ??= 'leader C';
+  goal.value = board.goal;
+  goal.oninput = () => { board.goal = goal.value; };
+  const most = make('input', { inputMode: 'numeric', placeholder: 'No limit', value: String(board.most ?? '') });
+  most.oninput = () => { board.most = most.value.trim() ? Number(most.value) : undefined; };
+  return {
+    fields: [
+      make('div', { className: 'pair' }, field('Goal', goal), field('Moves allowed', most)),
+      hint('Students can make any move except changing a rule, and Deliver all counts as one. Solve it yourself before you share it, because not every goal can be reached.'),
+    ],
+    sentence: () => `${goal.selectedOptions[0]?.text}${board.most ? ` within ${counted(board.most, 'move')}` : ''}. Select a replica or a message to act on it.`,
+    check() {
+      if (!/^([1-9]\d{0,2})?$/.test(most.value.trim())) throw new Error('Moves allowed must be a number from 1 to 999, or empty.');
+    },
+  };
+}
+
+/** @param {TableBoard} board @returns {Promise<GoalForm>} */
+export async function tableGoal(board) {
+  const [fcfs, backfill, best] = await ask({ mean_waits: board });
+  // A goal from a file may come from a better schedule than the search finds.
+  const least = Math.min(best, board.goal);
+  const goal = make('input', { inputMode: 'decimal', value: String(board.goal) });
+  goal.oninput = () => { board.goal = Number(goal.value.trim().replace(',', '.') || Number.NaN); };
+  const waits = best < fcfs
+    ? `The mean wait is ${fcfs} under FCFS, ${backfill} with backfill, and ${best} in the best schedule that Switchyard found.`
+    : 'Switchyard found nothing better than FCFS for these jobs, so students will have nothing to improve.';
+  return {
+    fields: [
+      field('Mean wait to reach, in minutes', goal),
+      hint(`${waits} Students can move every job, but can’t preempt one. For an exercise on round robin, turn on Hide answers and choose Share instead.`),
+    ],
+    sentence: () => `Get the mean wait down to ${board.goal || 0} min. Drag the jobs onto the nodes. No job can start before it arrives.`,
+    check() {
+      if (board.goal !== least && !(board.goal > least && board.goal < fcfs)) throw new Error(least < fcfs ? `Enter a mean wait of at least ${least} and below ${fcfs}.` : `For these jobs, the mean wait must be ${least}.`);
+    },
+  };
+}
