@@ -19,7 +19,7 @@ use crate::scene::Selected;
 
 /// How much of each frame goes into preparing the replay, in seconds.
 const BUDGET_SECS: f64 = 0.04;
-/// Steps between two looks at the clock.
+/// The number of replay steps between checks of the wall clock.
 const SLICE: usize = 32;
 
 #[derive(Default)]

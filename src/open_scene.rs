@@ -14,7 +14,7 @@ use crate::redraw::RedrawState;
 /// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
 const BUDGET: (Duration, Duration) = (Duration::from_millis(8), Duration::from_millis(40));
 
-/// It can hold a replay, which can't be sent between threads.
+/// The open scene and its background work. It can hold a replay, which can't be sent between threads.
 pub(crate) struct SceneSlot {
     pub(crate) open: OpenScene,
     /// Counts the slices of work, so that views can tell when there is more to show.

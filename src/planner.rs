@@ -37,7 +37,7 @@ const PRELIMINARY_SECS: f64 = 1.0;
 struct Pool {
     workers: Vec<Worker<Answerer>>,
     dispatcher: Dispatcher,
-    /// In seconds.
+    /// When the workers started, in seconds.
     started: f64,
 }
 
@@ -66,9 +66,9 @@ impl Pool {
 
 #[derive(Resource, Default)]
 pub(crate) struct Planning {
-    /// It outlasts closing the form, until another run starts.
+    /// The form's state. It is kept after the form closes, until another run starts.
     form: Option<Form>,
-    /// While the form is open.
+    /// The form's view, while it is open.
     view: Option<PlannerView>,
     pool: Option<Pool>,
     /// When the next workers start, in seconds.
@@ -292,7 +292,7 @@ fn carry_out(
     Ok(())
 }
 
-/// For `switchyard_state()`.
+/// The JSON that `switchyard_state()` reports for this view.
 fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
     let Some(view) = view else { return Value::Null };
     let (stage, words, answer) = match &view.stage {

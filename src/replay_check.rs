@@ -24,9 +24,10 @@ use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 struct ReplayCheck {
-    /// It outlasts closing the view, so that the results and the excluded outages are there when it opens again.
+    /// The check's state. It is kept after the view closes, so that the results and the excluded outages are there when it opens
+    /// again.
     state: Option<CheckState>,
-    /// While the view is open, with the run that it is about.
+    /// The view while it is open, with the number of the run that it is about.
     view: Option<(CheckView, u64)>,
     worker: Option<Worker<Checker>>,
     /// The run that the view has paused.
@@ -129,7 +130,7 @@ fn carry_out(effect: Option<Effect>, out: &mut Outputs) {
     }
 }
 
-/// For `switchyard_state()`.
+/// The JSON that `switchyard_state()` reports for this view.
 fn exported(view: &CheckView) -> Value {
     match (view.progress, &view.problem, &view.results) {
         (None, Some(problem), _) => json!({ "stage": "stopped", "words": problem }),

@@ -28,7 +28,7 @@ pub(crate) struct Scripting {
     pub(crate) state: ScriptState,
     /// Where the last drawing left room for the editor.
     pub(crate) room: Option<egui::Rect>,
-    /// With whether it owes a reply. An idle one is kept, because it knows the jobs and the rivals' scores.
+    /// The scoring worker, and whether a reply is pending. An idle one is kept, because it knows the jobs and the rivals' scores.
     worker: Option<(Worker<Scorer>, bool)>,
     /// The revision that the browser shows.
     shown: Option<u32>,
@@ -101,7 +101,7 @@ fn challenge_position(session: &Session) -> Option<(usize, usize)> {
     Some((index + 1, lab.challenge_steps().count()))
 }
 
-/// After the panels and dialogs have been drawn, because they may cover the editor.
+/// Positions the editor. This runs after the panels and dialogs have been drawn, because they may cover the editor.
 fn place_editor(
     mut context: Single<&mut EguiContext>,
     window: Single<&Window>,

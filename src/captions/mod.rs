@@ -44,11 +44,11 @@ const LONGEST_FRAME: f64 = 1.0;
 #[derive(Resource, Default)]
 pub(crate) struct Captions {
     narrator: Narrator,
-    /// The caption for the world as it is, even while something else has the band.
+    /// The caption for the world as it is, even while something else is shown in the caption band.
     story: Caption,
     /// The reply to the visitor's last request, and for how many more seconds it is shown.
     notice: Option<(Caption, f64)>,
-    /// A selection takes the band until the visitor acts; then the consequence matters more.
+    /// Whether the selection is newer than the last action. If so, the caption describes it instead of the action's consequence.
     is_selection_newer: bool,
     /// Whether the visitor has done something that calls for a new caption at once.
     is_interrupted: bool,

@@ -147,7 +147,7 @@ fn update(
     extras.set("compare", || exported(&comparison.view));
 }
 
-/// For `switchyard_state()`.
+/// The JSON that `switchyard_state()` reports for this view.
 fn exported(view: &CompareView) -> Value {
     match &view.stage {
         None => Value::Null,

@@ -30,7 +30,8 @@ const PAGE_FRAMES: f64 = 30.0;
 const MAX_PAGE: f64 = 0.025;
 
 pub(super) struct Budget {
-    /// The latest intervals that the simulation can't have stretched. With the others, a late frame would raise the budget.
+    /// The latest intervals that the simulation can't have stretched. If all intervals counted, a late frame would raise the
+    /// budget.
     intervals: [f64; 5],
     busy_frames: u32,
     share: f64,
@@ -95,7 +96,7 @@ mod tests {
     #[derive(Clone, Copy)]
     struct Device {
         hz: f64,
-        /// What the browser needs after the app, and the GPU in parallel with it.
+        /// The seconds that the browser needs after the app's frame. The GPU works in parallel with it.
         browser: f64,
         gpu: f64,
     }

@@ -7,7 +7,7 @@ use bevy::time::TimeSystems;
 use super::budget::Budget;
 use crate::render::Painting;
 
-/// While the visitor waits for a seek, getting there matters more than the frame rate.
+/// The budget per frame during a seek. While the visitor waits for a seek, getting there matters more than the frame rate.
 const SEEK_SECS: f64 = 0.04;
 
 /// What the current frame costs, in seconds.
@@ -15,7 +15,7 @@ const SEEK_SECS: f64 = 0.04;
 pub(crate) struct FrameCost {
     began: Instant,
     simulation: f64,
-    /// Everything else. It is known once the frame has ended.
+    /// The time spent outside the simulation. It is known once the frame has ended.
     page: f64,
     budget: Budget,
 }
@@ -30,7 +30,7 @@ impl FrameCost {
         self.budget.secs().max(if is_seeking { SEEK_SECS } else { 0.0 })
     }
 
-    /// Records how long it did run.
+    /// Records how long the simulation ran in this frame.
     pub(super) const fn simulated(&mut self, secs: f64) {
         self.simulation = secs;
     }

@@ -64,7 +64,7 @@ pub(crate) enum Purpose {
     Link,
     /// Export the run's jobs under this file name.
     Export(String),
-    /// It is saved as a scenario with its jobs.
+    /// Save the run as a scenario with its jobs.
     Save,
 }
 

@@ -72,7 +72,7 @@ pub(crate) struct Simulation {
     pub(crate) run: u64,
     /// What the run was made from.
     pub(crate) source: RunSource,
-    /// Raft by hand, behind which the world stands still.
+    /// The session of Raft by hand, if any. The cluster's simulation is paused while it is open.
     pub(crate) raft: Option<Session>,
     /// Whether the source is a dropped scenario file.
     pub(crate) is_scenario_file: bool,
@@ -171,7 +171,7 @@ impl Simulation {
         self.playback.slow_down(self.time.world())
     }
 
-    /// The same for a lab.
+    /// Like `slow_down`, but for a lab, which also shows the pre-votes.
     pub(crate) fn slow_down_with_pre_votes(&mut self) {
         self.playback.slow_down_with_pre_votes(self.time.world());
     }

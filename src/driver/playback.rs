@@ -18,7 +18,7 @@ use crate::export::Studio;
 use crate::modes::Lesson;
 use crate::panels::Page;
 
-/// Events between two looks at the clock. Evictions can cause several long scheduling passes within a few events.
+/// The number of events between checks of the wall clock. Evictions can cause several long scheduling passes within a few events.
 const SLICE: u64 = 16;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
@@ -65,7 +65,7 @@ pub(crate) struct Playback {
     pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
     /// The highest speed while a new caption is being read, and the seconds that are left for that.
     reading: Option<(f64, f64)>,
-    /// While text in the caption is selected, the run plays in real time, so that the text stays true and in place.
+    /// Whether text in the caption is selected. The run then plays in real time, so that the text stays true and in place.
     pub(crate) is_held: bool,
     /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
@@ -141,7 +141,7 @@ impl Playback {
         self.slow.is_some()
     }
 
-    /// The same for a lab.
+    /// Like `slow_down`, but for a lab, which also shows the pre-votes.
     pub(super) fn slow_down_with_pre_votes(&mut self, world: &World) {
         self.slow = if self.speed > 1.0 { SlowMotion::with_pre_votes(world) } else { None };
     }

@@ -12,7 +12,7 @@ use crate::worker::Worker;
 /// A file read in a web worker. Dropping this cancels the request.
 #[derive(Default)]
 pub(super) struct Reading {
-    /// Kept between requests, because it caches the last trace.
+    /// The worker. It is kept between requests, because it caches the last trace.
     worker: Option<Worker<Reader>>,
     receiver: Option<Receiver>,
     /// The progress label of the current request.

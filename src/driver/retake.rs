@@ -8,10 +8,10 @@ use super::{Playback, Simulation};
 
 /// A clip plays at the visitor's speed, within these bounds.
 const SPEEDS: (f64, f64) = (30.0, 600.0);
-/// It begins this many seconds of play before the action.
+/// A clip begins this many seconds of play before the action.
 const LEAD_IN_SECS: f64 = 1.0;
 
-/// Holds the visitor's own run in the meantime.
+/// Holds the visitor's own run while a clip replays the last action.
 pub(crate) struct Retake {
     pub(crate) action: Intervention,
     time: Timeline,

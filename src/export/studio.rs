@@ -24,7 +24,7 @@ use crate::render::Painting;
 use crate::scene::{ReducedMotion, Selected};
 use crate::web::guest::CurrentSurroundings;
 
-/// These frames come first and last a second each, so that the new layout and the camera come to rest.
+/// The number of warm-up frames. They last a second each, so that the new layout and the camera come to rest.
 const SETTLING_FRAMES: u32 = 8;
 /// The app's clock first jumps to a multiple of this, so that whatever blinks starts in the same phase.
 const CLOCK_GRID_SECS: u64 = 600;
@@ -62,7 +62,7 @@ pub(crate) struct Studio {
     is_waiting: bool,
     retake: Option<Retake>,
     has_acted: bool,
-    /// What to return to.
+    /// The number of the run to restore afterward, along with `page` and `selection`.
     run: u64,
     page: PageState,
     selection: Vec<Thing>,
@@ -73,7 +73,8 @@ impl Studio {
         UVec2::new(self.settings.width, self.settings.height)
     }
 
-    /// Every size of one shape has the same layout, with text that can be read in a feed or on a slide.
+    /// The page's width in logical pixels. Every size of one shape has the same layout, with text that can be read in a feed or on
+    /// a slide.
     pub(crate) fn logical_width(&self) -> f32 {
         540.0 * self.settings.width as f32 / self.pixels().min_element().max(1) as f32
     }

@@ -135,7 +135,7 @@ const fn moves_on(intent: &Intent) -> bool {
     )
 }
 
-/// The exceptions come with the question "What is this?", or help to look at the answer.
+/// Whether an intent ends the "What is this?" tour. Those that belong to the tour, or help to look at its subject, don't.
 const fn ends_tour(intent: &Intent) -> bool {
     !matches!(
         intent,

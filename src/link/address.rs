@@ -50,7 +50,7 @@ pub(super) fn save(browser: &Browser) {
     }
 }
 
-/// `given` is the link that led to the place, as it was spelled.
+/// Updates the address bar for a new place. `given` is the link that led to the place, as it was spelled.
 pub(super) fn move_to(browser: &Browser, place: Place, given: Option<String>, adds_entry: bool) {
     PLACE.set(place);
     match (given, adds_entry) {
@@ -64,7 +64,7 @@ pub(super) fn move_to(browser: &Browser, place: Place, given: Option<String>, ad
 pub(super) fn push(browser: &Browser) {
     mark_stale();
     browser.run(Command::PushAddress(&fragment()));
-    // That was the link of the last frame, whose run a lab may just have replaced.
+    // The pushed address is the link of the last frame, whose run a lab may just have replaced.
     if PLACE.with_borrow(Place::follows_run) {
         ADDRESS.with_borrow_mut(|address| address.latest = Some(write_after(browser, 0)));
     }

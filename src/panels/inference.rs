@@ -12,7 +12,7 @@ use super::forecast::ForecastSteps;
 use crate::driver::Simulation;
 use crate::redraw::RedrawState;
 
-/// What it may take of a frame, and of one in which the run is hurrying to another moment anyway.
+/// The time budget per frame. `IN_HASTE` applies while the run is seeking anyway.
 const BUDGET: Duration = Duration::from_millis(8);
 const IN_HASTE: Duration = Duration::from_millis(40);
 

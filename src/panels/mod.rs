@@ -168,7 +168,7 @@ fn carry_out(
                 let look = LabIntent::Investigate(InvestigateIntent::LookAt(Some(*thing)));
                 intents.write(IntentMessage(Intent::Lab(look)));
             }
-            // The cards beside the scene explain such a job, and need the room.
+            // The cards beside the scene explain the selected job, and need the room.
             PageMessage::Selected(Thing::Job(_)) if has_cards(simulation.world()) => {}
             // A lab has the caption, so its selection is explained in Details.
             PageMessage::Selected(_) => {

@@ -10,12 +10,13 @@ use switchyard_link::{Link, LinkError, Writer, pack, unpack};
 pub const VERSION: u64 = 3;
 const KEY: &str = "assignment";
 pub(crate) const MOST_LABS: usize = 40;
-/// For titles and for students' names.
+/// The maximum length of a title or a student's name.
 const MOST_CHARACTERS: usize = 100;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {
-    /// It decides how submissions are scored. Version 1 is left out, because the page finds stored work by this JSON.
+    /// The format version, which decides how submissions are scored. Version 1 is left out, because the page finds stored work by
+    /// this JSON.
     #[serde(default = "first_version", skip_serializing_if = "is_first_version")]
     pub version: u64,
     pub title: String,

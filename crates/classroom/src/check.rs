@@ -10,12 +10,12 @@ use crate::score::{Kind, LabScore};
 /// The result for one file.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Checked {
-    /// Never empty.
+    /// The file's gradebook rows. There is always at least one.
     pub(crate) rows: Vec<Row>,
     pub(crate) version: u64,
     pub(crate) authors: Vec<Author>,
     pub(crate) date: String,
-    /// Empty unless the file is verified.
+    /// The score for each lab. Empty unless the file is verified.
     pub(crate) labs: Vec<LabScore>,
 }
 
@@ -26,7 +26,7 @@ pub struct Checker {
 }
 
 impl Checker {
-    /// A problem with the file becomes its only row.
+    /// Checks one submission. A problem with the file becomes its only row.
     pub fn check(&mut self, file: &str, bytes: Result<&[u8], String>) -> Checked {
         let mut row = Row { file: file.to_owned(), ..Row::default() };
         let checked = bytes.and_then(HandIn::read).and_then(|(hand_in, is_intact)| {

@@ -17,7 +17,7 @@ pub struct Class {
     pub version: u64,
     pub headline: String,
     pub possible: usize,
-    /// A pair's file counts once.
+    /// The number of submitted files. A file shared by two partners counts once.
     pub files: usize,
     pub students: Vec<Student>,
     pub labs: Vec<LabSummary>,
@@ -29,18 +29,18 @@ pub struct Class {
 
 #[derive(Debug, Serialize)]
 pub struct Student {
-    /// Empty in version 1.
+    /// The student's ID. Empty in version 1 of the format.
     pub id: String,
     pub name: String,
     /// The name of the latest partner, if any.
     pub partner: Option<String>,
     pub files: usize,
-    /// Of the latest file.
+    /// The date of the student's latest file.
     pub date: String,
-    /// For each lab. None if the student did none of its graded work.
+    /// The points for each lab. None if the student did none of its graded work.
     pub points: Vec<Option<usize>>,
     pub score: usize,
-    /// In version 1, this depends on the student's path through each lab.
+    /// The maximum score. In version 1, this depends on the student's path through each lab.
     pub possible: usize,
     #[serde(skip)]
     labs: Vec<LabScore>,
@@ -70,7 +70,7 @@ pub struct Chart {
 pub struct Bar {
     pub text: String,
     pub is_correct: bool,
-    /// The indexes of the students who chose it.
+    /// The indexes of the students who chose this answer.
     pub students: Vec<usize>,
 }
 
@@ -141,7 +141,7 @@ impl Class {
     }
 }
 
-/// Whether files that count as one student's may come from two.
+/// A warning if files that are counted as one student's may come from two different students.
 fn warning(files: &[&Checked]) -> Option<String> {
     let Author { id, name } = &files[0].authors[0];
     if files[0].version == 1 && files.len() > 1 {
@@ -155,7 +155,7 @@ fn warning(files: &[&Checked]) -> Option<String> {
 }
 
 impl Student {
-    /// The files are in order of date.
+    /// Combines one student's files, which must be sorted by date.
     fn of(files: &[&Checked]) -> Student {
         let (mut labs, last) = (files[0].labs.clone(), files[files.len() - 1]);
         for file in &files[1..] {

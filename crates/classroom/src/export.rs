@@ -29,7 +29,7 @@ pub struct Export {
     pub scaled_to: Option<f64>,
     /// The assignments in a Canvas roster.
     pub columns: Vec<Column>,
-    /// The index of the one with this assignment's title.
+    /// The index of the roster column with this assignment's title.
     pub same_title: Option<usize>,
 }
 
@@ -76,7 +76,7 @@ impl Class {
         Ok(self.for_canvas(roster.map(Roster::of_canvas).transpose()?, column))
     }
 
-    /// With a byte order mark, for Excel.
+    /// The grades as CSV, with a byte order mark for Excel.
     fn csv(&self) -> String {
         let mut header = owned(["id", "name", "assignment", "date", "files", "score", "possible"]);
         header.extend(self.labs.iter().map(|lab| lab.title.clone()));
@@ -141,7 +141,8 @@ impl Class {
         ((student.score as f64 * most * 100.0 / student.possible.max(1) as f64).round() / 100.0).to_string()
     }
 
-    /// Without a roster, `typed` gives the cells from what the student entered.
+    /// Pairs each student with the cells that identify them. Without a roster, `typed` gives the cells from what the student
+    /// entered.
     fn identify(
         &self,
         roster: Option<&Roster>,

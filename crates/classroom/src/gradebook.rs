@@ -154,7 +154,7 @@ impl Gradebook {
         files
     }
 
-    /// Those with a problem come first, so that they aren't overlooked.
+    /// All rows. Rows with a problem come first, so that they aren't overlooked.
     pub fn rows(&self) -> Vec<Row> {
         let (verified, others): (Vec<Row>, Vec<Row>) =
             self.compared().into_iter().flatten().partition(|row| row.problem.is_empty());
@@ -177,7 +177,7 @@ impl Gradebook {
         first.filter(|row| row.status != Status::Verified).collect()
     }
 
-    /// With a byte order mark, without which Excel garbles names that aren't ASCII.
+    /// The gradebook as CSV. It has a byte order mark, without which Excel garbles names that aren't ASCII.
     pub fn csv(&self) -> String {
         let mut csv = format!("\u{feff}{}\n", line(COLUMNS));
         for row in self.rows() {

@@ -120,7 +120,7 @@ fn attempt_html(attempt: &Transcript, version: u64) -> String {
     html
 }
 
-/// For the content of an element. Control characters wouldn't survive a change of line endings.
+/// Escapes text for the content of an HTML element. Control characters wouldn't survive a change of line endings.
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
 }

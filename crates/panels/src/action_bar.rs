@@ -60,7 +60,7 @@ pub(crate) fn action_bar_ui(
     let status =
         view.lab.as_ref().filter(|_| is_desktop).and_then(|lab| crate::incident::status(lab, &view.bar));
     let clock_width = if status.is_some() { 220.0 } else { 70.0 };
-    // The places come first, so that Tab can reach the actions before the playback controls.
+    // Lay everything out before adding widgets, so that Tab can reach the actions before the playback controls.
     let playback = take_left(&mut row, 2.0 * height + clock_width + if has_speed { 66.0 } else { 0.0 });
     let end = take_right(
         &mut row,
@@ -186,7 +186,7 @@ pub(crate) fn grid(room: Rect, count: usize, columns: usize) -> Vec<Rect> {
     (0..count).map(cell).collect()
 }
 
-/// `full_screen` is nothing if the host doesn't allow it.
+/// `full_screen` is `None` if the host doesn't allow it.
 fn enlarge_ui(ui: &Ui, mut row: Rect, full_screen: Option<bool>) -> Option<Enlarge> {
     let screen = full_screen.map(|is_full| {
         let (name, icon) =

@@ -17,7 +17,7 @@ const BALLOT: f32 = 16.0;
 pub struct Annotations<'a> {
     pub notes: Vec<(&'a Note, Rect)>,
     pub arrows: Vec<(Rect, Rect, Tone)>,
-    /// What the caption is about. Labels keep off it.
+    /// The bounds of the caption's subjects, which labels avoid.
     pub subjects: Vec<Rect>,
     /// Racks, replicas and jobs. Labels keep off them where there is room.
     pub scenery: Vec<Rect>,
@@ -25,7 +25,7 @@ pub struct Annotations<'a> {
     pub labels: Vec<Rect>,
 }
 
-/// Paints them within `free`, and returns each label's text and place.
+/// Paints the annotations within `free`, and returns each label's text and place.
 pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) -> Vec<(String, Rect)> {
     let (colors, painter) = (UiColours::of_context(painter.ctx()), painter.with_clip_rect(free));
     let mut obstacles = view.subjects.clone();

@@ -12,9 +12,9 @@ use crate::panel_layout::{LayoutKind, PanelLayout};
 #[derive(Clone, Copy)]
 pub(crate) struct CaptionRoom {
     pub(crate) rect: Rect,
-    /// The title stays within this, because the header may share its row.
+    /// The horizontal range for the title, which may share its row with the header.
     pub(crate) title: Rangef,
-    /// The supporting line begins no higher than this, for the same reason.
+    /// The supporting line begins no higher than this, so that it stays clear of the header.
     pub(crate) body_top: f32,
     pub(crate) largest_title: f32,
     pub(crate) button_height: f32,

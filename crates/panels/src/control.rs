@@ -32,9 +32,9 @@ pub(crate) enum Look {
     Raised,
     /// No frame until it is hovered.
     Plain,
-    /// The same, in a quieter color.
+    /// Like `Plain`, in a muted color.
     Quiet,
-    /// The same, in the color of links.
+    /// Like `Plain`, in the color of links.
     Link,
     /// It has no effect right now, but keeps its place and the focus.
     Disabled,
@@ -42,7 +42,7 @@ pub(crate) enum Look {
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Control<'a> {
-    /// For screen readers, and on the button unless `label` says otherwise.
+    /// The name for screen readers, which is also shown on the button unless `label` says otherwise.
     name: &'a str,
     label: &'a str,
     look: Look,
@@ -131,7 +131,7 @@ impl<'a> Control<'a> {
         response
     }
 
-    /// Shows it, and sends `intent` when it is pressed. `about` is its tooltip, and may be empty.
+    /// Shows the control, and sends `intent` when it is pressed. `about` is its tooltip, and may be empty.
     pub(crate) fn sends(
         self,
         ui: &Ui,
@@ -206,7 +206,7 @@ pub(crate) fn paint_text(
     place
 }
 
-/// The same for secondary text.
+/// Like `paint_text`, for secondary text.
 pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect {
     paint_text(ui, rect, align, text, FontId::proportional(13.0), UiColours::of(ui).muted)
 }

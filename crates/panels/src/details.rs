@@ -37,9 +37,9 @@ use crate::widgets::{has_keys, medium_font, muted, small, tooltip};
 const ROOMY: f32 = 500.0;
 /// Below this height, a lab's view needs the room of the tabs.
 const LOW_IN_LAB: f32 = 250.0;
-/// The same for the script editor and its scoreboard.
+/// Below this height, the script editor and its scoreboard need the room of the tabs.
 const LOW_FOR_SCRIPT: f32 = 440.0;
-/// From this height on, they also leave room for the row of numbers.
+/// From this height on, the script editor and its scoreboard leave room for the row of numbers.
 const HIGH_FOR_SCRIPT: f32 = 540.0;
 
 /// An embed shows only the view that its host or its lab asked for. Returns the room for the script editor, if that is open.
@@ -309,7 +309,7 @@ const fn tools_width(view: &TabView) -> f32 {
     }
 }
 
-/// Laid out from the right.
+/// Draws a view's tools, in a right-to-left layout.
 fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, out: &mut Outbox) {
     match view {
         TabView::Gantt(view) => lanes_switch(ui, view, out),

@@ -25,7 +25,7 @@ pub(crate) fn open_buttons_ui(ui: &mut Ui, out: &mut Outbox) {
         ("Submit", "Submit a job", Intent::ShowSubmitJob(true)),
     ] {
         let control = Control::new(name, Look::Quiet).label(label).size(14.0);
-        // The menu has both, so a narrow panel can do without.
+        // The menu also opens both forms, so a narrow panel can do without.
         if ui.available_width() >= control.width(ui) {
             let (_, rect) = ui.allocate_space(vec2(control.width(ui), ui.available_height()));
             control.sends(ui, rect, intent, name, out);

@@ -10,7 +10,7 @@ use crate::widgets::{medium_font, strong_font};
 const WIDEST: f32 = 270.0;
 const MARGIN: Vec2 = vec2(10.0, 7.0);
 const BETWEEN: f32 = 3.0;
-/// From the pointer to the tag's corner.
+/// The offset from the pointer to the tooltip's corner.
 const OFFSET: Vec2 = vec2(16.0, 14.0);
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -42,7 +42,7 @@ pub(crate) fn color_items(ui: &mut Ui, view: &LegendView, out: &mut Outbox) -> V
     items
 }
 
-/// The same as HTML, for the header's menu.
+/// The choice of job colors and its legend as HTML, for the header's menu.
 pub(crate) fn color_choice(view: &LegendView, colors: &UiColours) -> Element {
     let buttons = Colouring::ALL.map(|by| {
         let button = text("button", format!("Color by {}", by.name()));

@@ -11,18 +11,18 @@ use crate::widgets::paint_dashed_rect;
 /// A button icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
-    /// Time passes.
+    /// Starts playback.
     Play,
-    /// Time stops.
+    /// Pauses playback.
     Pause,
     Step,
-    /// Away with it.
+    /// Closes or dismisses something.
     Close,
-    /// Fold down.
+    /// Points down, for something that unfolds.
     Down,
     Crown,
     Partition,
-    /// From the start.
+    /// Restarts from the beginning.
     Again,
     /// Full screen.
     Expand,
@@ -65,7 +65,7 @@ enum Part {
     Line(&'static [(f32, f32)]),
     Closed(&'static [(f32, f32)]),
     Fill(&'static [(f32, f32)]),
-    /// Its y and its radius. It is centered horizontally.
+    /// A dot, given by its y coordinate and radius. It is centered horizontally.
     Dot(f32, f32),
     Ring(f32),
     /// A dashed frame around a faded job.
@@ -171,7 +171,7 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
     }
 }
 
-/// The same mark for HTML.
+/// A mark as an inline SVG icon, for use in HTML.
 pub(crate) fn mark_icon(mark: Mark, colours: &UiColours) -> Element {
     let through = |tag, points: &[(f32, f32)]| {
         let points = Vec::from_iter(points.iter().map(|(x, y)| format!("{},{}", 14.0 * x, 14.0 * y)));

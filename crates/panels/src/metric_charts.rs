@@ -44,7 +44,7 @@ pub(crate) fn paint_sparkline(
         }
     }
     drawing::paint(ui, canvas);
-    // They go on the left, because the stall is at the right end.
+    // The labels go on the left, because the stall is at the right end.
     if let Some([working, stuck]) = metric.split.as_ref().filter(|_| rect.height() >= 34.0) {
         let (colors, mut corner) = (UiColours::of(ui), rect.left_bottom() + vec2(3.0, -1.0));
         for (text, color) in [(working, colors.text), (stuck, colors.bad)] {

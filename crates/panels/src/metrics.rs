@@ -20,7 +20,7 @@ const LARGE: f32 = 36.0;
 /// A narrower metric has no room for the labels of its axis.
 const NARROW: f32 = 135.0;
 
-/// In a column if the room is upright, else in a row. The cost of the last action comes first.
+/// Draws the metrics in a column if the room is taller than wide, and otherwise in a row. The cost of the last action comes first.
 pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     let room = ui.max_rect();
     let count = 2 + usize::from(
@@ -79,7 +79,8 @@ fn row(room: Rect, count: usize) -> (Vec<Rect>, f32) {
     )
 }
 
-/// The same for a column, which ends with the legend and the link to the lab if it is high enough.
+/// The places of the metrics in a column, and the size of their numbers. The column ends with the legend and the link to the lab if
+/// it is high enough.
 fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize) -> (Vec<Rect>, f32) {
     let is_large = is_large_column(room);
     let (size, inset, gap) = if is_large {

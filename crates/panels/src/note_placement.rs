@@ -2,9 +2,9 @@
 
 use egui::{Pos2, Rect, Vec2, vec2};
 
-/// Between a label and what it names.
+/// The gap between a label and what it names.
 const GAP: f32 = 7.0;
-/// How much farther away a label may be.
+/// The extra distances from its subject at which a label is tried.
 const DISTANCES: [f32; 9] = [0.0, 12.0, 24.0, 40.0, 56.0, 76.0, 96.0, 120.0, 150.0];
 const DIRECTIONS: [Vec2; 8] = [
     vec2(0.0, -1.0),
@@ -17,14 +17,15 @@ const DIRECTIONS: [Vec2; 8] = [
     vec2(1.0, 1.0),
 ];
 
-// Costs are in square pixels of hidden scenery.
+// The cost of covering one square pixel of a subject. Costs are in square pixels of hidden scenery.
 const PER_SUBJECT_PIXEL: f32 = 40.0;
 const PER_LINE_PIXEL: f32 = 12.0;
-/// A line through another subject could be read as pointing at it.
+/// The cost of a leader line that crosses another subject, and so could be read as pointing at it.
 const PER_CROSSING: f32 = 400.0;
-/// A label that lines up with its subject is easier to match with it.
+/// The cost of a diagonal position. A label that lines up with its subject is easier to match with it.
 const FOR_DIAGONAL: f32 = 350.0;
-/// A label stays where it is unless another place is clearly better, so it doesn't flicker while the scene moves.
+/// The cost of moving a label. A label stays where it is unless another place is clearly better, so it doesn't flicker while the
+/// scene moves.
 const FOR_MOVING: f32 = 300.0;
 
 /// One of the places around a subject. It follows the subject when that moves.

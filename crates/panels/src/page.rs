@@ -71,7 +71,7 @@ pub struct PageView {
     pub selected: Option<Thing>,
     pub inspector: Option<InspectorView>,
     pub cards: Cards,
-    /// Only while the caption asks for its strip.
+    /// The backfill gap, while the caption asks for its time strip.
     pub gap: Option<BackfillGap>,
     /// The view in Details; none while that is closed.
     pub tab: Option<TabView>,
@@ -80,7 +80,7 @@ pub struct PageView {
     pub baseline: Option<BaselineView>,
     /// How much of the baseline has been computed, in percent, while it is far behind.
     pub baseline_progress: Option<u8>,
-    /// Only while the charts are open.
+    /// The ledger of GPU-hours, while the charts are open.
     pub ledger: Option<LedgerView>,
     /// The import dialog, if open.
     pub import: Option<Dialog>,

@@ -64,11 +64,11 @@ pub(crate) struct Contents {
     pub worksheet: Option<f32>,
     /// Whether the lab's step has a diagram.
     pub diagram: bool,
-    /// Whether that diagram does without the small scene and the metrics.
+    /// Whether the step's diagram does without the small scene and the metrics.
     pub wide_diagram: bool,
-    /// Whether the racks stay in view above that diagram, where there is room.
+    /// Whether the racks stay in view above the step's diagram, where there is room.
     pub racks_above_diagram: bool,
-    /// Whether the whole scene stays in view beside that diagram, or above it on a narrow page.
+    /// Whether the whole scene stays in view beside the step's diagram, or above it on a narrow page.
     pub scene_beside_diagram: bool,
     /// Whether the verdict on a guess, which is above the action bar, needs room.
     pub verdict: bool,

@@ -108,7 +108,7 @@ fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
 struct Sheet<'a> {
     view: &'a RaftView,
     grid: Grid,
-    /// Columns on the left that there is no room for.
+    /// The number of leading log columns that are hidden because they don't fit.
     skip: usize,
 }
 

@@ -14,7 +14,7 @@ use crate::page::{PageView, area};
 const HEIGHT: f32 = 30.0;
 const GAP: f32 = 6.0;
 
-/// Returns what they leave of `free`.
+/// Draws the tools, and returns the part of `free` that they leave uncovered.
 pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) -> Rect {
     let inner = free.shrink2(vec2(12.0, 10.0));
     let tool = |name| Control::new(name, Look::Raised).size(14.0);

@@ -19,7 +19,7 @@ pub struct EditorPlace {
 }
 
 impl EditorPlace {
-    /// As of the pass that has just ended.
+    /// Finds what covers the editor's `room` in the egui pass that has just ended.
     pub fn of(ctx: &Context, room: Rect) -> Self {
         EditorPlace {
             hole: holes(ctx, layer("details"), room).into_iter().reduce(Rect::union),

@@ -1,4 +1,4 @@
-//! The speed: a slider on which equal distances are equal factors.
+//! The playback speed, as a logarithmic slider.
 
 use egui::{Align2, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;

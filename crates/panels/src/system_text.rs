@@ -27,11 +27,11 @@ pub struct TextImage<'a> {
     weight: u16,
     is_monospace: bool,
     color: String,
-    /// From 0 for left to 1 for right.
+    /// The horizontal alignment, from 0 for left to 1 for right.
     align: f32,
     /// Whether the text may end in an ellipsis.
     is_elided: bool,
-    /// One for each line, measured from the top of the image.
+    /// The baseline of each line, measured from the top of the image.
     baselines: Vec<f32>,
     scale: f32,
     pub pixels: [usize; 2],

@@ -29,7 +29,7 @@ pub enum TabView {
     Charts(ChartsView),
     /// Where and when jobs ran.
     Gantt(GanttView),
-    /// Who waits.
+    /// The pending jobs.
     Queue(QueueView),
     /// The queues, if the scheduler has any.
     Queues {
@@ -38,15 +38,15 @@ pub enum TabView {
     },
     /// One day of the services, if the run has any.
     Inference(Option<Box<InferenceView>>),
-    /// Logs.
+    /// The replicas' Raft logs.
     Raft(RaftView),
     /// The operator's command line.
     Terminal(TerminalView),
-    /// What happened.
+    /// The event log.
     Events(EventsView),
-    /// Rules.
+    /// The invariants and their violations.
     Invariants(InvariantsView),
-    /// Daemons.
+    /// The automation daemons and their metrics.
     Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),

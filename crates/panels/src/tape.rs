@@ -59,7 +59,7 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
                     button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup"))
                 });
             }
-            // Not when the pointer merely crosses the line on its way to a button.
+            // Don't expand when the pointer merely crosses the line on its way to a button.
             let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
             let is_hovered = rests && ui.rect_contains_pointer(whole);
             ui.data_mut(|data| data.insert_temp(memory, is_hovered || has_focus || slider.dragged()));
@@ -86,7 +86,7 @@ fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColour
     for (until, color) in [(view.reached, colors.line_strong), (view.shown, colors.faint)] {
         painter.line_segment([left, at(until)], Stroke::new(3.0, color));
     }
-    // Not the election with which every run begins, and of close neighbors only the first: the action, not what followed.
+    // Skip the run's initial election. Of marks that are close together, draw only the first: the action, not its effects.
     let mut earlier = f32::NEG_INFINITY;
     for mark in view.marks.iter().filter(|mark| mark.at > 0.02) {
         if (mark.at - earlier) * track.width() >= 12.0 {

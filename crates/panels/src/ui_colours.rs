@@ -19,13 +19,13 @@ pub struct UiColours {
     pub panel: Color32,
     /// The background of rows and inset areas.
     pub panel_alt: Color32,
-    /// Buttons.
+    /// The background color of buttons.
     pub raised: Color32,
     /// Borders and dividers.
     pub line: Color32,
     /// Control borders.
     pub line_strong: Color32,
-    /// Words.
+    /// The color of primary text.
     pub text: Color32,
     /// Secondary text.
     pub muted: Color32,
@@ -35,15 +35,15 @@ pub struct UiColours {
     pub accent: Color32,
     /// Gold that can be read as text.
     pub leader_text: Color32,
-    /// Words on gold.
+    /// The color of text on a gold background.
     pub on_accent: Color32,
-    /// Curves and links.
+    /// The color of chart curves and hyperlinks.
     pub info: Color32,
-    /// What holds.
+    /// The color of healthy states, and of invariants that hold.
     pub ok: Color32,
     /// Warnings and unknown states.
     pub warn: Color32,
-    /// What is broken.
+    /// The color of failures and errors.
     pub bad: Color32,
     /// The soft shadow under cards.
     pub shadow: Color32,

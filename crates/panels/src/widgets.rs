@@ -25,7 +25,7 @@ pub(crate) fn medium_font(size: f32) -> FontId {
     FontId::new(size, FontFamily::Name(MEDIUM.into()))
 }
 
-/// Semibold words.
+/// Semibold text.
 pub(crate) fn strong(words: impl Into<String>, size: f32) -> RichText {
     RichText::new(words).font(strong_font(size))
 }

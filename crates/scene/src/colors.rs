@@ -11,7 +11,7 @@ pub const TERMS: usize = 2;
 /// Slate and ivory. Term 1 is slate.
 pub const TERM_COLORS: [u32; TERMS] = [0xF6_EBCF, 0xAE_B9CE];
 
-/// From little to much, in six equal steps of lightness.
+/// A color scale from low to high, in six equal steps of lightness.
 const STEPS: [u32; ACCOUNTS] =
     [0x3D_4C8F, 0x6A_58B4, 0x9B_63BE, 0xCB_74B8, 0xEF_93AC, 0xFB_C3B4, 0xFB_C3B4, 0xFB_C3B4];
 

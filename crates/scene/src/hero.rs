@@ -44,9 +44,9 @@ pub enum Message {
 pub struct Hero {
     pub has_started: bool,
     pins: Vec<Thing>,
-    /// Where the host has them.
+    /// The pin positions that were last sent to the host page.
     places: Option<Vec<Option<[f32; 2]>>>,
-    /// From 0 to 1.
+    /// The phase of the camera's sway, from 0 to 1.
     sway_phase: f32,
     run: Run,
 }
@@ -61,7 +61,7 @@ struct Run {
 }
 
 impl Hero {
-    /// It starts at one end of its swing, so that the motion eases in.
+    /// The camera's current sway angle. It starts at one end of its swing, so that the motion eases in.
     pub(crate) fn sway_deg(&self) -> f32 {
         -SWAY.0 * (TAU * self.sway_phase).cos()
     }

@@ -40,7 +40,7 @@ impl JobColours {
         JobColours { accounts, ..JobColours::default() }
     }
 
-    /// For a run with these jobs.
+    /// Creates the coloring for a run with these jobs.
     pub fn for_jobs(jobs: &[Job]) -> Self {
         Self::with_accounts(jobs, Accounts::of(jobs))
     }
@@ -117,7 +117,7 @@ impl JobColours {
         u8::try_from(place).unwrap_or(0)
     }
 
-    /// The same by a job's ID, if the cluster has accepted it.
+    /// The color index of the job with this ID, if the cluster has accepted it.
     pub fn of_job(&self, world: &World, job: JobId) -> Option<u8> {
         Some(self.in_world(world, world.cluster_state().job(job)?))
     }

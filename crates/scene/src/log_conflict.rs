@@ -12,7 +12,7 @@ pub struct LogConflict {
     pub index: u64,
     /// The term of the entry that can't commit.
     pub term: u64,
-    /// The replicas that have it, or had it.
+    /// The replicas that have the entry, or had it.
     pub holders: Vec<ReplicaId>,
 }
 

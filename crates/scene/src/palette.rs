@@ -7,11 +7,11 @@ use switchyard_actions::accounts::{ADDED, INFERENCE};
 use crate::colors::palette::{ACCENT, INK, WARNING};
 use crate::colors::{ACCOUNTS, TERM_COLORS, TERMS};
 
-/// How a surface takes light. `crates/scene/shaders/solid.vert` has the formulas.
+/// How a surface is lit. `crates/scene/shaders/solid.vert` has the formulas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Finish {
     Metal,
-    /// It gives off light.
+    /// An emissive surface.
     Tile,
     Flat,
     Job,
@@ -32,7 +32,7 @@ macro_rules! materials {
             Mark(u8),
             /// A working GPU, while another job has the spotlight.
             Dimmed(u8),
-            /// The same for a pending job.
+            /// A pending job, while another job has the spotlight.
             DimmedBlock(u8),
             Term(u8),
         }
@@ -78,7 +78,7 @@ materials! {
     CaseVent: Flat, 0x20_252E, 0x77_7D87;
     /// The walls and sockets of an open node.
     Chassis: Metal, 0x30_3A4E, 0x39_445A;
-    /// Its circuit board.
+    /// The circuit board of an open node.
     Board: Metal, 0x10_161F, 0x14_1B27;
     /// Switches, storage and accounting.
     SwitchBox: Metal, 0x35_3F52, 0x46_5168;
@@ -136,7 +136,7 @@ pub struct HostColors {
 }
 
 impl HostColors {
-    /// The still picture is recolored by adding up layers, so these must be linear mixes.
+    /// The job colors, derived from the host's. The still picture is recolored by adding up layers, so these must be linear mixes.
     fn jobs(self) -> [Vec3; ACCOUNTS] {
         let [first, second, third] = self.jobs.map(Vec3::from);
         let lighter = |color: Vec3| color.lerp(Vec3::ONE, 0.25);

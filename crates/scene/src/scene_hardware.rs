@@ -44,7 +44,7 @@ pub struct Build {
     pub links: Vec<u8>,
     /// The NVSwitches that have trays of their own in each rack, as in an NVL72.
     pub rack_switches: u8,
-    /// The nodes that such a rack holds when it is full.
+    /// The number of nodes in a full rack that has switch trays, such as an NVL72.
     pub rack_nodes: u8,
     pub nics: u8,
 }
@@ -91,7 +91,7 @@ pub struct OpenNode {
     pub id: NodeId,
     /// For each GPU, the color of the job whose traffic is shown on its links.
     pub link_traffic: Vec<Option<u8>>,
-    /// The same for each NIC.
+    /// For each NIC, the color of the job whose traffic is shown on it.
     pub nic_traffic: Vec<Option<u8>>,
     /// The rates of the links between GPUs and of the NICs, in words.
     pub link_rate: String,

@@ -60,7 +60,7 @@ pub struct SceneState {
     pub spines: Vec<f32>,
     /// The first few pending jobs, in priority order.
     pub queue: Vec<Waiting>,
-    /// The priorities that a script gives those jobs.
+    /// The priorities that a script gives the jobs in `queue`.
     pub scores: Vec<(JobId, f64)>,
     /// Jobs that the login host keeps trying to submit.
     pub unsubmitted: Vec<Waiting>,
@@ -118,12 +118,12 @@ impl SceneState {
 pub struct Lease {
     pub node: NodeId,
     pub secs: u32,
-    /// The same as a share of a whole lease.
+    /// The remaining time as a fraction of a whole lease.
     pub share: f32,
 }
 
 impl Lease {
-    /// `4:05`.
+    /// The remaining time, such as `4:05`.
     pub fn text(&self) -> String {
         format!("{}:{:02}", self.secs / 60, self.secs % 60)
     }
@@ -288,7 +288,7 @@ pub struct Replica {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Service {
     pub kind: ServiceKind,
-    /// How it stands.
+    /// The service's health.
     pub state: ServiceState,
     /// The backlog, shown as how full the pipe is, from 0 to 1.
     pub queue: f32,
@@ -321,7 +321,7 @@ pub enum ServiceState {
     Frozen,
     /// Serves reads but rejects writes.
     ReadOnly,
-    /// It is dead.
+    /// Not running.
     Down,
 }
 

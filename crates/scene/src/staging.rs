@@ -11,13 +11,13 @@ pub enum Formation {
     Columns,
 }
 
-/// The default is the first screen.
+/// Which parts of the scene are shown, and how they are arranged. The default is the first screen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Staging {
     pub formation: Formation,
     /// Whether the scene is too narrow for the logs in a row to be read.
     pub is_narrow: bool,
-    /// Whether it is wide but low, as on a phone in landscape.
+    /// Whether the scene is wide but low, as on a phone in landscape.
     pub is_low: bool,
     /// Whether the page is taller than it is wide, so that a hall stacks its pods.
     pub is_portrait: bool,
@@ -25,12 +25,12 @@ pub struct Staging {
     pub hides_queue: bool,
     /// Whether a hall's largest job keeps its label although the queue is hidden.
     pub labels_main_job: bool,
-    /// Storage and accounting. They also appear by themselves when they fail.
+    /// Whether storage and accounting are shown. They also appear by themselves when they fail.
     pub shows_services: bool,
-    /// The management network and the power feeds.
+    /// Whether the management network and the power feeds are shown.
     pub shows_cables: bool,
     pub shows_pre_votes: bool,
-    /// The nodes that the first job waits for, even if the policy doesn't reserve them.
+    /// Whether to mark the nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
     pub pinned_job: Option<JobId>,
     pub spotlight: Option<JobId>,
@@ -38,7 +38,8 @@ pub struct Staging {
     pub is_close_up: bool,
     /// Whether the queue leads up to a single rack from the left, as in Jobs by hand.
     pub has_queue_beside: bool,
-    /// A hero has no labels to leave room for, so its queue is larger and its jobs fly higher.
+    /// Whether the scene is a hero, which decorates a host page. A hero has no labels to leave room for, so its queue is larger and
+    /// its jobs fly higher.
     pub is_hero: bool,
 }
 

@@ -13,12 +13,12 @@ pub struct ActionBarView {
     pub pace: Pace,
     /// The time of day. It always has seconds, so that hours and minutes can't be read as minutes and seconds.
     pub clock: String,
-    /// Only from the second day on, or when the run has a calendar.
+    /// The day's label. It is set only from the second day on, or when the run has a calendar.
     pub day: Option<String>,
     /// The actual speed, if this computer can't keep up with the requested one.
     pub actual_speed: Option<String>,
     pub policy: PolicyView,
-    /// `32 nodes, Slurm`.
+    /// The cluster's label, such as `32 nodes, Slurm`.
     pub cluster: String,
     /// Whether the run's trace has recorded waits, so that the replay check is offered.
     pub can_check: bool,

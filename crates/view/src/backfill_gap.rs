@@ -26,7 +26,7 @@ pub struct Gap {
     pub(crate) reservation: Reservation,
     /// The backfilled job that the caption follows.
     pub(crate) filler: Option<JobId>,
-    /// Whether that job uses other idle GPUs, instead of the gap that ends at the reservation.
+    /// Whether the `filler` job uses other idle GPUs, instead of the gap that ends at the reservation.
     pub(crate) is_beside: bool,
 }
 
@@ -37,7 +37,7 @@ pub struct BackfillGap {
     pub color: u8,
     pub title: String,
     pub detail: String,
-    /// Evenly spaced times, from now to that start.
+    /// Evenly spaced times, from now to the start of the first pending job.
     pub times: [String; 4],
     pub rows: Vec<GapRow>,
     /// How many of the rows are reserved. One more may follow, for a job that runs beside the reservation.
@@ -49,22 +49,22 @@ pub struct BackfillGap {
 /// Some of the reserved nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GapRow {
-    /// Each with its name, and the color of the job on it.
+    /// Each node with its name, and the color of the job on it.
     pub nodes: Vec<(NodeId, String, Option<u8>)>,
     pub bar: Option<GapBar>,
-    /// The length of the idle time before the start, if there is any.
+    /// The length of the idle time before the first pending job starts, if there is any.
     pub spare: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct GapBar {
     pub kind: BarKind,
-    /// Several jobs have no common color.
+    /// The job's color index, or `None` if the bar stands for several jobs.
     pub color: Option<u8>,
-    /// How much of the time until the start it takes. Beside the reservation, that can be more than all of it.
+    /// The bar's length as a fraction of the time until the reserved start. It can exceed 1 for a job outside the reservation.
     pub share: f32,
     pub name: String,
-    /// What follows the name where there is room, and what follows that where there is more.
+    /// Text that follows the name if there is room. With even more room, `aside` follows it.
     pub detail: String,
     pub aside: String,
 }
@@ -196,7 +196,7 @@ impl BackfillGap {
         })
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let rows = self.rows.iter().map(|row| {
             let bar = row.bar.as_ref().map(|bar| format!("{} {}{}", bar.name, bar.detail, bar.aside));

@@ -27,9 +27,9 @@ pub struct TimeMark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shows {
     Busy,
-    /// Jobs that run.
+    /// Running jobs.
     Running,
-    /// Jobs that wait.
+    /// Pending jobs.
     Pending,
     /// How long jobs waited.
     Wait,

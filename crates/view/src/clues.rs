@@ -10,10 +10,10 @@ use crate::layout::racks::placed_racks;
 use crate::layout::sight::Sight;
 use crate::scene_state::{Health, SceneState};
 
-/// Positions are in logical pixels.
+/// Where an incident's pins and label are on the canvas. Positions are in logical pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CluePlaces {
-    /// One for each clue.
+    /// The position of each clue's pin, if it is shown.
     pub pins: Vec<Option<Vec2>>,
     /// The subject's name and state, and its top.
     pub label: Option<(String, Vec2)>,
@@ -41,7 +41,7 @@ impl CluePlaces {
     }
 }
 
-/// Says only what the scene shows anyway.
+/// The state of `thing` in words. It reveals only what the scene already shows.
 fn state(scene: &SceneState, thing: Thing) -> &'static str {
     let place = thing.node().and_then(|node| scene.find_node(node));
     match place.map(|(rack, place)| scene.racks[rack].nodes[place].health) {

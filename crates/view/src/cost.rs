@@ -9,9 +9,9 @@ pub struct Cost {
     pub label: &'static str,
     pub value: String,
     pub unit: String,
-    /// How the number comes about.
+    /// How the number is calculated.
     pub detail: String,
-    /// Its definition.
+    /// The metric's definition.
     pub about: &'static str,
     pub tone: Tone,
     pub chart: Option<CostChart>,

@@ -22,7 +22,7 @@ pub(crate) fn name(at: SimTime) -> String {
     }
 }
 
-/// Its values are seconds since the start of the run.
+/// The time axis of a day. Its values are seconds since the start of the run.
 pub(crate) fn axis(day: Window) -> Axis {
     let from = day.from.as_secs_f64();
     Axis::stepped(from, day.to.as_secs_f64(), 10_800.0, &|secs| {
@@ -44,7 +44,7 @@ pub(crate) fn draw_heading(canvas: &mut Canvas, title: &str, key: &[(Swatch, &st
     Rect::between(bounds.left, bounds.top + 24.0, bounds.right(), bounds.bottom())
 }
 
-/// Call this before drawing the axis, so that it replaces the tick labels in its way.
+/// Labels the current time. Call this before drawing the axis, so that it replaces the tick labels in its way.
 pub(crate) fn label_now(canvas: &mut Canvas, plot: &Plot, now: SimTime) {
     canvas.label(
         "now",

@@ -25,14 +25,14 @@ pub struct Part {
     /// What follows the hours if there is a price, such as ` ($96.00)`.
     pub cost: String,
     pub percent: String,
-    /// Of the cluster's capacity, from 0 to 1.
+    /// The fraction of the cluster's capacity, from 0 to 1.
     pub share: f32,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LedgerView {
     pub title: String,
-    /// Those that are not zero.
+    /// The ledger's nonzero entries.
     pub parts: Vec<Part>,
     pub price: Option<Price>,
     /// Whether a price can be set.

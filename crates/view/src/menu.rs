@@ -29,7 +29,7 @@ pub struct MenuView {
 /// The actions for one object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuGroup {
-    /// Its name.
+    /// The object's name.
     pub title: String,
     pub acts: Vec<Act>,
 }

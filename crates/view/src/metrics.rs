@@ -11,11 +11,11 @@ use crate::cost::Cost;
 use crate::layout::hall::Hall;
 use crate::situation::{Reference, Situation};
 
-/// Curves hold their value until the next point. Both coordinates go from 0 to 1.
+/// A metric's small chart. Curves hold their value until the next point. Both coordinates go from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sparkline {
     pub shown: Vec<[f32; 2]>,
-    /// Empty without a baseline.
+    /// The baseline's curve, or empty if there is no baseline.
     pub baseline: Vec<[f32; 2]>,
     /// The top of the stuck GPUs, which are stacked on the working ones. Empty if there are none.
     pub stuck: Vec<[f32; 2]>,
@@ -50,7 +50,7 @@ pub struct Metric {
     pub note: Option<String>,
     /// The value in the other run.
     pub baseline: Option<String>,
-    /// Its definition.
+    /// The metric's definition.
     pub about: String,
     pub sparkline: Sparkline,
     /// While GPUs are stuck: `224 working` and `32 stuck`.
@@ -170,7 +170,7 @@ impl MetricsView {
     }
 }
 
-/// Only a full cluster is 100%, and only an idle one 0%.
+/// Formats a whole percentage. Only a full cluster is 100%, and only an idle one 0%.
 pub(crate) fn whole_percent(percent: f64) -> String {
     let rounded = if percent > 0.0 && percent < 100.0 { percent.round().clamp(1.0, 99.0) } else { percent };
     format!("{rounded:.0}%")

@@ -12,7 +12,7 @@ use switchyard_sim::{Replica, World};
 /// Maximum number of columns, which show the last entries of the longest log.
 const COLUMNS: u64 = 40;
 
-/// The logs.
+/// The replicas' Raft logs, and the messages between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RaftView {
     /// Index of the first column.
@@ -51,7 +51,7 @@ pub struct TermBand {
 /// A replica's log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RaftRow {
-    /// Which replica.
+    /// The replica's ID.
     pub id: ReplicaId,
     pub letter: char,
     /// The name of the replica's role.
@@ -78,7 +78,7 @@ pub struct RaftRow {
 /// The contents of one log index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
-    /// Nothing there.
+    /// The log has no entry at this index.
     Empty,
     Entry {
         /// The term in which the entry was created.

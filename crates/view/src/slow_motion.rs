@@ -24,7 +24,7 @@ const MOST_EVENTS: u64 = 50_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SlowMotion {
     phases: Vec<Phase>,
-    /// Another action makes the phases obsolete.
+    /// The number of actions when the phases were planned. Another action makes them obsolete.
     actions: usize,
 }
 
@@ -103,7 +103,7 @@ impl SlowMotion {
         (!phases.is_empty() && world.leader().is_some()).then_some(SlowMotion { phases, actions })
     }
 
-    /// In simulated seconds per second.
+    /// The playback speed during `beat`, in simulated seconds per second.
     fn speed(&self, beat: Beat) -> f64 {
         let phases = self.phases.iter().filter(|phase| phase.beat == beat);
         let secs: f64 = phases.map(|phase| phase.until.since(phase.from).as_secs_f64()).sum();

@@ -14,7 +14,7 @@ use switchyard_sim::{Command, Event, World};
 const PARTS: usize = 240;
 /// When markers are closer than this fraction of the timeline, only one is shown.
 const CLOSE: f32 = 0.008;
-/// The tape ends at one of these, in minutes, so that it doesn't creep while time passes. They are far apart because the
+/// The timeline ends at one of these times, in minutes, so that it doesn't creep while time passes. They are far apart because the
 /// playhead jumps back at each.
 const ENDS: [u64; 9] = [5, 10, 60, 180, 720, 1_440, 2_880, 5_760, 10_080];
 
@@ -23,7 +23,7 @@ const ENDS: [u64; 9] = [5, 10, 60, 180, 720, 1_440, 2_880, 5_760, 10_080];
 pub struct Band {
     /// `from` and `to` are the start and end, as fractions of the timeline.
     pub from: f32,
-    /// See `from`.
+    /// The end of the term, as a fraction of the timeline.
     pub to: f32,
     /// The term, or `None` while there was no leader.
     pub term: Option<u64>,
@@ -55,7 +55,7 @@ pub struct TapeView {
     pub live: bool,
     /// How far the displayed time is behind the latest, formatted.
     pub behind: String,
-    /// Who led when.
+    /// The spans of the Raft terms, and of the times without a leader.
     pub bands: Vec<Band>,
     /// A histogram of job starts, normalized to a maximum of 1.
     pub starts: Vec<f32>,

@@ -25,9 +25,9 @@ use crate::redraw::{RedrawState, is_awake};
 /// The rendering context and the scene and panel renderers.
 struct Painters {
     gl: Gl,
-    /// Missing if the context was lost while they were being created.
+    /// The renderers of the scene and the panels. Missing if the context was lost while they were being created.
     renderers: Option<(ScenePainter, PanelPainter)>,
-    /// Which context they belong to.
+    /// The number of the WebGL context that the renderers belong to.
     context_number: u32,
     textures: TextureCopies,
     governor: Governor,

@@ -27,7 +27,7 @@ pub(super) struct PanelPainter {
 struct Piece {
     texture: TextureId,
     clip: Rect,
-    /// Their indices.
+    /// Where the triangles start in the index buffer.
     from: usize,
     to: usize,
 }

@@ -5,7 +5,7 @@ use egui::TexturesDelta;
 #[derive(Default)]
 pub(super) struct TextureCopies {
     all: TexturesDelta,
-    /// Set this when the context has none of the textures.
+    /// Whether all textures must be uploaded again, because the context has none of them.
     pub(super) are_needed: bool,
 }
 

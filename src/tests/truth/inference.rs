@@ -22,7 +22,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
 ];
 
-/// In model replicas.
+/// The service's demand, in model replicas.
 pub(super) fn demand(oracle: &Oracle<'_>) -> f64 {
     let steps = &oracle.world.services().unwrap().services()[0].demand;
     steps.iter().rfind(|(at, _)| *at <= oracle.world.now()).unwrap().1 as f64 / 1_000.0

@@ -40,7 +40,7 @@ struct Visit {
     app: TestApp,
     /// The run without any action, and without the last one.
     replays: [Replay; 2],
-    /// The number of the run that those replay.
+    /// The sequence number of the run that `replays` were made from.
     run: u64,
     /// What was done, for the message of a failure.
     log: Vec<String>,

@@ -60,7 +60,7 @@ pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
     })
 }
 
-/// It is negative for a borrower.
+/// A team's unused quota, which is negative if it is borrowing.
 fn unused(world: &World, team: &str) -> f64 {
     let queue =
         world.queue_scheduler().unwrap().status().into_iter().find(|queue| *queue.name == *team).unwrap();

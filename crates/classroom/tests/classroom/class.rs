@@ -5,9 +5,9 @@ use switchyard_lessons::testing::text_of;
 
 use super::{LAB, checked, moves, with_new_checksum};
 
-/// Both predictions are wrong, and the closing answer is right.
+/// Moves in which both predictions are wrong, and the closing answer is right.
 const RIGHT: &str = "a0,a1,n,a1,n,a0";
-/// The other way around.
+/// Moves in which both predictions are right, and the closing answer is wrong.
 const WRONG: &str = "a1,a1,n,a0,n,a1";
 const SKIPPED: &str = "a1,a1,n,a0,n,n";
 

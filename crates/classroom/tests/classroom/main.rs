@@ -64,7 +64,7 @@ fn checked_by(checker: &mut Checker, files: &[&[u8]]) -> Gradebook {
     book
 }
 
-/// As someone who has read the format would edit it.
+/// Recomputes the checksum of an edited submission, as someone who knows the format could.
 fn with_new_checksum(page: &str) -> String {
     let page = page.split_once("</script>").unwrap().0;
     format!("{page}</script>\n<!-- checksum {:08x} -->\n", checksum(page.as_bytes()))

@@ -12,7 +12,7 @@ pub enum ClueKind {
     /// Pinned by the student. After the answer, these are the pins that aren't key clues.
     Pinned,
     Found,
-    /// Added by the verdict.
+    /// A key clue that the student didn't pin, which is added after the answer.
     Missed,
 }
 
@@ -22,10 +22,10 @@ pub struct Clue {
     pub card: usize,
     pub line: usize,
     pub kind: ClueKind,
-    /// `None` stands for the whole cluster.
+    /// The part that the clue is about. `None` stands for the whole cluster.
     pub thing: Option<Thing>,
     pub title: String,
-    /// Where and when.
+    /// Where and when the line was printed.
     pub source: String,
     /// What the line's jargon means. May be empty.
     pub note: String,
@@ -60,7 +60,7 @@ fn without_padding(line: &str) -> String {
     if text.is_empty() { line.to_owned() } else { text }
 }
 
-/// What an operator would call it.
+/// The name that an operator would use for `thing`.
 pub(super) fn name_of(world: &World, thing: Option<Thing>) -> String {
     match thing {
         None => "Whole cluster".to_owned(),

@@ -26,13 +26,13 @@ const DISTINCTIVE: usize = 10;
 /// How the student did on one hop of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// With the index of the clue, as are the next two.
+    /// The student pinned the clue. This variant, `Overlooked` and `NotChecked` hold the clue's index.
     Found(usize),
-    /// It was on a card, but wasn't pinned.
+    /// The clue was on a card, but wasn't pinned.
     Overlooked(usize),
-    /// No check that shows it was run.
+    /// The student ran no check that shows the clue.
     NotChecked(usize),
-    /// No check showed it at the time of the answer.
+    /// No check showed the clue at the time of the answer.
     NotVisible,
 }
 
@@ -56,7 +56,7 @@ fn shows(check: &Check, card: &Card, line: &str) -> bool {
     }
 }
 
-/// Without a cause to find, confirming the symptom is all that anyone can do.
+/// The checks that count as evidence for a hop. Without a cause to find, confirming the symptom is all that anyone can do.
 fn checks_of<'a>(incident: &'a Incident, hop: &'a Hop) -> Vec<&'a Check> {
     let symptom = incident.confirmed_by.iter().filter(|_| incident.cause() == Component::Unknown);
     hop.evidence.iter().chain(&hop.clues).chain(symptom).collect()

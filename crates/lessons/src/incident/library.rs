@@ -16,7 +16,7 @@ pub struct Library {
     dropped: Option<Incident>,
     /// The canary strings of the incidents played in this visit.
     played: Vec<String>,
-    /// Of this visit.
+    /// The score for the incidents played in this visit.
     pub score: Score,
 }
 

@@ -11,7 +11,7 @@ use super::output::Card;
 pub(super) const LINES_KEPT: usize = 400;
 pub(super) const MOST_PINS: usize = 12;
 
-/// A place among the cards.
+/// A position in the list of cards that the page can scroll to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Place {
     #[default]
@@ -23,7 +23,7 @@ pub enum Place {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Notebook {
     pub cards: Vec<Arc<Card>>,
-    /// In the order of their numbers.
+    /// The pinned clues, in the order of their numbers.
     pub clues: Vec<Clue>,
     /// How many cards there have been.
     pub(super) added: usize,

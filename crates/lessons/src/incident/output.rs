@@ -13,16 +13,16 @@ const LONGEST_LINE: usize = 400;
 pub struct Card {
     /// Unique within an investigation.
     pub id: usize,
-    /// A typed command may have none.
+    /// The name of the check. A typed command may have none.
     pub name: Option<String>,
     pub command: String,
     pub ran_at: SimTime,
     /// The whole output, as it was printed.
     pub output: String,
     pub hangs: bool,
-    /// Never empty: a hang or a lack of output is a line too, because it can be a clue.
+    /// The output's lines. Never empty: a hang or a lack of output is a line too, because it can be a clue.
     pub lines: Vec<Line>,
-    /// How many more lines there were.
+    /// How many lines were left out because they didn't fit.
     pub omitted: usize,
     /// Whether it has columns, and so probably starts with their headings.
     pub(super) is_table: bool,
@@ -31,7 +31,7 @@ pub struct Card {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub printed: String,
-    /// Without its timestamp, and without the host that the command already names.
+    /// The line without its timestamp, and without the host that the command already names.
     pub text: String,
     /// One timestamp for each time that it was printed. They are empty if it has none.
     pub times: Vec<String>,

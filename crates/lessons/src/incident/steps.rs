@@ -19,7 +19,7 @@ pub(super) const CAUSES: [(&str, &[(&str, Component)]); 6] = [
     ("Network", &[("Fabric", Fabric), ("Control network", Network)]),
     ("Other", &[("Not enough evidence", Unknown)]),
 ];
-/// In percent.
+/// The confidence levels that the student can choose from, in percent.
 pub(super) const CONFIDENCES: [u8; 4] = [25, 50, 75, 95];
 
 fn next(text: &str) -> Control {
@@ -52,7 +52,7 @@ fn label(component: Component) -> &'static str {
 }
 
 impl Investigation {
-    /// Until the answer, this is made only of the symptom and of what the student has asked for.
+    /// The view of the current step. Until the answer, this is made only of the symptom and of what the student has asked for.
     pub fn view(&self, world: &World) -> LabView {
         let investigation = InvestigationView {
             checks: if self.step == Step::Look { self.start.checks.clone() } else { Vec::new() },

@@ -6,7 +6,8 @@ use super::Move;
 
 const SLIDER: usize = 100;
 const REVEAL: usize = 101;
-/// The first of a board's numbers. `web/shell/classroom/attempts.mjs` also needs it, to merge stored attempts.
+/// The code for Undo, which is the lowest code of a board's moves. `web/shell/classroom/attempts.mjs` also needs it, to merge
+/// stored attempts.
 const UNDO: usize = 110;
 const START_OVER: usize = 111;
 const NEW_JOBS: usize = 112;
@@ -19,7 +20,7 @@ const FIRST_PIECE: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Adjustment {
-    /// Gives a setting of a tuning one of its options.
+    /// Selects an option for one setting of a tuning exercise.
     Tune(usize, usize),
     Slide(usize),
     /// Shows the slider's whole curve.

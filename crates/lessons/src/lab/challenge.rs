@@ -25,10 +25,10 @@ const HIDDEN_SEEDS: [u64; 5] = [1_001, 1_002, 1_003, 1_004, 1_005];
 pub struct Challenge {
     /// The lines of the script that the editor starts with.
     pub script: Vec<String>,
-    /// Whether the visitor's script from an earlier challenge replaces that one.
+    /// Whether the visitor's script from an earlier challenge replaces the starting `script`.
     #[serde(default)]
     pub keeps_script: bool,
-    /// One of the [`RIVALS`].
+    /// The policy that the goals are relative to: one of the [`RIVALS`].
     pub against: String,
     pub mean_wait: Option<f64>,
     pub max_wait: Option<f64>,
@@ -50,7 +50,7 @@ pub struct Task {
     pub challenge: Arc<Challenge>,
     /// What the editor shows.
     pub script: Arc<str>,
-    /// Whether the visitor has run that script in this step.
+    /// Whether the visitor has run `script` in this step.
     pub is_own: bool,
 }
 
@@ -112,7 +112,7 @@ impl Challenge {
         self.grade_with(script, scores, self.reservation_mistake(script).as_deref())
     }
 
-    /// The same, for a caller that has kept the script's [`Challenge::reservation_mistake`].
+    /// Like `grade`, for a caller that has kept the script's [`Challenge::reservation_mistake`].
     pub fn grade_with(&self, script: &Script, scores: &Scores, mistake: Option<&str>) -> Grade {
         let Some(own) = scores.own else { return Grade { text: "not run".to_owned(), ..Grade::default() } };
         let bounds = self.bounds(&scores.rivals);

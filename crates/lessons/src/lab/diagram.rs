@@ -46,7 +46,7 @@ pub enum Diagram {
     Demand(Period),
     /// The lab's sweep as a slider, with curves through the values that the student has tried.
     Slider,
-    /// The same with the whole curves.
+    /// Like `Slider`, but shows the curves through all values.
     Curve,
     /// This many values of the lab's sweep as groups of bars.
     Bars(usize),
@@ -93,7 +93,7 @@ pub enum LeaseSide {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Boxes {
-    /// One for each column, or none.
+    /// The column headings: one for each column, or none at all.
     #[serde(default)]
     pub headings: Vec<String>,
     pub items: Vec<BoxItem>,
@@ -111,7 +111,7 @@ pub struct BoxItem {
     /// Whether an arrow leads to the next column.
     #[serde(default)]
     pub arrow: bool,
-    /// The first whose condition holds replaces the text.
+    /// Alternative states of the box. The first one whose condition holds replaces the text.
     #[serde(default)]
     pub states: Vec<(Condition, BoxState, Text)>,
 }
@@ -204,7 +204,7 @@ impl Mig {
 }
 
 impl BoxItem {
-    /// The column and the row after its last ones.
+    /// The column and the row just past the end of the box.
     pub fn end(&self) -> (u8, u8) {
         let (columns, rows) = self.size.unwrap_or((1, 1));
         (self.at.0.saturating_add(columns.max(1)), self.at.1.saturating_add(rows.max(1)))

@@ -25,7 +25,7 @@ struct Comparison {
 }
 
 impl Condition {
-    /// Outside a step, `visits` is 1.
+    /// Whether the condition holds in `world`. Outside a step, `visits` is 1.
     pub fn holds_in(&self, world: &World) -> bool {
         self.holds(Facts { world, visits: 1 })
     }
@@ -87,7 +87,7 @@ pub struct Text {
 }
 
 impl Text {
-    /// Outside a step, `visits` is 1.
+    /// Fills in the variables from `world`. Outside a step, `visits` is 1.
     pub fn fill_in(&self, world: &World) -> String {
         self.fill(Facts { world, visits: 1 })
     }

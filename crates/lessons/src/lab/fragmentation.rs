@@ -8,11 +8,11 @@ use switchyard_sim::{JobState, World};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fragmentation {
-    /// Those on nodes with too few for any pending pod.
+    /// Free GPUs on nodes with too few for any pending pod.
     PendingPod,
-    /// Those on nodes with too few for the largest pod so far.
+    /// Free GPUs on nodes with too few for the largest pod so far.
     LargestPod,
-    /// Those on nodes that have a GPU in use.
+    /// Free GPUs on nodes that have a GPU in use.
     PartlyUsed,
 }
 

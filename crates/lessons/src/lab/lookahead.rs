@@ -3,10 +3,10 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Progress, World};
 
-/// The events that any step may have: about three hours of the yard with its usual timing.
+/// The event budget of any step: about three simulated hours of the default cluster.
 const MOST_EVENTS: u64 = 600_000;
-/// A step may go on beyond that if it is on course to reach its time limit within this many events. A recorded lab can
-/// start days into a run.
+/// A step may exceed `MOST_EVENTS` if it is on course to reach its time limit within this many events. A recorded lab can start
+/// days into a run.
 pub(super) const MOST_EVENTS_ON_COURSE: u64 = 20_000_000;
 /// A long way is covered in larger slices, up to this size, so that it doesn't take thousands of frames.
 const LARGEST_SLICE: u64 = 40_000;

@@ -49,7 +49,7 @@ pub struct Player {
     pub(super) deadline: SimTime,
     /// Computes the end of a running step, or the baseline column of a comparison step.
     pub(super) ahead: Option<Lookahead>,
-    /// When the clock stops on the way there, and what the caption then says.
+    /// When the clock pauses during the step, and the caption for each pause.
     pub(super) pauses: Vec<(SimTime, String)>,
     /// The index of the sweep's value at which the slider is.
     pub(super) slider: usize,
@@ -124,7 +124,7 @@ impl Player {
         Facts { world, visits: self.visits[self.index] }
     }
 
-    /// A variable as the step began.
+    /// A variable's value at the start of the step.
     pub fn variable(&self, variable: &Variable) -> Option<u64> {
         variable.value(self.facts(&self.world))
     }

@@ -19,7 +19,7 @@ pub(super) struct Question {
 }
 
 impl Question {
-    /// The steps that ask and answer it. It is about a new situation, so they show nothing of the run.
+    /// The steps that ask and answer the question. It is about a new situation, so they show nothing of the run.
     pub(super) fn into_steps(self) -> Result<[Step; 2], &'static str> {
         let is_plain = |answer: &Button| answer.reply.is_some() && answer.is_passive();
         if self.answers.len() < 2 || !self.answers.iter().all(is_plain) {

@@ -5,7 +5,7 @@ use switchyard_sim::Policies;
 
 use super::small_runs::{SmallJob, schedule};
 
-/// In minutes. No fixed cutoff for a job's limit or wait suits both gaps.
+/// The lengths of the backfill gaps to test, in minutes. No fixed cutoff for a job's limit or wait suits both gaps.
 const GAPS: [u32; 2] = [30, 300];
 
 /// What the script does wrong on four jobs, as part of a sentence.

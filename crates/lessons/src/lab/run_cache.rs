@@ -20,9 +20,9 @@ pub struct RunCache {
     lab: Arc<Lab>,
     first_step: Option<Player>,
     runs: VecDeque<(Start, Run)>,
-    /// It keeps the scores of the built-in policies.
+    /// The scorer, which caches the scores of the built-in policies.
     scorer: Option<Scorer>,
-    /// By step and [`code_of`] the script. None if the script failed.
+    /// Cached grades, keyed by step and [`code_of`] the script. None if the script failed.
     grades: BTreeMap<(String, String), Option<Grade>>,
 }
 
@@ -30,7 +30,7 @@ pub struct RunCache {
 #[derive(Debug, PartialEq)]
 struct Start {
     step: usize,
-    /// None on the way to the step's `start_at`, which is the same on every visit.
+    /// Which visit to the step this is. None on the way to the step's `start_at`, which is the same on every visit.
     visit: Option<u64>,
     now: SimTime,
     digest: String,

@@ -16,7 +16,7 @@ use super::lookahead::Lookahead;
 use super::variable::{Facts, Unit, Variable};
 
 const MOST_VALUES: usize = 24;
-/// The events of one frame. The visitor is already using the page, so this is less than a step's own slice.
+/// The number of events to simulate per frame. The visitor is already using the page, so this is less than a step's own slice.
 const SLICE: u64 = 1_000;
 const PLACEHOLDER: &str = "\"$value\"";
 
@@ -44,7 +44,7 @@ pub(super) struct Sweep {
     missing: Option<String>,
     best: Option<Best>,
     text: Text,
-    /// The first of these that holds after a run judges that try. The first of all is the goal.
+    /// Conditions with their verdicts. The first condition that holds after a run gives its verdict. The first entry is the goal.
     #[serde(default)]
     verdicts: Vec<(Condition, Text)>,
     /// Replaces the step's text when the student asks for the answer.
@@ -175,7 +175,7 @@ impl Sweep {
 /// The finished run for one value.
 #[derive(Debug)]
 pub struct SweepResult {
-    /// One for each series.
+    /// The result for each series.
     pub values: Vec<Option<u64>>,
     pub text: String,
     pub verdict: Option<String>,
@@ -206,7 +206,7 @@ pub struct SweepView {
     pub label: String,
     pub axis: String,
     pub is_logarithmic: bool,
-    /// Each one's label, and the argument of its metric, which may be an account.
+    /// The label of each series, and the argument of its metric, which may be an account.
     pub series: Vec<(String, String)>,
     pub points: Vec<SweepPoint>,
     /// The index of the slider's value.

@@ -71,17 +71,17 @@ pub struct LabView {
     /// The step's id.
     pub step: String,
     pub text: String,
-    /// Set if the headline is a verdict on an attempt.
+    /// Whether the goal was met, if the headline is a verdict on an attempt.
     pub goal_met: Option<bool>,
     /// Small print below the text.
     pub hint: &'static str,
     pub answers: Vec<Control>,
-    /// Their texts by number, without the mark of an answer that was tried.
+    /// The text of each answer by number, without the mark that says it was already tried.
     pub answer_texts: Vec<String>,
     pub buttons: Vec<Control>,
     /// The student's answer, and the reply to it.
     pub reply: Option<(String, String)>,
-    /// Whether that answer was correct, if its question has a correct answer.
+    /// Whether the student's answer was correct, if its question has a correct answer.
     pub verdict: Option<bool>,
     pub quiz: Option<Quiz>,
     /// An incident's evidence, which takes most of the page.
@@ -157,7 +157,7 @@ impl LabView {
         ];
     }
 
-    /// A board or a slider has runs of its own, so the page's clock would mislead.
+    /// Whether to hide the playback controls. A board or a slider has runs of its own, so the page's clock would mislead.
     pub fn hides_playback(&self) -> bool {
         self.has_open_board() || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
     }

@@ -34,7 +34,7 @@ fn bottleneck(ctx: &Context, card: &StepCard, width: f32) -> Option<Arc<Galley>>
     Some(ctx.fonts_mut(|fonts| fonts.layout(text, FontId::proportional(13.0), Color32::PLACEHOLDER, width)))
 }
 
-/// The greatest of its heights that fits in `room`.
+/// The height of the card's tallest layout that fits in `room`.
 pub(super) fn height(ctx: &Context, card: &StepCard, room: Rect) -> f32 {
     let text = bottleneck(ctx, card, room.width() - 2.0 * PADDING).map_or(0.0, |text| text.size().y + 12.0);
     let heights = [tall_height(card) + text, tall_height(card)];

@@ -34,7 +34,7 @@ struct Shown {
     share: f64,
 }
 
-/// The tab.
+/// Draws the Compare tab.
 pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     let height = ui.available_height();
     ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {

@@ -22,7 +22,7 @@ pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| color(ui, role));
 }
 
-/// The same, with a job's own color for [`Color::Running`].
+/// Paints a canvas, using a job's own color for [`Color::Running`].
 pub(crate) fn paint_job(ui: &Ui, canvas: Canvas, job: Color32) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| {
         if role == Color::Running { job } else { color(ui, role) }

@@ -21,7 +21,7 @@ pub struct FullPageView<'a> {
     pub learn: LearnView<'a>,
 }
 
-/// What differs from page to page.
+/// The parts that are specific to one of the full-size pages.
 struct Contents {
     title: &'static str,
     subtitle: Element,

@@ -240,7 +240,7 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     let range = 0.0..=(to - from);
     write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), colours.accent, true);
     if let Some((x, at)) = shadow {
-        // It is rounded up to the minute, as in the scene and the queue.
+        // The time is rounded up to the minute, as in the scene and the queue.
         let at = (at * 60.0).ceil() / 60.0;
         write(x, format!("reservation {}", time_of(at, &(0.0..=1.0))), colours.text, true);
     }

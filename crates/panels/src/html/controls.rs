@@ -10,7 +10,7 @@ impl Element {
         self.sends_all(std::slice::from_ref(intent))
     }
 
-    /// The control's keyboard shortcut is that of the last intent.
+    /// Makes a click send all of these intents. The control's keyboard shortcut is that of the last intent.
     pub(crate) fn sends_all(self, intents: &[Intent]) -> Self {
         let json = serde_json::to_string(intents).unwrap_or_default();
         debug_assert_eq!(serde_json::from_str::<Vec<Intent>>(&json).ok().as_deref(), Some(intents));

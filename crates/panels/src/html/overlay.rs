@@ -19,7 +19,7 @@ pub(crate) fn show_overlay(ctx: &Context, name: &'static str, title: &str, is_mo
 }
 
 pub(crate) struct Dialog<'a> {
-    /// The name of its block, by which `web/dialogs.css` finds it.
+    /// The name of the dialog's HTML block, by which `web/dialogs.css` finds it.
     pub name: &'static str,
     pub title: &'a str,
     pub subtitle: &'a str,

@@ -10,7 +10,7 @@ use crate::header::logo;
 const OPEN_DROPDOWN: &str = "open dropdown";
 
 pub(crate) struct Workspace<'a> {
-    /// The name of its block.
+    /// The name of the dialog's HTML block.
     pub name: &'static str,
     pub title: &'a str,
     pub close: Intent,
@@ -50,7 +50,7 @@ pub(crate) fn dropdown(
     group("div.dropdown", parts)
 }
 
-/// The share is rounded, because each change sends the whole dialog to the browser.
+/// A progress bar. The share is rounded, because each change sends the whole dialog to the browser.
 pub(crate) fn progress(label: &str, share: f32) -> Element {
     text("progress", "").set("value", format!("{share:.2}")).set("aria-label", label)
 }

@@ -35,7 +35,7 @@ pub struct IncidentUi {
 }
 
 struct Layout {
-    /// These two include their margins. With the picture and its margins, they cover the whole room.
+    /// `main` and `list` include their margins. With the picture and its margins, they cover the whole room.
     main: Rect,
     list: Rect,
     evidence: Rect,

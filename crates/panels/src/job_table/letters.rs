@@ -16,7 +16,7 @@ pub struct JobLetter {
     pub node: Option<String>,
 }
 
-/// Returns each text and its place.
+/// Paints the jobs' letters, and returns each text with its bounds.
 pub fn paint_job_letters(painter: &Painter, free: Rect, letters: &[JobLetter]) -> Vec<(String, Rect)> {
     let (colors, mut painted) = (UiColours::of_context(painter.ctx()), Vec::new());
     let nodes = letters.iter().filter(|one| one.node.is_some());

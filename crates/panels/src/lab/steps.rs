@@ -63,7 +63,7 @@ pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect) {
     html::show(ui, "tools", room, content);
 }
 
-/// The first of these takes the keyboard's focus from the buttons of the previous step.
+/// A button of a lab's step. The first one takes the keyboard's focus from the buttons of the previous step.
 pub(super) fn step_button(tag: &'static str, label: &str, intent: &Intent, view: &LabView) -> Element {
     text(tag, label).sends(intent).set("data-takes-focus", &view.step)
 }

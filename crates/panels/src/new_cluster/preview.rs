@@ -13,7 +13,7 @@ const NODE_WIDTH: usize = 160;
 const NODE_HEIGHT: usize = 56;
 /// The room on each side of a rack's nodes. Its frame runs through the middle of that.
 const MARGIN: usize = 20;
-/// In pixels per unit.
+/// The maximum scale, in pixels per unit of the picture.
 const LARGEST_SCALE: f64 = 0.4;
 /// Below this scale, GPUs can't be told apart, and each node gets one color.
 const SCALE_WITH_GPUS: f64 = 0.14;

@@ -55,7 +55,7 @@ pub(super) struct List<'a> {
     view: &'a NowView,
     live: &'a LiveCluster,
     answer: &'a Answer,
-    /// Zero for a column that is left out.
+    /// The width of each column, or zero if it is left out.
     widths: [f32; COLUMNS.len()],
 }
 

@@ -33,7 +33,7 @@ enum Section {
     Assumed,
 }
 
-/// With their names, in full and short. A wide page shows the jobs and the what-if all the time.
+/// Each section with its full and its short name. A wide page shows the jobs and the what-if all the time.
 const SECTIONS: [(Section, &str, &str); 6] = [
     (Section::Jobs, "Pending jobs", "Jobs"),
     (Section::Queues, "Quotas", "Quotas"),

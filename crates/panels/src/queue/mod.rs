@@ -30,8 +30,8 @@ const ROOMY_ROW: f32 = 36.0;
 const HIGH: f32 = 300.0;
 /// The height of a row in a narrow panel: two lines, and room for a finger.
 const TALL_ROW: f32 = 44.0;
-/// From these widths on, the queue is a table; has the requests too; has the evidence and the axis of start times; and has
-/// Slurm's reason code.
+/// The minimum widths for showing, in order: a table, the requests, the evidence and the axis of start times, and Slurm's reason
+/// code.
 const TABLE: f32 = 480.0;
 const WITH_REQUESTS: f32 = 720.0;
 const WITH_EVIDENCE: f32 = 1_100.0;

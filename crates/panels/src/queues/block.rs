@@ -128,7 +128,7 @@ pub(super) fn label(ui: &Ui, left_center: Pos2, width: f32, text: &str, font: Fo
         .right()
 }
 
-/// The same for secondary text.
+/// Like `label`, for secondary text.
 pub(super) fn note(ui: &Ui, left_center: Pos2, width: f32, text: &str) {
     paint_note(ui, Rect::from_min_size(left_center, vec2(width, 0.0)), Align2::LEFT_CENTER, text);
 }

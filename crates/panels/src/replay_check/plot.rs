@@ -127,7 +127,7 @@ pub(super) fn errors(mut canvas: Canvas, chart: &Chart, selected: Option<usize>)
         canvas.reserve(bar);
     }
     if let Some(worst) = chart.miss.as_ref().and_then(|miss| chart.periods.get(miss.worst)) {
-        // It goes on the side of the axis that its own bar leaves free.
+        // The label goes on the side of the axis that its own bar leaves free.
         let label = Label::middle(x(worst), y(-0.66_f32.copysign(worst.bar))).size(13.0).nudged();
         canvas.label("worst", label.bold(&worst.error, Color::Failed));
     }

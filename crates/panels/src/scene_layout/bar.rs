@@ -25,7 +25,7 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
     }
 }
 
-/// In one row, or in two if `room` is high enough. A main control that comes first then has a row to itself.
+/// Draws the controls in one row, or in two if `room` is high enough. A main control that comes first then has a row to itself.
 pub(crate) fn controls_ui(ui: &Ui, controls: &[SceneControl], mut room: Rect, out: &mut Outbox) {
     let mut controls: Vec<_> = controls.iter().collect();
     if room.height() < 80.0 {
@@ -44,7 +44,7 @@ pub(crate) fn controls_ui(ui: &Ui, controls: &[SceneControl], mut room: Rect, ou
 /// The least width that a control needs, and the width that it prefers. Neither depends on its value.
 fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
     match control {
-        // These change their labels, which must not move the other controls.
+        // These buttons change their labels, which must not move the other controls.
         SceneControl::Button(Button { icon: ButtonIcon::Next, .. }) => Rangef::new(84.0, 144.0),
         SceneControl::Button(Button { icon: ButtonIcon::Partition, .. }) => Rangef::new(72.0, 190.0),
         SceneControl::Button(button) => Rangef::new(72.0, full_button(button, Look::Gold).width(ui) + 8.0),

@@ -102,7 +102,7 @@ pub(crate) fn strip_area(
     drawn
 }
 
-/// Takes their room from `rest`.
+/// Draws the steppers, and removes the space that they use from `rest`.
 fn steppers_ui(ui: &Ui, steppers: &[Choice], rest: &mut Rect, is_narrow: bool, out: &mut Outbox) {
     let (colors, count, has_names) = (UiColours::of(ui), steppers.len(), rest.width() >= 720.0);
     let cells = if is_narrow {

@@ -1,4 +1,4 @@
-//! The Gantt chart by job, the sorted queue and the tape from the keyboard: what is pressed there.
+//! Tests interaction with the Gantt chart by job and the sorted queue, and keyboard control of the timeline.
 
 use std::sync::Arc;
 

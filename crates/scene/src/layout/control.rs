@@ -19,7 +19,8 @@ const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -1.2);
 
 const COLUMN_SCALE: f32 = 1.3;
 const COLUMN_PITCH: f32 = 0.6;
-/// Taller columns stand farther forward, so that the racks show above them.
+/// The z coordinate of replicas that are stacked in columns. Taller columns stand farther forward, so that the racks show above
+/// them.
 const COLUMNS_Z: f32 = 1.3;
 const Z_PER_LEVEL: f32 = 1.75;
 

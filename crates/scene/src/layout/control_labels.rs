@@ -75,7 +75,7 @@ pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
 
 /// The first lease to run out in each rack. Dead nodes show their own, on their faces or on the pins of a hall.
 pub(super) fn leases(scene: &SceneState) -> Vec<Label> {
-    /// In a hall, more than these would hide the racks.
+    /// The maximum number of lease labels. In a hall, more would hide the racks.
     const MOST: usize = 8;
     if scene.leases.is_empty() {
         return Vec::new();

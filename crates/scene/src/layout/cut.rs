@@ -14,7 +14,7 @@ const ARROW_ROOM: f32 = 0.5;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wall {
-    /// Its line on the floor. Along it, the hosts that are cut off are on the left.
+    /// The wall's line on the floor. Along it, the hosts that are cut off are on the left.
     pub points: Vec<Vec3>,
     pub height: f32,
 }
@@ -50,7 +50,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
             Wall::around(&poses, REPLICA + vec3(0.16, 0.1, 0.9))
         })),
         Formation::Columns if runs.next().is_some() => {
-            // It is slanted, because the viewer would otherwise see only its edge.
+            // The wall is slanted, because the viewer would otherwise see only its edge.
             let z = formation(scene)[0].at.z;
             let x = if scene.staging.is_narrow { 0.14 } else { 0.4 };
             walls.push(Wall {

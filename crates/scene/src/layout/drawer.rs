@@ -69,7 +69,7 @@ impl Bundle {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawer {
     pub node: NodeId,
-    /// Where it is when it is all the way out.
+    /// The drawer's pose when it is fully pulled out.
     pub pose: Pose,
     pub length: f32,
     pub gpus: usize,
@@ -89,7 +89,8 @@ impl Drawer {
         Some(Drawer { node: node.id, pose, length: if gpus > 4 { 1.9 } else { 1.62 }, gpus, build })
     }
 
-    /// An NVL72 tray has its GPUs at the back, next to the rack's NVLink spine, and its NICs at the front.
+    /// Whether the node is an NVL72 tray. An NVL72 tray has its GPUs at the back, next to the rack's NVLink spine, and its NICs at
+    /// the front.
     const fn is_tray(&self) -> bool {
         self.build.rack_switches > 0
     }
@@ -99,7 +100,7 @@ impl Drawer {
         (index as f32 - count.saturating_sub(1) as f32 / 2.0) * pitch
     }
 
-    /// The first half of the GPUs is in the front row.
+    /// The box of the GPU in this slot. The first half of the GPUs is in the front row.
     pub fn gpu(&self, slot: usize) -> Component {
         let columns = if self.gpus > 4 { self.gpus.div_ceil(2) } else { self.gpus.max(1) };
         let z = match (self.gpus > 4, slot < columns) {
@@ -110,7 +111,7 @@ impl Drawer {
         Component { at: vec3(Self::spread(slot % columns, columns, COLUMN), 0.0, z), size: HEAT_SINK }
     }
 
-    /// The slots of a GPU run along its length.
+    /// The box of a MIG instance. The slots of a GPU run along its length.
     pub fn instance(&self, instance: &Instance) -> Component {
         let gpu = self.gpu(usize::from(instance.slot));
         let slot = gpu.size.z / f32::from(MIG_SLOTS);
@@ -203,7 +204,7 @@ impl Drawer {
         })
     }
 
-    /// Everything in it that can be pointed at.
+    /// Everything in the drawer that can be pointed at.
     pub fn things(&self, instances: &[Instance]) -> Vec<(Thing, Component)> {
         let node = self.node;
         let mut things: Vec<_> = instances

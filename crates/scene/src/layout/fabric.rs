@@ -26,7 +26,7 @@ pub struct SwitchRows {
     /// The size of the switches. Above a wide part of a hall, they are larger than its racks, so that they stay legible.
     scale: f32,
     rack_top: f32,
-    /// How far they have risen from the racks, from 0 to 1.
+    /// How far the switches have risen from the racks, from 0 to 1.
     pub risen: f32,
 }
 
@@ -37,7 +37,7 @@ impl SwitchRows {
             let width = (racks as f32).max(NARROWEST) * RACK_SPACING;
             return SwitchRows { middle: None, width, scale: 1.0, rack_top: height, risen: 1.0 };
         };
-        // They hang over the back of the racks that are cabled to them.
+        // The switches hang over the back of the racks that are cabled to them.
         let places = rack_places(scene);
         let cabled =
             network.cables.iter().filter_map(|(rack, _)| places.get(*rack)).map(|place| place.pose.at);

@@ -9,7 +9,7 @@ use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_hardware::{Build, MIG_SLOTS};
 
-/// An NVL72 rack is narrower and taller.
+/// The size of an NVL72 rack, which is narrower and taller than a standard one.
 const NVL72_RACK: Vec3 = Vec3::new(0.9, 2.9, RACK.z);
 /// The height at which the lowest node begins.
 const FIRST_BAY: f32 = 0.11;
@@ -20,7 +20,7 @@ const SWITCH: f32 = 0.115;
 pub const LID: f32 = 0.05;
 /// How far the parts of a face stand out from it.
 pub const RELIEF: f32 = 0.036;
-/// A lower face has one row of GPUs, and no room for other parts.
+/// A node face below this height has one row of GPUs, and no room for other parts.
 const SLIM: f32 = 0.24;
 /// The NVSwitches in one switch tray.
 pub const SWITCHES_PER_TRAY: u8 = 2;
@@ -64,7 +64,7 @@ impl Patch {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RackShape {
     pub size: Vec3,
-    /// The nodes that it has room for.
+    /// The number of nodes that the rack can hold.
     pub nodes: usize,
     pub switch_trays: usize,
 }

@@ -49,7 +49,7 @@ pub struct Hall {
 pub struct Pod {
     /// The positions of its racks.
     pub racks: Range<usize>,
-    /// Its floor, and the height of a rack.
+    /// The box that covers the pod's floor and is as high as a rack.
     pub bounds: Bounds,
 }
 

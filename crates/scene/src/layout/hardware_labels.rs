@@ -212,7 +212,7 @@ fn explanations(scene: &SceneState) -> Vec<Callout> {
         let switch = drawer.switch(last);
         let title = counted(drawer.build.links.len() as u64, "NVSwitch");
         let corner = switch.top() + Vec3::X * 0.45 * switch.size.x;
-        // The headline is about them, and a phone may have room for only one callout.
+        // The headline is about the NVSwitches, and a phone may have room for only one callout.
         all.insert(0, callout(corner, title, "Connect all GPUs to each other at full speed".to_owned()));
     }
     if drawer.build.nics > 0 {

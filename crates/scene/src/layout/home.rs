@@ -32,7 +32,7 @@ fn fit(points: &[Vec3], scale: f32, angles: (f32, f32), free: Vec2, canvas_heigh
     fit_within(f32::INFINITY, points, scale, angles, free, canvas_height)
 }
 
-/// The same for a camera with a limited [reach](camera_reach).
+/// Like `fit`, for a camera with a limited [reach](camera_reach).
 fn fit_within(
     reach: f32,
     points: &[Vec3],

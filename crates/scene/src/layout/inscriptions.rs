@@ -18,7 +18,7 @@ const DIGIT: f32 = 0.55;
 /// From this width on, in pixels, a log cell also names its term.
 const WIDE_CELL: f32 = 37.0;
 
-/// The surfaces look the same in both themes, and so do these.
+/// The color of an inscription. It is the same in both themes, as are the surfaces that it is written on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
     Light,
@@ -52,7 +52,7 @@ fn seen(sight: &Sight, pose: &Pose, middle: Vec3, width: f32) -> Option<(Vec2, f
 
 pub fn inscriptions(scene: &SceneState, sight: &Sight) -> Vec<Inscription> {
     let mut all = Vec::new();
-    // The open node would be in front of them.
+    // An open node would hide the inscriptions.
     if scene.hardware.open.is_none() {
         on_replicas(scene, sight, &mut all);
         on_dead_nodes(scene, sight, &mut all);

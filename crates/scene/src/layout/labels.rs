@@ -27,7 +27,7 @@ const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
 pub struct Label {
     /// The world position that the text is centered on.
     pub at: Vec3,
-    /// The words.
+    /// The text to draw.
     pub text: String,
     /// Determines the label's style.
     pub kind: LabelKind,
@@ -49,13 +49,13 @@ pub enum LabelKind {
     Row,
     /// The role of a replica, to the right of its point.
     Replica,
-    /// The same for the leader.
+    /// The leader's role, to the right of its point.
     Leader,
     /// Place in the queue.
     Position,
     /// First place in the queue.
     Head,
-    /// How many more jobs wait than are drawn.
+    /// The number of pending jobs that aren't drawn.
     More,
     /// Names of the services, and what is wrong with them.
     Services,
@@ -77,7 +77,7 @@ pub enum LabelKind {
 /// What a label is written on, which decides the color of its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Surface {
-    /// Graphite.
+    /// A plain, dark gray surface.
     Plain,
     Silver,
     /// The number of a job's color.

@@ -21,7 +21,7 @@ const ROWS: u32 = 4;
 const NODE_GAP: f32 = 0.02;
 const RIM: f32 = 0.034;
 const GAP: f32 = 0.12;
-/// A larger job has this many columns.
+/// The maximum number of GPU columns that are drawn for one job.
 pub const MOST_GPUS: u32 = 64;
 /// The distance from the front of the queue to the point that is nearest to the viewer.
 const APEX: f32 = 2.48;
@@ -76,7 +76,7 @@ pub struct Block {
     /// The distance from the front of the queue to its middle.
     pub along: f32,
     pub pose: Pose,
-    /// With the pallet. The height grows with the logarithm of the time limit.
+    /// The block's size, including the pallet. The height grows with the logarithm of the time limit.
     pub size: Vec3,
     pub gpus: u32,
 }

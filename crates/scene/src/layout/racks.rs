@@ -42,9 +42,9 @@ const NEIGHBORS: usize = 3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Showing {
     Full,
-    /// It is one of many, so its [detail](PlacedRack::detail) depends on the camera.
+    /// The rack is one of many, so its [detail](PlacedRack::detail) depends on the camera.
     ByDistance,
-    /// It would be in the way of an open node, or of the switches that carry a job's traffic.
+    /// The rack would be in the way of an open node, or of the switches that carry a job's traffic.
     Hidden,
 }
 

@@ -61,7 +61,7 @@ impl Sight {
         Self::within(f32::INFINITY, view, canvas, target)
     }
 
-    /// The same with a limited [reach](super::hall::camera_reach).
+    /// Like `new`, for a camera with a limited [reach](super::hall::camera_reach).
     pub fn within(reach: f32, view: &View, canvas: Vec2, target: Vec2) -> Self {
         let (position, wider) = eye_within(view, reach);
         let canvas = canvas.max(Vec2::ONE);

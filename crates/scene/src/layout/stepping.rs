@@ -37,7 +37,7 @@ pub fn step_part(scene: &SceneState, selected: Option<Thing>, direction: Directi
     let (mut parts, rest): (Vec<_>, Vec<_>) =
         inside.partition(|thing| matches!(thing, Thing::Part(Part::NvSwitch(..))));
     parts.extend(rest);
-    // Those of a whole rack are named after its first node.
+    // The NVSwitches of a whole rack are named after its first node.
     if let Some(first) = scene.find_node(drawer.node).and_then(|(rack, _)| first_in(rack)) {
         parts.extend(
             (0..drawer.build.rack_switches).map(|index| Thing::Part(Part::NvSwitch(first, index.into()))),

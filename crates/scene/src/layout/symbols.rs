@@ -17,7 +17,7 @@ const CALM_SECS: f32 = 20.0;
 /// A name, and whether a GPU or its node has the symbol.
 type Symbol = (&'static str, fn(&Node, &Slot) -> bool);
 
-/// A dead node isn't listed, because it has its own inscription.
+/// The symbols of faults. A dead node isn't listed, because it has its own inscription.
 const TROUBLE: [Symbol; 6] = [
     ("Fenced node: its lease expired", |node, _| node.health == Health::Fenced),
     ("GPU memory error", |_, slot| slot.fault == Some(GpuFault::MemoryError)),
@@ -26,7 +26,7 @@ const TROUBLE: [Symbol; 6] = [
     ("Draining: no new jobs", |node, _| node.health == Health::Draining),
     ("Drained: out of service", |node, _| node.health == Health::Drained),
 ];
-/// When these matter, a caption points at them and names them.
+/// The symbols of normal operation. When these matter, a caption points at them and names them.
 const ROUTINE: [Symbol; 5] = [
     ("Pause marks: allocated but idle", |_, slot| {
         slot.held.is_some() || slot.run.is_some_and(|run| !run.is_lit())

@@ -51,7 +51,7 @@ struct Sample {
     busy_frames: u32,
 }
 
-/// A level that is on trial, with the frame time from before it.
+/// A quality level that is being tried, with the frame time from before it.
 #[derive(Clone, Copy, Debug)]
 enum Trial {
     Lowest(f64),

@@ -73,7 +73,7 @@ impl Block {
         groups.iter().any(|(first, next)| (first.index()..next.index()).contains(&self.look[0].into()))
     }
 
-    /// The same, with this share of its brightness gone at its foot.
+    /// Darkens the box toward its base, where it loses `share` of its brightness.
     pub(crate) fn with_dark_foot(mut self, share: f32) -> Self {
         self.look[2] = byte(share);
         self
@@ -94,7 +94,7 @@ struct Corner {
 }
 
 impl Record for Triangle {
-    /// Of one corner.
+    /// The vertex attributes of one corner.
     const FIELDS: &'static [Field] = &[Field::Floats(3), Field::Snorm8x4, Field::Unorm8x4];
 }
 
@@ -190,7 +190,7 @@ impl Record for Glow {
 }
 
 impl Glow {
-    /// It lies in the horizontal plane of `turn`, or faces the camera without one.
+    /// Creates a glow that lies in the horizontal plane of `turn`, or faces the camera without one.
     pub(crate) fn new(
         at: Vec3,
         turn: Option<Quat>,

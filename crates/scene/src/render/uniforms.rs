@@ -52,7 +52,7 @@ impl Dimming {
 }
 
 impl Eye {
-    /// For a picture of `size` device pixels.
+    /// The uniforms for a picture of `size` device pixels.
     pub(super) fn new(sight: &Sight, rack_scale: f32, dimming: Dimming, size: UVec2) -> Self {
         Self {
             clip_from_world: sight.clip_from_world().to_cols_array(),

@@ -15,7 +15,8 @@ fn last_index(replica: &SimReplica) -> u64 {
     replica.raft().map_or(replica.disk().durable_index(), |raft| raft.log().last_index())
 }
 
-/// The cells follow the end of the longest log, but hold still around an entry that the replicas disagree on.
+/// The log index of the first visible cell. The cells follow the end of the longest log, but hold still around an entry that the
+/// replicas disagree on.
 pub(super) fn first_index(world: &World) -> u64 {
     let last = match LogConflict::stranded(world).or_else(|| LogConflict::just_replaced(world)) {
         Some(conflict) => conflict.index + 1,
@@ -24,7 +25,7 @@ pub(super) fn first_index(world: &World) -> u64 {
     last.saturating_sub(LOG_CELLS as u64) + 1
 }
 
-/// The layout fills in their poses afterward.
+/// The replicas as the scene shows them. The layout fills in their poses afterward.
 pub(super) fn replicas(
     world: &World,
     staging: Staging,
@@ -92,7 +93,7 @@ fn on_disk(world: &World, replica: &SimReplica, index: u64) -> Option<(u64, bool
     Some((term, index <= world.highest_applied() && terms.all(|other| other == term)))
 }
 
-/// A node that is cut off counts its own lease down. For a dead one, the leader does.
+/// The leases that are running out. A node that is cut off counts its own lease down. For a dead one, the leader does.
 pub(super) fn leases(world: &World) -> Vec<Lease> {
     let (deciders, whole) = (electable(world), world.timing().lease().as_secs_f64());
     let is_connected = !deciders.is_empty() && !world.network().is_cut_anywhere();

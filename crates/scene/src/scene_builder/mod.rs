@@ -38,7 +38,7 @@ use crate::staging::Staging;
 const QUEUE_SHOWN: usize = 14;
 /// Maximum number of new animations per frame. More would be impossible to follow.
 const ANIMATIONS_SHOWN: usize = 4;
-/// So many messages per node and picture light the link of its rack fully.
+/// The number of messages per node and frame at which a rack's link reaches full brightness.
 const FULL_RACK: f32 = 6.0;
 /// Maximum speed at which individual messages are drawn.
 pub const MESSAGES_UP_TO: f64 = 0.35;
@@ -59,12 +59,12 @@ pub struct SceneBuilder {
 }
 
 impl SceneBuilder {
-    /// For a new run.
+    /// Creates a builder for a new run with these jobs.
     pub fn new(jobs: &[Job]) -> Self {
         SceneBuilder { job_colours: JobColours::for_jobs(jobs), ..SceneBuilder::default() }
     }
 
-    /// For a new run, with its services if it has any.
+    /// Creates a builder for a new run, with its services if it has any.
     pub fn for_world(world: &World) -> Self {
         SceneBuilder { job_colours: JobColours::for_world(world), ..SceneBuilder::default() }
     }
@@ -167,7 +167,7 @@ impl SceneBuilder {
         self.racks = Glow::default();
     }
 
-    /// Updates those lights in a frame that builds no scene, because they show the traffic per frame.
+    /// Updates the switches' traffic lights in a frame that builds no scene, because they show the traffic per frame.
     pub fn follow_traffic(&mut self, world: &World) {
         let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
         let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
@@ -436,7 +436,7 @@ fn health(world: &World, node: NodeId) -> Health {
     }
 }
 
-/// As of the last pass, so that they are in the order of the queue.
+/// The script's priority for each queued job as of the last scheduling pass, so that they match the queue's order.
 fn scores(world: &World, queue: &[Waiting]) -> Vec<(JobId, f64)> {
     let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return Vec::new() };
     queue.iter().filter_map(|one| Some((one.job, leader.score_of(one.job, leader.planned_at())?))).collect()

@@ -13,7 +13,8 @@ const MOST_JOBS: usize = 64;
 #[derive(Clone, Debug, Default)]
 pub(super) struct TrafficCache {
     faults: Vec<(Part, Health)>,
-    /// A job's traffic changes only with the faults, its placement, or a neighbor that changes its rate.
+    /// The cached traffic of each job. A job's traffic changes only with the faults, its placement, or a neighbor that changes its
+    /// rate.
     jobs: BTreeMap<JobId, (Placement, Rate, Arc<Traffic>)>,
 }
 

@@ -102,7 +102,7 @@ fn marks(draw_list: &mut DrawList, replica: &Replica) {
         _ => (RING, MaterialId::GpuIdle),
     };
     draw_list.dial(&frame.moved(TIMER - Vec3::Z * 0.004), radii, 1.0, ring);
-    // These marks stand at the front edge, and are smaller in a column, where another replica is above them.
+    // The role marks stand at the front edge, and are smaller in a column, where another replica is above them.
     let edge = top.moved(Vec3::Z * REPLICA.z / 2.0).scaled(if replica.pose.scale > 1.0 { 0.6 } else { 1.0 });
     match replica.role {
         Role::StaleLeader => crown::hollow(draw_list, &top),

@@ -34,7 +34,7 @@ pub(super) fn solid(draw_list: &mut DrawList, foot: &Frame) {
     draw_list.halo(middle, foot.length(0.55), MaterialId::Leader, 0.25);
 }
 
-/// Only the outline of its front, for a leader that has lost its majority.
+/// Draws only the outline of the crown's front, for a leader that has lost its majority.
 pub(super) fn hollow(draw_list: &mut DrawList, foot: &Frame) {
     let edge = |side: usize| (-STEPS..=STEPS).map(move |step| wall(foot, step)[side]);
     let outline: Vec<Vec3> = edge(1).chain(edge(0).rev()).chain(edge(1).take(1)).collect();

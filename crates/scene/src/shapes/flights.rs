@@ -73,7 +73,7 @@ struct Block {
     colour: u8,
     begin: f32,
     secs: f32,
-    /// Whether it is the first of its job, which leaves a trail.
+    /// Whether this is its job's first cube, which leaves a trail.
     leads: bool,
 }
 

@@ -10,7 +10,7 @@ use crate::palette::MaterialId;
 use crate::render::Picture;
 use crate::scene_state::{Health, Lease, SceneState};
 
-/// When a whole row of a hall loses power, its rings are too small to see anyway.
+/// The maximum number of rings. When a whole row of a hall loses power, its rings are too small to see anyway.
 const MOST: usize = 64;
 
 pub(super) type Cache = ZoneCache<Vec<(Pose, f32, f32)>>;

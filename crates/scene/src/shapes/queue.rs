@@ -38,7 +38,7 @@ impl LanePlaces {
         self.now.get(&job).copied()
     }
 
-    /// The same, even if it has just left.
+    /// A job's last drawn position, even if it has just left the queue.
     pub(super) fn last_of(&self, job: JobId) -> Option<f32> {
         self.of(job).or(self.earlier.get(&job).copied())
     }

@@ -11,7 +11,7 @@ use crate::layout::racks::{node_face, placed_racks};
 use crate::scene_state::{Node, Phase, SceneState};
 
 const SECS_PER_RACK: f32 = 0.08;
-/// Across a large hall, the wave is faster.
+/// The maximum duration of a wave. Across a large hall, it moves faster to finish in time.
 const LONGEST_SECS: f32 = 3.0;
 /// While a node is open, the wave waits this many racks away, out of sight, so that the visitor sees the rest on pulling back.
 const AROUND_OPEN_NODE: f32 = 9.0;
@@ -20,7 +20,7 @@ pub(super) fn plugin(app: &mut App) {
     app.init_resource::<StallWave>().add_systems(Update, spread.in_set(Animating));
 }
 
-/// It changes for as long as a wave is moving, even in a paused run.
+/// The current wave, if any. The resource changes for as long as a wave is moving, even in a paused run.
 #[derive(Resource, Default, PartialEq)]
 pub struct StallWave(Option<Wave>);
 
@@ -28,7 +28,7 @@ pub struct StallWave(Option<Wave>);
 struct Wave {
     job: JobId,
     origin: Pose,
-    /// How far it has come, and has to go, in rack widths.
+    /// How far the wave has come, and has to go, in rack widths.
     radius: f32,
     reach: f32,
 }

@@ -14,7 +14,7 @@ use crate::palette::MaterialId;
 use crate::render::{Picture, Zone};
 use crate::scene_state::{Health, Node, Run, Slot};
 
-/// Racks that are drawn again together when one of them changes.
+/// The number of racks that are redrawn together when one of them changes.
 const TOGETHER: usize = 16;
 
 pub(super) fn plugin(app: &mut App) {
@@ -29,7 +29,7 @@ struct Group {
 }
 
 struct Drawn {
-    /// With the stalled job that is still lit here.
+    /// The rack's pose, shape and level of detail, and the stalled job that is still drawn lit in it.
     look: (Pose, RackShape, RackDetail, Option<JobId>),
     nodes: Vec<Node>,
 }
@@ -141,7 +141,7 @@ fn tile(draw_list: &mut DrawList, frame: &Frame, patch: &Patch, slot: &Slot) {
     }
 }
 
-/// A little smaller than the node's face, so that the gaps between nodes are at least a pixel wide.
+/// A node's tile. It is a little smaller than the node's face, so that the gaps between nodes are at least a pixel wide.
 fn node_tile(face: &Patch) -> Patch {
     face.part(Vec2::ZERO, Vec2::new(0.86, 0.74))
 }

@@ -25,7 +25,7 @@ impl Seen {
         }
     }
 
-    /// The newest sentence of each topic since then. With `captions` on, whatever they report is left to them.
+    /// The newest sentence of each topic since the previous check. With `captions` on, whatever they report is left to them.
     pub fn news(self, world: &World, planned: &[Intervention], captions: bool) -> Vec<(Topic, String)> {
         let now = Seen::of(world);
         let mut news = Vec::new();

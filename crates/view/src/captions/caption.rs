@@ -31,7 +31,7 @@ pub enum Topic {
     Finished,
     Baseline,
     NoQuorum,
-    /// The three beats of an election.
+    /// The first of an election's three stages, followed by `Voting` and `Elected`.
     Electing,
     Voting,
     Elected,
@@ -76,7 +76,7 @@ impl Topic {
         matches!(self, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection)
     }
 
-    /// Whether screen readers are told the caption when it appears. They are told the others where those arise.
+    /// Whether the caption is announced to screen readers when it appears. Other topics are announced by the code that causes them.
     pub const fn is_announced(self) -> bool {
         !self.is_requested() && !matches!(self, Topic::Headline | Topic::Done)
     }
@@ -194,11 +194,11 @@ pub struct Caption {
     pub topic: Topic,
     /// One short sentence that names the consequence.
     pub title: String,
-    /// Set if the title is a verdict on an attempt.
+    /// Whether the goal was met, if the title is a verdict on an attempt.
     pub goal_met: Option<bool>,
     /// The supporting line; may be empty.
     pub body: String,
-    /// At most three.
+    /// The caption's buttons, of which there are at most three.
     pub offers: Vec<Offer>,
     pub focus: Focus,
     pub cost: Option<Cost>,
@@ -231,7 +231,8 @@ impl Caption {
         Self::new(topic, title, body)
     }
 
-    /// The first button leads to a closer look. In the `open` node the visitor has one already, which leaves room for another action.
+    /// The caption for the selected object. The first button leads to a closer look. In the `open` node the visitor has one
+    /// already, which leaves room for another action.
     pub fn of_selection(view: &InspectorView, open: Option<NodeId>) -> Self {
         let closer = match view.opens {
             // The job stays selected, so closing the node shows its traffic.
@@ -270,7 +271,7 @@ impl Caption {
         self.offers.iter().map(|offer| Offer { is_main: false, ..offer.clone() }).collect()
     }
 
-    /// All its words.
+    /// The caption's full text.
     pub fn text(&self) -> String {
         format!("{} {}", self.title, self.body).trim().to_owned()
     }

@@ -80,7 +80,7 @@ pub(crate) fn hours_unit(world: &World, hours: f64) -> String {
     with_cost(&format!("{}-hours", unit(world.fleet())), hours, world.price())
 }
 
-/// Tenths of a minute, so that a reader who multiplies gets the GPU-hours that are shown.
+/// Formats a duration to tenths of a minute, so that a reader who multiplies gets the GPU-hours that are shown.
 fn exact_minutes(duration: SimDuration) -> String {
     match duration.as_secs_f64() / 60.0 {
         minutes if (1.0..60.0).contains(&minutes) => {

@@ -17,10 +17,10 @@ pub(super) struct Subject<'a> {
     pub ids: &'a BTreeSet<NodeId>,
     trouble: Trouble,
     name: String,
-    /// For a label in the scene.
+    /// The short name, for a label in the scene.
     short: String,
     thing: Thing,
-    /// The words that agree with the name.
+    /// The verb that agrees with the name in number, as do the pronouns `it` and `its`.
     is: &'static str,
     it: &'static str,
     its: &'static str,
@@ -53,7 +53,7 @@ impl<'a> Subject<'a> {
         Some(Subject { ids: nodes, trouble, name, short, thing, is, it, its })
     }
 
-    /// `Node n3 is down`.
+    /// The nodes' state as a clause, such as `Node n3 is down`.
     pub(super) fn state(&self) -> String {
         format!(
             "{} {} {}",

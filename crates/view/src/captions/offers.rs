@@ -41,7 +41,7 @@ pub(super) fn is_more_broken(world: &World, offers: &[Offer]) -> bool {
     repairs(world).len() > repaired
 }
 
-/// Without a quorum, no other repair lets a job start.
+/// The button that restores the quorum. Without a quorum, no other repair lets a job start.
 fn restore_quorum(world: &World) -> Option<Offer> {
     let helps: fn(&Command) -> bool = match Quorum::of(world) {
         Quorum::Led(_) | Quorum::Electing => return None,

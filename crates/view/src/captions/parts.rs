@@ -15,7 +15,7 @@ use crate::cost::Cost;
 use crate::hardware_words::{longer, step_time};
 use crate::situation::{Stage, Victim};
 
-/// `NIC 5 on n3 is slow`.
+/// A faulty part's state as a clause, such as `NIC 5 on n3 is slow`.
 fn state(world: &World, part: Part) -> Option<String> {
     let name = thing_name(world, Thing::of_part(part));
     Some(match (world.fabric()?.health(part), part) {

@@ -20,7 +20,7 @@ pub(super) struct Jobs<'a> {
     largest: &'a Victim,
     /// `job 7`, or `3 jobs`.
     pub name: String,
-    /// `9.1 GPU-hours`.
+    /// The lost work, such as `9.1 GPU-hours`.
     pub lost: String,
 }
 
@@ -97,7 +97,7 @@ impl<'a> Jobs<'a> {
         Note::at(thing, tone, format!("{} {text}", self.world.names().job_title(self.largest.job)))
     }
 
-    /// A job that fills a hall has a label of its own.
+    /// Whether the job already has a label in the scene. A job that fills a hall has a label of its own.
     fn is_labeled(&self) -> bool {
         let fleet = self.world.fleet();
         fleet.racks().len() > RACKS_PER_POD && 2 * self.largest.nodes.len() > fleet.nodes().len()

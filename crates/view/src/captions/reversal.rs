@@ -5,7 +5,8 @@ use switchyard_sim::Command;
 
 use crate::situation::{Comparison, Reversal};
 
-/// The sentence names its moment, because the numbers may change while it is being read.
+/// Explains why a metric has moved the unexpected way. The sentence names its moment, because the numbers may change while it is
+/// being read.
 pub(super) fn explain(action: &Command, comparison: &Comparison) -> Option<String> {
     let [with_backfill, with_fault] = match comparison.reversal? {
         Reversal::Unaccepted => [

@@ -27,7 +27,7 @@ pub struct Crumb {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cards {
-    /// Empty while the whole cluster is in view.
+    /// The breadcrumb. Empty while the whole cluster is in view.
     pub trail: Vec<Crumb>,
     pub node: Option<NodeCard>,
     pub step: Option<StepCard>,

@@ -26,7 +26,7 @@ pub struct StripCard {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Segment {
     pub kind: StretchKind,
-    /// Its ends, from 0 to 1.
+    /// The start of the stretch, as a fraction of the strip. `to` is its end.
     pub from: f32,
     pub to: f32,
     pub label: String,

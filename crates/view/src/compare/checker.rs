@@ -12,7 +12,7 @@ pub struct Checked {
     pub check: Check,
     /// All inferred outages, including those that the visitor has excluded.
     pub outages: Vec<Stop>,
-    /// Such as `1,024 GPUs`.
+    /// The cluster's capacity, such as `1,024 GPUs`.
     pub capacity: String,
 }
 

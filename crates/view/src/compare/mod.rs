@@ -30,7 +30,7 @@ pub const TO_END: &str = "Replay the whole workload with the current policy, wit
 #[derive(Debug, Default)]
 pub struct CompareView {
     pub menus: Vec<Menu>,
-    /// None until the tab knows the scene's jobs.
+    /// The stage of the comparison. None until the tab knows the scene's jobs.
     pub stage: Option<Stage>,
 }
 

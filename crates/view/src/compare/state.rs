@@ -78,7 +78,7 @@ impl CompareState {
         let yard = RunSource::yard(None, scene.scenario.seed);
         let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
         self.change(|setup| setup.offer(subjects));
-        // A worker that stays still has the old price, which only `set_price` corrects.
+        // A worker that is kept alive still has the old price, which only `set_price` corrects.
         if !self.needs_worker() {
             self.price = scene.scenario.price();
         }

@@ -13,7 +13,7 @@ const GIB: u64 = 8;
 pub struct Interconnect {
     pub title: &'static str,
     pub gpus: u32,
-    /// Zero for PCIe.
+    /// The number of NVSwitches, which is zero for PCIe.
     pub switches: u32,
     /// Whether the switches add up the data. Otherwise, the GPUs pass it around a ring.
     pub sums_in_switches: bool,
@@ -58,7 +58,7 @@ impl AllReduceView {
         AllReduceView { sides: own.into_iter().chain(versus.and_then(Hardware::preset)).map(side).collect() }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let sides = self.sides.iter().map(|side| {
             let step = side.step.as_ref().map(|step| format!(" A training step takes {}.", step.text));

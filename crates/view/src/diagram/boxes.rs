@@ -37,7 +37,7 @@ impl BoxesView {
         BoxesView { headings: boxes.headings.clone(), boxes: boxes.items.iter().map(fill).collect() }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let describe = |item: &BoxView| {
             let is_next = |other: &&BoxView| {

@@ -6,12 +6,12 @@ use switchyard_sim::World;
 
 use crate::inference::Supply;
 
-/// Each line is a list of seconds and model replicas.
+/// A service's demand and supply over time. Each line is a list of seconds and model replicas.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DemandView {
     /// The demand over the whole period, including what is still to come.
     pub demand: Vec<(f64, f64)>,
-    /// Ends at the present.
+    /// The supply of model replicas, up to the present.
     pub supply: Supply,
 }
 
@@ -27,7 +27,7 @@ impl DemandView {
         self.demand.iter().map(|point| point.1).fold(0.0, f64::max)
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let [needed, ready] =
             [&self.supply.needed, &self.supply.ready].map(|line| line.last().map_or(0.0, |point| point.1));

@@ -61,9 +61,9 @@ pub struct GapView {
     pub node_names: Vec<String>,
     /// The nodes that the large job needs.
     pub reserved: Vec<usize>,
-    /// Those of them that only backfill can use until then.
+    /// The reserved nodes that only backfill can use until the large job starts.
     pub gap: Vec<usize>,
-    /// Without backfill, the large job just waits, and nothing is reserved.
+    /// Whether backfill is on. Without it, the large job just waits, and nothing is reserved.
     pub has_backfill: bool,
     pub blocks: Vec<Block>,
     pub queue: Vec<Candidate>,
@@ -181,7 +181,7 @@ impl GapView {
         self.blocks.extend(adjacent(nodes).map(block));
     }
 
-    /// Whether a job that ends then is out of the large job's way.
+    /// Whether a job that ends at `end` is out of the large job's way.
     pub fn ends_in_time(&self, end: f32) -> bool {
         self.deadline.is_none_or(|deadline| end <= deadline + TOLERANCE)
     }
@@ -200,7 +200,7 @@ impl GapView {
         Some(format!("{} until {}", counted(self.gap.len() as u64, "node"), clock(deadline)))
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = "Chart of node usage over time.".to_owned();
         if let Some(size) = self.gap_size() {

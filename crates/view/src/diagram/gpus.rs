@@ -75,7 +75,7 @@ impl GpusView {
         GpusView { nodes, measures: definitions.iter().map(measure).collect(), pending: pods.collect() }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = "Free GPUs on each node.".to_owned();
         for node in &self.nodes {

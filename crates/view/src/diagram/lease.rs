@@ -11,7 +11,7 @@ use switchyard_sim::{Endpoint, JobState, World};
 pub struct Countdown {
     /// How much of the lease is left, from 0 to 1.
     pub left: f32,
-    /// `4 min 20 s`.
+    /// The remaining time, such as `4 min 20 s`.
     pub text: String,
 }
 
@@ -20,7 +20,7 @@ pub struct Party {
     pub name: String,
     /// `None` if this side has no deadline.
     pub clock: Option<Countdown>,
-    /// What it does when the time is up.
+    /// What this side does when the lease expires.
     pub rule: String,
     pub status: String,
     /// Whether a copy of the job is running on this side.
@@ -111,7 +111,7 @@ impl LeaseView {
         }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let sides = self.sides.iter().map(|side| {
             let clock = side.clock.as_ref().map_or("none", |clock| &clock.text);

@@ -125,7 +125,7 @@ impl LogView {
         Diagram { replicas, first_index: self.first, ..Diagram::default() }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = format!("Each replica's log from index {}.", self.first);
         for row in &self.rows {

@@ -93,7 +93,7 @@ impl MigView {
         }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = format!("Each GPU has {} slots, numbered from 0.", self.slots);
         for (gpu, instances) in &self.gpus {

@@ -95,7 +95,7 @@ impl DiagramView {
         }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         match self {
             Self::Gap(view) => view.description(),

@@ -41,11 +41,11 @@ pub struct PlacedJob {
     pub fault: Option<String>,
 }
 
-/// Only the jobs that are running.
+/// The placements of the lab's jobs that are currently running.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlacementsView {
     pub jobs: Vec<PlacedJob>,
-    /// How many the lab lists, so that rows stay in place when more of them start.
+    /// How many jobs the lab lists, so that rows stay in place when more of them start.
     pub rows: usize,
 }
 
@@ -74,7 +74,7 @@ impl PlacementsView {
         PlacementsView { jobs: jobs.iter().filter_map(place).collect(), rows: jobs.len() }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let jobs = self.jobs.iter().map(|job| {
             format!(

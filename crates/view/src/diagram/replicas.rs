@@ -16,7 +16,7 @@ use crate::captions::{Anchor, Focus, Shot, Tone};
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplicasView {
     pub diagram: Diagram,
-    /// What the cluster is doing meanwhile.
+    /// A description of what the cluster's jobs are doing.
     pub jobs: String,
     pub log: Option<LogView>,
 }
@@ -116,7 +116,7 @@ impl ReplicasView {
         Some(view)
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = String::new();
         for group in &self.diagram.groups {

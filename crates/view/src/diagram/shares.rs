@@ -12,7 +12,7 @@ pub struct TeamUsage {
     pub name: String,
     pub color: u8,
     pub hours: f64,
-    /// `64 GPU-hours`.
+    /// The team's usage, such as `64 GPU-hours`.
     pub text: String,
 }
 
@@ -55,7 +55,7 @@ impl SharesView {
         }
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let mut text = String::new();
         for team in &self.teams {

@@ -80,7 +80,7 @@ impl SweepChart {
         format!("{}{best}{}. {}", point.label, results.unwrap_or_default(), self.sentence(index))
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let results = self.sweep.points.iter().filter_map(|point| {
             Some(format!(" {}: {}.", point.label, self.sweep.summary(point.result.as_ref()?)))

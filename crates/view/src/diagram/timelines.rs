@@ -13,7 +13,7 @@ pub struct Timeline {
     pub label: String,
     /// The job's color in the scene.
     pub color: u8,
-    /// Up to the present. Work that isn't saved yet counts as saved.
+    /// How the job has spent its time so far. Work that isn't saved yet counts as saved.
     pub stretches: Vec<(StretchKind, Range<f64>)>,
     /// When it was interrupted.
     pub failures: Vec<f64>,
@@ -108,7 +108,7 @@ impl TimelinesView {
         })
     }
 
-    /// For screen readers.
+    /// A text description for screen readers.
     pub fn description(&self) -> String {
         let rows = self.rows.iter().map(|row| {
             let failures = counted(row.failures.len() as u64, "interruption");

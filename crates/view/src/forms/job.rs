@@ -72,12 +72,12 @@ pub struct JobForm {
     id: JobId,
     nodes: u32,
     gpus_per_node: u32,
-    /// The nodes that have that many GPUs.
+    /// The number of nodes with `gpus_per_node` GPUs that a job may use.
     gpu_nodes: u32,
     longest: Option<SimDuration>,
     /// The reservations that the visitor may use, each with its nodes and the time that it has left.
     reservations: Vec<(Arc<str>, u32, SimDuration)>,
-    /// None without a hardware model, where all jobs run at the same speed.
+    /// The job profiles to choose from. Empty without a hardware model, where all jobs run at the same speed.
     pub profiles: &'static [ProfileChoice],
 }
 
@@ -124,7 +124,7 @@ impl JobForm {
         self.reservations.iter().map(|(name, ..)| name)
     }
 
-    /// A job of two nodes, so that it has traffic to show.
+    /// The form's initial values: a job of two nodes, so that it has traffic to show.
     pub fn draft(&self) -> JobDraft {
         let (size, unit) = match self.has_gpus() {
             true => (self.gpus_per_node * self.gpu_nodes.min(2), SizeUnit::Gpus),

@@ -35,7 +35,7 @@ pub struct ReservationProblems {
 /// What can be reserved.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReservationForm {
-    /// In whole seconds, as the terminal counts.
+    /// The current time, in whole seconds, as the terminal counts.
     now: SimTime,
     availability: Availability,
     taken_names: Vec<Arc<str>>,

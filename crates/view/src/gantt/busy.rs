@@ -22,7 +22,7 @@ pub struct Busy {
 }
 
 impl Busy {
-    /// Since `begin`.
+    /// The utilization from `begin` to the present.
     pub(super) fn of(world: &World, begin: SimTime) -> Self {
         let (now, all) = (world.figures(), world.units());
         let samples = world.samples();

@@ -44,7 +44,7 @@ pub enum Lanes {
     Jobs(Box<JobLanes>),
 }
 
-/// The picture.
+/// Everything that the Gantt chart shows.
 #[derive(Clone, Debug)]
 pub struct GanttView {
     /// Left and right edge, in hours since the start.

@@ -38,7 +38,7 @@ pub struct Group {
 pub struct NodeLanes {
     /// All bars, earliest first.
     pub bars: Vec<Bar>,
-    /// Racks.
+    /// The rows' groups, one for each rack.
     pub groups: Vec<Group>,
     /// How many nodes there are.
     pub nodes: f32,

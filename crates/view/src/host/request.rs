@@ -12,7 +12,7 @@ use switchyard_sim::{Command, World};
 /// A request to carry out before replying to the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request<'a> {
-    /// Nothing.
+    /// Only report the current state.
     State,
     Seek(SimTime),
     /// Open the link with this fragment.
@@ -64,7 +64,7 @@ impl<'a> Request<'a> {
         }
     }
 
-    /// The same without any check.
+    /// Parses a request like `admit`, but doesn't check whether it would be accepted.
     pub fn read(line: &'a str) -> Option<Self> {
         match line.split_once(' ').unwrap_or((line, "")) {
             ("state", _) => Some(Self::State),

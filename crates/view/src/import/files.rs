@@ -20,7 +20,7 @@ const MOST_TOLD: usize = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dialog {
-    /// `None` while a run is loading.
+    /// The list of files. `None` while a run is loading.
     pub files: Option<Arc<FilesView>>,
     /// The fraction read so far, and a progress label.
     pub progress: Option<(f32, String)>,
@@ -34,7 +34,7 @@ pub struct FilesView {
     pub sections: Vec<Section>,
     /// The clusters to offer, most likely first.
     pub offers: Vec<FleetOffer>,
-    /// If the likeliest offer is a guessed cluster.
+    /// The question about the cluster's real size, if the likeliest offer is a guessed cluster.
     pub size: Option<SizeQuestion>,
     /// Advice to show when there are no offers.
     pub hint: &'static str,
@@ -48,7 +48,7 @@ pub struct FileRow {
     pub standing: Standing,
     /// The file's type, or why it was skipped.
     pub role: String,
-    /// The word for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
+    /// The button label for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
     #[serde(skip)]
     pub action: Option<&'static str>,
 }

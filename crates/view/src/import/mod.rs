@@ -118,7 +118,7 @@ impl ImportDialog {
         self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
     }
 
-    /// `None` while it is closed.
+    /// The dialog's contents, or `None` while it is closed.
     pub fn view(&self) -> Option<Arc<FilesView>> {
         self.is_open.then(|| Arc::clone(&self.view))
     }
@@ -127,12 +127,13 @@ impl ImportDialog {
         &self.view.rows
     }
 
-    /// `None` while it is closed.
+    /// The result of the latest import, or `None` while the dialog is closed.
     pub fn report(&self) -> Option<&ImportView> {
         self.report.as_ref().filter(|_| self.is_open)
     }
 
-    /// A script whose file was refused must not get the run of an earlier file.
+    /// Whether the dialog is open and the latest import didn't fail. A script whose file was refused must not get the run of an
+    /// earlier file.
     pub const fn is_on_offer(&self) -> bool {
         self.is_open && !matches!(self.report, Some(ImportView::Failed { .. }))
     }

@@ -23,7 +23,7 @@ pub fn size_prompt(question: &SizeQuestion) -> String {
     }
 }
 
-/// An empty text keeps the guess.
+/// Parses the size of the cluster. An empty text keeps the guess.
 ///
 /// # Errors
 /// Says which sizes are possible.

@@ -22,7 +22,7 @@ use crate::scenes::Choice;
 
 #[derive(Clone, Debug)]
 pub struct InferenceView {
-    /// From midnight to midnight.
+    /// The day that is shown, from midnight to midnight.
     pub day: Window,
     pub now: SimTime,
     /// From here on, the day comes from the [`Outlook`].
@@ -40,12 +40,12 @@ pub struct InferenceView {
     gpus: u32,
 }
 
-/// The numbers are rounded so that each column adds up to its total.
+/// A row of the table of GPU-hours. The numbers are rounded so that each column adds up to its total.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub label: String,
     pub gpu_hours: String,
-    /// Empty without a price.
+    /// The formatted cost, or empty if no price is set.
     pub cost: String,
     pub share: String,
 }

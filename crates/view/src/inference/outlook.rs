@@ -15,8 +15,8 @@ use crate::day;
 /// An eviction is only counted once its grace period is over, so the replay runs at least this far past midnight.
 const OVERRUN: SimDuration = SimDuration::from_secs(3_600);
 
-/// It repeats kills, restarts and changes of reclaim. After any other action, it only takes over the scheduler, the queues and
-/// the jobs that the world has now.
+/// A scheduler-only replay that forecasts the rest of the day. It repeats kills, restarts and changes of reclaim. After any other
+/// action, it only takes over the scheduler, the queues and the jobs that the world has now.
 #[derive(Debug)]
 pub struct Outlook {
     /// `None` if the run can't be replayed.

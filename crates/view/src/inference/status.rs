@@ -10,7 +10,7 @@ use super::value_at;
 use crate::captions::Tone;
 use crate::cost::Cost;
 
-/// The counts are of model replicas.
+/// The current state of an inference service. The counts are of model replicas.
 #[derive(Clone, Debug)]
 pub(crate) struct Status {
     pub index: usize,
@@ -18,7 +18,7 @@ pub(crate) struct Status {
     pub needed: u64,
     pub ready: u64,
     pub pending: u64,
-    /// Those that have died, although the scheduler still lists them as running.
+    /// The number of model replicas that have died, although the scheduler still lists them as running.
     pub stopped: u64,
     /// How long an evicted training job keeps its GPUs.
     pub grace: SimDuration,
@@ -29,7 +29,7 @@ pub(crate) struct Status {
 }
 
 impl Status {
-    /// Empty in a run without services.
+    /// The status of every service. Empty in a run without services.
     pub(crate) fn of_all(world: &World) -> Vec<Self> {
         let Some(plan) = world.services() else { return Vec::new() };
         let has_grace = world.policy().discipline.queue_kind().is_some();

@@ -34,7 +34,7 @@ pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};
 /// How a chip looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// As usual.
+    /// A normal state.
     Plain,
     /// Unknown or late.
     Warn,
@@ -47,7 +47,7 @@ pub enum Tone {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chip {
     pub words: String,
-    /// How it looks.
+    /// The badge's style.
     pub tone: Tone,
     pub mark: Option<Mark>,
     /// Whether it says that nothing is wrong, so that a fault replaces it.
@@ -93,13 +93,13 @@ pub struct FreeBars {
 #[derive(Clone, Debug, PartialEq)]
 pub struct InspectorView {
     pub thing: Thing,
-    /// Its name.
+    /// The object's name.
     pub title: String,
     /// The account's color index, for a swatch.
     pub account: Option<u8>,
     /// Names the other selected objects, which actions also apply to.
     pub with: Option<String>,
-    /// How it stands.
+    /// The object's status badges.
     pub chips: Vec<Chip>,
     /// The caption's headline: one sentence of at most [`HEADLINE_CHARS`] characters that names the thing.
     pub headline: String,
@@ -240,7 +240,7 @@ impl InspectorView {
     }
 }
 
-/// The fault of a part is also its node's.
+/// Whether the fault affects `thing`. The fault of a part is also its node's.
 fn is_on(fault: &Fault, thing: Thing) -> bool {
     match fault.part() {
         Some(part) => Thing::Part(part).node().map(Thing::Node) == Some(thing),

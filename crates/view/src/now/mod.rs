@@ -47,13 +47,13 @@ pub const POLICIES: [(&str, &str); 7] = [
     ("FCFS", "fcfs"),
 ];
 
-/// The same for a dump with queues.
+/// Policies to compare with for a cluster dump that has queues, as display names and `--policy` values.
 pub const QUEUE_POLICIES: [(&str, &str); 4] =
     [("Kueue", "kueue"), ("Volcano", "volcano"), ("Volcano, bin packing", "volcano-binpack"), ("KAI", "kai")];
 
 #[derive(Clone, Debug, Default)]
 pub struct NowView {
-    /// None without a snapshot.
+    /// The cluster read from the snapshot, if there is one.
     pub live: Option<Arc<LiveCluster>>,
     pub find: String,
     /// The changes made in this tab.

@@ -59,7 +59,7 @@ impl NowState {
         view.problem.clone()
     }
 
-    /// Returns whether that changes the price.
+    /// Sets the price, and returns whether it changed.
     pub fn set_price(&mut self, price: Option<Price>) -> bool {
         std::mem::replace(&mut self.price, price) != price
     }

@@ -40,7 +40,7 @@ pub use view::{Choice, Input, PlannerView, QuestionsView, Row, Stage};
 
 /// The key of the control that chooses between the visitor's cluster files and a generated cluster.
 const CLUSTER_KEY: &str = "cluster";
-/// The same for the visitor's queue manifests and a list of teams.
+/// The key of the control that chooses between the visitor's queue manifests and a list of teams.
 const QUEUES_KEY: &str = "queues";
 /// The value that chooses the visitor's files, as the cluster, the queues or the workload.
 const FILES: &str = "files";
@@ -61,10 +61,10 @@ pub struct Planner {
     calibration: Option<CalibrationChoice>,
     /// The plan right before and after the Inference switch made room for a service.
     around_service: Option<Box<[ClusterPlan; 2]>>,
-    /// As it was entered.
+    /// The what-if question, as it was entered.
     question: String,
     stage: Stage,
-    /// The latest one, while the answer is being computed.
+    /// The latest preliminary answer, while the final one is being computed.
     preliminary: Option<Box<Preliminary>>,
     /// Counts the changes that call for a new answer.
     revision: u64,

@@ -36,7 +36,7 @@ impl Preview {
     }
 }
 
-/// First fit, which is close enough for a sketch.
+/// Places the jobs by first fit, which is close enough for a sketch.
 fn place(jobs: &[Job], nodes: &mut [Vec<Option<u8>>]) {
     let accounts = Accounts::of(jobs);
     let mut free: Vec<usize> = nodes.iter().map(Vec::len).collect();

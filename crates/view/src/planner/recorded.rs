@@ -17,7 +17,7 @@ impl Planner {
             && request.input.keeps_recorded_jobs(&request.spec)
     }
 
-    /// The calibration that answers try.
+    /// The calibration to try when computing answers, if any.
     pub(super) fn calibration(&self) -> Option<&CalibrationChoice> {
         self.calibration.as_ref().filter(|_| self.can_calibrate())
     }

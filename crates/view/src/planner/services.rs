@@ -42,7 +42,7 @@ impl Planner {
         SPLIT_QUESTION.clone_into(&mut self.question);
     }
 
-    /// The scheduler and queues in the visitor's files are left alone.
+    /// Lets the service evict training jobs. The scheduler and queues in the visitor's files are left alone.
     fn allow_evictions(&mut self, cluster: &Cluster, quota: u32, gpus: u32) {
         if self.uses_queue_files {
             return;

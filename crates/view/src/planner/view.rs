@@ -13,13 +13,13 @@ pub struct PlannerView {
     pub groups: Vec<Vec<Row>>,
     /// The fields under More.
     pub more: Vec<Row>,
-    /// Nothing while the cluster is impossible.
+    /// A sketch of the cluster, or `None` while its settings are invalid.
     pub preview: Option<Preview>,
     /// `8 racks, 32 nodes, 256 GPUs`.
     pub totals: String,
     pub questions: QuestionsView,
     pub stage: Stage,
-    /// Only while the stage is [`Stage::Working`].
+    /// The preliminary answer, set only while the stage is [`Stage::Working`].
     pub preliminary: Option<Box<Preliminary>>,
     /// The button that copies the answer's change into the form.
     pub adopt: Option<String>,
@@ -28,7 +28,7 @@ pub struct PlannerView {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// What `PlannerIntent::Set` calls it.
+    /// The key that identifies this row in `PlannerIntent::Set`.
     pub key: String,
     pub label: &'static str,
     /// Its tooltip.
@@ -74,19 +74,19 @@ impl Choice {
 pub struct QuestionsView {
     /// The question that is asked, as a choice's value.
     pub current: String,
-    /// Those that have buttons.
+    /// The questions that have their own buttons.
     pub usual: Vec<Choice>,
-    /// Those in the menu.
+    /// The questions that are listed in the menu.
     pub others: Vec<Choice>,
     /// The label of the current question's text field, if it has one. The field edits what follows the equals sign.
     pub argument: Option<&'static str>,
-    /// Whether that field holds more than a number.
+    /// Whether the question's text field holds more than a number.
     pub is_argument_long: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Stage {
-    /// With the share that is done.
+    /// The answer is being computed, and this fraction is done.
     Working(f32),
     Canceled,
     /// Why there is no answer.

@@ -93,7 +93,7 @@ impl Schedule {
         Some(Schedule { jobs: placed.collect::<Option<_>>()?, gap: None })
     }
 
-    /// The same while only the jobs with these names have been placed.
+    /// The schedule at the point when only the jobs with these names have been placed.
     fn showing(&self, started: &str, reserved: &str) -> Self {
         let mut partial = self.clone();
         for job in partial.jobs.iter_mut().filter(|job| !started.contains(job.name)) {

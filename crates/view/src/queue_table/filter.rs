@@ -16,9 +16,9 @@ pub struct Tally {
     pub gpus: u64,
     /// Total CPUs requested.
     pub cpus: u64,
-    /// When the first of them entered the queue.
+    /// When the first of these jobs entered the queue.
     pub oldest: Option<SimTime>,
-    /// When the first of them is expected to start.
+    /// When the first of these jobs is expected to start.
     pub starts: Option<SimTime>,
 }
 

@@ -20,7 +20,7 @@ pub(super) struct Listing {
     pub(super) tally: Option<Tally>,
     /// Priorities by queue position, if the policy uses them.
     pub(super) priorities: Option<Arc<[f64]>>,
-    /// Whether they come from a script.
+    /// Whether the priorities come from a script.
     pub(super) is_scripted: bool,
     /// The cache key of the queue that this listing was built from.
     line: Option<Line>,

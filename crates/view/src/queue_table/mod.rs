@@ -41,7 +41,7 @@ pub struct QueueRow {
     pub units: u32,
     /// When it was submitted, or last requeued.
     pub queued_at: SimTime,
-    /// Its name, and why and until when it waits.
+    /// The job's name, pending reason and expected start.
     pub waiter: Waiter,
     /// Its priority, if the policy has priorities and has seen it.
     pub priority: Option<f64>,
@@ -161,7 +161,7 @@ impl QueueView {
         self.start_label
     }
 
-    /// A start time as that column shows it.
+    /// A start time as the column of start times shows it.
     pub fn start_words(&self, start: &Expected) -> String {
         start.short(self.waiters.names(), self.now)
     }
@@ -201,7 +201,7 @@ impl QueueView {
         })
     }
 
-    /// Several rows.
+    /// The rows in this range.
     pub fn rows(&self, rows: Range<usize>) -> impl Iterator<Item = QueueRow> {
         rows.filter_map(|row| self.row(row))
     }

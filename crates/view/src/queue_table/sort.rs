@@ -6,7 +6,7 @@ use switchyard_model::{JobSpec, SimTime};
 /// A sort column and direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sort {
-    /// What counts.
+    /// The column to sort by.
     pub by: Column,
     /// Whether the order is descending.
     pub falls: bool,

@@ -29,7 +29,7 @@ pub struct QueuesView {
     pub nodes: Vec<NodeRow>,
     /// Whether quotas are configured. Otherwise, the single queue's quota only follows its demand, and isn't shown.
     pub has_quota: bool,
-    /// Shown with the nodes.
+    /// The large numbers that are shown with the nodes.
     pub meters: Vec<Meter>,
     /// Recent decisions, newest first.
     pub decisions: Vec<Explanation>,

@@ -32,7 +32,7 @@ pub struct Meter {
     pub is_alarming: bool,
 }
 
-/// Also gives each job in the row its own color, since there is only one queue.
+/// One row for each node. Also gives each job in the row its own color, since there is only one queue.
 pub(super) fn of(scheduler: &QueueScheduler, row: &mut QueueRow) -> Vec<NodeRow> {
     let nodes: Vec<_> = (0..).map_while(|index| scheduler.node(index)).take(MAX_NODES + 1).collect();
     if nodes.len() > MAX_NODES

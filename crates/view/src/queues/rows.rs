@@ -16,7 +16,7 @@ pub struct QueueRow {
     pub is_leaf: bool,
     /// The number of its account's color.
     pub color: u8,
-    /// In GPUs. An unlimited quota counts as the whole cluster.
+    /// The quota, in GPUs. An unlimited quota counts as the whole cluster.
     pub quota: f64,
     /// The GPUs that count against the quota, whether or not their jobs run.
     pub used: f64,
@@ -26,7 +26,7 @@ pub struct QueueRow {
     pub lent: Vec<(u8, f64)>,
     /// The jobs that hold quota, oldest first. For a parent, these are the jobs of all queues below it.
     pub holding: Vec<Block>,
-    /// In queue order.
+    /// The pending jobs, in queue order.
     pub pending: Vec<Block>,
 }
 
@@ -73,7 +73,7 @@ impl QueueRow {
 /// A job, or several small ones that are drawn as one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Block {
-    /// `None` for several jobs.
+    /// The job, or `None` if the block stands for several.
     pub job: Option<JobId>,
     pub label: String,
     /// What a block that is too narrow for its label shows instead.
@@ -82,7 +82,7 @@ pub struct Block {
     pub gpus: f64,
     pub state: JobState,
     pub color: u8,
-    /// It has preempted other jobs, and is waiting for them to stop.
+    /// Whether the job has preempted other jobs, and is waiting for them to stop.
     pub is_next: bool,
 }
 

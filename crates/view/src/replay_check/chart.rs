@@ -19,17 +19,17 @@ pub struct Chart {
     /// The width of a period.
     pub step: f32,
     pub y_axis: Axis,
-    /// It has a tick in the middle of each month or period.
+    /// The time axis, which has a tick in the middle of each month or period.
     pub x_axis: Axis,
     pub outages: Vec<Outage>,
-    /// Such as `31 of 48 weeks are within 20%`.
+    /// A summary of the fit, such as `31 of 48 weeks are within 20%`.
     pub matched: String,
     pub miss: Option<Miss>,
 }
 
 #[derive(Debug)]
 pub struct Period {
-    /// Its middle.
+    /// The middle of the period, as a fraction of the chart's width.
     pub x: f32,
     pub recorded: f32,
     pub replayed: Option<f32>,
@@ -50,7 +50,7 @@ pub struct Outage {
     pub dates: String,
     pub length: String,
     pub evidence: String,
-    /// `None` if the replay has no inferred outages either way.
+    /// Whether the visitor has excluded this outage from calibration, or `None` if excluding it would change nothing.
     pub is_excluded: Option<bool>,
 }
 
@@ -208,7 +208,7 @@ impl Chart {
     }
 }
 
-/// Errors within the tolerance get more room than larger ones, and those over 100% are cut off.
+/// The height of a period's error bar. Errors within the tolerance get more room than larger ones, and those over 100% are cut off.
 fn bar(row: &Row) -> f32 {
     let error = row.error().unwrap_or(if row.replayed_s.is_some() { 1.0 } else { 0.0 });
     let (size, band) = (error.abs().min(1.0), f64::from(Period::BAND));

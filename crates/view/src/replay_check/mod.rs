@@ -24,7 +24,7 @@ pub struct CheckView {
     /// Why the last replay didn't finish.
     pub problem: Option<String>,
     pub calibrates: bool,
-    /// If the cluster is a guess, or has replaced one.
+    /// The question about the cluster's real size, if the cluster is a guess or has replaced one.
     pub size: Option<SizeQuestion>,
     /// The last results, which stay while the next ones are computed.
     pub results: Option<Arc<Results>>,
@@ -36,7 +36,7 @@ pub struct Results {
     /// What was replayed.
     pub scope: String,
     pub chart: Chart,
-    /// By job size, and then for all jobs.
+    /// The waits by job size, and then for all jobs.
     pub sizes: Vec<Row>,
     pub gaps: Vec<Gap>,
     /// What calibration did.

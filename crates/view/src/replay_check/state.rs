@@ -143,7 +143,7 @@ impl CheckState {
         None
     }
 
-    /// The scene shows the replay that the results are of.
+    /// The effect that opens the checked replay in the scene.
     fn open(&self, at: SimTime, paused: bool, words: &str) -> Effect {
         let used = self
             .checked

@@ -11,7 +11,7 @@ pub enum SceneControl {
         switch: SwitchView,
         is_main: bool,
     },
-    /// Unless it is the main control, a small page moves it to the menu.
+    /// A slider. Unless it is the main control, a small page moves it to the menu.
     Slider(Choice),
     Stepper(Choice),
     /// Shows all options side by side.

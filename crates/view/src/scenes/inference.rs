@@ -31,7 +31,7 @@ const NEARLY_ALL: f64 = 0.998;
 
 #[derive(Debug, Default)]
 pub(super) struct Inference {
-    /// The seed, and the services without their early start. Moving the slider changes neither.
+    /// What the trials were computed for: the seed, and the services without their early start. Moving the slider changes neither.
     made_for: (u64, Vec<Service>),
     day: Window,
     trials: Vec<Trial>,

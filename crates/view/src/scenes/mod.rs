@@ -41,7 +41,7 @@ pub struct SceneView {
     pub name: Option<&'static str>,
     /// Replaces the caption that the situation would have. Its focus directs the camera.
     pub caption: Option<Caption>,
-    /// Takes the place of the cluster and its metrics.
+    /// The view of Raft by hand, which replaces the cluster and its metrics.
     pub raft: Option<Arc<raft::RaftStage>>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
@@ -50,7 +50,7 @@ pub struct SceneView {
     pub controls: Vec<SceneControl>,
     /// Replaces the cluster's name at the end of the bar. A small page lists its items in the header's menu.
     pub size: Option<Menu>,
-    /// Without this, a clicker goes through the demonstrations.
+    /// What a presenter's clicker does in this scene. If `None`, it steps through the demonstrations.
     pub clicker: Option<Clicker>,
     /// What Export offers as a picture for a slide.
     pub slide: Option<Arc<dyn StripChart>>,
@@ -86,7 +86,7 @@ pub struct Prediction {
     pub text: String,
     /// What the change would cost. It may be empty.
     pub drawback: String,
-    /// Makes the change.
+    /// The intent that makes the change.
     pub intent: Intent,
 }
 
@@ -104,7 +104,7 @@ pub struct Strip {
 pub trait StripChart: std::fmt::Debug + Send + Sync {
     /// Fills the canvas.
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces;
-    /// For screen readers.
+    /// A text description for screen readers.
     fn description(&self) -> String;
 }
 

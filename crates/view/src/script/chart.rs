@@ -8,7 +8,7 @@ use switchyard_format::rounded;
 /// The width of the page's condensed font, relative to Helvetica.
 const STRETCH: f64 = 0.92;
 
-/// Each pair of waits has the mean and the longest, in seconds.
+/// A request for a chart. Each pair of waits has the mean and the longest, in seconds.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Request {
@@ -22,7 +22,7 @@ struct Request {
     starting: Option<[f64; 2]>,
     /// The size of the histogram's card, if it may float over the plot.
     card: Option<[f64; 2]>,
-    /// Asks for the histogram instead: the seconds per bar, the counts, and the job that waits longest.
+    /// If set, draws a histogram instead of the plot, from the seconds per bar, the counts, and the job that waits longest.
     histogram: Option<(f64, Vec<u32>, Option<String>)>,
 }
 

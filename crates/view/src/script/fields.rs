@@ -68,7 +68,7 @@ pub(super) struct Explained {
     /// What follows the message, with less emphasis.
     pub(super) hint: Option<String>,
     pub(super) column: Option<u32>,
-    /// The field that was probably meant by the word at that column.
+    /// The field that was probably meant by the word at the error's column.
     pub(super) replacement: Option<&'static str>,
 }
 

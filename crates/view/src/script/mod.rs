@@ -36,7 +36,7 @@ pub struct Setting<'a> {
     pub world: &'a World,
     /// The challenge of the lab's current step.
     pub task: Option<&'a Task>,
-    /// That challenge's number, starting at 1, and how many the lab has.
+    /// The current challenge's number, starting at 1, and how many the lab has.
     pub position: (usize, usize),
     pub is_open: bool,
 }
@@ -57,9 +57,9 @@ pub enum Effect {
 enum Purpose {
     /// The visitor pressed Run.
     Run,
-    /// A challenge begins with it.
+    /// It is the starting script of a challenge.
     Start,
-    /// The cluster has it already, or the conditions have changed.
+    /// The cluster has the script already, or the conditions have changed.
     Refresh,
 }
 
@@ -118,7 +118,7 @@ pub struct ScriptState {
     given: (Arc<str>, u32),
     /// The last script that was scored without an error.
     working: Option<Script>,
-    /// How that script fails the challenge's test of reservations.
+    /// How the `working` script fails the challenge's test of reservations.
     mistake: Option<String>,
     /// The scripts that this run has had, so that going back in time doesn't replace the text in the editor.
     seen: Vec<Script>,

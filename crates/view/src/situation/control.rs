@@ -13,9 +13,9 @@ pub(crate) struct ControlPlane {
     /// The leader, or else the replicas that could be elected.
     pub deciders: Vec<ReplicaId>,
     pub down: Vec<ReplicaId>,
-    /// The replicas that are running, but can't reach a decider.
+    /// The replicas that are running, but can't reach the leader or any replica that could be elected.
     pub cut_off: Vec<ReplicaId>,
-    /// The deciders that are asking for votes or pre-votes.
+    /// The electable replicas that are asking for votes or pre-votes.
     pub candidates: Vec<Status>,
     pub outage: Outage,
 }
@@ -25,7 +25,7 @@ pub(crate) struct ControlPlane {
 pub(crate) struct Outage {
     pub from: SimTime,
     pub until: Option<SimTime>,
-    /// The leader before it. A run begins without one.
+    /// The leader before the outage. A run begins without one.
     pub before: Option<ReplicaId>,
 }
 

@@ -11,7 +11,7 @@ use super::{NEWS_LASTS, Nodes};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Damage {
-    /// The jobs whose latest interruption is still news, the largest first.
+    /// The jobs whose latest interruption is recent enough to report, the largest first.
     pub victims: Vec<Victim>,
     /// How many jobs were interrupted in the whole run.
     pub jobs: usize,
@@ -32,7 +32,7 @@ pub(crate) struct Waste {
 pub(crate) struct Victim {
     pub job: JobId,
     pub stage: Stage,
-    /// When it reached that stage. For a stuck job, that is now.
+    /// When the job reached its current stage of recovery. For a stuck job, that is now.
     pub since: SimTime,
     /// The nodes that it ran on, and one on which it lost a process.
     pub nodes: Vec<NodeId>,

@@ -78,7 +78,7 @@ impl Fact {
                 Some(world.timing().lease())
             }
             Fact::Recovering(Stage::Reloading, ..) => Some(world.reliability()?.restart),
-            // The next scheduling pass may end these.
+            // The next scheduling pass may make these facts untrue.
             Fact::Recovering(Stage::Requeued, ..) | Fact::Backfilled(_) => Some(SimDuration::from_secs(25)),
             Fact::Recovering(..) | Fact::Elected(_) | Fact::Aborted(..) | Fact::RepairedLate => {
                 Some(NEWS_LASTS)

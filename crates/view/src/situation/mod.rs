@@ -26,7 +26,7 @@ use crate::backfill_gap::Gap;
 use crate::inference::Status;
 use crate::summary::RunSummary;
 
-/// An action or a job's recovery is news for this long.
+/// How long the caption keeps reporting an action or a job's recovery.
 const NEWS_LASTS: SimDuration = SimDuration::from_secs(1_800);
 /// Without a comparison, the live charts show this many samples.
 const SAMPLES: usize = 180;
@@ -34,14 +34,14 @@ const SAMPLES: usize = 180;
 /// What the situation depends on besides the world.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
-    /// Tells the visitor's actions from those that the run had planned.
+    /// The run's scenario, used to tell the visitor's actions from those that the run had planned.
     pub scenario: &'a Scenario,
     pub baseline: Option<&'a BaselineView>,
     /// The result of the run that this one repeats.
     pub previous: Option<&'a RunSummary>,
     /// The requested speed, in simulated seconds per second.
     pub speed: f64,
-    /// A lab's text refers to the baseline, so its charts compare with that.
+    /// Whether a lab is being played. A lab's text refers to the baseline, so its charts compare with that.
     pub is_lab: bool,
 }
 

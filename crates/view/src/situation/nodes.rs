@@ -13,12 +13,12 @@ pub(crate) struct Nodes {
     pub down: BTreeSet<NodeId>,
     /// The nodes that have power, but no contact with a replica that leads or could lead.
     pub cut_off: BTreeSet<NodeId>,
-    /// How many of those still run jobs, and when the last of their leases ends.
+    /// How many of the cut-off nodes still run jobs, and when the last of their leases ends.
     pub expiring: u64,
     pub last_lease: Option<SimTime>,
-    /// How many of them have lost their lease.
+    /// How many of the cut-off nodes have lost their lease.
     pub fenced: u64,
-    /// Whether any of them runs a model replica.
+    /// Whether any of the cut-off nodes runs a model replica.
     pub has_model_replicas: bool,
     /// How many nodes are neither down nor cut off, and how many of those take no new jobs.
     pub connected: u64,

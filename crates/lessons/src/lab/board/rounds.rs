@@ -8,7 +8,7 @@ use switchyard_model::{Fleet, SharedSort, stream};
 use super::Choice;
 use super::schedule::{BACKFILL, MINUTES_PER_COLUMN, Puzzle, Size, simulate};
 
-/// A phone has no room for more.
+/// The maximum number of time columns, which is what fits on a phone.
 const MOST_COLUMNS: u32 = 20;
 const MOST_DRAWS: usize = 2_000;
 

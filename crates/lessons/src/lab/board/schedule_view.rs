@@ -19,7 +19,7 @@ pub struct ScheduleView {
     pub charts: Vec<Chart>,
     /// The index of the first pending job, and the column at which it starts under FCFS.
     pub head: (usize, u32),
-    /// Whether that job has a reservation. Otherwise, every job can move.
+    /// Whether the first pending job has a reservation. Otherwise, every job can move.
     pub reserves: bool,
     /// The mean wait to reach.
     pub goal: Minutes,
@@ -46,9 +46,9 @@ pub struct Chart {
     /// The row with the longest idle time before the first pending job, and the columns of that gap.
     pub gap: Option<(u32, Range<u32>)>,
     pub mean_wait: Minutes,
-    /// In minutes.
+    /// How much the first pending job is delayed, in minutes.
     pub delay: u32,
-    /// For screen readers.
+    /// A text description for screen readers.
     pub description: String,
 }
 

@@ -15,7 +15,7 @@ pub(super) static VARIABLES: [(&str, Argument, Unit, Read); 7] = [
     ("evicted_hours", Argument::None, Unit::Count, |f, _| hours(f, |all| all.training_lost.as_hours_f64())),
 ];
 
-/// The running model replicas that have loaded their model, or those that haven't.
+/// Counts the running model replicas that have loaded their model if `is_ready`, and otherwise those that haven't.
 fn model_replicas(facts: Facts<'_>, is_ready: bool) -> Option<u64> {
     let ready_at = records(facts).filter_map(|job| facts.world.replica_ready_at(job.spec.id));
     count(ready_at.filter(|at| (*at <= facts.world.now()) == is_ready))

@@ -81,7 +81,7 @@ fn time_in(facts: Facts<'_>, strip: &ProgressStrip, kinds: &[StretchKind]) -> u6
     stretches.map(|stretch| stretch.until.min(facts.world.now()).since(stretch.from).as_micros()).sum()
 }
 
-/// The same as a percentage of its time on nodes.
+/// The percentage of a job's time on nodes that it has spent in stretches of these kinds.
 fn share(facts: Facts<'_>, job: &str, kinds: &[StretchKind]) -> Option<u64> {
     use StretchKind::{Checkpoint, Lost, Restart, Saved, Unsaved};
     let strip = strip(facts, job)?;

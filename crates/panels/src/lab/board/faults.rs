@@ -45,7 +45,8 @@ pub(super) fn board(view: &FaultsView, is_open: bool) -> Element {
         .with(is_open.then(|| text("p.budget", &view.budget)))
 }
 
-/// In percent of a square. The last of four hosts goes in the middle, because two diagonals would have their buttons in one place.
+/// A host's position, in percent of a square. The last of four hosts goes in the middle, because two diagonals would have their
+/// buttons in one place.
 fn position(index: usize, count: usize) -> Pos2 {
     match count {
         4 => [pos2(50.0, 11.0), pos2(89.0, 88.0), pos2(11.0, 88.0), pos2(50.0, 58.0)][index],

@@ -22,7 +22,7 @@ use self::pen::{Pen, label};
 use crate::access::Accessible;
 use crate::outbox::Outbox;
 
-/// Lines that are any longer are hard to follow.
+/// The maximum width of a diagram. Lines that are any longer are hard to follow.
 const WIDEST: f32 = 1_120.0;
 
 /// Returns whether the diagram is moving by itself, and so needs another frame.

@@ -21,7 +21,7 @@ struct Visit {
     session: Session,
     time: Timeline,
     state: PageState,
-    /// While the step plays: where it stops.
+    /// The time at which playback stops, while the step is playing.
     until: Option<SimTime>,
 }
 
@@ -61,7 +61,8 @@ impl Visit {
         }
     }
 
-    /// The first answer comes last and so is followed first: a step is then seen with its reply.
+    /// The visits that can follow this step. The first answer comes last and so is followed first: a step is then seen with its
+    /// reply.
     fn ways_on(&self, view: &LabView) -> Vec<Visit> {
         let mut ways = Vec::new();
         for control in view.answers.iter().chain(&view.buttons).filter(|control| control.leads_on).rev() {

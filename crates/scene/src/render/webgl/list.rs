@@ -26,7 +26,7 @@ pub(super) struct List {
     buffer: WebGlBuffer,
     array: WebGlVertexArrayObject,
     shape: Shape,
-    /// Of the shape of one record, unless that is a triangle.
+    /// The number of vertices in one record's shape, unless that shape is a triangle.
     corners: i32,
     room: usize,
     count: i32,
@@ -59,7 +59,7 @@ impl List {
         Ok(Self { buffer, array, shape, corners, room: 0, count: 1 })
     }
 
-    /// Writes what changed.
+    /// Uploads the arena's changed ranges to the GPU.
     pub(super) fn follow<T: Record + Zeroable>(&mut self, gl: &Gl, arena: &mut Arena<T>) {
         let changes = arena.take_changes();
         let (gl, items, size) = (&gl.context, arena.items(), size_of::<T>());

@@ -29,7 +29,7 @@ impl DrawList {
         self.block(&rack.out_of(patch, 0.0), Vec3::new(patch.size.x, depth, patch.size.y), chamfer, material);
     }
 
-    /// The same, darkening toward the rack like the fin of a heat sink.
+    /// Like `plate`, but darkening toward the rack like the fin of a heat sink.
     pub(crate) fn fin_plate(&mut self, rack: &Frame, patch: &Patch, depth: f32, material: MaterialId) {
         self.fin(&rack.out_of(patch, 0.0), Vec3::new(patch.size.x, depth, patch.size.y), 0.004, material);
     }

@@ -49,7 +49,7 @@ impl Frame {
         self.at + self.turn * local * self.scale
     }
 
-    /// A length of the frame in the world.
+    /// Converts a length from local to world space.
     pub(crate) fn length(&self, local: f32) -> f32 {
         local * self.scale
     }
@@ -110,7 +110,7 @@ impl DrawList {
         );
     }
 
-    /// The outline of such a rectangle.
+    /// The outline of a flat rectangle around the frame's origin, facing along its z axis.
     pub(crate) fn hollow_rectangle(&mut self, frame: &Frame, size: Vec2, width: f32, material: MaterialId) {
         for reach in [(size - width) / 2.0, (width - size) / 2.0] {
             self.rectangle(&frame.moved(Vec3::Y * reach.y), Vec2::new(size.x - width, width), material);
@@ -118,7 +118,7 @@ impl DrawList {
         }
     }
 
-    /// A flat ring that faces the same way. It covers `share` of a turn, counterclockwise from the top.
+    /// A flat ring that faces along the frame's z axis. It covers `share` of a turn, counterclockwise from the top.
     pub(crate) fn dial(
         &mut self,
         frame: &Frame,

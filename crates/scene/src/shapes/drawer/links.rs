@@ -49,7 +49,7 @@ pub(super) fn draw(draw_list: &mut DrawList, inside: &Inside) {
     }
 }
 
-/// From the NIC back into the rack, where the cables are bundled.
+/// Draws a cable from the NIC back into the rack, where the cables are bundled.
 fn cable(draw_list: &mut DrawList, inside: &Inside, index: usize) {
     let (frame, nic) = (inside.frame(), inside.drawer.nic(index));
     let from = nic.at + Vec3::new(0.0, 0.02, -nic.size.z / 2.0);

@@ -17,7 +17,7 @@ use crate::render::{Dimming, Picture};
 use crate::scene_hardware::{Condition, Instance, OpenNode};
 use crate::scene_state::{Health, Node, SceneState};
 
-/// As long as the camera takes to get there.
+/// How long the drawer takes to slide out, which matches the camera's move to it.
 const SLIDE_SECS: f32 = 0.6;
 /// The seconds that a bead takes from a GPU to an NVSwitch.
 const BEAD_SECS: f32 = 1.4;

@@ -52,7 +52,7 @@ pub(super) fn draw(draw_list: &mut DrawList, node: &NodeFace<'_>) {
     }
 }
 
-/// A job holds this GPU without working.
+/// Marks a GPU that a job holds without making progress.
 pub(super) fn paused(draw_list: &mut DrawList, frame: &Frame, tile: &Patch, color: u8) {
     draw_list.border(frame, tile, RELIEF, Pen::new(MaterialId::Mark(color), 1.3).alpha(0.5));
     draw_list.pause_mark(frame, tile, RELIEF, MaterialId::Mark(color));

@@ -65,7 +65,7 @@ struct Drawn {
     /// Whether reservations are the subject, and so get wider frames.
     shows_gap: bool,
     spotlight: Option<JobId>,
-    /// In a close-up, a cone of the usual size would hide the GPUs.
+    /// Whether the traffic cones are drawn smaller. In a close-up, a cone of the usual size would hide the GPUs.
     has_small_cones: bool,
     /// The node whose bay is empty, because its drawer is out.
     open: Option<NodeId>,

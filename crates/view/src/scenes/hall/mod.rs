@@ -29,10 +29,11 @@ const SPARES: [u32; 7] = [0, 2, 4, 8, 16, 32, 64];
 
 #[derive(Debug, Default)]
 pub(super) struct Hall {
-    /// The run's number, its actions, and the end of the day that the rest was computed for.
+    /// The run's number, its actions, and the end of the day that the other fields were computed for.
     made_for: (u64, Vec<Intervention>, SimTime),
     faults: Vec<RecordedFault>,
-    /// The current interval comes first. Empty after an action that a replay can't repeat.
+    /// An estimate for each checkpoint interval. The current interval comes first. Empty after an action that a replay can't
+    /// repeat.
     estimates: Vec<Estimate>,
     /// The intervals that have no estimate yet, with the next one last.
     to_do: Vec<Option<SimDuration>>,

@@ -12,11 +12,11 @@ pub(super) const LOSSES: [StretchKind; 3] =
 
 #[derive(Clone, Debug)]
 pub(super) struct DayRecord {
-    /// From midnight to the moment that it describes.
+    /// The period that the record covers, starting at midnight.
     pub period: Window,
-    /// In order. A restart includes the time that the run was stuck or pending before it.
+    /// How the training run spent its time, in order. A restart includes the time that the run was stuck or pending before it.
     pub stretches: Vec<(StretchKind, Window)>,
-    /// Includes those of its nodes that failed while it was already stopped, so that every setting has the same ones.
+    /// When the run's nodes failed. This includes failures while it was already stopped, so that every setting has the same ones.
     pub failures: Vec<SimTime>,
 }
 
@@ -25,7 +25,8 @@ impl DayRecord {
         DayRecord { period, stretches: Vec::new(), failures: Vec::new() }
     }
 
-    /// Also returns the node of each failure. The world doesn't keep the times of past failures, so those come from `faults`.
+    /// Builds the record, and also returns the node of each failure. The world doesn't keep the times of past failures, so those
+    /// come from `faults`.
     pub(super) fn of(
         world: &World,
         job: JobId,

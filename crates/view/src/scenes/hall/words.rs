@@ -31,7 +31,7 @@ pub(super) fn range([least, most]: [u64; 2]) -> String {
     format!("{} to {}", length(least.saturating_sub(1) / 5 * 5), length((most + 1).next_multiple_of(5)))
 }
 
-/// It keeps the buttons of the `story` that it replaces.
+/// The hall's own caption. It keeps the buttons of the `story` that it replaces.
 pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: Option<&Caption>) -> Caption {
     let lost = length(record.minutes_lost());
     let mut title = format!(

@@ -89,12 +89,12 @@ impl StripChart for RaceChart {
     }
 }
 
-/// Even a job that starts at once is pending for a moment.
+/// The stretches that are long enough to draw. Even a job that starts at once is pending for a moment.
 fn visible(trial: &Trial) -> impl Iterator<Item = &Stretch> {
     trial.stretches.iter().filter(|stretch| minutes(stretch.until.since(stretch.from)) > 0)
 }
 
-/// From the longest to the shortest.
+/// Alternative labels for a stretch, from the longest to the shortest.
 fn labels(trial: &Trial, stretch: &Stretch) -> [String; 3] {
     let length = format!("{} min", minutes(stretch.until.since(stretch.from)));
     let (verb, rest) = match stretch.kind {

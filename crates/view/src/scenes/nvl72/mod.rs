@@ -26,7 +26,7 @@ const PLACEMENTS: [&str; 2] = ["One rack", "Two racks"];
 
 #[derive(Debug, Default)]
 pub(super) struct Nvl72 {
-    /// The number of the run, and its choices.
+    /// The run's sequence number, and the job that the visitor chose in it.
     job: Option<(u64, RackJob)>,
     trials: Option<Trials>,
 }
@@ -35,9 +35,9 @@ pub(super) struct Nvl72 {
 struct RackUse {
     id: RackId,
     first: NodeId,
-    /// Its nodes that could start a job.
+    /// The number of the rack's nodes that could start a job.
     idle: usize,
-    /// Its nodes that the visitor's job is running on.
+    /// The number of the rack's nodes that the visitor's job is running on.
     yours: usize,
     has_failed: bool,
 }

@@ -52,7 +52,7 @@ pub(super) fn minutes(duration: SimDuration) -> u64 {
 #[derive(Debug)]
 pub(super) struct Trials {
     nodes: u32,
-    /// It has the visitor's actions as its interventions.
+    /// The scenario to run, which has the visitor's actions as its interventions.
     scenario: Scenario,
     running: Option<World>,
     results: Vec<Trial>,
@@ -64,7 +64,8 @@ impl Trials {
         Trials { nodes: job.nodes, scenario, running: None, results: Vec::new() }
     }
 
-    /// They cover both placements, so they outlast a switch between the two.
+    /// Whether these trials are still valid for this run and job. They cover both placements, so they outlast a switch between the
+    /// two.
     pub(super) fn are_for(&self, run: Run<'_>, job: RackJob) -> bool {
         let (own, other) = (&self.scenario, &run.source.scenario);
         (self.nodes, own.seed, &own.policy, &own.timing)
@@ -72,12 +73,12 @@ impl Trials {
             && run.time.course() == own.interventions
     }
 
-    /// For one rack and for two, once both are known.
+    /// The trials for one rack and for two, once both are known.
     pub(super) fn results(&self) -> Option<&[Trial; 2]> {
         self.results.first_chunk()
     }
 
-    /// Returns `false` if there was nothing left to do.
+    /// Runs one slice of a trial. Returns `false` if there was nothing left to do.
     pub(super) fn advance(&mut self) -> bool {
         if self.results().is_some() {
             return false;

@@ -9,7 +9,7 @@ use switchyard_sim::{Command, JobRecord, JobState, World};
 
 use crate::queues::{QueueRow, QueuesView};
 
-/// An eviction is news for this long.
+/// How long the caption keeps reporting an eviction.
 pub(super) const RECENT: SimDuration = SimDuration::from_secs(300);
 
 pub(super) struct Loans<'a> {

@@ -21,7 +21,7 @@ use crate::situation::Situation;
 /// The teams that lend and borrow the most when the scene opens. The controls stay with them, so that they keep their meaning.
 const LENDER: &str = "language";
 const BORROWER: &str = "climate";
-/// In GPUs.
+/// The step size of the quota control, in GPUs.
 const QUOTA_STEP: u32 = 16;
 
 #[derive(Debug)]

@@ -17,7 +17,7 @@ pub struct Card {
     pub entries: Option<Vec<(u64, Color)>>,
     /// A replica's link to each other one: the letter, whether it is cut, and the move that changes that.
     pub links: Vec<(char, bool, Move)>,
-    /// A button without a move keeps its place, so that the others don't shift.
+    /// Each button's label and move. A button without a move keeps its place, so that the others don't shift.
     pub buttons: Vec<(&'static str, Option<Move>)>,
 }
 

@@ -93,7 +93,7 @@ impl RaftStage {
                 .all(|above| (row..self.group.peers().end).all(|below| self.group.is_cut(above, below)))
     }
 
-    /// Its vote while the election is open, and the cut links that no wall shows.
+    /// A note about a replica: its vote while the election is open, and the cut links that no wall shows.
     fn remark(&self, peer: PeerId, has_walls: bool) -> Option<(String, Color)> {
         let (group, member) = (&self.group, self.group.member(peer));
         let names = |peers: &[PeerId]| {

@@ -41,7 +41,7 @@ impl Arrow {
         .map(|line| line.inset(-4.0, -3.0))
     }
 
-    /// How much the two get in each other's way.
+    /// How much two arrows get in each other's way.
     fn conflict(&self, other: &Arrow) -> f64 {
         if self.label.inset(-4.0, -4.0).overlaps(&other.label) {
             return f64::INFINITY;

@@ -19,7 +19,7 @@ pub(super) struct Advice {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
-    /// To this many minutes.
+    /// Shortens the job's time limit to this many minutes.
     Shorten(u32),
     Shrink(JobSize),
 }

@@ -19,7 +19,7 @@ const AXIS: f64 = 22.0;
 pub(super) struct JobChart {
     now: SimTime,
     period: Range<SimTime>,
-    /// From back to front.
+    /// The blocks to draw, from back to front.
     blocks: Vec<Block>,
     /// The times that get a label, the most important first.
     ticks: Vec<SimTime>,
@@ -34,7 +34,7 @@ struct Block {
     during: Range<SimTime>,
     color: Color,
     style: BarStyle,
-    /// The first one that fits is shown.
+    /// Alternative labels. The first one that fits is shown.
     labels: Vec<String>,
 }
 

@@ -18,7 +18,7 @@ use crate::scenes::{Lead, Prediction};
 const LAB: LabLink =
     LabLink { name: "time-limits", title: "Time limits", question: "Why ask for less time?" };
 
-/// Any job that ends can change the reason.
+/// How long a pending reason is expected to stay true. Any job that ends can change the reason.
 const PENDING_LASTS: SimDuration = SimDuration::from_secs(25);
 
 /// A gap is rounded down, so that a limit of its stated length fits.
