@@ -18,23 +18,23 @@ pub const ADDED: u8 = u8::MAX - 1;
 pub const TRAINING: u8 = 3;
 /// The color of the reader's job, which is pink as in a figure.
 pub const YOURS: u8 = 7;
-/// The colors that this leaves for accounts.
+/// The colors left for accounts when the reader's job has its own color.
 const BESIDE_YOURS: [u8; 7] = [0, 5, 2, 6, 3, 1, 4];
-/// The colors of a table's rows, of which neighbors are far apart in the palette.
+/// The color of each row of the job table. Adjacent rows get colors that are far apart in the palette.
 pub const BY_ROW: [u8; COLOURS] = [0, 3, 5, 6, 7, 1, 2, 4];
 
 /// A workload's accounts. Their order is fixed during a run, so each account keeps its color.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
-    /// Those with training jobs in alphabetical order, followed by those that only have services.
+    /// The accounts with training jobs in alphabetical order, followed by those that only have services.
     names: Arc<[Arc<str>]>,
-    /// How many have training jobs.
+    /// The number of accounts that have training jobs.
     training: usize,
     /// The IDs of all model replicas.
     model_replicas: Range<u64>,
     /// The reader's job.
     yours: Option<JobId>,
-    /// The place of its account, if that has no other jobs.
+    /// The index of the account of the reader's job, if that account has no other jobs.
     your_account: Option<usize>,
     /// Whether each account is a row of a table, which keeps its color as others are added.
     pub are_rows: bool,
@@ -78,7 +78,7 @@ impl Accounts {
         training.binary_search_by(|name| (**name).cmp(account)).ok().or_else(of_service)
     }
 
-    /// The number of the account's colour. Numbers start again at 0 after 247; an account that is not of this run has 0.
+    /// The account's color index, which wraps to 0 after 247. An unknown account gets 0.
     pub fn number(&self, account: &str) -> u8 {
         match self.place(account) {
             None => 0,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use thiserror::Error;
 
-/// Why not.
+/// Why an intent was rejected.
 #[derive(Clone, Debug, PartialEq, Error)]
 pub enum IntentError {
     /// There is no leader, but one can be elected.

@@ -25,7 +25,7 @@ pub struct KeptRun {
     pub lease_micros: Option<u64>,
     /// The initial policy. Runs saved without it used the default cluster's policy.
     pub policy: Option<Arc<str>>,
-    /// The New cluster form that describes it. If there is one, it says the seed, the nodes and the policy.
+    /// The settings of the New cluster form, if the run came from it. They override the seed, the nodes and the policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<Box<ClusterPlan>>,
 }
@@ -45,7 +45,7 @@ impl KeptRun {
         }
     }
 
-    /// The scenario that plays it again if it has no plan, with its workload where that has to be made anew.
+    /// The scenario that replays a saved run without a `plan`, and its workload if that has to be regenerated.
     pub fn scenario(&self) -> (Scenario, Option<Workload>) {
         let (mut scenario, workload) = yard_of(self.nodes, self.seed);
         scenario.timing.lease_micros = self.lease_micros.unwrap_or(Timing::default().lease_micros);

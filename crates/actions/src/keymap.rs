@@ -125,7 +125,7 @@ pub fn key_for(intent: &Intent) -> Option<String> {
 
 /// The key for this intent.
 pub fn key_of(intent: &Intent) -> Option<Key> {
-    // With a selection, the two do the same.
+    // With a selection, these two intents have the same effect.
     let intent = if *intent == Intent::CutSelected { &Intent::PartitionDuringWrite } else { intent };
     ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key)
 }

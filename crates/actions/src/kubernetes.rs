@@ -48,7 +48,7 @@ pub fn scheduler_name(policy: &Policy) -> &'static str {
     policy.discipline.queue_kind().map_or(plain, Kind::project)
 }
 
-/// The same for the policy that has been asked for, unless that has a script.
+/// The name of the requested policy's scheduler, or "your scheduler" if the policy has a script.
 pub fn scheduler_wanted(world: &World) -> &'static str {
     let policy = crate::policy::policy_asked(world);
     if policy.script().is_some() { "your scheduler" } else { scheduler_name(&policy) }

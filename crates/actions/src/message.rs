@@ -55,7 +55,7 @@ pub struct MessageView {
 /// The range of a replica's log that a message will fill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fill {
-    /// Whose log.
+    /// The replica that owns the log.
     pub replica: ReplicaId,
     pub first: Index,
     /// The last index.

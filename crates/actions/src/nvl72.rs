@@ -14,7 +14,7 @@ use crate::intent::Intent;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RackJob {
     pub nodes: u32,
-    /// Into how many equal segments it is divided. Slurm keeps each segment within a rack.
+    /// The number of equal segments that the job is split into. Slurm keeps each segment within a rack.
     pub racks: u32,
 }
 
@@ -26,7 +26,7 @@ impl RackJob {
     pub const NODES_KEY: &str = "job_nodes";
     pub const RACKS_KEY: &str = "job_racks";
 
-    /// The choices of this run, if it is the scene's. Its seed, policy, lease and price may differ.
+    /// The job choices in `source`, if it is a run of the NVL72 scene. Its seed, policy, lease and price may differ.
     pub fn of(source: &RunSource) -> Option<RackJob> {
         let own = &source.scenario;
         let WorkloadSource::DetailedJobs(jobs) = own.jobs() else { return None };
@@ -43,7 +43,7 @@ impl RackJob {
         Some(self.applied_to(Scenario::from_json(include_str!("nvl72.json")).ok()?))
     }
 
-    /// The same, keeping everything else about one of the scene's scenarios.
+    /// Applies these choices to an NVL72 scenario, and leaves the rest of it unchanged.
     pub fn applied_to(self, mut scenario: Scenario) -> RunSource {
         if let WorkloadSource::DetailedJobs(jobs) = scenario.jobs_mut()
             && let Some(job) = jobs.last_mut()
@@ -53,8 +53,10 @@ impl RackJob {
         RunSource::new(scenario, JobSource::Scenario)
     }
 
+    /// Sets one choice by its key.
+    ///
     /// # Errors
-    /// If that isn't one of the choices.
+    /// When the key or the value isn't one of the choices.
     pub fn with(self, key: &str, value: &str) -> Result<RackJob, String> {
         match (key, value.parse()) {
             (Self::NODES_KEY, Ok(nodes)) if Self::SIZES.contains(&nodes) => Ok(RackJob { nodes, ..self }),

@@ -98,7 +98,7 @@ impl LimitChoice {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyChoice {
     pub name: Arc<str>,
-    /// What it does.
+    /// A description of what the policy does.
     pub meaning: String,
     pub in_force: bool,
 }
@@ -119,7 +119,7 @@ pub struct SystemChoice {
 pub struct PolicyView {
     /// The name of the committed policy.
     pub name: Arc<str>,
-    /// What it does.
+    /// A description of what the active policy does.
     pub meaning: String,
     /// The requested policy and what must happen before it takes effect, if a change is pending.
     pub asked: Option<(Arc<str>, &'static str)>,
@@ -180,7 +180,7 @@ pub fn policy_wanted(world: &World) -> Arc<str> {
     policy_asked(world).name
 }
 
-/// That policy itself.
+/// The policy that will be active once pending requests are committed.
 pub fn policy_asked(world: &World) -> Policy {
     world.policies().in_force(&world.asked_setting())
 }

@@ -69,7 +69,7 @@ impl Scene {
         }
     }
 
-    /// Its name in links.
+    /// The scene's name in links.
     pub const fn name(self) -> &'static str {
         match self {
             Scene::Cluster => "cluster",
@@ -109,7 +109,7 @@ impl Scene {
         }
     }
 
-    /// `None` for a scene whose jobs aren't generated.
+    /// The scene's cluster settings, or `None` if its jobs aren't generated.
     pub fn plan(self) -> Option<ClusterPlan> {
         Some(match self {
             Scene::Cluster | Scene::Scheduler => ClusterPlan::first(),
@@ -135,7 +135,7 @@ impl Scene {
     /// The link on its card. Unlike the defaults in `display_keys`, its time may change between releases.
     pub fn link(self) -> String {
         let moment = match self {
-            // Language has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
+            // The language team has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
             Scene::Quotas => "&t=228min&speed=10",
             Scene::Jobs => "&t=28min",
             _ => "",

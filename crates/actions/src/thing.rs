@@ -21,7 +21,7 @@ pub enum Thing {
     Rack(RackId),
     /// The switch on top of a rack, which carries heartbeats and commands.
     Leaf(RackId),
-    /// A switch between those, from 0.
+    /// A spine switch that connects the top-of-rack switches, numbered from 0.
     Spine(u8),
     /// The signal light at the front of the queue.
     Signal,
@@ -43,7 +43,7 @@ impl Thing {
         }
     }
 
-    /// The part of a hardware preset that it would be.
+    /// The hardware part that this object corresponds to, if any.
     pub const fn part(self) -> Option<Part> {
         match self {
             Thing::Slot(node, slot) => Some(Part::Gpu(node, slot as u32)),
@@ -52,7 +52,7 @@ impl Thing {
         }
     }
 
-    /// The node that it is, or is in.
+    /// The node that this object is or belongs to.
     pub const fn node(self) -> Option<NodeId> {
         match self {
             Thing::Node(node)

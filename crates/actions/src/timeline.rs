@@ -9,16 +9,16 @@ use switchyard_sim::{Command, CommandError, Event, History, Intervention, Progre
 use crate::message::last_word;
 /// The lowest and the highest memory limit that a script can set for a run's history, in MB.
 pub(crate) const BOUNDS: [u32; 2] = [32, 512];
-/// With this default, the first screen's cluster keeps a copy of each minute of a day.
+/// The default memory limit for history, in MB. It holds one checkpoint per minute for a day of the default cluster.
 const FIRST_BOUND: u32 = 256;
 
 /// Wall-clock seconds between checkpoints at high speeds.
 const COPY_SECS: f64 = 0.25;
-/// On a cluster with more nodes than this, copies are proportionally further apart.
+/// On a cluster with more nodes than this, checkpoints are proportionally further apart.
 const USUAL_NODES: f64 = 256.0;
 /// Minimum simulated time between checkpoints.
 const CLOSEST: SimDuration = SimDuration::from_secs(60);
-/// Far from its goal, a seek keeps copies as playback at this speed does. Only a large cluster gets fewer that way.
+/// Far from its target, a seek spaces checkpoints as playback at this speed would. This only thins them out on large clusters.
 const FAR_SPEED: f64 = 240.0;
 /// How far ahead to search for a stop condition. The search has to fit in one frame.
 const AHEAD: SimDuration = SimDuration::from_secs(1_800);
@@ -120,7 +120,7 @@ impl Timeline {
         self.upcoming.iter()
     }
 
-    /// Drops the last of those actions.
+    /// Drops the last action that is still waiting to be repeated.
     pub fn drop_last_upcoming(&mut self) {
         let last = self.upcoming.back().map(|last| last.at);
         self.upcoming.retain(|one| Some(one.at) != last);
@@ -201,7 +201,7 @@ impl Timeline {
             if self.history.run_until(next.at, budget) == Progress::OutOfBudget {
                 return Progress::OutOfBudget;
             }
-            // In a changed run, its target may be gone already.
+            // In a changed run, the command's target may be gone already.
             drop(self.history.apply(next.command.clone()));
             self.upcoming.pop_front();
         }

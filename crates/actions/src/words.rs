@@ -67,7 +67,7 @@ pub fn minute(at: SimTime, now: SimTime) -> String {
     words
 }
 
-/// The same, rounded up, for a time by which something will have happened.
+/// Formats a deadline as a time of day, rounded up to the minute.
 pub fn deadline(at: SimTime, now: SimTime) -> String {
     minute(at + SimDuration::from_micros(59_999_999), now)
 }

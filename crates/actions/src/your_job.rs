@@ -25,14 +25,14 @@ pub const MOST_NODES_TRIED: usize = 256;
 #[serde(rename_all = "snake_case")]
 pub enum JobIntent {
     Add,
-    /// Adds it to this team's queue.
+    /// Adds the visitor's job to this team's queue.
     AddFor(Arc<str>),
-    /// Cancels it and submits another, since not every scheduler can resize a job.
+    /// Cancels the job and submits another, since not every scheduler can resize a job.
     Resize(JobSize),
-    /// In minutes.
+    /// Sets the job's time limit, in minutes.
     SetLimit(u32),
     Cancel,
-    /// Returns to it after the visitor has looked away.
+    /// Follows the job again after the visitor has looked at something else.
     Follow,
 }
 
@@ -126,7 +126,8 @@ fn request(size: JobSize, limit: SimDuration, team: &str) -> Box<DetailedJob> {
     job
 }
 
-/// Prefers a job that waits only because of its time limit, and then one that would start if it were a step smaller.
+/// The command that first submits the visitor's job. Prefers a job that waits only because of its time limit, and
+/// then one that would start if it were a step smaller.
 fn first_job(world: &World, team: &str) -> Command {
     let submit = |size, limit| Command::SubmitJob(request(size, minutes(limit), team));
     let starts = |size, limit| started_by(world, vec![submit(size, limit)]).is_some();

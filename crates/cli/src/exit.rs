@@ -33,7 +33,7 @@ pub(crate) const MEANINGS: [(Exit, &str); 8] = [
     (Exit::Interrupted, "interrupted"),
 ];
 
-/// For `--help`.
+/// The list of exit codes for `--help`.
 pub(crate) fn help() -> String {
     format!(
         "Exit codes:{}",

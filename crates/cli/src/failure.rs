@@ -81,12 +81,12 @@ from_setup!(
 );
 
 impl Failure {
-    /// The file at `path` has this problem.
+    /// An error for a problem in the file at `path`.
     pub(crate) fn invalid(path: &Path, problem: &impl ToString) -> Failure {
         Error::invalid(path, problem).into()
     }
 
-    /// The file with this name has this problem.
+    /// An error for a problem in the named file.
     pub(crate) fn in_file(file: &str, problem: String) -> Failure {
         Error::Invalid { file: file.to_owned(), problem }.into()
     }

@@ -16,7 +16,7 @@ use crate::{open, output, show};
 const MOST_DEPTH: usize = 4;
 /// The columns of the CSV that fit in a terminal, in the same order.
 const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "correct", "questions"];
-/// These follow if a lab has challenges.
+/// The columns that are added if a lab has challenges.
 const OF_CHALLENGES: [&str; 2] = ["challenges_met", "challenges"];
 /// A lab's title can have any length, and `format!` panics at a width above 65,535.
 const MOST_WIDTH: usize = 100;
@@ -67,7 +67,7 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
     Ok(exit)
 }
 
-/// Skips hidden files, and the CSV of an earlier check.
+/// Adds the submission files under `path` to `files`. Skips hidden files, and the CSV of an earlier check.
 fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
     if !path.is_dir() || depth == MOST_DEPTH {
         files.push(path.to_owned());

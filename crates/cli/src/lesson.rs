@@ -201,7 +201,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
     }
     let line = |(measure, mut values): (&Measure, Vec<u64>)| {
         values.sort_unstable();
-        // By nearest rank.
+        // Percentiles use the nearest-rank method.
         let [least, low, median, high, most] = [0, 5, 50, 95, 100].map(|percent: usize| {
             measure.variable.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
         });

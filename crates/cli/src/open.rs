@@ -9,17 +9,17 @@ pub(crate) use switchyard_inputs::open::{HEAD_BYTES, Opened, json_in, name_of, r
 use crate::failure::Failure;
 use crate::session;
 
-/// What is in a file of data that isn't a table.
+/// Reads a data file that isn't a table.
 pub(crate) fn bytes_of(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(session::new().bytes_of(path)?)
 }
 
-/// What is in a trace or another table.
+/// Reads a trace or another table.
 pub(crate) fn table_of(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(session::new().table_of(path)?)
 }
 
-/// What is in a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
+/// Opens a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
 pub(crate) fn reader_of(path: &Path) -> Result<Box<dyn BufRead>, Failure> {
     Ok(session::new().reader_of(path)?)
 }
@@ -29,7 +29,7 @@ pub(crate) fn text_of(path: &Path) -> Result<String, Failure> {
     Ok(session::new().text_of(path)?)
 }
 
-/// What is in a folder, in order.
+/// A folder's entries, sorted.
 pub(crate) fn entries_of(path: &Path) -> Result<Vec<PathBuf>, Failure> {
     let entries = path.read_dir().and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut entries: Vec<PathBuf> =

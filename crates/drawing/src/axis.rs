@@ -19,7 +19,7 @@ impl Axis {
         Axis { min, max, is_logarithmic: false, ticks }
     }
 
-    /// The same on a logarithmic scale, for positive values.
+    /// A logarithmic axis with these ticks and labels. Values must be positive.
     pub const fn logarithmic(min: f64, max: f64, ticks: Vec<(f64, String)>) -> Axis {
         Axis { min, max, is_logarithmic: true, ticks }
     }
@@ -44,7 +44,7 @@ impl Axis {
         Axis::stepped(0.0, libm::ceil(most / step - 1e-9).clamp(1.0, 4.0) * step, step, label)
     }
 
-    /// From 0% to 100%.
+    /// An axis from 0% to 100%.
     pub fn percent() -> Axis {
         Axis::stepped(0.0, 100.0, 25.0, &|value| format!("{value}%"))
     }

@@ -99,7 +99,7 @@ impl Color {
         }
     }
 
-    /// The name and the values.
+    /// The color's CSS name, and its light and dark values.
     const fn css(self) -> (&'static str, Themed) {
         match self {
             Color::Ink => ("ink", palette::INK),

@@ -21,7 +21,7 @@ pub struct Row {
 /// The rows and the time axis. Draw it first, and then a [`Bar`] for each job.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Gantt {
-    /// Its y values run downward, from zero to the sum of the rows' weights.
+    /// The chart's axes and area. Its y values run downward, from zero to the sum of the rows' weights.
     pub plot: Plot,
     rows: Vec<(Range<f64>, Row)>,
 }

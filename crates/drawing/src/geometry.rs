@@ -3,9 +3,9 @@
 /// A position.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// The distance from the left edge.
     pub x: f64,
-    /// Downward.
+    /// The distance from the top edge.
     pub y: f64,
 }
 
@@ -35,7 +35,7 @@ pub struct Rect {
 }
 
 impl Rect {
-    /// A negative size becomes zero.
+    /// Creates a rectangle. A negative size becomes zero.
     pub const fn new(left: f64, top: f64, width: f64, height: f64) -> Rect {
         Rect { left, top, width: width.max(0.0), height: height.max(0.0) }
     }

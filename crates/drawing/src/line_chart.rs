@@ -21,11 +21,11 @@ pub struct Line {
     pub color: Color,
     /// The `(x, y)` values, in ascending order of x. The line has a gap wherever y is NaN.
     pub points: Vec<(f64, f64)>,
-    /// Its pattern.
+    /// The line's dash pattern.
     pub dash: Dash,
     /// Its width in pixels.
     pub width: f64,
-    /// Its dots.
+    /// Which points get a dot.
     pub dots: Dots,
 }
 
@@ -118,7 +118,7 @@ impl Area {
 pub struct LineChart {
     /// Later lines are drawn on top.
     pub lines: Vec<Line>,
-    /// These are drawn behind the lines.
+    /// The shaded areas, which are drawn behind the lines.
     pub areas: Vec<Area>,
 }
 

@@ -20,29 +20,29 @@ pub(crate) const fn themed(light: u32, dark: u32) -> Themed {
     Themed { light, dark }
 }
 
-/// Behind the scene.
+/// The color behind the scene.
 pub const BACKGROUND: Themed = themed(0xF6_F7F9, 0x09_0C13);
-/// The page's panels.
+/// The background of the page's panels.
 pub const PANEL: Themed = themed(0xFF_FFFF, 0x11_1622);
-/// Behind figures and the charts of reports.
+/// The background of figures and the charts of reports.
 pub const SURFACE: Themed = themed(0xFF_FFFF, 0x12_1A28);
-/// Rows and wells on a panel.
+/// The background of rows and recessed areas on a panel.
 pub const WELL: Themed = themed(0xF3_F5F8, 0x18_2233);
-/// Buttons.
+/// The background of buttons.
 pub const RAISED: Themed = themed(0xEC_EFF4, 0x1F_2B3F);
-/// Edges and rules.
+/// The color of borders and divider lines.
 pub const LINE: Themed = themed(0xD9_DDE5, 0x2A_374D);
-/// The edges of controls.
+/// The border color of controls.
 pub const STRONG_LINE: Themed = themed(0xB4_BCCA, 0x3B_4B66);
 pub const INK: Themed = themed(0x1A_2230, 0xE9_EEF6);
 pub const MUTED: Themed = themed(0x56_5F6E, 0xA2_AFC4);
-/// Too weak for text.
+/// A faint gray with too little contrast for text.
 pub const FAINT: Themed = themed(0x85_8B95, 0x71_809A);
 /// Gold: the leader, the present, and the suggested action.
 pub const ACCENT: Themed = themed(0xE0_A310, 0xF4_C550);
 pub const ACCENT_TEXT: Themed = themed(0x8A_5F00, ACCENT.dark);
 pub const ON_ACCENT: Themed = themed(0x1B_1503, 0x1B_1503);
-/// Links and the baseline.
+/// The color of links and the baseline.
 pub const INFO: Themed = themed(0x1F_5FBF, 0x8E_C3FF);
 pub const GOOD: Themed = themed(0x16_7A4F, 0x7F_E0B0);
 pub const WARNING: Themed = themed(0x96_4F00, 0xFF_B65C);
@@ -52,7 +52,7 @@ pub const RUNNING: Themed = themed(0x35_67C2, 0x4F_A3F0);
 pub const RESERVED: Themed = themed(0x7A_3FC4, 0xB3_9BF5);
 pub const BACKFILLED: Themed = themed(0x17_785F, 0x3D_B89A);
 
-/// Raft's terms, from term 1 on. Each can be seen as an outline, and behind [`ON_TERM`].
+/// The colors of Raft terms, starting at term 1. Each works as an outline, and as a fill behind [`ON_TERM`].
 pub const TERMS: [Themed; 10] = [
     themed(0x8E_9CB8, 0xAE_B9CE),
     themed(0xCD_B26E, 0xF6_EBCF),
@@ -67,6 +67,6 @@ pub const TERMS: [Themed; 10] = [
 ];
 pub const ON_TERM: Themed = themed(0x10_151D, 0x10_151D);
 
-/// Jobs are seen against dark racks, so both themes use the same colors.
+/// The account colors. Jobs are seen against dark racks, so both themes use the same colors.
 pub const ACCOUNTS: [u32; 8] =
     [0x42_9CEC, 0x8A_DAEF, 0x2C_9079, 0x81_60DC, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE5_67AD];

@@ -183,7 +183,7 @@ fn style_sheet(theme: Theme, body: &str) -> String {
     format!(".bold{{font-weight:600}}text{{paint-order:stroke}}{colors}")
 }
 
-/// Two decimals are finer than any screen.
+/// Formats a coordinate with up to two decimals, which is finer than any screen.
 fn number(value: f64) -> String {
     (libm::round(value * 100.0) / 100.0 + 0.0).to_string()
 }
@@ -198,7 +198,7 @@ fn path(points: &[Point], command: char) -> String {
     data
 }
 
-/// Names come from files, so they may contain markup, or characters that XML forbids.
+/// Escapes text for XML. Names come from files, so they may contain markup, or characters that XML forbids.
 fn escaped(text: &str) -> String {
     let is_forbidden = |letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}');
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(is_forbidden, " ")

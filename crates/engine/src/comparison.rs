@@ -25,7 +25,7 @@ pub struct Design {
     /// The first policy is the baseline.
     pub policies: Vec<Policy>,
     pub fleet: Arc<Fleet>,
-    /// `None` for generated workloads.
+    /// The job trace, or `None` for generated workloads.
     pub trace: Option<Arc<Workload>>,
     pub replicates: Vec<Replicate>,
     /// The time limit model for policies that don't set one.
@@ -60,7 +60,7 @@ pub struct Comparison<'a> {
     pub trials: &'a [Vec<Trial>],
     /// The rows of released output, starting with the mean wait.
     pub figures: Vec<Compared>,
-    /// The rows that have been added since.
+    /// The rows that were added after the released ones in `figures`.
     pub additional: Vec<Compared>,
     /// The rows of `--metrics`, if the trials have them.
     pub metrics: Vec<Compared>,
@@ -81,8 +81,9 @@ pub struct Row {
     pub sample: Sample,
     /// The paired difference from the baseline policy, or `None` for the baseline itself.
     pub paired: Option<Paired>,
-    /// `None` for the first policy, with fewer than [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means
-    /// that there is no clear difference.
+    /// Whether the policy is better or worse than the baseline. `None` for the first policy, with fewer than
+    /// [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means that there is no clear
+    /// difference.
     pub verdict: Option<Verdict>,
     /// Whether the policy started the same jobs as the first. Otherwise, it has no verdict.
     pub is_comparable: bool,
@@ -210,13 +211,13 @@ impl<'a> Comparison<'a> {
         self.design.policies.iter().map(|policy| &*policy.name)
     }
 
-    /// The heads of a quantity's table.
+    /// The column headings of a quantity's table.
     pub fn columns(&self) -> &'static [&'static str] {
         let several = self.design.replicates.len() > 1;
         if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
     }
 
-    /// The same, spelled out for the page.
+    /// The column headings of a quantity's table, spelled out for the page.
     pub fn column_titles(&self) -> &'static [&'static str] {
         let several = self.design.replicates.len() > 1;
         if several {

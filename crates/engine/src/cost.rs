@@ -25,7 +25,7 @@ impl Cost {
         [Cost::Capacity].into_iter().chain(priced.map(Cost::Of))
     }
 
-    /// Its key in JSON and CSV: `wasted_usd` for `wasted_gpu_h`.
+    /// The cost's key in JSON and CSV: `wasted_usd` for `wasted_gpu_h`.
     pub fn key(self) -> String {
         let stem = match self {
             Cost::Capacity => "capacity",
@@ -55,7 +55,7 @@ impl Cost {
         format!("{hours} The price is ${price} per GPU-hour.")
     }
 
-    /// In dollars. `None` without a price, or if the metric doesn't apply.
+    /// The cost in dollars. `None` without a price, or if the metric doesn't apply.
     pub fn of(self, trial: &Trial) -> Option<f64> {
         let hours = match self {
             Cost::Capacity => trial.capacity_hours,
@@ -66,7 +66,7 @@ impl Cost {
 }
 
 impl Metric {
-    /// Whether a price applies to it.
+    /// Whether the metric is in GPU-hours, so that a price applies to it.
     pub fn is_gpu_hours(self) -> bool {
         self.unit() == MetricUnit::Counted("GPU-h")
     }

@@ -8,7 +8,7 @@ use switchyard_scheduler::{Run, Span};
 #[derive(Debug)]
 pub struct Difference<'a> {
     pub start: &'a Span,
-    /// Whether the first of the two schedules has it.
+    /// Whether the start is in the first of the two schedules.
     pub in_first: bool,
     /// The same attempt in the other schedule, where it starts later or on other nodes. `None` if it never
     /// starts there.

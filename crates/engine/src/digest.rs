@@ -19,7 +19,8 @@ pub fn of_jobs(workload: &Workload) -> String {
     digest.finish()
 }
 
-/// Of `first` and the jobs of a trace of pods. Stored tables are identified by it, so the `Debug` text of these types must not change.
+/// The digest of `first` and the jobs of a trace of pods. Stored tables are identified by it, so the `Debug` text of
+/// these types must not change.
 pub fn of_pods(first: &dyn std::fmt::Debug, trace: &PodTrace) -> String {
     let mut digest = RunDigest::default();
     digest.absorb(format!("{first:?}").as_bytes());

@@ -87,7 +87,8 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     text + stopped(trials)
 }
 
-/// A wait says little about a job that starts many times, so the headline then gives the completion time too.
+/// Whether any job was preempted. A wait says little about a job that starts many times, so the headline then gives
+/// the completion time too.
 fn has_preemptions(trials: &[Trial]) -> bool {
     trials.iter().any(|trial| trial.summary.preemptions > 0)
 }

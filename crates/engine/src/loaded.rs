@@ -86,7 +86,7 @@ impl RunSource {
         self.start_of(&self.full_scenario()?, at)
     }
 
-    /// The same without latencies, so that jobs go on starting exactly as they do in a replay.
+    /// Like `late_start`, but without latencies, so that jobs go on starting exactly as they do in a replay.
     ///
     /// # Errors
     /// When the scenario is invalid.

@@ -70,7 +70,7 @@ pub fn given_up(stopped: Option<Stopped>) -> Option<String> {
     Some(format!("{stopped} The results only cover the run up to that point.{advice}"))
 }
 
-/// What a reader must know about the policy of a replay.
+/// Reports caveats about the policy of a replay.
 pub fn before_replay(single: &SingleRun, session: &mut Session) {
     if let Some(note) = caveat(&single.instance.policy)
         .or_else(|| reservations_caveat(&single.instance.policy, &single.instance.site))
@@ -79,7 +79,7 @@ pub fn before_replay(single: &SingleRun, session: &mut Session) {
     }
 }
 
-/// What a reader must know about a finished replay.
+/// Reports caveats about a finished replay.
 pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Session) {
     let (fleet, workload, pods, run) =
         (&single.run.fleet, &single.instance.workload, single.run.pods(), &replayed.run);

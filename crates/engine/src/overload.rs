@@ -10,12 +10,12 @@ use switchyard_model::{Job, Outcome, SimDuration};
 use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime};
 use switchyard_scheduler::{Span, StepwiseReplay};
 
-/// With a shorter queue, a replay is still fast.
+/// The minimum number of pending jobs for a warning. With fewer, a replay is still fast.
 const MIN_PENDING: usize = 100;
 /// The first check comes after this many attempts have started, and each later one after a tenth more.
 const FIRST_CHECK: usize = 2_000;
 
-/// Watches one replay.
+/// Watches one replay for overload caused by evictions.
 pub(crate) struct OverloadWatch {
     next_check: usize,
 }

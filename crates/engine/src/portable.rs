@@ -14,7 +14,7 @@ use crate::loaded::jobs_file;
 /// More jobs than this go in a file of their own. It is also the limit for links.
 const MOST_LISTED: usize = 5_000;
 
-/// The ID that each job has in a list, by its own.
+/// Maps each job's original ID to its ID in the scenario's job list.
 type Numbers = BTreeMap<JobId, JobId>;
 
 /// A run to write as a scenario. Errors are clauses that say why that is impossible.
@@ -111,7 +111,7 @@ impl Portable {
         Ok((scenario, text))
     }
 
-    /// Whether more than the order of the IDs may matter.
+    /// Whether the run may depend on the exact job IDs, rather than just their order.
     fn depends_on_ids(&self) -> bool {
         let scenario = &self.scenario;
         let mut scripts = scenario.policies.iter().filter_map(|policy| policy.script());

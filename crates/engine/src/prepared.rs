@@ -19,7 +19,7 @@ use crate::run_source::{BrowserClock, RunSource};
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Prepared {
     pub fleet: FleetSpec,
-    /// `None` for the trace of a scenario, a lab, or a link from an earlier version.
+    /// The site and initial state from the files. `None` for the trace of a scenario, a lab, or a link from an earlier version.
     pub environment: Option<Environment>,
     /// The policy from `slurm.conf`, aligned with the jobs' dates.
     pub policy: Option<Policy>,

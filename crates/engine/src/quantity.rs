@@ -26,7 +26,7 @@ pub struct Quantity {
 
 /// Where a row's values come from.
 pub enum Value {
-    /// A stored table, not a trial.
+    /// The values come from a stored table instead of a trial.
     Stored,
     Registry(Metric),
     /// The detailed metric at this index of [`Trial::metrics`].

@@ -52,7 +52,7 @@ pub struct Replayed {
     pub ledger: UsageLedger,
     /// After [`replay_under`]: what failures, checkpoints and placements cost.
     pub goodput: Option<Goodput>,
-    /// In a run with services.
+    /// The results of the inference services, if the run has any.
     pub serving: Option<Serving>,
     /// Why the replay ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
@@ -73,7 +73,7 @@ pub struct Replayed {
     stranded: ResourceTime,
     /// The GPU-hours that preemptions have cost each job.
     lost: BTreeMap<JobId, f64>,
-    /// Under Kueue, Volcano or KAI.
+    /// Caveats about the queues, under Kueue, Volcano or KAI.
     queue_notes: Option<QueueNotes>,
     /// The warnings about the policy's script, and what it printed.
     pub script_notes: Vec<String>,
@@ -115,7 +115,7 @@ pub fn replay_under(
     replay_unless(fleet, workload, source, policy, options, Under::Conditions(conditions), Observer::NONE)
 }
 
-/// What a replay runs under.
+/// The queues or conditions that a replay runs with.
 #[derive(Clone, Copy)]
 pub enum Under<'a> {
     /// As in [`replay_on_queues`].
@@ -124,7 +124,7 @@ pub enum Under<'a> {
     Conditions(&'a Conditions),
 }
 
-/// The caller's part in a replay that is under way.
+/// Callbacks that let the caller stop a replay and receive its warnings.
 #[derive(Clone, Copy)]
 pub struct Observer<'a> {
     /// Asked after each instant. If it returns true, the replay fails with [`Error::Interrupted`].
@@ -197,7 +197,7 @@ pub fn replay_unless(
     Ok(Replayed { combines_attempts, ..replayed })
 }
 
-/// `None` if the policy has no scheduler for single pods.
+/// Replays pod by pod. Returns `None` if the policy has no scheduler for single pods.
 fn replay_pods(
     fleet: &Arc<Fleet>,
     workload: &Workload,

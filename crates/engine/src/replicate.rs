@@ -12,7 +12,7 @@ use switchyard_workload::{Recipe, Slice, TransformError, Workload};
 /// One of the workloads of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Replicate {
-    /// Generated.
+    /// A workload generated from this recipe.
     Seed(Recipe),
     /// A workload mix, generated for the cluster with this seed.
     Mix(MixKind, u64),

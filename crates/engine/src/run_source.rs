@@ -51,7 +51,7 @@ pub struct RunSource {
     pub planned: Option<Arc<Planned>>,
     /// The nodes that the files of that form list, before it resizes them.
     pub listed_nodes: Option<Arc<FleetSpec>>,
-    /// If the jobs of a trace run with the outages and holds that its recorded waits suggest.
+    /// Set if the jobs of a trace run with the outages and holds that its recorded waits suggest.
     pub calibration: Option<CalibrationChoice>,
     /// The result of reading the files, once that is done.
     #[serde(skip)]

@@ -44,7 +44,7 @@ impl RunSource {
         Ok((self.with_services(vec![service]), news))
     }
 
-    /// The plan changes too, because links are made from it.
+    /// Replaces the run's services, and updates its plan too, because links are made from the plan.
     fn with_services(&self, services: Vec<Service>) -> RunSource {
         let mut source = self.clone();
         if let Some(planned) = &mut source.planned {

@@ -142,7 +142,7 @@ impl RunSource {
         Ok(run)
     }
 
-    /// The scenario of a planned run lists its nodes even if they are a guess.
+    /// Marks the run's cluster size as guessed, if it is. The scenario of a planned run lists its nodes even if they are a guess.
     pub(crate) fn mark_guessed_size(&self, run: &mut ResolvedRun) {
         run.is_guess |= self.planned.is_some()
             && self.listed_nodes.is_none()

@@ -23,7 +23,7 @@ pub struct TeamResult {
     /// The jobs that started.
     pub jobs: usize,
     pub never_started: usize,
-    /// The released key, which is one of the next two. The waits are `None` if no job started.
+    /// The released key for the mean wait: either `mean_to_last_start_s` or `mean_pending_s`. All are `None` if no job started.
     pub mean_wait_s: Option<f64>,
     pub mean_to_last_start_s: Option<f64>,
     pub mean_pending_s: Option<f64>,
@@ -32,7 +32,7 @@ pub struct TeamResult {
     pub is_time_pending: bool,
     pub preemptions: usize,
     pub lost_gpu_h: f64,
-    /// What those GPU-hours cost, if there is a price.
+    /// The cost of the GPU-hours lost to preemption, if there is a price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_usd: Option<f64>,
 }
@@ -147,7 +147,7 @@ impl TeamMetric {
         }
     }
 
-    /// `wait` is the [`wait_metric`] of the runs.
+    /// The metric's display name. `wait` is the [`wait_metric`] of the runs.
     pub const fn name(self, wait: Metric) -> &'static str {
         match self {
             TeamMetric::Wait => wait.name(),
@@ -209,9 +209,9 @@ pub fn wait_metric(runs: &[&[TeamResult]]) -> Metric {
 /// Which names a table uses in its headings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Headings {
-    /// Those of the registry.
+    /// The current names from the metric registry.
     Current,
-    /// Those that text tables were released with.
+    /// The names that text tables were released with.
     Released,
 }
 
@@ -242,7 +242,7 @@ pub const fn label(name: &str) -> &str {
 pub struct TeamTable {
     pub title: String,
     pub about: String,
-    /// The headings come first.
+    /// The table's rows, starting with the headings.
     pub rows: Vec<Vec<String>>,
 }
 

@@ -23,7 +23,7 @@ use crate::waits::{SIZE_BANDS, Tally};
 pub struct Trial {
     /// The values of the [released keys](ReleasedKey), whose definitions depend on `combines_attempts`.
     pub summary: Summary,
-    /// The same for GPUs, if the cluster has any.
+    /// The value of the released key for GPU utilization, if the cluster has GPUs.
     pub gpu_utilisation: Option<f64>,
     /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop,
     /// and when jobs take turns.
@@ -36,7 +36,7 @@ pub struct Trial {
     pub last_attempts: Summary,
     /// Waits and slowdowns over all of each job's attempts.
     pub all_attempts: Summary,
-    /// `None` if no job finished.
+    /// The jobs' completion times, or `None` if no job finished.
     pub completion: Option<CompletionTimes>,
     pub allocated: Shares,
     /// The allocated share of the resource that the ledger covers.
@@ -48,7 +48,7 @@ pub struct Trial {
     pub capacity_hours: f64,
     /// See [`Trial::set_price`].
     pub price: Option<Price>,
-    /// Without interrupted attempts.
+    /// Utilization, excluding interrupted attempts.
     pub effective: Shares,
     pub fragmentation: Option<f64>,
     /// The pending reason of the first job that never started.
@@ -56,20 +56,20 @@ pub struct Trial {
     /// The jobs that never started, in ascending order.
     pub unstarted: Vec<JobId>,
     pub size_bands: [Tally; SIZE_BANDS.len()],
-    /// Empty unless requested.
+    /// The detailed metrics. Empty unless requested.
     pub metrics: Vec<Row>,
-    /// Empty unless requested.
+    /// The queue and utilization over time, if requested.
     pub curves: Option<Curves>,
     /// The jobs and their schedule. Empty unless requested.
     pub replay: Option<Arc<(Workload, Replayed)>>,
     pub pod_hours: PodHours,
-    /// In a run with hardware, failures or checkpoints.
+    /// The goodput metrics, in a run with hardware, failures or checkpoints.
     pub goodput: Option<Goodput>,
-    /// In a run with services.
+    /// The results of the inference services, if the run has any.
     pub serving: Option<Serving>,
     /// Why the run ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
-    /// Empty unless requested.
+    /// The results per team. Empty unless requested.
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
     /// The warnings about the policy's script, and what it printed.
@@ -82,11 +82,11 @@ pub struct Trial {
 #[derive(Clone, Copy, Debug)]
 pub struct Shares {
     pub cpus: f64,
-    /// `None` on a cluster without GPUs.
+    /// The share of GPU capacity, or `None` on a cluster without GPUs.
     pub gpus: Option<f64>,
 }
 
-/// What a reader must know about a run under Kueue, Volcano or KAI.
+/// Caveats about a run under Kueue, Volcano or KAI.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct QueueNotes {
     /// Settings that could change decisions but aren't modeled, as noun phrases.
@@ -122,7 +122,7 @@ impl QueueNotes {
     }
 }
 
-/// GPU-hours that tell schedulers of pods apart.
+/// The GPU-hour totals that are used to compare pod schedulers.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PodHours {
     /// Whether the run was replayed pod by pod, or under Kueue, Volcano or KAI. A comparison shows these hours if any run was.

@@ -24,7 +24,7 @@ impl Tally {
         self.waited_secs += other.waited_secs;
     }
 
-    /// Over the jobs that started.
+    /// The mean wait over the jobs that started.
     pub fn mean_wait_secs(&self) -> Option<f64> {
         (self.started > 0).then(|| self.waited_secs / self.started as f64)
     }

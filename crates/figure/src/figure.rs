@@ -44,7 +44,7 @@ pub struct Figure {
     pictured: SimTime,
     /// The author's events.
     script: Vec<Intervention>,
-    /// The same, until the reader takes over.
+    /// The actions to play: the author's events until the reader acts, and the reader's from then on.
     actions: Vec<Intervention>,
     start: World,
     run: Run,
@@ -106,17 +106,17 @@ impl Figure {
         }
     }
 
-    /// When it starts to play.
+    /// The simulated time at which playback starts.
     pub const fn from(&self) -> SimTime {
         self.window.from
     }
 
-    /// When it stops.
+    /// The simulated time at which playback stops.
     pub const fn until(&self) -> SimTime {
         self.window.until
     }
 
-    /// The moment to show where nothing moves.
+    /// The simulated time to show in a still picture.
     pub const fn pictured(&self) -> SimTime {
         self.pictured
     }

@@ -37,7 +37,7 @@ impl Size {
 pub struct Sentence {
     /// The part in bold.
     pub headline: String,
-    /// The rest, which may be empty.
+    /// The text after the headline, which may be empty.
     pub detail: String,
 }
 
@@ -57,9 +57,9 @@ impl std::fmt::Display for Sentence {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Action {
-    /// For example, "Kill n7".
+    /// The action's label, such as "Kill n7".
     pub label: String,
-    /// Pass it to [`Figure::act`](crate::Figure::act).
+    /// The command to pass to [`Figure::act`](crate::Figure::act).
     pub command: Command,
 }
 
@@ -79,7 +79,7 @@ pub struct Target {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Frame {
-    /// What is going on.
+    /// The sentence that describes this moment.
     pub sentence: Sentence,
     /// The drawing, from back to front.
     pub shapes: Vec<Shape>,

@@ -94,7 +94,7 @@ fn fleet(description: &Description) -> FleetSpec {
     FleetSpec::of("figure", vec![class])
 }
 
-/// Messages are slow enough to follow in real time.
+/// Timing in which messages are slow enough to follow in real time.
 fn slow_motion() -> Timing {
     Timing {
         tick_micros: 100_000,

@@ -21,9 +21,9 @@ pub struct Answer {
     /// The pending job that the answer is about, or `None` for the whole queue.
     pub job: Option<JobId>,
     pub headline: String,
-    /// What the forecast doesn't know about that job, or else about any pending job. The headline includes the first few.
+    /// What the forecast doesn't know about the job in focus, or else about any pending job. The headline includes the first few.
     pub unknowns: Vec<Unknown>,
-    /// That job's pending reason.
+    /// The pending reason of the job in focus.
     pub why: String,
     /// Explains the uncertainty in the times, and what they don't account for.
     pub spread: String,
@@ -33,7 +33,7 @@ pub struct Answer {
     pub scored_forecasts: Option<usize>,
     /// Warnings about why these times are less reliable than usual.
     pub cautions: Vec<String>,
-    /// In queue order.
+    /// The listed jobs, in queue order.
     pub rows: Vec<Row>,
     /// The number of matching jobs, including those that aren't listed.
     pub found: usize,
@@ -47,7 +47,7 @@ pub struct Answer {
     pub approximate_after: Option<SimTime>,
     /// Whether some remedies were skipped to save work.
     pub has_untried_remedies: bool,
-    /// For a dump with the queues of Kueue, Volcano or KAI.
+    /// The state of the queues, for a dump with the queues of Kueue, Volcano or KAI.
     pub queues: Option<QueueReport>,
 }
 
@@ -79,7 +79,7 @@ pub struct Row {
     pub asks: String,
     pub why: String,
     pub start: Range,
-    /// Needs enough history, and a job that is eligible and has an expected start.
+    /// The job's 80% start range. Needs enough history, and a job that is eligible and has an expected start.
     pub calibrated: Option<CalibratedRange>,
     /// What the forecast doesn't know about it, most important first.
     pub unknowns: Vec<Unknown>,
@@ -110,7 +110,7 @@ pub(super) struct Findings<'a> {
     /// The matching jobs with their queue positions.
     pub(super) found: Vec<(usize, &'a Queued)>,
     pub(super) focus: Option<&'a Queued>,
-    /// Only jobs that have any are listed.
+    /// What the forecast doesn't know about each job. Jobs without unknowns are omitted.
     pub(super) unknowns: BTreeMap<JobId, Vec<Unknown>>,
     pub(super) calibration: Option<Calibration>,
 }
@@ -214,7 +214,7 @@ impl<'a> Findings<'a> {
         self.unknowns_of(job).iter().any(Unknown::rules_out_a_start_time)
     }
 
-    /// Those of the job in focus, or else of all jobs that were found, each once.
+    /// The unknowns of the job in focus, or else of all jobs that were found, each once.
     fn all_unknowns(&self) -> Vec<Unknown> {
         if let Some(one) = self.focus {
             return self.unknowns_of(one.spec.id).to_vec();

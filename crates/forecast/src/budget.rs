@@ -46,32 +46,32 @@ const LARGE: u64 = 10_000_000;
 const MAX_SCALE: u64 = 128;
 /// A few arrays can keep a small cluster busy for weeks, so each task counts as a job on at least this many nodes.
 const NODES_PER_TASK: u64 = 700;
-/// For timers, from the start.
+/// The initial work allowance for timers (backfill cycles and priority updates).
 const AT_FIRST: u64 = 30_000_000;
-/// For timers, earned as the pending jobs start.
+/// The work allowance for timers, earned as the pending jobs start.
 const BY_STARTS: u64 = 45_000_000;
-/// For timers, earned as time passes, so that backfill goes on while the queue is blocked.
+/// The work allowance for timers, earned as time passes, so that backfill goes on while the queue is blocked.
 const BY_TIME: u64 = 12_000_000;
-/// For one backfill cycle.
+/// The work allowance for one backfill cycle.
 const CYCLE: u64 = 12_000_000;
-/// For main passes, before they are spaced out.
+/// The work allowance for main passes, before they are spaced out.
 const PASSES_AT_FIRST: u64 = 65_000_000;
-/// For main passes after that, each time that the forecast reaches about three times as far.
+/// The extra work allowance for spaced-out main passes, earned each time that the forecast reaches about three times as far.
 const PASSES_PER_SPAN: u64 = 16_000_000;
-/// For all passes. The run stops when this is spent.
+/// The work allowance for all passes. The run stops when this is spent.
 const PASSES: u64 = 130_000_000;
 /// Main passes are spaced as if the forecast already reached this far.
 const SHORTEST_SPAN: SimDuration = SimDuration::from_secs(6 * 3_600);
-/// For one job's baseline and remedies together, per sample.
+/// The work allowance for one job's baseline and remedies together, per sample.
 const QUESTION: u64 = 230_000_000;
-/// For a [brief](Budget::brief) run.
+/// The work allowance for a [brief](Budget::brief) run.
 const BRIEF: u64 = 15_000_000;
 /// What it costs to load one job into a run.
 const LOADING: u64 = 4_500;
 
 /// The limit for disciplines other than Slurm's, in the units of [`estimate`].
 const ESTIMATED: u64 = 400_000_000;
-/// Beyond this, later submissions decide much, so such a run goes on only while it has cost little.
+/// Beyond this horizon, future submissions dominate, so a run under a non-Slurm policy only continues while it has cost little.
 const NEAR: SimDuration = SimDuration::from_secs(86_400);
 
 /// The allowances of one run.
@@ -120,7 +120,7 @@ impl Budget {
         }
     }
 
-    /// For a run that is only worth having if it ends soon.
+    /// The budget for a run that is only worth having if it ends soon.
     pub(super) const fn brief(self) -> Self {
         Budget { is_brief: true, ..self }
     }
@@ -146,7 +146,8 @@ impl Budget {
         spent + self.loading <= (QUESTION - BRIEF).saturating_mul(self.scale)
     }
 
-    /// To be called after each step, with the number of jobs that have started since the snapshot.
+    /// Decides whether the run may continue. To be called after each step, with the number of jobs that have started
+    /// since the snapshot.
     pub(super) fn check(
         &mut self,
         replay: &StepwiseReplay<'_>,

@@ -28,7 +28,7 @@ pub enum ChangeKind {
     Drain,
     /// Takes a host list, or `all`.
     Resume,
-    /// Takes job IDs, as do the next three.
+    /// Takes the IDs of the jobs to cancel. The next three variants also take job IDs.
     Cancel,
     Hold,
     Release,
@@ -99,7 +99,7 @@ impl fmt::Display for Change {
 
 /// The cluster with some changes made.
 pub(super) struct Case {
-    /// In the order of the cluster's jobs.
+    /// The changed job specs, in the order of the cluster's jobs.
     specs: Vec<Arc<JobSpec>>,
     pub(super) cancelled: BTreeSet<JobId>,
     pub(super) initial: InitialState,

@@ -37,7 +37,7 @@ pub struct Reported {
     pub id: Arc<str>,
     pub name: Arc<str>,
     pub priority: Option<u32>,
-    /// Empty for none.
+    /// The reported pending reason, or empty if there is none.
     pub reason: Arc<str>,
     /// The nice value that the user set. The one in the job's terms encodes the reported priority instead.
     pub nice: i32,
@@ -64,13 +64,14 @@ pub struct LiveCluster {
     pub clock: LocalClock,
     /// The assumptions made where the files lack information, one sentence each.
     pub assumptions: Vec<String>,
-    /// Sorted by job.
+    /// What the snapshot reports about each job, sorted by job ID.
     pub(super) reported: Vec<Reported>,
     pub(super) limit_use: LimitUse,
     pub(super) evidence: Evidence,
-    /// For a Kubernetes dump with nodes.
+    /// The pods and nodes, for a Kubernetes dump with nodes.
     pub(super) pods: Option<Arc<Pods>>,
-    /// For a Slurm snapshot with a history. It is left out of the JSON, because the worker that forecasts reads the files itself.
+    /// The past jobs, for a Slurm snapshot with a history. It is left out of the JSON, because the worker that
+    /// forecasts reads the files itself.
     pub(super) log: Option<Arc<JobLog>>,
 }
 
@@ -292,7 +293,7 @@ impl LiveCluster {
         if let Order::Multifactor(rules) = &mut policy.order
             && rules.weights.fairshare == 0
         {
-            // Usage decides nothing then, so it needn't be charged at every tick.
+            // Without a fair-share weight, usage has no effect, so it needn't be charged at every tick.
             rules.charge = Charge::AtEnd;
         }
         StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, &policy, options, initial).map_err(NowError::of)

@@ -41,7 +41,7 @@ pub struct Unknown {
     pub(super) is_guessed_start: bool,
 }
 
-/// In order of importance.
+/// The kinds of missing knowledge, in order of importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -104,7 +104,7 @@ impl NamedLimit {
 /// What is known about the quality of the files before anything is simulated.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Evidence {
-    /// Each with the pending jobs that it affects, sorted.
+    /// Each unknown with the pending jobs that it affects, sorted.
     unknowns: Vec<(Unknown, Vec<JobId>)>,
     pub(super) is_kubernetes: bool,
     pub(super) lists_qos: bool,
@@ -127,7 +127,7 @@ pub(super) struct Evidence {
     pub(super) placeholders: usize,
     /// The pending jobs whose CPUs and GPUs are assumed, sorted.
     pub(super) assumed_sizes: Vec<JobId>,
-    /// The same for time limits.
+    /// The pending jobs whose time limits are assumed, sorted.
     pub(super) assumed_limits: Vec<JobId>,
     /// The jobs that a limit never lets start, sorted, each with the reason.
     refusals: Vec<(JobId, Arc<str>)>,
@@ -135,7 +135,7 @@ pub(super) struct Evidence {
     limits: Vec<(JobId, NamedLimit)>,
     /// How long after its time limit a job may still hold its nodes.
     kill_delay: SimDuration,
-    /// When the first running job ends in the run by the limits.
+    /// When the first running job ends if every job runs to its time limit.
     first_end: Option<SimTime>,
 }
 
@@ -437,7 +437,7 @@ pub(super) fn is_permanent(reason: &Reason) -> bool {
     }
 }
 
-/// For a reported reason that the simulation doesn't find.
+/// The caveat for a reported pending reason that the simulation doesn't find.
 pub(super) fn unexplained(live: &LiveCluster, job: JobId) -> Unknown {
     let reported = live.reported_reason(job);
     if let Some(NamedLimit { sentence, command, .. }) = live.evidence.limit(job) {

@@ -66,13 +66,13 @@ struct Runs {
 
 pub struct Forecaster {
     live: Arc<LiveCluster>,
-    /// In the scheduler's order.
+    /// The pending jobs, in the scheduler's order.
     queue: Vec<Queued>,
     /// The seed, number of draws and effort that the cached runs used.
     setting: (u64, usize, u32),
     kept: Vec<Runs>,
     calibrator: Calibrator,
-    /// For that setting, once it is done.
+    /// The calibration for the cached `setting`, once it is complete.
     calibration: Option<Calibration>,
     /// The last question that got as far as its remedies, with the runs that it needs and their budget.
     planned: Option<(Question, Vec<Key>, Budget)>,
@@ -172,7 +172,7 @@ impl Forecaster {
         Ok(Step::Done(Box::new(answer)))
     }
 
-    /// Call it once all runs of the question have been played.
+    /// Builds the answer without remedies. Call it once all runs of the question have been played.
     fn answer_without_remedies(&mut self, question: &Question) -> Answer {
         let question = Question { remedies: false, ..question.clone() };
         let known = self.answered.take().filter(|(asked, _)| *asked == question);

@@ -32,7 +32,7 @@ pub(super) struct Played {
 }
 
 impl Played {
-    /// What a run costs that is only about this job.
+    /// The work that a run would take if it stopped when this job starts.
     pub(super) fn cost_of(&self, job: JobId) -> u64 {
         let otherwise = if self.never.contains(&job) { 0 } else { self.spent };
         self.spent_until.get(&job).copied().unwrap_or(otherwise)
@@ -54,7 +54,7 @@ pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
 /// The jobs that can't start no matter which others end, and the jobs that depend on them.
 pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, NowError> {
     if kubernetes::simulates(live, case) {
-        // Such a run finds the others by running out of pods that could end.
+        // A pod-by-pod run finds the other stuck jobs itself, when no pod is left that could end.
         return Ok(case.cancelled.clone());
     }
     let jobs = case.jobs(live, 0, 0);

@@ -81,7 +81,7 @@ impl LimitUse {
         SimDuration::from_secs(secs).max(elapsed + SimDuration::from_secs(1)).min(spec.limit)
     }
 
-    /// Ends the sentence "The simulated times come from 16 runs based on".
+    /// Describes where the runtimes come from. Ends the sentence "The simulated times come from 16 runs based on".
     pub(super) fn source(&self) -> String {
         match self.all.get(self.all.len() / 2) {
             Some(median) => format!(

@@ -30,7 +30,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
             Some(reason) if *about == Start::Never => {
                 stuck.entry(reason.slurm_code()).or_default().push(place);
             }
-            // These wait because their users asked for it.
+            // These jobs wait at their users' request, so they aren't starved.
             None
             | Some(Reason::Dependency { .. } | Reason::BeginTime { .. } | Reason::ArrayTaskLimit { .. }) => {}
             Some(_) => by_user.entry(&spec.user).or_default().push(place),

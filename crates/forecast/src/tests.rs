@@ -231,7 +231,7 @@ fn a_change_that_cannot_be_made_says_why() {
 
 #[test]
 fn a_cluster_gives_the_same_answer_after_transfer_to_a_worker() {
-    // The job log doesn't travel, so only a forecaster that reads the files itself gives calibrated ranges.
+    // The job log isn't serialized, so only a forecaster that reads the files itself gives calibrated ranges.
     let live = Arc::new(LiveCluster { log: None, ..LiveCluster::clone(&blocked(Some(75))) });
     let sent = Arc::new(LiveCluster::from_json(&live.to_json(), live.jobs.clone()).unwrap());
     assert_eq!(answer(&sent, "2", &[]), answer(&live, "2", &[]));

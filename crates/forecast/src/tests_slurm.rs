@@ -9,7 +9,7 @@ fn node(names: &str, pairs: &str) -> String {
     format!("NodeName={names} {pairs} CPUTot=8 RealMemory=8000 Partitions=p\n")
 }
 
-/// In both kinds of job, `pairs` count before the usual ones.
+/// A job that runs on n1 until `until_hour`. As for pending jobs, `pairs` override the defaults.
 fn running(id: u32, until_hour: u32, pairs: &str) -> String {
     let hours = until_hour - 11;
     let start = "StartTime=2026-01-05T11:00:00 RunTime=01:00:00";

@@ -100,7 +100,7 @@ impl Kind {
 }
 
 pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
-    // As far as the model knows, no end of a job removes these.
+    // Whether a job has an obstacle that, as far as the model knows, remains no matter which jobs end.
     let is_barred = |job: &JobId| {
         live.evidence.refusal(*job).is_some()
             || live.evidence.limit(*job).is_some()
@@ -221,7 +221,7 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
         let is_final = live.evidence.limit(waiting.job).is_some_and(|limit| limit.is_permanent);
         let is_explained = match waiting.reason {
             Reason::Limit { .. } if is_final => is_permanent(&waiting.reason) && reported.contains("Max"),
-            // Slurm would have reported that instead, so it comes from an assumed size or time limit.
+            // Slurm would have reported a permanent limit, so any other one comes from an assumed size or time limit.
             Reason::Limit { .. } if is_permanent(&waiting.reason) => is_same,
             Reason::Held => true,
             _ => is_same || is_known && !is_final,

@@ -36,7 +36,7 @@ pub fn shift(secs: i64) -> String {
     difference(secs, "earlier", "later")
 }
 
-/// The same for a wait: `45 min longer`, `2 h shorter`.
+/// Formats a change in wait time, as in `45 min longer`, `2 h shorter`.
 pub(super) fn wait_change(secs: i64) -> String {
     difference(secs, "shorter", "longer")
 }

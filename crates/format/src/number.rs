@@ -18,7 +18,7 @@ pub fn amount(value: f64) -> String {
     if value < 9.95 { tenths(value) } else { grouped(value.round() as u64) }
 }
 
-/// One decimal, unless it is zero.
+/// Formats a number with one decimal, omitting `.0`.
 pub fn tenths(value: f64) -> String {
     format!("{value:.1}").trim_end_matches(".0").to_owned()
 }

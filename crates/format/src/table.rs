@@ -5,7 +5,7 @@ use crate::wrap;
 /// The widths and alignment of a table's columns, which are two spaces apart.
 #[derive(Clone, Debug)]
 pub struct Columns {
-    /// In characters. A wider cell is never cut, and pushes the rest of its row to the right.
+    /// The column widths, in characters. A wider cell is never cut, and pushes the rest of its row to the right.
     pub widths: Vec<usize>,
     /// How many columns, from the first, are aligned on the left. The others are aligned on the right.
     pub left_aligned: usize,

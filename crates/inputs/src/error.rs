@@ -110,7 +110,7 @@ macro_rules! refuse {
 }
 
 impl Error {
-    /// The file at `path` has this problem.
+    /// An error for a problem in the file at `path`.
     pub fn invalid(path: &Path, problem: &impl ToString) -> Error {
         Error::Invalid { file: crate::open::name_of(path), problem: problem.to_string() }
     }

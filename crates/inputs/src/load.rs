@@ -16,7 +16,7 @@ pub fn file(path: &Path, format: &FormatArgs, session: &mut Session) -> Result<W
     Ok(reported(&name, read, session))
 }
 
-/// Says a reader's report on the file `name`, and returns what it has read.
+/// Adds a reader's report on the file `name` to the session's notes, and returns the data.
 pub fn reported<T>(name: &str, (read, report): (T, impl Display), session: &mut Session) -> T {
     session.say(format!("{name}: {report}"));
     read
@@ -40,7 +40,7 @@ pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session
 
 pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {
     use SkipReason::{Burst, EarlierAttempt, RepeatedRow, Revoked, Step};
-    // The job of such a row has another row, or ran on another cluster.
+    // Don't count rows whose job has another row, or ran on another cluster.
     let dropped = || {
         report
             .skipped

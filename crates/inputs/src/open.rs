@@ -11,7 +11,7 @@ use crate::{Error, Session};
 /// Whether this build reads files. Code that depends on the answer, or follows [`Session::check_readers`], isn't linked without it.
 pub const HAS_READERS: bool = cfg!(feature = "readers");
 
-/// A file is recognized by so much of its beginning.
+/// The number of leading bytes used to detect a file's kind.
 pub const HEAD_BYTES: u64 = 1 << 18;
 /// The size limit for configuration files. Anything larger is probably a device or the wrong file.
 const CONFIG_MAX_MIB: u64 = 64;
@@ -26,7 +26,7 @@ pub struct Opened {
     pub name: String,
     /// Its first [`HEAD_BYTES`].
     pub head: Vec<u8>,
-    /// All of it, including the head.
+    /// A reader for the whole file, including the head.
     pub reader: Box<dyn BufRead>,
 }
 
@@ -45,7 +45,7 @@ impl Session {
         Ok(Opened { path: path.to_owned(), name: name_of(path), head, reader })
     }
 
-    /// What is in a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
+    /// Opens a file that may be a trace. Parquet, xlsx and JSON records come as CSV.
     #[inline(always)]
     pub fn reader_of(&mut self, path: &Path) -> Result<Box<dyn BufRead>, Error> {
         let input = self.decompressed(path)?;
@@ -54,13 +54,13 @@ impl Session {
         Ok(input)
     }
 
-    /// What is in a trace or another table.
+    /// Reads a trace or another table.
     #[inline(always)]
     pub fn table_of(&mut self, path: &Path) -> Result<Vec<u8>, Error> {
         rest_of(path, self.reader_of(path)?)
     }
 
-    /// What is in a file of data that isn't a table.
+    /// Reads a data file that isn't a table.
     #[inline(always)]
     pub fn bytes_of(&self, path: &Path) -> Result<Vec<u8>, Error> {
         rest_of(path, self.decompressed(path)?)
@@ -93,14 +93,14 @@ impl Session {
     }
 }
 
-/// The first [`HEAD_BYTES`] of `input`, and all of it again.
+/// The first [`HEAD_BYTES`] of `input`, and a reader for the whole input.
 pub fn peek(path: &Path, mut input: Box<dyn BufRead>) -> Result<(Vec<u8>, Box<dyn BufRead>), Error> {
     let mut head = Vec::new();
     (&mut input).take(HEAD_BYTES).read_to_end(&mut head).map_err(|source| unreadable(path, source))?;
     Ok((head.clone(), Box::new(Cursor::new(head).chain(input))))
 }
 
-/// A decompressor's error is a complete sentence already.
+/// The error for a failed read. A decompressor's error is a complete sentence already.
 pub fn unreadable(path: &Path, source: std::io::Error) -> Error {
     source.downcast().map_or_else(|source| Error::Open { path: path.to_owned(), source }, Error::Trace)
 }

@@ -40,16 +40,16 @@ pub fn demand(text: &str) -> Result<f64, String> {
     })
 }
 
-/// What the command line says beside the files.
+/// The command-line options that affect how pods are read.
 pub struct Request<'a> {
     pub args: &'a PodArgs,
     pub format: &'a FormatArgs,
     pub generate: Option<Recipe>,
     /// Replaces the nodes in the files.
     pub fleet: Option<FleetSpec>,
-    /// Of `--demand`.
+    /// The random seed for `--demand`.
     pub seed: u64,
-    /// If a policy has queues: where to put those of the dumps.
+    /// Receives the queues found in the dumps. Only set if a policy uses queues.
     pub queues: Option<&'a mut Queues>,
 }
 

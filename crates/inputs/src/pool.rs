@@ -67,7 +67,7 @@ pub fn map<T: Send, E: Send>(
 pub struct Pool {
     threads: usize,
     should_stop: StopCheck,
-    /// What the other threads check instead.
+    /// The stop flag for worker threads, which can't call the session's stop check.
     is_stopped: Arc<AtomicBool>,
 }
 

@@ -19,7 +19,7 @@ pub type StopCheck = Arc<dyn Fn() -> bool + Send + Sync>;
 /// By default, a session reads from the disk, collects its notes, and never stops a run.
 #[derive(Clone)]
 pub struct Session {
-    /// These hide the files with the same paths on the disk.
+    /// In-memory files, which hide the files with the same paths on the disk.
     in_memory: BTreeMap<PathBuf, Arc<[u8]>>,
     notes: Vec<String>,
     listener: fn(&str),
@@ -84,7 +84,7 @@ impl Session {
         if self.has_schedulers { Keep::Columns } else { self.keep }
     }
 
-    /// For warnings that are only of use while a long run is under way, and so aren't recorded.
+    /// The callback for warnings that are only of use while a long run is under way, and so aren't recorded.
     pub const fn listener(&self) -> fn(&str) {
         self.listener
     }
@@ -134,7 +134,7 @@ impl Session {
         (self.guard)(path)
     }
 
-    /// What is in a folder, if it exists.
+    /// A folder's entries, if it exists.
     pub fn entries_of(&self, folder: &Path) -> Option<Vec<PathBuf>> {
         let own: Vec<_> =
             self.in_memory.keys().filter(|path| path.parent() == Some(folder)).cloned().collect();

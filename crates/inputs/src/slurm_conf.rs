@@ -19,7 +19,7 @@ pub struct SiteImport {
     pub files: Vec<InputFile>,
     /// The nodes of the fleet file, or else those of the `slurm.conf`. Without either, they are derived from the trace.
     pub fleet: Option<FleetSpec>,
-    /// A summary of those nodes.
+    /// A summary of the cluster's nodes.
     pub machines: String,
     pub fleet_file: Option<InputFile>,
     /// The scheduler of the `slurm.conf`.
@@ -92,7 +92,7 @@ impl SiteImport {
         overlay(self.conf_site.clone(), self.site_file.clone(), fleet)
     }
 
-    /// The same without any files but those with recorded downtime.
+    /// A copy that keeps only the files with recorded downtime.
     pub fn only_downtime(&self) -> SiteImport {
         let files = self.files.iter().filter(|file| self.is_downtime(file)).cloned().collect();
         SiteImport {

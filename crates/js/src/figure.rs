@@ -20,7 +20,7 @@ impl LiveFigure {
         Ok(LiveFigure { figure: Figure::new(&attributes)?, changes: Changes::default() })
     }
 
-    /// Its times and controls.
+    /// The figure's times and controls, as JSON.
     pub fn outline(&self) -> String {
         self.figure.outline()
     }

@@ -65,7 +65,7 @@ impl CustomScheduler for Scheduler {
     }
 }
 
-/// The adapter keeps the exception, and throws it again when the run has ended.
+/// The error for a JavaScript exception. The adapter keeps the exception, and throws it again when the run has ended.
 fn thrown(_: JsValue) -> CustomError {
     CustomError::new("the function threw an exception")
 }

@@ -31,7 +31,7 @@ fn sent(page: &Page, base: Base) -> Page {
         playing: until.map(|until| (speed, until)),
     };
     other.settle();
-    // The two sweeps may have come differently far, and a slider's verdict needs its result.
+    // The two sweeps may be at different stages, and a slider's verdict needs its result.
     let seen = |page: &Page| {
         let mut page = page.clone();
         if page.view().sweep.is_some() && page.view().step == "try" {

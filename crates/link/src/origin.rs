@@ -32,7 +32,7 @@ pub enum Base {
     Plan(Arc<Planned>),
     /// The NVL72 scene.
     Nvl72(RackJob),
-    /// Jobs by hand.
+    /// The job table of the "Jobs by hand" scene.
     Jobs(JobTable),
     /// A lab on the website, by name.
     Lab(Arc<str>),
@@ -74,7 +74,7 @@ impl Base {
         }
     }
 
-    /// Whether it is `other` but for what `seed`, `policy`, `lease`, `price` and the Inference view change.
+    /// Whether this equals `other`, ignoring `seed`, `policy`, `lease`, `price` and changes from the Inference view.
     pub fn is_variant_of(&self, other: &Base) -> bool {
         let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
         let mut plain = Scenario::clone(own).with_price(other.price());
@@ -98,9 +98,9 @@ impl Default for Base {
 /// The cluster that a trace runs on. Variants that refer to files hold their checksum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Machines {
-    /// What a scenario without a cluster gets.
+    /// The cluster that is derived from the jobs when a scenario names none.
     Derived,
-    /// The guessed cluster, where it differs from that.
+    /// The guessed cluster, where it differs from `Derived`.
     Guessed,
     /// The guessed cluster, with this many nodes.
     Sized(u32),
@@ -141,14 +141,14 @@ pub struct Origin {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Files<'a> {
     pub traces: &'a [InputFile],
-    /// The cluster that they describe together.
+    /// The cluster that the imported files describe together.
     pub site: Option<&'a SiteImport>,
     /// The clusters that single files describe.
     pub lone_sites: &'a [SiteImport],
     pub snapshot: Option<&'a RunSource>,
     pub scenario: Option<&'a (InputFile, Scenario)>,
     pub lab: Option<&'a (Base, Arc<Lab>)>,
-    /// All of them, for a planned cluster.
+    /// All imported files, for a planned cluster.
     pub import: Option<&'a Import>,
 }
 

@@ -14,7 +14,8 @@ use super::packing::pairs;
 use super::values::{act, act_text, items, moment, moment_text, number};
 use super::{MOST_CHARS, SPEED};
 
-/// The run is computed in one go, so a later moment is left to an [`Opening`](super::Opening).
+/// The latest time that a simple link can open. The run is computed in one go, so a later moment is left to an
+/// [`Opening`](super::Opening).
 const LATEST: SimTime = SimTime::from_secs(12 * 3_600);
 
 #[derive(Clone, Debug)]
@@ -27,7 +28,7 @@ pub struct SimpleLink {
 }
 
 impl SimpleLink {
-    /// Returns `None` for any other fragment, whether it is valid or not.
+    /// Parses a simple link. Returns `None` for any other fragment, whether it is valid or not.
     pub fn read(fragment: &str) -> Option<Self> {
         let mut link =
             SimpleLink { speed: SPEED, is_paused: false, seed: SEED, acts: Vec::new(), at: YARD_OPENS_AT };

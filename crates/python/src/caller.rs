@@ -14,7 +14,7 @@ const SIGNAL_INTERVAL: Duration = Duration::from_millis(100);
 /// What the engine's callbacks share with the call that started the run.
 #[derive(Clone)]
 pub(crate) struct Caller {
-    /// A scheduler in Python would have to wait for the GIL in each of its calls, so its runs keep it.
+    /// Whether runs hold the GIL. They do with a Python scheduler, which would otherwise wait for it on every call.
     pub(crate) keeps_gil: bool,
     /// What a scheduler or a signal handler raised.
     exception: Arc<Mutex<Option<PyErr>>>,

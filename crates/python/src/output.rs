@@ -23,7 +23,7 @@ impl Output {
         Output { result: Arc::new(result), scene: None, caller: caller.clone() }
     }
 
-    /// For a single run, which the page can open.
+    /// The output for a single run, which the page can open.
     pub(crate) fn of_run<T: Show + Send + Sync + 'static>(
         run: Arc<T>,
         scene: fn(&T) -> Result<Scene, Error>,

@@ -166,7 +166,7 @@ impl Cluster {
 }
 
 impl Cluster {
-    /// Waiting for the lock could never end if the cluster's own scheduler is the caller.
+    /// Locks the cluster without waiting, since waiting would deadlock if the cluster's own scheduler is the caller.
     fn lock(&self) -> PyResult<MutexGuard<'_, switchyard::Cluster>> {
         let busy = "the cluster is running, so neither another thread nor its own scheduler can use it";
         self.inner.try_lock().map_err(|_| PyRuntimeError::new_err(busy))

@@ -51,7 +51,7 @@ pub fn stored_key(setting: &Setting) -> String {
 }
 
 impl ClusterPlan {
-    /// The cluster of a new visit.
+    /// The cluster that a first-time visitor sees.
     pub fn first() -> Self {
         ClusterPlan { spec: Defaults::NewVisit.spec() }
     }
@@ -95,7 +95,7 @@ impl ClusterPlan {
         plan
     }
 
-    /// Without it, a job runs at the same speed wherever it is placed.
+    /// The hardware model. Without it, a job runs at the same speed wherever it is placed.
     pub fn hardware(&self) -> Option<&Hardware> {
         self.spec.hardware()
     }

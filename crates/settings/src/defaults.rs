@@ -5,12 +5,12 @@ use crate::{RunSpec, Setting};
 /// Which values a request gets for the settings that it leaves out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Defaults {
-    /// Those of the command and the library. They are the simulation's own, so an input file can override them.
+    /// The defaults of the command and the library. They are the simulation's own, so an input file can override them.
     #[default]
     Command,
-    /// Those of version 1 of links and kept runs. Both formats leave these values out, so they must never change.
+    /// The defaults of version 1 of links and kept runs. Both formats leave these values out, so they must never change.
     LinkV1,
-    /// Those of the cluster that a new visitor sees.
+    /// The defaults of the cluster that a new visitor sees.
     NewVisit,
 }
 

@@ -111,7 +111,7 @@ pub struct RunSpec {
     pub queues: Option<Vec<String>>,
     pub teams: Option<Vec<Team>>,
     pub quotas: Option<Vec<(String, u32)>>,
-    /// A limit of `None` is unlimited.
+    /// Each team's borrowing limit. `None` is unlimited.
     pub borrowing: Option<Vec<(String, Option<u32>)>>,
     pub reclaim: Option<bool>,
     pub grace: Option<SimDuration>,

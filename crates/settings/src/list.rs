@@ -9,7 +9,7 @@ const VALUES_MAX: i128 = 100_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seeds(pub Vec<u64>);
 
-/// For clap.
+/// Parses the value of `--seeds`.
 pub fn seeds(text: &str) -> Result<Seeds, String> {
     let seed = |value: String| {
         value.parse().map_err(|_| {

@@ -67,8 +67,8 @@ impl Pool {
         }
     }
 
-    /// The same nodes, for jobs that are dealt out to these queues.
-    /// A queue that is named after a service gets no jobs, unless there is no other.
+    /// Distributes the generated jobs across these queues. A queue that is named after a service gets no jobs,
+    /// unless there is no other.
     pub fn with_queues(self, queues: &Queues, services: &[Service]) -> Pool {
         let mut names = team_names(queues);
         let is_for_training = |name: &&str| services.iter().all(|service| *service.name != **name);

@@ -11,7 +11,7 @@ use switchyard_settings::Setting;
 const OPTIONS: &str = "generate overrun scenario resize events reservations scheduler-config slurm-conf topology-conf gres-conf \
     partitions slice demand last-days from columns delimiter seeds slices repeats policies slowdown bsld-threshold what-if \
     utc-offset draws effort drain resume cancel hold release top time-limit move jobs";
-/// Those that take no value.
+/// The keywords that take no value.
 const SWITCHES: &str = "scale calibrate keep-running skip-damaged no-remedies";
 
 static TRUE: OnceLock<&str> = OnceLock::new();
@@ -26,7 +26,7 @@ fn is_among(word: &str, words: &str) -> bool {
     words.split(' ').any(|known| known == word)
 }
 
-/// Only the first line of a note is ours. Any others quote what a script printed.
+/// Rewrites flags as keywords in the first line of each note. Any other lines quote what a script printed.
 pub(crate) fn in_notes(notes: impl IntoIterator<Item = String>) -> Vec<String> {
     let respell = |note: String| {
         let (ours, quoted) = note.split_at(note.find('\n').unwrap_or(note.len()));

@@ -108,7 +108,7 @@ impl Cluster {
         let (mut run, world) = (Portable::clone(&self.start), &self.world);
         let scenario = &mut run.scenario;
         scenario.interventions = world.interventions().iter().chain(world.planned()).cloned().collect();
-        // They were written for the run without the injected actions.
+        // The expectations were written for the run without the injected actions.
         (scenario.expect, scenario.without) = (Vec::new(), None);
         scenario.until = self.until.map(|until| until.max(world.now()));
         Scene::new(run, Some(world.now()).filter(|now| *now > world.began()))

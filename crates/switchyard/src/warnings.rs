@@ -37,7 +37,7 @@ pub(crate) fn about_fit(check: Option<&Check>, session: &Session) {
     }
 }
 
-/// `sides` has each side's name, and the most jobs that never started in one of its runs.
+/// Warns about jobs that never started. `sides` has each side's name, and the most jobs that never started in one of its runs.
 fn about_sides<'a>(sides: impl Iterator<Item = (&'a str, usize)>, runs: usize, session: &Session) {
     let (most, each) = if runs > 1 { ("up to ", " per run") } else { ("", "") };
     let sides = sides.filter(|(_, count)| *count > 0);
@@ -64,7 +64,7 @@ pub(crate) fn about_answer(answer: &Answer, runs: usize, session: &Session) {
     about_sides(["the baseline", "the change"].into_iter().zip(answer.never_started), runs, session);
 }
 
-/// For a live cluster in which nothing makes progress any more.
+/// Warns about jobs that never started in a live cluster in which nothing makes progress any more.
 pub(crate) fn about_finished(world: &World, warn: &WarningListener) {
     let records = world.cluster_state().jobs().values();
     let count = records.filter(|job| job.state == JobState::Pending && job.attempt == 0).count();

@@ -11,7 +11,7 @@ use super::{
 pub(super) enum Body {
     /// A command that queries the cluster.
     Source(fn(&Context<'_>, &Options<'_>) -> Printed),
-    /// It hands some of its words to another host or program, so it reads them itself.
+    /// A command that passes some arguments to another host or program, and so parses them itself.
     Remote(fn(&Context<'_>, &[&str]) -> Printed),
     /// A command that processes the previous command's output.
     Filter(fn(&Options<'_>, &[&str]) -> Printed),

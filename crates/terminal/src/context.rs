@@ -77,7 +77,7 @@ impl<'a> Context<'a> {
         Ok(())
     }
 
-    /// Whether the login host can talk to it, in both directions.
+    /// Whether the login host can talk to this endpoint, in both directions.
     pub(super) fn reaches(&self, at: Endpoint) -> bool {
         let network = self.world.network();
         !network.is_cut(Endpoint::Login, at) && !network.is_cut(at, Endpoint::Login)
@@ -152,7 +152,7 @@ impl<'a> Context<'a> {
         user.get_or_insert_with(choose).to_string()
     }
 
-    /// Never empty.
+    /// The site's partitions, or a default one if it defines none.
     pub(super) fn partitions(&self) -> &[Partition] {
         let listed = &self.world.site().partitions;
         if listed.is_empty() { &self.main } else { listed }

@@ -9,7 +9,7 @@ use super::{Printed, refuse};
 /// A command of the terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tool {
-    /// As it is typed.
+    /// The command's usage line.
     pub usage: &'static str,
     pub about: &'static str,
 }

@@ -104,7 +104,7 @@ fn allocate<'a>(
     Ok(nodes)
 }
 
-/// It logs in to the nodes directly, so it also works on drained nodes and without a controller.
+/// `mpirun` logs in to the nodes directly, so it also works on drained nodes and without a controller.
 pub(super) fn mpirun(context: &Context<'_>, words: &[&str]) -> Printed {
     // Open MPI's long options also work with one dash.
     let long = [("-np", "--np"), ("-host", "--host"), ("-npernode", "--npernode"), ("-bind-to", "--bind-to")];

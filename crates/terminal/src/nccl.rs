@@ -182,7 +182,7 @@ fn sizes(options: &Options<'_>) -> Result<(Vec<u64>, String), Complaint> {
     Ok((sizes, format!("minBytes {least} maxBytes {most} step: {step}")))
 }
 
-/// As in nccl-tests, K, M and G are powers of 1,024.
+/// Parses a size in bytes. As in nccl-tests, K, M and G are powers of 1,024.
 fn bytes(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
     let shift = match unit.to_ascii_uppercase().trim_end_matches('B').trim_end_matches('I') {
@@ -243,7 +243,7 @@ fn microseconds(time: f64) -> String {
     }
 }
 
-/// CUDA's and NCCL's messages name the node, but not the part.
+/// The error output of a failed collective. CUDA's and NCCL's messages name the node, but not the part.
 fn failure(context: &Context<'_>, hosts: &[(&Node, u32)], error: MeasureError) -> Complaint {
     let first = hosts.first().map_or("", |(node, _)| &node.name);
     let MeasureError::Failed(part) = error else {

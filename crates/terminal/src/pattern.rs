@@ -24,7 +24,8 @@ pub(super) enum Extent {
 
 pub(super) struct Pattern {
     leftmost: PikeVM,
-    /// POSIX wants the longest of the leftmost matches, while the crate prefers the first alternative.
+    /// The matcher that finds the longest match. POSIX wants the longest of the leftmost matches, while the crate
+    /// prefers the first alternative.
     longest: PikeVM,
 }
 

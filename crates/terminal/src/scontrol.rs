@@ -166,7 +166,7 @@ fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Pr
     }
 }
 
-/// `key` is `priority` or `nice`.
+/// Sets the priority or nice value of jobs. `key` is `priority` or `nice`.
 fn update_priority(
     context: &Context<'_>,
     options: &Options<'_>,
@@ -191,7 +191,7 @@ fn update_priority(
         let job = row.spec.id;
         match is_nice {
             true => Order::SetNice { job, nice: number },
-            // A job without a priority isn't pending, and any order says so.
+            // A job without a priority isn't pending, so send a no-op order, which reports that error.
             false => set_priority(context.world, job, number.into())
                 .unwrap_or(Order::SetNice { job, nice: row.spec.terms.nice }),
         }

@@ -68,7 +68,7 @@ pub struct Session {
     changes: u32,
     /// The total size of `lines`.
     bytes: usize,
-    /// Who `--me` is.
+    /// The user that `--me` refers to.
     user: Option<Arc<str>>,
     live: Option<Arc<LiveCluster>>,
     /// The commands to suggest, as of the last call of [`Session::wait`]. `None` for Slurm.

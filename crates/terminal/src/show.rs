@@ -250,7 +250,7 @@ fn reservations(context: &Context<'_>, options: &Options<'_>, name: Option<&str>
     found(out, "Reservation", name)
 }
 
-/// With a name, only that block or switch, or those that contain that node.
+/// Prints the topology. With a name, only that block or switch, or those that contain that node.
 fn topology(context: &Context<'_>, wanted: Option<&str>) -> Printed {
     context.controller("slurm_load_topo error")?;
     let Some(topology) = context.world.policy().placement.topology(context.world.fleet()) else {

@@ -8,7 +8,7 @@ use super::{Complaint, remote, shell};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     LoginHost,
-    /// After `ssh` or `pdsh`.
+    /// On another host, after `ssh` or `pdsh`.
     OtherHost,
 }
 

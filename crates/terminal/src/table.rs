@@ -35,10 +35,10 @@ pub(super) type Values<'a> = &'a dyn Fn(usize, &str) -> Option<Cell>;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Column<'a> {
-    /// Empty for the text before the first field.
+    /// The column's field name. Empty for the text before the first field.
     pub(super) field: &'a str,
     pub(super) head: &'a str,
-    /// Zero means as wide as the value.
+    /// The column's width. Zero means as wide as the value.
     pub(super) width: usize,
     pub(super) right: bool,
     pub(super) suffix: &'a str,

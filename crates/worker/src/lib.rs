@@ -23,7 +23,7 @@ pub type Failure = Box<dyn std::error::Error>;
 /// The WebAssembly module that a worker runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Module {
-    /// The page's own, which is already loaded.
+    /// The page's own module, which is already loaded.
     Page,
     /// The engine module, which is downloaded when it is first needed.
     Engine,
@@ -38,12 +38,12 @@ pub trait Service: Sized + 'static {
     /// What the page receives for each request.
     type Reply: Serialize + DeserializeOwned;
 
-    /// The module that can run it for this run.
+    /// The module that can run this service for this run.
     fn module(_: &RunSource) -> Module {
         Module::Engine
     }
 
-    /// Starts it in the worker.
+    /// Starts the service in the worker.
     fn for_run(source: RunSource) -> Result<Self, Failure>;
 
     /// Answers one request.

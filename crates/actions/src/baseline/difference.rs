@@ -50,15 +50,15 @@ pub struct Course {
     pub best_gain: Option<(JobId, SimDuration)>,
     /// The first few jobs that started in this run but are still pending in the other, with their start times.
     pub started: Vec<(JobId, SimTime)>,
-    /// The GPUs of jobs that are running here, but are still pending in the other course.
+    /// The GPUs of jobs that are running here, but are still pending in the other run.
     pub early_units: u32,
-    /// The GPUs of jobs that are running here, but have already ended there.
+    /// The GPUs of jobs that are running in this run, but have already ended in the other.
     pub late_units: u32,
     /// Number of jobs that the other run rejected or never received. Wait times exclude them.
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
     pub failed: u64,
-    /// Such as Slurm or Kueue.
+    /// The scheduler's name, such as Slurm or Kueue.
     pub scheduler: String,
     pub tally: Tally,
     pub digest: String,
@@ -78,7 +78,7 @@ pub struct Point {
     pub stuck: u32,
     /// Total wait time of all jobs since the action.
     pub waited: SimDuration,
-    /// The GPU-seconds of useful work since the act, estimated from all samples.
+    /// The GPU-seconds of useful work since the action, estimated from all samples.
     pub worked_secs: u64,
 }
 
@@ -153,7 +153,7 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// The GPUs of the jobs that are running here, and have a matching state on the other side.
+    /// The GPUs held by running jobs whose state in the `other` run satisfies `matches`.
     fn units_of_jobs(&self, other: &Side<'_>, matches: fn(JobState) -> bool) -> u32 {
         let (world, attempts) = (self.world, self.world.attempts());
         let running = attempts

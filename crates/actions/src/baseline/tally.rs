@@ -18,7 +18,7 @@ pub fn tally_row(
     Row { name: name.to_owned(), about, shown: grouped(value(shown)), other }
 }
 
-/// The same for a metric in GPU-seconds, which is shown in GPU-hours and with its cost.
+/// A table row for a metric in GPU-seconds, which is shown in GPU-hours and with its cost.
 pub fn tally_hours_row(
     name: &str,
     about: &'static str,

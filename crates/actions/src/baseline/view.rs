@@ -16,7 +16,7 @@ use crate::words::{capitalised, counted, counted_are, grouped, node_name, span, 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: String,
-    /// Its definition.
+    /// The definition of the row's metric.
     pub about: &'static str,
     pub shown: String,
     pub other: String,
@@ -31,7 +31,7 @@ pub struct BaselineView {
     pub swapped: bool,
     /// When the action was taken.
     pub since: SimTime,
-    /// Named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
+    /// The table rows, named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
     pub rows: Vec<Row>,
     /// Describes which jobs wait less and which wait longer.
     pub winners: String,

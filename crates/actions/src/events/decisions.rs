@@ -20,7 +20,7 @@ pub fn step_down(world: &World, term: u64) -> Option<&Decision> {
     world.decisions().map(|record| &record.decision).rfind(|decision| decision.kind == kind)
 }
 
-/// Its `kind` in the output of `run --events --json`.
+/// The decision's `kind` in the output of `run --events --json`.
 pub const fn kind(decision: &Decision) -> &'static str {
     match decision.kind {
         DecisionKind::RefusedVote { .. } => "vote_refused",

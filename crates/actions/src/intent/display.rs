@@ -30,7 +30,7 @@ pub enum Colouring {
     Utilisation,
     /// The job's wait time.
     Wait,
-    /// The term of the leader that started it.
+    /// The term of the leader that started the job.
     Term,
 }
 
@@ -68,7 +68,7 @@ impl Colouring {
         }
     }
 
-    /// The family of its colors.
+    /// The palette that this coloring uses.
     pub const fn palette(self) -> Palette {
         match self {
             Colouring::Account | Colouring::Job | Colouring::State => Palette::Kinds,

@@ -73,27 +73,27 @@ pub enum Intent {
     Faster,
     /// Switch to the next lower speed.
     Slower,
-    /// The selected node dies. Without one, a node of the largest running job does.
+    /// Kill the selected node or, with no selection, a node of the largest running job.
     KillNode,
-    /// What is selected is cut off. Without a selection, each press replaces the partition with one that teaches the next idea.
+    /// Partition the selection from the network. With no selection, each press switches to the next example partition.
     PartitionNetwork,
-    /// The same, but when it is the replicas' turn, the leader is cut off just as it sends its next log entry.
+    /// Like `PartitionNetwork`, but a partition of replicas isolates the leader just as it sends its next log entry.
     PartitionDuringWrite,
     /// The run goes back to just before the visitor's last action, which stays available as a branch.
     Undo,
-    /// The dialog for a new cluster appears or goes away.
+    /// Open or close the New cluster dialog.
     ShowNewCluster(bool),
-    /// Concerns the New cluster form.
+    /// An action in the New cluster form.
     Planner(PlannerIntent),
     /// The replay check opens or closes.
     ShowReplayCheck(bool),
-    /// Concerns the replay check.
+    /// An action in the replay check.
     Check(CheckIntent),
     /// The form that submits a job opens or closes.
     ShowSubmitJob(bool),
     /// The form that creates a reservation opens or closes.
     ShowNewReservation(bool),
-    /// The jobs of the default cluster, from the start, on this many nodes.
+    /// Restart with the default cluster's jobs on this many nodes.
     SameJobsOn {
         seed: u64,
         nodes: u32,
@@ -109,7 +109,7 @@ pub enum Intent {
         key: Arc<str>,
         value: Arc<str>,
     },
-    /// Concerns the table of Jobs by hand.
+    /// An action in the job table of the "Jobs by hand" scene.
     JobTable(TableIntent),
     /// The camera zooms in on this pod of a data hall, counted from 0.
     ShowPod(u32),
@@ -200,9 +200,9 @@ pub enum Intent {
     OpenNode(Option<NodeId>),
     /// Show or hide the keyboard shortcuts.
     ToggleHelp,
-    /// Dark or light.
+    /// Switch between the dark and light themes.
     ToggleTheme,
-    /// Details opens at this view.
+    /// Open the Details panel at this view.
     OpenTab(Tab),
     /// Deliberately break this rule from now on.
     BreakRule(Sabotage),
@@ -218,7 +218,7 @@ pub enum Intent {
     SortQueue(Column),
     /// Which part of the queue is shown.
     FilterQueue(QueueFilter),
-    /// Details opens or closes.
+    /// Open or close the Details panel.
     ToggleDock,
     CloseDetails,
     /// Restart the run or lab from its initial state.
@@ -231,19 +231,19 @@ pub enum Intent {
     ToggleCaptions,
     /// Explain the next kind of object in the scene.
     ExplainNext,
-    /// Present goes on or off.
+    /// Turn the presenter view on or off.
     ToggleProjector,
-    /// Concerns Present.
+    /// An action in the presenter view.
     Present(PresentIntent),
     /// Opens one of the tools for teachers.
     Teach(TeachIntent),
-    /// Concerns Raft by hand.
+    /// An action in the "Raft by hand" scene.
     Raft(RaftIntent),
     Lab(LabIntent),
     Compare(CompareIntent),
-    /// Concerns the Script view.
+    /// An action in the Script view.
     Script(ScriptIntent),
-    /// Concerns the Forecast view.
+    /// An action in the Forecast view.
     Now(NowIntent),
     Export(ExportIntent),
     /// Open the dialog with a link to the current view.

@@ -34,7 +34,7 @@ impl JobTable {
         JobTable::read(&|key| keys.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('=')))
     }
 
-    /// The keys and values of its link.
+    /// The keys and values that store the table in a link.
     pub fn entries(&self) -> Vec<(&'static str, String)> {
         let job = |row: &Row| {
             let count = if row.priority == Row::DEFAULT.priority {
@@ -66,7 +66,7 @@ impl JobTable {
         self.checked()
     }
 
-    /// The intent that does that.
+    /// The intent that sets one of the table's link keys or cells to `value`.
     pub fn edit(key: &str, value: &str) -> Intent {
         Intent::EditSetting { key: key.into(), value: value.into() }
     }

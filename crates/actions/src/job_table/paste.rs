@@ -107,13 +107,14 @@ fn column_named(heading: &str) -> Option<Column> {
     HEADINGS.iter().find(|(_, names)| has(names)).map(|(column, _)| *column)
 }
 
-/// With only spaces between them, headings such as "Process Burst Time" don't line up with their cells.
+/// Identifies the columns from the words of a header. With only spaces between them, headings such as "Process Burst
+/// Time" don't line up with their cells.
 fn columns_in_words(words: &[&str], row: &[&str]) -> Result<Vec<Option<Column>>, String> {
     let is_filler =
         |word: &str| word.starts_with('(') || ["time", "cpu"].contains(&&*word.to_ascii_lowercase());
     let mut columns: Vec<_> =
         words.iter().filter(|word| !is_filler(word)).map(|word| column_named(word)).collect();
-    // As in "Process ID".
+    // Two words can form a single heading, as in "Process ID".
     if columns.len() > row.len() && columns.starts_with(&[None, None]) {
         columns.remove(0);
     }

@@ -55,7 +55,7 @@ pub enum Column {
 }
 
 impl Column {
-    /// In the order of the table and of links.
+    /// All columns, in the order of the table and of links.
     pub const ALL: [Column; 5] = [Self::Arrival, Self::Nodes, Self::Runtime, Self::Limit, Self::Priority];
 
     pub const fn title(self) -> &'static str {
@@ -121,7 +121,7 @@ impl Row {
     }
 }
 
-/// The error says what was expected.
+/// Parses an integer from `least` to `most`. The error says what was expected.
 pub(super) fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
     let number = text.trim().parse().ok().filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| format!("a whole number from {least} to {most}"))

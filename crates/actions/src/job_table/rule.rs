@@ -25,7 +25,7 @@ impl Rule {
         Self::Priority,
     ];
 
-    /// Its name in links and commands.
+    /// The policy's name in links and commands.
     pub const fn name(self) -> &'static str {
         ["fcfs", "easy", "sjf", "srtf", "rr", "priority"][self as usize]
     }
@@ -34,7 +34,7 @@ impl Rule {
         ["FCFS", "Backfill", "Shortest first", "Shortest remaining", "Round robin", "Priority"][self as usize]
     }
 
-    /// What textbooks call it.
+    /// The policy's abbreviation in textbooks.
     pub const fn abbreviation(self) -> &'static str {
         ["FCFS", "Backfill", "SJF", "SRTF", "RR", "Priority"][self as usize]
     }

@@ -1,4 +1,4 @@
-//! What the scheduler's replay does with a table.
+//! The schedule that results from replaying a job table.
 
 use std::sync::Arc;
 
@@ -14,13 +14,13 @@ pub struct Turn {
     pub job: usize,
     pub start: Minutes,
     pub end: Minutes,
-    /// In ascending order.
+    /// The job's nodes, in ascending order.
     pub nodes: Vec<u32>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
-    /// In the order in which they start.
+    /// Each uninterrupted run of a job, in order of start time.
     pub turns: Vec<Turn>,
     /// When each job first starts.
     pub starts: Vec<Minutes>,
@@ -53,7 +53,7 @@ fn mean(times: &[Minutes]) -> Minutes {
 }
 
 impl JobTable {
-    /// `None` if a job can't run, which doesn't happen with a table that was read or edited here.
+    /// Replays the table. Returns `None` if a job can't run, which doesn't happen with a table that was read or edited here.
     pub fn schedule(&self) -> Option<Schedule> {
         let job = |(row, id): (&Row, u64)| {
             let shape = Shape::Nodes { nodes: row.nodes, per_node: NODE };

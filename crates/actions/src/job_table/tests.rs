@@ -30,7 +30,7 @@ fn the_textbook_examples_have_the_books_mean_waits() {
     assert_eq!(means[2..], ["17", "7", "6.5", "5.67", "8.2"]);
 }
 
-/// Times are multiples of 0.33 minutes, so that they are not whole seconds and events often coincide.
+/// A pseudorandom job table. Times are multiples of 0.33 minutes, so that they are not whole seconds and events often coincide.
 fn scrambled(seed: u32) -> JobTable {
     let mut state = seed;
     let mut below = |end: u32| {

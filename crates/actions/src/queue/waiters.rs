@@ -22,18 +22,18 @@ pub struct Waiters {
     starting: Vec<JobId>,
     /// Jobs that arrived after the plan was made, or all pending jobs if there is no plan.
     others: Vec<JobId>,
-    /// Why these wait.
+    /// The pending reason for jobs that aren't in the leader's plan.
     unseen: Why,
     behind: Vec<usize>,
-    /// Every eligible job has a reservation, as under conservative backfill.
+    /// Whether every eligible job has a reservation, as under conservative backfill.
     all_reserved: bool,
-    /// No later job can delay a reservation.
+    /// Whether reservations are guaranteed, so that no later job can delay one.
     reservations_hold: bool,
     names: Names,
     now: SimTime,
     /// What the snapshot that the world started from says about its pending jobs.
     assessments: Arc<BTreeMap<JobId, Assessment>>,
-    /// Whether nothing has happened since that snapshot.
+    /// Whether nothing has happened since the snapshot that the world started from.
     is_as_assessed: bool,
 }
 
@@ -70,7 +70,7 @@ pub struct Waiter {
     pub planned: Option<SimTime>,
     /// Whether `planned` is a reservation that later jobs cannot delay. If not, it is only an estimate.
     pub is_bound: bool,
-    /// What a snapshot says about it, while that is still true. It takes the place of the leader's reason and forecast.
+    /// The snapshot's assessment of the job, while it is still valid. It replaces the leader's reason and forecast.
     pub assessment: Option<Assessment>,
     names: Names,
     now: SimTime,

@@ -14,7 +14,7 @@ pub enum Why {
     NotSeenYet,
     /// The job was canceled after the leader's last pass.
     Gone,
-    /// Nobody leads.
+    /// There is no leader.
     NoLeader,
     /// The leader hasn't caught up with the log entries from earlier terms.
     LeaderCatchesUp,

@@ -14,7 +14,7 @@ pub struct Chapter {
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Example {
-    /// Its name in links.
+    /// The example's name in links.
     pub name: &'static str,
     pub title: &'static str,
     logs: &'static str,

@@ -21,7 +21,7 @@ const JOB: &[u8] = b"job";
 
 #[derive(Clone, Debug)]
 pub struct Member {
-    /// `None` while it is down.
+    /// The Raft state machine, or `None` while the replica is down.
     pub node: Option<RawNode<Stream>>,
     pub disk: Restored,
     /// The replicas that it can't reach, as a bit set.
@@ -66,7 +66,7 @@ impl Member {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Report {
     pub(super) decisions: Vec<Decision>,
-    /// The worst one, if there were any.
+    /// The most serious invariant violation that the move caused, if any.
     pub(super) violation: Option<Violation>,
     pub(super) error: Option<StepError>,
     /// The replica whose timer fired.
@@ -78,7 +78,7 @@ pub(super) struct Report {
 #[derive(Clone, Debug)]
 pub struct Group {
     pub members: Vec<Member>,
-    /// Oldest first.
+    /// The undelivered messages, oldest first.
     pub in_flight: Vec<Message>,
     pub checker: RaftChecker,
     worst: Option<Violation>,
@@ -86,7 +86,7 @@ pub struct Group {
     pub(super) report: Report,
 }
 
-/// Harm comes before the broken rule that leads to it.
+/// Orders violations from most to least serious. Losing a committed entry ranks ahead of the violations that cause it.
 const fn rank(violation: &Violation) -> u8 {
     match violation.invariant {
         Invariant::CommittedStays => 0,
@@ -202,7 +202,7 @@ impl Group {
         match step {
             Move::TimeOut(peer) => {
                 let node = self.running(peer)?;
-                // Its clock has to advance too, or it would still stick to its leader.
+                // Advance the replica's clock too, or it would still treat its leader as alive.
                 let role = node.role();
                 while node.role() == role && !node.has_ready() {
                     node.tick();
@@ -255,7 +255,7 @@ impl Group {
             }
             Move::Heal => self.members.iter_mut().for_each(|member| member.cuts = 0),
             Move::Set(switch, is_on) => {
-                // Pre-vote only protects a leader if its followers stick to it.
+                // Pre-vote only protects a leader if its followers refuse votes while they still hear from it.
                 let is_switched = |rule| {
                     rule == switch.rule || (rule, switch.rule) == (Rule::LeaderStickiness, Rule::PreVote)
                 };

@@ -1,4 +1,4 @@
-//! What can be done to a group, and how links spell it.
+//! The moves that can be made on a Raft group, and their syntax in links.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ pub struct RuleSwitch {
     pub rule: Rule,
     key: &'static str,
     pub name: &'static str,
-    /// What happens without it, and with it.
+    /// Descriptions of the behavior with the rule off and on.
     pub meanings: [&'static str; 2],
 }
 

@@ -1,4 +1,4 @@
-//! The moves so far, the way back and forth through them, and the selection.
+//! A "Raft by hand" session: the move history, undo and replay, and the selection.
 
 use super::examples::{Chapter, Example};
 use super::{Group, Logs, Move, Outcome, RaftIntent, Selection};
@@ -157,7 +157,7 @@ impl Session {
         Ok(())
     }
 
-    /// After opening a link, its moves can be undone too, but not those that set up an example.
+    /// Whether there is a move to undo. After opening a link, its moves can be undone too, but not those that set up an example.
     pub fn can_undo(&self) -> bool {
         !self.earlier.is_empty()
             || self.script.position > self.script.chapters().first().map_or(0, |(moves, _)| moves.len())

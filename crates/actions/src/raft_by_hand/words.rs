@@ -64,7 +64,7 @@ impl Outcome {
     }
 }
 
-/// "A leader" at the start of a sentence would read as replica A.
+/// The heading for a violated invariant. It avoids starting with "A leader", which would read as replica A.
 pub fn violation_title(invariant: Invariant) -> String {
     let (first, rest) = invariant.violation().split_at(1);
     format!("Unsafe: {}{rest}", first.to_ascii_lowercase())

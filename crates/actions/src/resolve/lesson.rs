@@ -1,4 +1,4 @@
-//! What each press of "Partition the network" does. Each puts up one wall and teaches one idea.
+//! What each press of "Partition the network" does. Each press creates one partition that demonstrates one concept.
 
 use std::collections::BTreeSet;
 
@@ -20,8 +20,8 @@ pub fn is_partitioned(world: &World) -> bool {
     !(network.partitions().is_empty() && network.muted().is_empty() && network.cut_links().is_empty())
 }
 
-/// First a minority of the replicas (quorum), then one rack (leases), then all nodes (what the control plane is for), and then
-/// again from the start.
+/// The hosts to isolate next. First a minority of the replicas (quorum), then one rack (leases), then all nodes
+/// (what the control plane is for), and then again from the start.
 pub(super) fn next_side(world: &World) -> BTreeSet<Endpoint> {
     let last = world.interventions().iter().rev().find_map(|one| match &one.command {
         Command::Partition(side) => Some(side),
@@ -38,7 +38,7 @@ pub(super) fn next_side(world: &World) -> BTreeSet<Endpoint> {
     minority(world)
 }
 
-/// Replicas from one end of their row, so that one wall separates them: the end with the leader, if the rest can elect another.
+/// A minority of adjacent replicas from one end of their row. It is the leader's end if the rest can elect a new leader.
 fn minority(world: &World) -> BTreeSet<Endpoint> {
     let voters: Vec<ReplicaId> = world.voters().map(switchyard_sim::Replica::id).collect();
     let (size, leader) = (voters.len().saturating_sub(1) / 2, world.leader().map(|(leader, _)| leader.id()));

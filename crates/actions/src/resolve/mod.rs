@@ -35,7 +35,7 @@ use crate::{pace, selection};
 pub enum Action {
     /// Apply these commands in order. They become part of the recorded run.
     Apply(Vec<Command>),
-    /// The same, after running on to a moment in the near future.
+    /// Run until this time in the near future, then apply the commands.
     ApplyAt(SimTime, Vec<Command>),
     /// Resume or pause.
     SetPlaying(bool),

@@ -56,13 +56,13 @@ pub(crate) struct ReplayArgs {
     pub(crate) metric_args: MetricArgs,
 }
 
-/// What is shown.
+/// The results that `replay` prints.
 pub(crate) struct ReplayResults {
     pub(crate) replayed: Replayed,
     pub(crate) trial: Trial,
-    /// If they are asked for.
+    /// The detailed metrics, if requested.
     pub(crate) metrics: Option<Metrics>,
-    /// If the trace has recorded waits.
+    /// The comparison with the real waits, if the trace has recorded waits.
     pub(crate) recorded: Option<Check>,
 }
 

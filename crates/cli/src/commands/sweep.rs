@@ -224,7 +224,7 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
     let table =
         Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
     let (mut refused, mut given_up, mut notes) = (None, Vec::new(), BTreeSet::new());
-    // That of the first run, whichever finishes first.
+    // Report the never-started job of the lowest-numbered run, regardless of which run finishes first.
     let text = table.fill(work, |(never, why, more)| {
         notes.extend(more);
         refused = refused.take().into_iter().chain(never).min();

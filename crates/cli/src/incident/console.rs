@@ -29,7 +29,7 @@ pub(crate) enum Status {
 
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Reply {
-    /// Always true.
+    /// Always true, to tell the caller that the cluster is simulated.
     simulated: bool,
     pub(crate) status: Status,
     #[serde(skip_serializing_if = "String::is_empty")]

@@ -31,7 +31,7 @@ const LOCAL: [Pattern; 16] = [
 ];
 const SSH: Pattern = ("ssh HOST", "ssh n14 uptime");
 const PDSH: Pattern = ("pdsh -a|-w NODES", "pdsh -w n[01-04] uptime");
-/// What may follow `ssh` or `pdsh`.
+/// The commands that may follow `ssh` or `pdsh`.
 const REMOTE: [Pattern; 15] = [
     ("journalctl ...", "ssh n14 journalctl -u slurmd -n 20"),
     ("nvidia-smi", "ssh n14 nvidia-smi -q -d ECC"),
@@ -49,7 +49,7 @@ const REMOTE: [Pattern; 15] = [
     ("sha256sum /etc/slurm/slurm.key", "ssh n14 sha256sum /etc/slurm/slurm.key"),
     ("ls /var/spool/slurmctld", "ssh ctl ls -ld /var/spool/slurmctld"),
 ];
-/// What may follow a pipe.
+/// The commands that may follow a pipe.
 const FILTERS: [Pattern; 8] = [
     ("grep ...", "sinfo -N | grep -iE 'down|drain'"),
     ("head", "squeue | head -5"),
@@ -60,7 +60,7 @@ const FILTERS: [Pattern; 8] = [
     ("cut", "sacct -P | cut -d '|' -f 1"),
     ("awk PROGRAM", "sinfo | awk '{print $1}'"),
 ];
-/// The only option of these commands that changes anything.
+/// The only option of the allowed commands that changes anything.
 const GPU_RESET: (&str, &str) = ("nvidia-smi", "-r");
 
 #[derive(Debug, PartialEq, Eq, Error)]

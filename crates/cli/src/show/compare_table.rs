@@ -8,7 +8,7 @@ use switchyard_format::{Columns, aligned, column_width};
 
 use super::{WIDTH, teams, wrapped};
 
-/// How far rows are moved in below the name of their quantity.
+/// The indentation of the rows below a metric's name.
 const INDENT: usize = 2;
 /// Marks a difference whose interval doesn't contain 0.
 const CLEAR: &str = "*";

@@ -9,7 +9,7 @@ use switchyard_scheduler::{Conditions, Stopped};
 
 use super::ledger::{part, percent, unit};
 
-/// The columns that a sweep gains under conditions.
+/// The extra columns of a sweep with hardware, failures or checkpoints.
 pub(crate) const COLUMNS: [&str; 10] = [
     "ettr",
     "goodput",
@@ -214,7 +214,7 @@ fn settings_json(conditions: &Conditions) -> Value {
     })
 }
 
-/// The keys that `replay --json` gains under conditions.
+/// The extra keys of `replay --json` with hardware, failures or checkpoints.
 pub(crate) fn json(
     conditions: &Conditions,
     goodput: &Goodput,

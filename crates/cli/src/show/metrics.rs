@@ -26,7 +26,7 @@ fn rows(metrics: &Metrics, jobs: &[Job]) -> Vec<Row> {
     metrics.rows().into_iter().filter(|row| memory || row.of != "memory").collect()
 }
 
-/// By their names.
+/// The detailed metrics, keyed by name.
 pub(crate) fn by_key(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap<String, DetailedMetric> {
     let metric = |row: Row| {
         let definition = row.definition;

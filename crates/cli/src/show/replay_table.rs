@@ -1,4 +1,4 @@
-//! The results of a replay for people.
+//! The results of a replay as a text table.
 
 use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{Metric, MetricUnit, Place, ReleasedKey};

@@ -39,7 +39,7 @@ struct RunResults<'a> {
     backfilled: u32,
     /// The mean wait over all starts so far.
     mean_wait_s: Option<f64>,
-    /// The same value, under the ID of its metric.
+    /// The mean wait again, under its metric ID.
     mean_wait_per_start_s: Option<f64>,
     definitions: BTreeMap<&'static str, Meaning>,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -6,7 +6,7 @@ use switchyard_settings::{FrontEnd, Setting, list, table};
 /// A parameter and the values that are tried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Axis {
-    /// As it was typed. It names the column.
+    /// The setting's key as the user typed it, which is also the column name.
     pub(crate) key: String,
     pub(crate) setting: &'static Setting,
     /// The team or the policy parameter, if the key names one.
@@ -15,7 +15,7 @@ pub(crate) struct Axis {
 }
 
 impl Axis {
-    /// For clap.
+    /// Parses a `--vary` argument.
     pub(crate) fn parse(text: &str) -> Result<Axis, String> {
         let wrong = || format!("expected KEY=VALUES, such as bf_window=1440,2880, found \"{text}\"");
         let (key, values) = text.split_once('=').ok_or_else(wrong)?;

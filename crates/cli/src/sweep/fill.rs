@@ -16,17 +16,17 @@ use crate::{interrupt, output};
 
 pub(crate) struct Table<'a> {
     pub(crate) header: String,
-    /// The digest that identifies it.
+    /// The digest that identifies the sweep.
     pub(crate) experiment: &'a str,
     pub(crate) runs: usize,
     pub(crate) shard: Option<Shard>,
-    /// `-` is no file.
+    /// The output file. `-` means standard output.
     pub(crate) output: Option<&'a Path>,
     pub(crate) threads: usize,
 }
 
 impl Table<'_> {
-    /// A shard says in its last column which one it is.
+    /// The header line. A shard's table has an extra last column that identifies the shard.
     pub(super) fn full_header(&self) -> String {
         self.header.clone() + &self.shard.map(|_| format!(",{}", table::SHARD)).unwrap_or_default()
     }
@@ -35,7 +35,8 @@ impl Table<'_> {
         self.shard.is_none_or(|shard| shard.holds(run))
     }
 
-    /// `work` makes the row of a run, and a remark for `remark`. Returns the table, unless it is in a file that can be resumed.
+    /// Performs the missing runs. `work` returns a run's row and a value to pass to `remark`. Returns the table,
+    /// unless it was written to a resumable file.
     pub(crate) fn fill<T: Send>(
         &self,
         work: impl Fn(usize) -> Result<(String, T), Failure> + Sync,

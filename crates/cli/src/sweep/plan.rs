@@ -147,7 +147,7 @@ impl<'a> Plan<'a> {
         self.experiments.iter().any(|experiment| experiment.run.cluster.price.is_some())
     }
 
-    /// There are as many on all machines.
+    /// The workloads of the first cluster configuration. Every configuration has the same number.
     fn replicates(&self) -> &'a [Replicate] {
         self.experiments.first().map_or(&[], |first| &first.replicates)
     }

@@ -84,7 +84,7 @@ impl Store {
     }
 }
 
-/// What is wrong with a header.
+/// Describes how a header differs from the expected one.
 fn difference(found: &str, expected: &str) -> String {
     let columns = |line: &str| table::fields(line).unwrap_or_default();
     let (found, expected) = (columns(found), columns(expected));

@@ -81,7 +81,7 @@ pub(crate) fn page(args: &SweepArgs, submit: Submit, plan: &Plan<'_>) -> String 
     }
 }
 
-/// What both need.
+/// The values that the Slurm script and the Kubernetes manifest both need.
 struct Parts {
     /// `sweep` and its options, for a shell.
     command: String,

@@ -38,7 +38,7 @@ pub(crate) struct Saved {
 }
 
 impl Saved {
-    /// The last of the intents starts the runs.
+    /// Runs a comparison in the Compare tab. The last of the intents starts the runs.
     pub(crate) fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);

@@ -25,7 +25,7 @@ fn the_file_name_selects_the_format() {
         let said = switchyard(&["convert", &tiny, "-o", out.to_str().unwrap()]);
         assert_eq!((said.code, said.out.as_str()), (0, ""), "{}", said.err);
         assert!(std::fs::read_to_string(&out).unwrap().starts_with(begins), "{name}");
-        // And back again.
+        // Convert the output back to SWF.
         let back = switchyard(&["convert", out.to_str().unwrap(), "--to", "swf"]);
         assert!(back.out.contains("\n2 110 -1 30.5 1 -1 -1 1 40 -1 1 7 3 -1"), "{}", back.out);
     }

@@ -22,7 +22,7 @@ fn both(command: &str, input: &str, line: &str) -> (Value, Simulation) {
     (figures(&arguments), simulation)
 }
 
-/// Through text, as the command's numbers have come.
+/// Round-trips a value through JSON text, so that its floats match those parsed from the command's output.
 fn reparsed(value: &Value) -> Value {
     serde_json::from_str(&value.to_string()).unwrap()
 }

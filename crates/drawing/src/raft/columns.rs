@@ -70,7 +70,7 @@ impl Diagram {
         }
     }
 
-    /// The logs grow upward.
+    /// Draws each replica's log from the bottom up.
     fn draw_logs(&self, canvas: &mut Canvas, layout: &Layout) {
         let (log, length) = (layout.log, self.log_length());
         let (width, height) =

@@ -17,13 +17,13 @@ pub enum Safety {
 /// A replica's copy of a log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// Usually its term's color.
+    /// The entry's color, usually its term's color.
     pub color: Color,
     /// Its term, as a large number in front of its label.
     pub term: Option<u64>,
     /// Whether it is the reader's job, which stands out.
     pub is_yours: bool,
-    /// Without this, the entry is grayed out.
+    /// Whether the entry is volatile, durable or committed. With `None`, it is grayed out.
     pub safety: Option<Safety>,
     /// Its label, from the longest wording to the shortest.
     pub texts: Vec<String>,

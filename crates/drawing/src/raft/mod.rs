@@ -14,7 +14,7 @@ pub use rows::{Grid, draw_route};
 /// The state of a Raft cluster. Draw it with [`Diagram::draw_columns`] or [`Diagram::draw_rows`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Diagram {
-    /// From left to right, or from top to bottom.
+    /// The replicas, from left to right, or from top to bottom.
     pub replicas: Vec<Replica>,
     /// The log index at which each replica's `log` starts.
     pub first_index: u64,
@@ -33,11 +33,11 @@ impl Diagram {
 /// Neighboring replicas that can reach each other.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// Their positions in the diagram.
+    /// The replicas' positions in the diagram.
     pub replicas: Range<usize>,
-    /// Whether they can commit entries.
+    /// Whether the group can commit entries.
     pub has_quorum: bool,
-    /// For example, "2 of 5: no quorum".
+    /// The group's label, such as "2 of 5: no quorum".
     pub text: String,
 }
 
@@ -75,6 +75,6 @@ pub struct Message {
     pub progress: f64,
     /// What it carries.
     pub content: Content,
-    /// A lost message stops at the first partition.
+    /// Whether the message is lost, in which case it stops at the first partition.
     pub is_lost: bool,
 }

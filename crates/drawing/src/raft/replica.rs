@@ -48,7 +48,7 @@ pub struct Replica {
     pub timer: Option<f64>,
     /// What is special about it right now, such as its votes. Only rows show it.
     pub remark: Option<(String, Color)>,
-    /// `None` where it has no entry.
+    /// The visible log entries, with `None` where the replica has no entry.
     pub log: Vec<Option<Entry>>,
 }
 
@@ -62,7 +62,7 @@ impl Replica {
         format!("replica{}.{part}", self.letter)
     }
 
-    /// `radius` includes the ring.
+    /// Draws the replica as a circle with its timer ring. `radius` includes the ring.
     pub(super) fn draw_circle(&self, canvas: &mut Canvas, at: Point, radius: f64) {
         let (tag, width) = (self.role.tag(), (radius / 10.0).max(1.75));
         let (ring, ring_opacity, dash) = match self.role {

@@ -4,7 +4,7 @@ use super::{Content, Diagram, Message, Replica, Role};
 use crate::canvas::SMALL_TEXT;
 use crate::{Canvas, Color, Dash, Label, Point, Rect, point};
 
-/// Lower rows have no room for a server's lid.
+/// The minimum row height at which a server is drawn with its top face.
 const ROOMY: f64 = 52.0;
 
 /// Where the names and entries go. Callers also use it for annotations and to find what is under the pointer.

@@ -40,7 +40,7 @@ fn unit_lists(topology: &mut Topology) -> impl Iterator<Item = &mut Vec<Topology
     std::iter::once(&mut topology.units).chain(topology.by_partition.iter_mut().map(|own| &mut own.units))
 }
 
-/// The new nodes come last, so that the others keep their numbers and with them their failures.
+/// Adds nodes to the cluster. The new nodes come last, so that the others keep their numbers and with them their failures.
 fn add(
     spec: &mut FleetSpec,
     site: &mut Site,
@@ -66,7 +66,7 @@ fn add(
     }
     for units in unit_lists(topology) {
         let Some(index) = units.iter().position(|unit| unit.nodes.contains(&model.id)) else { continue };
-        // They fill up the model's block or leaf switch, and then get new ones beside it.
+        // New nodes fill the block or leaf switch of the node they copy, and then get new ones beside it.
         let size = units.iter().map(|unit| unit.nodes.len()).max().unwrap_or(1);
         let unit = &mut units[index];
         let (beside, rest) = added.split_at(added.len().min(size - unit.nodes.len()));

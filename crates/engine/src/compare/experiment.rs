@@ -20,13 +20,13 @@ use crate::{ResolvedRun, digest, notes};
 /// What to keep of a replay, besides its summary.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Wanted {
-    /// The detailed metrics.
+    /// Whether to keep the detailed metrics.
     pub metrics: bool,
-    /// The queue and the utilization over time.
+    /// Whether to keep the queue and the utilization over time.
     pub curves: bool,
-    /// The results of each account.
+    /// Whether to keep the results of each account.
     pub teams: bool,
-    /// Each job's wait.
+    /// Whether to keep each job's wait.
     pub waits: bool,
 }
 
@@ -87,7 +87,7 @@ impl Experiment {
         Ok(Experiment { run, replicates, trace, slowdown, size, assumes_repairs })
     }
 
-    /// Says the same notes about QOS, preemption and priorities as a replay of this policy would.
+    /// Reports the same notes about QOS, preemption and priorities as a replay of this policy would.
     pub fn say_about_qos(&self, variant: &Variant, session: &mut Session) -> Result<(), Error> {
         if variant.grants_preemption || weighs_qos(&variant.policy) {
             let sample =
@@ -144,7 +144,7 @@ impl Experiment {
         Ok(verified.calibration)
     }
 
-    /// For a trace of pods, this also covers what the pods have and their jobs don't.
+    /// The cluster's digest. For a trace of pods, it also covers the pod details that jobs don't have.
     pub fn fleet_digest(&self) -> String {
         match self.run.pods() {
             Some(pods) => digest::of_pods(&(&pods.nodes, &pods.budgets), pods),

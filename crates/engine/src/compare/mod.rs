@@ -41,12 +41,12 @@ pub struct Compare {
 /// What a comparison keeps besides the summary of each replay.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Keep {
-    /// The curves of the first workload.
+    /// Whether to keep the curves of the first workload.
     pub curves: bool,
-    /// The detailed metrics.
+    /// Whether to keep the detailed metrics.
     pub metrics: bool,
     pub breakdowns: bool,
-    /// The whole [replay](Trial::replay) of the first workload, unless `breakdowns` is set.
+    /// Whether to keep the whole [replay](Trial::replay) of the first workload, unless `breakdowns` is set.
     pub replays: bool,
 }
 
@@ -57,7 +57,7 @@ pub struct Breakdown {
     pub users: GroupWaits<Arc<str>>,
     pub sizes: GroupWaits<JobSize>,
     pub cut_off: CutOff,
-    /// Only the first workload keeps its spans.
+    /// The replay's schedule. Only the first workload keeps its spans.
     pub schedule: Run,
     /// The time on the trace's own clock at which the schedule begins.
     pub origin: SimTime,
@@ -71,7 +71,7 @@ pub struct Runs {
     pub design: Design,
     /// Indexed by policy, then by workload.
     pub trials: Vec<Vec<Trial>>,
-    /// In the same order, if they were asked for.
+    /// The breakdowns, if requested, indexed by policy and then by workload.
     pub breakdowns: Vec<Vec<Breakdown>>,
     /// How the replays compare with the trace's recorded waits, if it has any.
     pub recorded: Option<Check>,

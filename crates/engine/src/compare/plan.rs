@@ -17,7 +17,7 @@ pub const MOST_WORKLOADS: u32 = 30;
 /// memory.
 pub const MOST_JOBS: usize = 1_000_000;
 
-/// Each policy runs under each limit model; such a pair is a variant.
+/// What to compare. Each policy runs under each time limit model, and each such pair is a variant.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
     /// The policy names. The first is the baseline.

@@ -14,7 +14,7 @@ use crate::recorded::Calibration;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
-/// The same columns for a script that preempts, whose jobs run during some of the time before their last start.
+/// The scoreboard's columns for a script that preempts, whose jobs run during some of the time before their last start.
 const METRICS_WITH_PREEMPTION: [Metric; 3] = [Metric::MeanPending, Metric::MaxPending, Metric::Utilization];
 /// The policies that a script is compared with, and their titles.
 pub const RIVALS: [(&str, &str); 3] =

@@ -47,14 +47,14 @@ impl Subject {
         })
     }
 
-    /// The price is only reported, so the subject stays [the same](Self::is).
+    /// Sets the price of a GPU-hour. The price is only reported, so the subject stays [the same](Self::is).
     pub fn set_price(&mut self, price: Option<Price>) {
         if self.0.scenario.price() != price {
             self.0.scenario = self.0.scenario.clone().with_price(price);
         }
     }
 
-    /// The same with another policy, if it has one of that name.
+    /// Switches to the named policy, if it exists.
     pub fn under(mut self, policy: &str) -> Self {
         if self.policy(policy).is_ok() {
             self.0.scenario.policy = policy.into();

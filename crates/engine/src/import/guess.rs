@@ -14,13 +14,13 @@ const MOST_NODES: u32 = 16_384;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Guess {
     pub nodes: u32,
-    /// What the largest job needs.
+    /// The number of nodes that the largest job needs.
     pub fewest_nodes: u32,
     pub node: Resources,
 }
 
 impl Guess {
-    /// None if the trace describes its own cluster.
+    /// The guess for a trace, or `None` if the trace describes its own cluster.
     pub(super) fn of(workload: &Workload, report: &Report, cluster: &FleetSpec) -> Option<Guess> {
         let shapes = || workload.jobs.iter().map(|job| &job.spec.shape);
         let is_declared = match workload.made_for {
@@ -38,7 +38,7 @@ impl Guess {
         Some(Guess { nodes, fewest_nodes: shapes().map(needs).fold(1, u32::max).min(nodes), node })
     }
 
-    /// Any size is made possible: the largest job fits, and the page can hold the cluster.
+    /// Clamps a node count so that the largest job fits and the page can hold the cluster.
     pub fn clamp(self, nodes: u32) -> u32 {
         nodes.min(MOST_NODES).max(self.fewest_nodes)
     }
@@ -61,7 +61,7 @@ impl Import {
         if let Some(Kind::Trace(report)) = &entry.kind { Some(report) } else { None }
     }
 
-    /// About the chosen trace, if its cluster is a guess.
+    /// The prompt for the real cluster size of the selected trace, if its cluster is a guess.
     pub fn size_question(&self) -> Option<SizeQuestion> {
         let guess = self.trace()?.guess?;
         let answer =
@@ -69,7 +69,7 @@ impl Import {
         Some(SizeQuestion { guess, answer: answer.map(|(_, nodes)| guess.clamp(nodes)) })
     }
 
-    /// About the cluster of a run, if that is the guess for the chosen trace or has replaced it.
+    /// The prompt for a run's real cluster size, if the run uses the selected trace's guessed cluster or a resized one.
     pub fn size_question_for(&self, source: &RunSource) -> Option<SizeQuestion> {
         let JobSource::File(file) = &source.jobs else { return None };
         let guess = self.size_question().filter(|_| self.traces.last() == Some(file))?.guess;

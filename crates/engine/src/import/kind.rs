@@ -30,7 +30,7 @@ pub enum Kind {
     /// All or part of a cluster's configuration. Its exact role depends on the other files.
     Site,
     Fleet,
-    /// With its title.
+    /// A hardware file, with its title.
     Hardware(String),
     /// Manifests or the configuration of Kueue, Volcano or KAI, without nodes or pods.
     Queues,

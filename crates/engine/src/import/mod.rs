@@ -72,7 +72,7 @@ struct Combined {
 #[derive(Debug)]
 struct FileSet<T> {
     files: Vec<InputFile>,
-    /// Their contents or the error message, once they have been read.
+    /// The files' contents or the error message, once they have been read.
     result: Option<Result<T, String>>,
 }
 
@@ -112,10 +112,10 @@ pub struct Import {
     /// The files in the order they were added.
     entries: Vec<Entry>,
     batch: u32,
-    /// Files of later batches are new to the visitor.
+    /// The last batch of files that was reported to the visitor.
     told: u32,
     stage: Stage,
-    /// The selected trace is last.
+    /// The trace files, with the selected one last.
     traces: Vec<InputFile>,
     sites: FileSet<Box<Sites>>,
     queues: FileSet<QueueFiles>,

@@ -60,15 +60,15 @@ pub struct TraceReport {
     pub fleets: Vec<FleetOffer>,
     /// Whether the trace can serve as a snapshot's job history.
     pub is_history: bool,
-    /// Whether it records when its jobs started.
+    /// Whether the trace records when its jobs started.
     pub has_waits: bool,
-    /// The cluster that fits it.
+    /// A cluster sized to fit the trace.
     pub cluster: FleetSpec,
-    /// Whether a scenario that names no cluster gets that one.
+    /// Whether a scenario that names no cluster gets the same nodes as `cluster`.
     pub is_implied: bool,
-    /// None if the trace itself describes that cluster.
+    /// How the cluster was guessed, or `None` if the trace describes its own cluster.
     pub guess: Option<Guess>,
-    /// In alphabetical order.
+    /// The trace's accounts, in alphabetical order.
     pub accounts: Vec<Arc<str>>,
 }
 

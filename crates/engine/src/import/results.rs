@@ -10,7 +10,7 @@ use crate::planned::PlanFiles;
 use crate::run_source::RunSource;
 
 impl Import {
-    /// In the order in which they were opened.
+    /// The files, in the order in which they were opened.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
@@ -97,7 +97,7 @@ impl Import {
         self.queues.result.as_ref()?.as_ref().ok()
     }
 
-    /// That of the newest hardware file.
+    /// The hardware from the newest hardware file.
     pub fn hardware(&self) -> Option<Hardware> {
         kind::hardware_of(&self.by_age(|kind| matches!(kind, Kind::Hardware(_))).last()?.file).ok()
     }

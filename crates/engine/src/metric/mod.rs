@@ -56,7 +56,7 @@ impl Metric {
         [Place::Export, Place::Services].into_iter().flat_map(Metric::shown_in)
     }
 
-    /// Its name as a heading.
+    /// The metric's name as a heading.
     pub fn title(self) -> String {
         capital(self.name())
     }

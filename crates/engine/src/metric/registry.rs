@@ -25,15 +25,15 @@ macro_rules! metrics {
         }
 
         impl Metric {
-            /// In the order in which reports list them.
+            /// All metrics, in the order in which reports list them.
             pub const ALL: &[Metric] = &[$(Metric::$variant),*];
 
-            /// Its key in JSON and CSV.
+            /// The metric's key in JSON and CSV.
             pub const fn id(self) -> &'static str {
                 match self { $(Metric::$variant => $id,)* }
             }
 
-            /// Its name within a sentence.
+            /// The metric's name within a sentence.
             pub const fn name(self) -> &'static str {
                 match self { $(Metric::$variant => $name,)* }
             }
@@ -51,7 +51,7 @@ macro_rules! metrics {
                 match self { $(Metric::$variant => &[$((Place::$place, $position)),*],)* }
             }
 
-            /// One or two sentences.
+            /// The metric's definition, in one or two sentences.
             pub const fn definition(self) -> &'static str {
                 match self { $(Metric::$variant => $definition,)* }
             }

@@ -16,9 +16,10 @@ use crate::trial::Trial;
 pub struct ReleasedKey {
     pub key: &'static str,
     pub label: &'static str,
-    /// What the label says, which is also what the key holds if no job was interrupted.
+    /// The metric that the label names, which the key holds if no job was interrupted.
     pub usual: Metric,
-    /// What it holds after interruptions: first in a plain replay, then in one that [combines attempts](Trial::combines_attempts).
+    /// The metric that the key holds after interruptions: first in a plain replay, then in one that [combines
+    /// attempts](Trial::combines_attempts).
     after_interruptions: [Metric; 2],
 }
 
@@ -107,7 +108,7 @@ impl ReleasedKey {
         match metric {
             CpuUtilization => "CPU utilization with lost work",
             GpuUtilization => "GPU utilization with lost work",
-            // Their names would widen the table's first column.
+            // These metrics' full names would widen the table's first column.
             P95Completion => "p95 completion time",
             P99Completion => "p99 completion time",
             _ => metric.name(),

@@ -28,7 +28,7 @@ impl MetricUnit {
         }
     }
 
-    /// What follows the label in a table.
+    /// The unit suffix that follows a metric's label in a table.
     pub fn head(self) -> String {
         match self {
             MetricUnit::Ratio | MetricUnit::Dollars => String::new(),

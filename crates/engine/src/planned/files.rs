@@ -30,7 +30,7 @@ pub struct PlanFiles {
     pub snapshot: Option<RunSource>,
     /// A trace, with the cluster that fits it.
     pub trace: Option<(InputFile, FleetSpec)>,
-    /// If that cluster is a guess.
+    /// The prompt for the real cluster size, if the trace's cluster is a guess.
     pub size: Option<SizeQuestion>,
     /// The accounts in the trace.
     pub accounts: Vec<Arc<str>>,

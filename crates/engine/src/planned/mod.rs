@@ -110,7 +110,7 @@ pub fn cluster(plan: &ClusterPlan, given: &PlanFiles) -> Result<Cluster, Refusal
 }
 
 impl RunSource {
-    /// The run of a new visit.
+    /// The run that a first-time visitor sees.
     pub fn first() -> Self {
         Self::planned(&ClusterPlan::first(), &PlanFiles::default()).unwrap_or_else(|refusal| {
             debug_assert!(false, "the first screen's plan is impossible: {refusal:?}");

@@ -16,7 +16,7 @@ use super::{Ending, PodKey, PodSpan};
 /// What failures and checkpoints did to a replay.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FailureLog {
-    /// An attempt is one run of one pod.
+    /// The goodput totals, in which an attempt is one run of one pod.
     pub(super) tally: GoodputTally,
     /// When each node was out of service, because it had failed or was a hot spare.
     pub(super) outages: Vec<(NodeId, SimTime, SimTime)>,
@@ -27,13 +27,13 @@ pub struct FailureLog {
 }
 
 pub(super) enum NodeChange {
-    /// `spare` enters service in its place.
+    /// A node failed. `spare`, if any, enters service in its place.
     Failed { node: NodeId, cause: FailureCause, spare: Option<NodeId> },
     /// The node either enters service or becomes a spare.
     Repaired { node: NodeId, is_in_service: bool },
 }
 
-/// What a pod's earlier attempts have left.
+/// The state carried over from a pod's earlier attempts.
 #[derive(Clone, Copy, Default)]
 struct History {
     attempts: u32,

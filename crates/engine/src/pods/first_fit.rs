@@ -49,7 +49,7 @@ pub(super) struct Baseline<'a> {
     is_in_service: Vec<bool>,
     /// The resources reserved on each node for pods that preempted others.
     promised: Vec<Amounts>,
-    /// The same two for extended resources. Empty if no pod requests any.
+    /// The free and the reserved extended resources of each node. Empty if no pod requests any.
     extended: Vec<(NamedResources, NamedResources)>,
     /// The nodes where resources were freed, in order. A pod that didn't fit only needs to recheck these.
     gains: Vec<usize>,
@@ -98,7 +98,7 @@ impl PodScheduler for Baseline<'_> {
     }
 
     fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> Option<SimTime> {
-        // Once nothing is to come, two flushes without a change end the run.
+        // Once no events remain, the run ends after two queue flushes that change nothing.
         let retry =
             self.retry.filter(|at| limit < SimTime::MAX || *at <= self.last_change + POOL_FLUSH + POOL_FLUSH);
         let now = self.due.or(retry).filter(|now| *now < limit)?;

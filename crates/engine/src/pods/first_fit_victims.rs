@@ -17,7 +17,7 @@ struct Pod {
     extended: NamedResources,
 }
 
-/// The pods that may be evicted, known by the places of their spans.
+/// The pods that may be evicted, identified by the indexes of their spans.
 pub(super) struct Running {
     by_node: Vec<Vec<Pod>>,
     by_job: Vec<Vec<usize>>,

@@ -27,7 +27,7 @@ pub(super) struct Independent<'a> {
     scheduler: KubeScheduler,
     /// Each pod that the scheduler knows, with the index of its span once it is bound.
     known: BTreeMap<PodId, (PodKey, Option<usize>)>,
-    /// By the index of a span.
+    /// The scheduler's pod ID for each span index.
     ids: Vec<PodId>,
 }
 
@@ -103,7 +103,7 @@ impl<'a> Waiting<'a> {
 impl PodScheduler for Waiting<'_> {
     fn add(&mut self, pod: PodKey, now: SimTime) {
         let job = &self.trace.jobs[pod.job];
-        // All pods come with the first. A job that can never be complete would only block the others.
+        // Add all of a job's pods with its first. Skip a job that can never fit, since it would only block the others.
         if pod.pod == 0 && self.empty.has_room_for(job.pods.iter().map(|pod| &**pod)) {
             let specs = job.pods.iter().map(|pod| (Arc::clone(pod), None)).collect();
             self.gangs.add(JobId(pod.job as u64), specs, job.job.spec.limit, now);

@@ -153,7 +153,7 @@ fn never_started(
         .collect()
 }
 
-/// `empty` is a scheduler with no pods.
+/// Why a job never started. `empty` is a scheduler with no pods.
 fn why_never(job: &PodJob, empty: &KubeScheduler) -> Reason {
     let message = job.pods.chunk_by(Arc::ptr_eq).find_map(|equal| empty.why_not(&equal[0]));
     let message = message

@@ -31,7 +31,7 @@ pub(super) struct Pods<'a> {
     pub(super) spans: Vec<PodSpan>,
     /// For each span that is still on its node, the rank of its end.
     on_nodes: BTreeMap<usize, usize>,
-    /// Only in a replay under conditions.
+    /// The failure and checkpoint state, if the replay models those.
     failures: Option<Failures<'a>>,
 }
 
@@ -100,7 +100,7 @@ impl Pods<'_> {
         self.pending.insert(span.pod, now);
     }
 
-    /// The pod's resources are free.
+    /// Frees the resources of the pod whose span is at `index`.
     fn release(&mut self, index: usize) {
         self.on_nodes.remove(&index);
         if let Some(failures) = &mut self.failures {

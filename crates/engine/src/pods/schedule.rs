@@ -114,7 +114,7 @@ impl PodSpan {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PodSchedule {
-    /// In the order of their bindings.
+    /// Each pod's time on a node, in binding order.
     pub spans: Vec<PodSpan>,
     /// The pods that were still pending when the run stopped, and since when.
     pub left: Vec<(PodKey, SimTime)>,
@@ -122,7 +122,7 @@ pub struct PodSchedule {
     pub horizon: SimTime,
     /// The scheduler's period, if it polls. It samples the cluster before it binds.
     pub tick: Option<SimDuration>,
-    /// Only in a replay with hardware, failures, checkpoints or a stop time.
+    /// The effects of failures and checkpoints. Only in a replay with hardware, failures, checkpoints or a stop time.
     pub failures: Option<FailureLog>,
 }
 
@@ -234,7 +234,7 @@ pub fn as_jobs(trace: &PodTrace, pods: impl Iterator<Item = PodSpan>) -> (Run, V
     (run(trace, spans), jobs)
 }
 
-/// In whole CPUs, after adding `rounding` millicores.
+/// Converts a pod's amounts to resources with whole CPUs, after adding `rounding` millicores.
 fn resources(amounts: Amounts, rounding: u64) -> Resources {
     let narrow = |amount: u64| amount.try_into().unwrap_or(u32::MAX);
     let cpus = narrow(amounts.cpu_milli.saturating_add(rounding) / 1000);

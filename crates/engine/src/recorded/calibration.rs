@@ -50,7 +50,7 @@ pub struct Calibration {
 /// At least an hour in which jobs were pending but next to nothing ran: probably an outage or maintenance.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Stop {
-    /// Counted from the first submission.
+    /// When the stop began, counted from the first submission.
     pub from: SimTime,
     pub until: SimTime,
     /// The largest share of the cluster that was in use meanwhile. That much stays in service.

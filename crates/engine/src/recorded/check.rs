@@ -65,13 +65,13 @@ pub enum Missing {
     Scheduler,
 }
 
-/// What became of calibration.
+/// Whether calibration was used, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Calibrated {
     Off,
     /// The replay was already close, or the trace suggests no stops or holds.
     NotNeeded,
-    /// One of the policies would ignore it.
+    /// One of the policies would ignore the calibration.
     Unsupported,
     Used {
         held_jobs: u64,
@@ -79,7 +79,7 @@ pub enum Calibrated {
         held_share: f64,
         uncalibrated_s: f64,
     },
-    /// It fit worse, with this mean wait, and wasn't used.
+    /// The calibrated replay fit worse, with this mean wait, and wasn't used.
     Worse {
         mean_wait_s: f64,
     },
@@ -88,13 +88,13 @@ pub enum Calibrated {
 /// The mean waits of a group of jobs, in seconds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Row {
-    /// Such as `Mar 10, 2025`, `Week 3` or `2–8 GPUs`.
+    /// The group's name, such as `Mar 10, 2025`, `Week 3` or `2–8 GPUs`.
     pub label: String,
     /// When a week or day begins, counted from the first submission.
     pub from: SimTime,
     pub jobs: u64,
     pub recorded_s: f64,
-    /// Over the jobs that started in the replay, if any did.
+    /// The mean wait over the jobs that started in the replay, if any did.
     pub replayed_s: Option<f64>,
 }
 
@@ -103,9 +103,9 @@ pub struct Row {
 pub struct Check {
     pub policy: String,
     pub overall: Row,
-    /// Weeks without jobs are left out.
+    /// One row for each week that has jobs.
     pub weeks: Vec<Row>,
-    /// Empty unless the trace is shorter than four weeks.
+    /// One row per day. Empty unless the trace is shorter than four weeks.
     pub days: Vec<Row>,
     pub sizes: Vec<Row>,
     /// Whether the sizes count GPUs instead of CPUs.

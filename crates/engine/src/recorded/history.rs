@@ -40,7 +40,7 @@ pub struct History {
 #[derive(Clone, Debug, Default)]
 pub struct Waits {
     pub policy: Arc<str>,
-    /// A later entry for a job replaces an earlier one.
+    /// Each job's wait. A later entry for a job replaces an earlier one.
     pub jobs: Vec<(JobId, SimDuration)>,
 }
 
@@ -50,9 +50,9 @@ pub type Replay<'a, T, E> = dyn FnMut(&Calibration) -> Result<(T, Vec<Waits>), E
 /// The outcome of [`History::verify`].
 #[derive(Debug)]
 pub struct Verified<T> {
-    /// From the replay that fit better.
+    /// The results from the replay that fit better.
     pub results: T,
-    /// What that replay used. It is empty if calibration didn't help.
+    /// The calibration behind `results`. It is empty if calibration didn't help.
     pub calibration: Calibration,
     pub check: Check,
 }
@@ -121,7 +121,7 @@ impl History {
         &self.inferred
     }
 
-    /// The same without some of its outages, which are counted from 0.
+    /// The inferred calibration without the `excluded` outages, which are numbered from 0.
     pub fn calibration_without(&self, excluded: &[u32]) -> Calibration {
         let (mut calibration, mut indexes) = (self.inferred.clone(), 0..);
         calibration.stops.retain(|_| indexes.next().is_some_and(|index| !excluded.contains(&index)));

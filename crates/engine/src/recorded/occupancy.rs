@@ -8,7 +8,7 @@ const BLOCK: usize = 128;
 /// A job's recorded run.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PastRun {
-    /// When it could first have started.
+    /// When the job could first have started.
     pub(super) eligible: SimTime,
     pub(super) start: SimTime,
     pub(super) end: SimTime,
@@ -20,7 +20,7 @@ pub(super) struct PastRun {
 pub(super) struct Step {
     pub(super) at: SimTime,
     pub(super) used: Resources,
-    /// Out of service or reserved.
+    /// The resources that are out of service or reserved.
     pub(super) unavailable: Resources,
     pub(super) pending: u32,
 }

@@ -11,7 +11,7 @@ use super::check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 pub struct Verdict {
     /// `Probably.`, `Partly.` or `No.`
     pub answer: &'static str,
-    /// Follows the answer.
+    /// The explanation that follows `answer`.
     pub reason: String,
     /// Warns of a guessed cluster or of a job size whose waits are off, if the rest is usable.
     pub caution: Option<String>,
@@ -121,7 +121,7 @@ impl Check {
         }
     }
 
-    /// What must be said before any result.
+    /// The warning to show before any result, if there is one.
     pub fn warning(&self) -> Option<String> {
         let sentences: Vec<String> = self.fit_warning().into_iter().chain(self.missing_limits()).collect();
         (!sentences.is_empty()).then(|| sentences.join(" "))
@@ -224,7 +224,7 @@ impl Check {
         ))
     }
 
-    /// Such as `31 of 48 weeks are within 20%`.
+    /// A summary of the fit over time, such as `31 of 48 weeks are within 20%`.
     pub fn periods_matched(&self) -> String {
         let (period, rows) = self.timeline();
         let matched = rows.iter().filter(|row| row.matches()).count();

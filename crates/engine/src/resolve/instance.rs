@@ -143,7 +143,7 @@ impl ResolvedRun {
         }
     }
 
-    /// `warn` receives a warning if evictions overload the cluster.
+    /// Replays one instance. `warn` receives a warning if evictions overload the cluster.
     pub fn replay(
         &self,
         instance: &Instance,

@@ -1,4 +1,4 @@
-//! Runs a world to its end, and names its events.
+//! Runs a scenario's world to its end, and provides the event names used in output.
 
 mod advance;
 mod events;

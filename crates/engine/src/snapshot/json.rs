@@ -106,7 +106,7 @@ pub fn job(live: &LiveCluster, row: &Row) -> Value {
     })
 }
 
-/// Null without a history.
+/// The forecast's calibration as JSON, or null without a job history.
 pub fn calibration(answer: &Answer) -> Value {
     json!(answer.scored_forecasts.map(|scored| {
         json!({ "scored_forecasts": scored, "required_forecasts": REQUIRED_FORECASTS, "sentence": answer.calibration })

@@ -14,7 +14,7 @@ use switchyard_workload::snapshot::{SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
 pub use what_if::WhatIfArgs;
 
-/// A file is recognized by this much of its beginning.
+/// The number of leading bytes used to detect a file's kind.
 const HEAD_BYTES: usize = open::HEAD_BYTES as usize;
 
 /// Parses a UTC offset such as `+0100` into seconds.

@@ -45,7 +45,7 @@ pub struct Answer {
     pub detail: String,
     /// What the baseline and the change are called.
     pub labels: [String; 2],
-    /// The most important metric comes first.
+    /// The compared metrics, most important first.
     pub bars: Vec<Bar>,
     /// The metrics that the change makes worse, whether or not they are among the bars. Those known to be noise are left out.
     pub worse: Vec<Bar>,
@@ -104,12 +104,12 @@ pub struct Curve {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
-    /// Nodes or seconds.
+    /// The value that was tried, in nodes or seconds.
     pub setting: f64,
     pub label: String,
     /// The mean over all runs.
     pub value: f64,
-    /// The same in dollars, for GPU-hours with a price.
+    /// The mean in dollars, for GPU-hours with a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub value_usd: Option<f64>,
 }
@@ -122,7 +122,7 @@ impl Curve {
 }
 
 impl Answer {
-    /// The labels for people. Scripts get a parameter with its `param=`.
+    /// Display labels for the baseline and the change. Unlike `labels`, they omit a parameter's `param=` prefix.
     pub fn titles(&self) -> [String; 2] {
         self.labels.each_ref().map(|label| label.trim_start_matches("param=").to_owned())
     }

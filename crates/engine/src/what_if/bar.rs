@@ -21,7 +21,7 @@ pub struct Bar {
     pub definition: String,
     /// The means over all runs.
     pub values: [f64; 2],
-    /// The same in dollars, for GPU-hours with a price.
+    /// The means in dollars, for GPU-hours with a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub values_usd: Option<[f64; 2]>,
     /// The 95% interval of the mean difference.
@@ -62,7 +62,7 @@ impl Bar {
         Bar { is_clear, values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
     }
 
-    /// From the metric's value in each run.
+    /// Builds a bar from the metric's value in each run.
     pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
         let paired = Paired::of(baseline, changed, metric.better(), "");
         let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
@@ -84,7 +84,7 @@ impl Bar {
         self.is_clear && self.differs()
     }
 
-    /// Its heading.
+    /// The bar's heading.
     pub fn title(&self) -> String {
         self.metric.title() + unit_of(self.metric)
     }

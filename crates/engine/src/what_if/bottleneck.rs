@@ -19,7 +19,7 @@ use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
 
-/// A shorter mean wait leaves nothing to gain.
+/// Below this mean wait, jobs count as not waiting, so no change can help.
 const NO_WAIT_SECS: f64 = 60.0;
 /// A training run that is pending for less than this share of its time has little to gain from more nodes.
 const HARDLY_PENDING: f64 = 0.05;

@@ -29,7 +29,7 @@ fn both([before, after]: [String; 2]) -> String {
     if before == after { before } else { format!("{before} before the change and {after} after") }
 }
 
-/// Which sides something is true of.
+/// A phrase that says whether something holds before the change, after it, or both.
 const fn when(sides: [bool; 2]) -> Option<&'static str> {
     match sides {
         [true, true] => Some("Before and after the change"),

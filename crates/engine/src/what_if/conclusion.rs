@@ -207,7 +207,7 @@ fn lost_to_preemption(bars: &[Bar], runs: [&[Measures]; 2]) -> Option<String> {
     let has_gpus = runs[0].first()?.values.contains_key(&Metric::GpuUtilization);
     let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
     let [before, after] = runs.map(|runs| metric.text(mean_of(metric, runs)));
-    // With failures or checkpoints, wasted GPU-hours say it better, because they allow for saved work.
+    // With failures or checkpoints, wasted GPU-hours are the better measure, because they account for saved work.
     let is_telling = runs.into_iter().flatten().all(|run| !run.is_time_pending)
         && utilization.texts() != [before.clone(), after.clone()];
     is_telling.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))

@@ -116,7 +116,7 @@ pub(super) fn remedy(cluster: &Cluster, runs: &[Measures]) -> String {
     remedy.to_owned()
 }
 
-/// What a reader must know about the failures on the two sides.
+/// Caveats about the failures on the two sides.
 pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     let mut notes = Vec::new();
     let [before, after] = sides.map(|side| side.pool().map_or(0, |pool| pool.node.gpus));

@@ -28,15 +28,15 @@ pub struct Measures {
     pub values: BTreeMap<Metric, f64>,
     /// Whether failures or checkpoints make [`Metric::MeanPending`] the wait that matters.
     pub is_time_pending: bool,
-    /// Whether a custom scheduler has preempted jobs, so that the same goes for the longest wait.
+    /// Whether a custom scheduler has preempted jobs, so that the longest wait is also measured as time pending.
     pub takes_turns: bool,
     /// Whether nodes can fail in this run.
     pub has_failures: bool,
-    /// `None` on a cluster without GPUs.
+    /// The price of a GPU-hour. It is `None` on a cluster without GPUs.
     pub price: Option<Price>,
     /// Attempts that a failure ended.
     pub interruptions: usize,
-    /// In ascending order.
+    /// The jobs that never started, in ascending order.
     pub never_started: Vec<JobId>,
     pub why_never: Option<String>,
     pub timed_out: u64,
@@ -46,9 +46,9 @@ pub struct Measures {
     pub is_cut_off: bool,
     /// Whether a job spent most of the run waiting for nodes after a failure.
     pub awaits_repairs: bool,
-    /// From the first submission to the last end.
+    /// The time from the first submission to the last end.
     pub period_secs: f64,
-    /// The GPU-hours (or CPU-hours) that the cluster has in that period, and those that jobs held.
+    /// The GPU-hours (or CPU-hours) that the cluster has during the run, and those that jobs held.
     pub capacity_hours: f64,
     pub allocated_hours: f64,
     /// The offered load, unless the jobs arrive as one batch.
@@ -62,12 +62,12 @@ pub struct Measures {
     /// See [`Cluster::keeps_groups`].
     pub keeps_groups: bool,
     pub training: Option<Training>,
-    /// Empty unless one side of the question has queues.
+    /// The results per team. Empty unless one side of the question has queues.
     #[serde(with = "crate::teams::all_fields")]
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
     pub script_notes: Vec<String>,
-    /// Empty unless they are compared with the recorded waits.
+    /// The jobs' waits. Empty unless they are compared with the recorded waits.
     pub waits: Vec<(JobId, SimDuration)>,
 }
 
@@ -81,7 +81,7 @@ pub(super) struct Wanted {
 /// How the training run went.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Training {
-    /// From its submission to its end, or until the replay stopped.
+    /// The run's duration from its submission to its end, or until the replay stopped.
     pub secs: f64,
     pub is_finished: bool,
     pub interruptions: u32,

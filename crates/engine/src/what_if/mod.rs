@@ -70,7 +70,7 @@ const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
 /// A training run is stopped after this many times its failure-free length.
 const PATIENCE: u64 = 4;
 
-/// A minute would tear apart a trace that only lasts seconds, such as a textbook's.
+/// How far to jitter a trace's submit times. A full minute would distort a trace that only lasts seconds, such as a textbook's.
 fn shake_of(trace: &Workload) -> SimDuration {
     let ends = trace.jobs.iter().map(|job| job.spec.submit + Oracle::new().runtime(&job.truth));
     let is_short = ends.max().is_some_and(|end| end < SimTime::ZERO + TRACE_SHAKE.saturating_mul(10));
@@ -95,7 +95,7 @@ pub struct Study {
     pub jobs: Jobs,
     /// One for each run. A seed draws the failures, and the jobs unless they are recorded.
     pub seeds: Vec<u64>,
-    /// If the jobs come from a trace with recorded waits.
+    /// The trace's recorded waits, if it has any.
     pub recorded: Option<Arc<Recorded>>,
     /// Limits from the record that both sides enforce.
     ceilings: Vec<Ceiling>,
@@ -290,7 +290,8 @@ impl Study {
         self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
     }
 
-    /// The same for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a first answer.
+    /// Like `measure`, for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a
+    /// first answer.
     fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, Error> {
         let wanted = Wanted { teams: has_teams(sides.iter().map(|side| &side.policy)), waits: false };
         let replay = |index: usize| self.replay(sides[index % sides.len()], index / sides.len(), wanted);

@@ -21,15 +21,15 @@ const MAX_EARLY: SimDuration = SimDuration::from_secs(7 * 86_400);
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
     Nodes(u32),
-    /// Negative for fewer.
+    /// Adds this many nodes, or removes them if it is negative.
     MoreNodes(i32),
     /// The same number of GPUs of this hardware.
     Hardware(Hardware),
     Policy(PolicySpec),
     Backfill(bool),
-    /// `None` turns checkpoints off.
+    /// The checkpoint interval. `None` turns checkpoints off.
     Checkpoint(Option<SimDuration>),
-    /// Per 1,000 node-days.
+    /// Failures per 1,000 node-days.
     FailureRate(f64),
     Spares(u32),
     Reclaim(bool),

@@ -75,7 +75,7 @@ impl Study {
             without = format!("{without} {warning}");
         }
         plain.caveats[0] = without;
-        // These would read as if they held under the limits too.
+        // The detail and the bottleneck would read as if they held under the limits too.
         (plain.detail, plain.bottleneck) = (String::new(), None);
         plain.with_inferred_limits = Some(Box::new(limited));
         Ok(plain.with_headline(finding))

@@ -37,7 +37,8 @@ pub(super) const METRICS: [Metric; 5] = [
 ];
 /// About how many values the search tries.
 pub(super) const USUAL_TRIES: usize = 8;
-/// The search gives up here. With a daily curve, a service that scales up a day early always has enough replicas for its peak.
+/// The earliest scale-up that the search tries. With a daily curve, a service that scales up a day early always has
+/// enough replicas for its peak.
 const MAX_EARLY_MINUTES: u64 = 1_440;
 
 const NO_SERVICE: &str = "this question needs an inference service, such as service=chat:gpus=8,min=4,max=20";
@@ -133,7 +134,7 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
     (finding, detail.join(" "))
 }
 
-/// What a reader must know about the services on the two sides.
+/// Caveats about the services on the two sides.
 pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     let has_services = sides.map(|side| !side.conditions.services.is_empty());
     let mut notes = Vec::new();

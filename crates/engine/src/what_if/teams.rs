@@ -14,11 +14,11 @@ use crate::teams::{self, TeamMetric, TeamResult};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TeamChange {
     pub team: String,
-    /// `None` if the team started no job on one of the two sides.
+    /// The team's mean wait, or `None` if the team started no job on one of the two sides.
     pub mean_wait: Option<Bar>,
     pub preemptions: [f64; 2],
     pub lost_gpu_h: [f64; 2],
-    /// What those GPU-hours cost, if there is a price.
+    /// The cost of the GPU-hours lost to preemption, if there is a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_usd: Option<[f64; 2]>,
 }

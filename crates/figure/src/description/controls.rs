@@ -15,7 +15,7 @@ const MOST_STEPS: u64 = 200;
 /// How a control is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ControlStyle {
-    /// Off, then on.
+    /// A toggle with two options: off, then on.
     Switch,
     /// A few buttons side by side.
     Choice,
@@ -34,7 +34,7 @@ pub(crate) enum Variable {
 /// One thing that the reader can change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Control {
-    /// The text beside it.
+    /// The text beside the control.
     pub label: String,
     /// How it is drawn.
     pub style: ControlStyle,

@@ -15,7 +15,7 @@ const KEYS: &str = "at, nodes, gpus, runs, limit, team, name, count, every or yo
 pub(crate) struct JobLine {
     pub(crate) at: SimTime,
     pub(crate) nodes: u32,
-    /// Per node. Without it, the job takes whole nodes.
+    /// GPUs per node. Without it, the job takes whole nodes.
     pub(crate) gpus: Option<u32>,
     pub(crate) runs: SimDuration,
     pub(crate) limit: Option<SimDuration>,

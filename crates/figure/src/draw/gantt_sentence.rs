@@ -75,7 +75,7 @@ fn started(scene: &Scene<'_>, job: &JobRecord) -> Sentence {
     Sentence::new(headline, detail)
 }
 
-/// Until the reader's job is submitted, or if there is none.
+/// The sentence to show until the reader's job is submitted, or if there is none.
 fn others(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
     let world = scene.world;
     let overtaking = |attempt: &switchyard_sim::Attempt| {
@@ -114,7 +114,7 @@ fn start_of(scene: &Scene<'_>, job: JobId) -> String {
     }
 }
 
-/// Both times, for a job that doesn't start where its reservation is drawn.
+/// A sentence with the planned and actual start, for a job that doesn't start where its reservation is drawn.
 fn reserved(scene: &Scene<'_>, job: JobId) -> Option<String> {
     let at = scene.differing_reservation(job)?;
     let plan = format!("{} is planned for {}", scene.names.job_title(job), scene.clock(at));

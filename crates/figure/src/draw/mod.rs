@@ -96,7 +96,7 @@ impl Scene<'_> {
             .unwrap_or_default()
     }
 
-    /// For example, "2 jobs are running, and 1 is pending."
+    /// The job counts as a sentence, such as "2 jobs are running, and 1 is pending."
     fn counts(&self) -> String {
         let counts = self.world.counts();
         let pending = match counts.pending {

@@ -13,7 +13,7 @@ use crate::outlook::queue;
 
 /// The height of the words "Queue" and "Nodes".
 const TITLE: f64 = 22.0;
-/// Between the queue and the nodes, where a blocked job's dotted line goes.
+/// The gap between the queue and the nodes, where a blocked job's dotted line goes.
 const AISLE: f64 = 46.0;
 /// Neighboring jobs get different shades.
 const SHADES: [f64; 3] = [1.0, 0.62, 0.38];

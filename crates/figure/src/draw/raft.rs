@@ -77,7 +77,7 @@ fn button(world: &World, sides: &[Vec<ReplicaId>]) -> Option<Action> {
     (all.len() > 2).then(|| Action { label: "Partition the network".to_owned(), command })
 }
 
-/// Without a partition, there are no sides to label.
+/// The labeled sides of a network partition. Empty if there is no partition.
 fn groups(world: &World, sides: &[Vec<ReplicaId>]) -> Vec<Group> {
     let is_up = |id: &&ReplicaId| world.replicas().get(id.index()).is_some_and(Replica::is_up);
     let mut end = 0;

@@ -21,7 +21,7 @@ pub(super) struct Teams<'a> {
 impl<'a> Teams<'a> {
     pub(super) const HEIGHT: f64 = 54.0;
 
-    /// `None` unless there are several teams, and they fit.
+    /// Each team's usage, or `None` unless there are several teams and their bars fit.
     pub(super) fn of(scene: &Scene<'a>, canvas: &Canvas) -> Option<Self> {
         let end = &scene.outlook.own.world;
         let (totals, so_far) = (usage(end), usage(scene.world));
@@ -35,7 +35,7 @@ impl<'a> Teams<'a> {
         (used.len() > 1 && most > 0.0 && fits).then_some(Teams { used, most, yours })
     }
 
-    /// Draws along the bottom of the canvas, and returns the same in words.
+    /// Draws the usage bars along the bottom of the canvas, and returns a text description of them.
     pub(super) fn draw(&self, canvas: &mut Canvas) -> String {
         let (top, pitch) =
             (canvas.bounds.height - Self::HEIGHT, canvas.bounds.width / self.used.len() as f64);
@@ -63,7 +63,7 @@ impl<'a> Teams<'a> {
     }
 }
 
-/// In the order in which the teams first ran a job.
+/// Each team's GPU-hours, in the order in which the teams first ran a job.
 fn usage(world: &World) -> Vec<(&str, f64)> {
     let mut teams: Vec<(&str, f64)> = Vec::new();
     for attempt in attempts(world) {

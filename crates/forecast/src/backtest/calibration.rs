@@ -137,7 +137,7 @@ struct PastForecasts {
 }
 
 pub(crate) enum Progress {
-    /// This many moments are done.
+    /// Calibration is in progress, with this many past moments forecast so far.
     Working(usize),
     Done(Calibration),
 }

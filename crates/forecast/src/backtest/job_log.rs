@@ -20,9 +20,9 @@ pub(super) struct LoggedJob {
     pub(super) id: JobId,
     pub(super) submit: SimTime,
     pub(super) begin: SimTime,
-    /// [`SimTime::MAX`] if it hasn't started.
+    /// The job's start time, or [`SimTime::MAX`] if it hasn't started.
     pub(super) start: SimTime,
-    /// [`SimTime::MAX`] if it hasn't ended.
+    /// The job's end time, or [`SimTime::MAX`] if it hasn't ended.
     pub(super) end: SimTime,
     pub(super) is_limit_assumed: bool,
     /// Whether its runtime shows how much of their limits jobs use.
@@ -69,7 +69,7 @@ impl LoggedJob {
 #[derive(Debug)]
 pub(crate) struct JobLog {
     pub(super) name: Arc<str>,
-    /// In order of submission.
+    /// The jobs, in order of submission.
     pub(super) jobs: Vec<LoggedJob>,
     /// After this time, jobs may be missing.
     pub(super) complete_until: SimTime,

@@ -39,7 +39,7 @@ pub struct Guess {
     pub range: Option<CalibratedRange>,
 }
 
-/// Errors are in seconds, and shares are fractions from 0 to 1.
+/// The accuracy of a set of guesses. Errors are in seconds, and shares are fractions from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Score {
@@ -110,7 +110,7 @@ impl Score {
     }
 }
 
-/// By nearest rank.
+/// A percentile of `values`, by the nearest-rank method.
 fn percentile<T: Ord + Copy>(values: &mut [T], percent: usize) -> Option<T> {
     values.shared_sort();
     values.get((values.len() * percent).div_ceil(100).checked_sub(1)?).copied()

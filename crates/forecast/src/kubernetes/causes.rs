@@ -19,9 +19,9 @@ use crate::{LiveCluster, Start};
 /// The pods that were given a node, but aren't running.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct StuckPods {
-    /// Each has its name, that of its controller, and the words that follow its name.
+    /// Each stuck pod's name, its controller's name, and a phrase that describes its problem.
     all: Vec<(String, String, Arc<str>)>,
-    /// For each job with such a pod, the index of one in `all`, and whether that has never started.
+    /// For each job with a stuck pod, that pod's index in `all`, and whether it has never started.
     jobs: BTreeMap<JobId, (usize, bool)>,
 }
 

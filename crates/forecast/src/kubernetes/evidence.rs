@@ -61,7 +61,7 @@ impl Found {
     }
 }
 
-/// `outcome` is the run by deadlines, if the dump has nodes.
+/// What the forecast doesn't know about the pending pods. `outcome` is the run by deadlines, if the dump has nodes.
 pub(super) fn unknowns(
     live: &LiveCluster,
     pods: &Pods,

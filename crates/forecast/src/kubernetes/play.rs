@@ -38,7 +38,7 @@ pub(super) fn grace(pod: &PodState) -> SimDuration {
 /// The scheduler's settings in a case, or `None` if the case tries a policy other than kube-scheduler.
 pub(super) fn profile_for(live: &LiveCluster, pods: &Pods, case: &Case) -> Option<Profile> {
     match case.policy.discipline {
-        // The jobs are gangs then, which only a whole-job policy can place.
+        // Under a queue manager, the jobs are gangs, which only a whole-job policy can place.
         _ if pods.state.queued.is_some() => None,
         _ if case.policy == live.policy => Some(pods.state.profile.unwrap_or_default()),
         Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => Some(profile),
@@ -72,11 +72,11 @@ pub(super) fn removal(live: &LiveCluster, deleted: SimTime) -> Option<SimTime> {
 
 /// A pod that the scheduler knows.
 struct Known {
-    /// Into the dump's pods.
+    /// The pod's index in the dump.
     index: usize,
     spec: Arc<PodSpec>,
     runtime: Option<SimDuration>,
-    /// The pod without a deadline on whose assumed end its own end depends.
+    /// The index of the pod without a deadline whose assumed end determines when this pod ends.
     guess: Option<usize>,
 }
 
@@ -89,7 +89,7 @@ struct Run<'a> {
     quotas: Quotas,
     /// The pods that can't be created until their quotas have room, oldest first.
     uncreated: Vec<Known>,
-    /// The pod without a deadline on whose assumed end the present moment depends.
+    /// The index of the pod without a deadline whose assumed end determines the current time.
     guess: Option<usize>,
     outcome: Played,
 }

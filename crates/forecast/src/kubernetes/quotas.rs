@@ -22,7 +22,7 @@ impl Quotas {
         fits
     }
 
-    /// Returns whether the pod used any quota.
+    /// Releases a pod's quota. Returns whether the pod used any quota.
     pub(super) fn release(&mut self, pod: &PodState) -> bool {
         for &(index, amount) in &pod.diagnosis.quota_charges {
             self.0[index].used = self.0[index].used.saturating_sub(amount);

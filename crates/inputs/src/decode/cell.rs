@@ -20,7 +20,7 @@ pub(super) fn moment(nanos: i128, is_utc: bool) -> String {
     }
 }
 
-/// The day of a moment.
+/// Formats nanoseconds since 1970 as a date.
 pub(super) fn date(nanos: i128) -> String {
     let mut text = moment(nanos, false);
     text.truncate(text.find('T').unwrap_or(text.len()));

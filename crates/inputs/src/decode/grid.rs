@@ -31,7 +31,7 @@ impl Budget {
         ))
     }
 
-    /// Every cell takes at least one byte.
+    /// Rejects a table with too many cells for the budget. Every cell takes at least one byte.
     pub(super) fn check_shape(self, rows: u64, columns: usize) -> Result<(), Problem> {
         if rows > ROWS_MAX {
             Err("it has more than 10,000,000 rows, the limit for a trace".to_owned())

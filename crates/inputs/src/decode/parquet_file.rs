@@ -157,7 +157,7 @@ fn shortened(text: &str) -> String {
     text[..text.floor_char_boundary(TEXT_BYTES_MAX)].to_owned()
 }
 
-/// For values such as UUIDs.
+/// Formats binary values, such as UUIDs, as hexadecimal.
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().take(32).fold("0x".to_owned(), |text, byte| format!("{text}{byte:02x}"))
 }

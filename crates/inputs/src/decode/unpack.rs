@@ -11,12 +11,12 @@ use switchyard_workload::ReadError;
 use super::Input;
 use crate::{Error, open};
 
-/// Traces shrink by a factor of 10 to 50.
+/// The highest compression ratio that is accepted. Traces shrink by a factor of 10 to 50.
 pub(super) const RATIO_MAX: u64 = 200;
 /// Any file may expand to this size, whatever the ratio.
 pub(super) const FREE_BYTES: u64 = 64 << 20;
 
-/// `pzstd` starts with a skippable frame.
+/// Whether the data is zstd. `pzstd` starts with a skippable frame.
 pub(super) fn is_zstd(head: &[u8]) -> bool {
     matches!(head, [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..])
 }

@@ -14,11 +14,11 @@ const WORKBOOK: &str = "xl/workbook.xml";
 const SERIALS_OF_1970: [i128; 2] = [25_569, 24_107];
 /// A smaller number of days is a duration whatever its format, because no job was submitted before 1927.
 const FIRST_DATE: f64 = 10_000.0;
-/// Slurm writes an unlimited time as one year.
+/// The longest duration that is accepted, in days. Slurm writes an unlimited time as one year.
 const TIMEDELTA_DAYS_MAX: f64 = 366.0;
 const ROWS_MAX: usize = 1 << 20;
 
-/// Other zip archives are left to the shared readers, which say what they are.
+/// Whether the file is an xlsx workbook. Other zip archives are left to the shared readers, which say what they are.
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
     bytes.windows(WORKBOOK.len()).rev().any(|name| name == WORKBOOK.as_bytes())
 }
@@ -131,7 +131,7 @@ fn has_time_part(code: &str) -> bool {
 
 #[derive(Default)]
 struct Book {
-    /// The name and the member of each visible sheet.
+    /// The name and the zip member of each visible sheet.
     sheets: Vec<(String, String)>,
     strings: Vec<String>,
     styles: Vec<Style>,
@@ -282,7 +282,7 @@ struct Timedeltas {
     columns: BTreeSet<usize>,
     has_fractions: bool,
     has_too_many_days: bool,
-    /// pandas gives other numbers no format.
+    /// Whether any number has no format, which is how pandas writes numbers other than durations.
     has_plain_numbers: bool,
 }
 
@@ -300,7 +300,8 @@ impl Timedeltas {
         }
     }
 
-    /// Whole days look like any other number, so their columns must be named like durations without a unit.
+    /// Whether the sheet has durations from pandas. Whole days look like any other number, so their columns must be
+    /// named like durations without a unit.
     fn are_present(&self) -> bool {
         let is_duration = |column| {
             let name = self.headers.get(column).map(|name| name.to_lowercase()).unwrap_or_default();

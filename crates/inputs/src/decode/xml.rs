@@ -18,7 +18,7 @@ pub(super) fn damaged(problem: impl Display) -> Problem {
 /// What a walk comes across. Names have no namespace prefix.
 pub(super) enum Step<'a> {
     Open(&'a str, &'a BytesStart<'a>),
-    /// With the text since the last tag.
+    /// A closing tag, with the text since the last tag.
     Close(&'a str, &'a str),
 }
 
@@ -50,7 +50,7 @@ impl<'a> Package<'a> {
         let size = file.size();
         self.expanded = self.expanded.saturating_add(size);
         self.budget.check(self.expanded)?;
-        // One more byte than it declares, so that the checksum is verified at the end.
+        // Read one more byte than the member declares, so that the checksum is verified at the end.
         let mut reader = Reader::from_reader(BufReader::new(file.take(size + 1)));
         reader.config_mut().expand_empty_elements = true;
         let (mut buffer, mut text, mut depth) = (Vec::new(), String::new(), 0u64);

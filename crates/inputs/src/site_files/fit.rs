@@ -8,7 +8,7 @@ use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_workload::{SlurmConf, TransformError, Workload};
 
-/// What is run.
+/// A workload and a policy that have been fitted to the cluster.
 #[derive(Clone, Debug)]
 pub struct Fitted {
     pub workload: Workload,

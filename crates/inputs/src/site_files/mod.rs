@@ -33,7 +33,7 @@ pub struct SiteFiles {
     pub conf: Option<SlurmConf>,
     /// The nodes in the `slurm.conf`, if any. The spec has been validated.
     pub fleet: Option<FleetSpec>,
-    /// Its scheduler.
+    /// The scheduling policy from the `slurm.conf`.
     pub policy: Option<Policy>,
     /// The name and contents of the JSON site file.
     pub own: Option<(String, Site)>,

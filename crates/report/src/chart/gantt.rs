@@ -48,7 +48,7 @@ pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
 pub(crate) struct Lanes {
     /// Whether a row is a GPU rather than a CPU.
     is_gpus: bool,
-    /// Of each node.
+    /// The range of chart rows for each node.
     rows: Vec<Range<usize>>,
     busy_until: Vec<SimTime>,
 }
@@ -57,7 +57,7 @@ impl Lanes {
     pub(crate) fn new(fleet: &Fleet, is_gpus: bool) -> Lanes {
         let (mut rows, mut end) = (Vec::new(), 0);
         for node in fleet.nodes() {
-            // A node without any still has a row.
+            // A node without this resource still has a row.
             let start = end;
             end += if is_gpus { node.capacity.gpus } else { node.capacity.cpus }.max(1) as usize;
             rows.push(start..end);

@@ -116,7 +116,7 @@ impl Configuration {
             .map_or_else(|| self.whole_jobs(trace), Ok)
     }
 
-    /// A replay of whole jobs, told pod by pod.
+    /// Replays whole jobs, and converts the result to a schedule of pods.
     fn whole_jobs(&self, trace: &PodTrace) -> Result<PodSchedule, ReplayError> {
         let mut workload = jobs_of(trace);
         self.limits.apply(&mut workload);

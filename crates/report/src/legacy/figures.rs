@@ -43,7 +43,7 @@ const COLUMNS: [Column; 21] = [
     ("wait_17_or_more_gpus_s", "wait, 17+", Minutes, LOWER, 30.0, "mean wait of jobs with 17 or more GPUs"),
 ];
 
-/// One run's value of each of the [`figures`]; `None` where it has none.
+/// One run's value of each of the [`figures`]; `None` where a metric doesn't apply.
 pub type Values = [Option<f64>; COLUMNS.len()];
 
 pub fn figures() -> impl Iterator<Item = Quantity> {

@@ -39,7 +39,7 @@ pub struct Results {
     pub fleet: String,
     /// The assumptions made about the input.
     pub notes: Vec<String>,
-    /// Of the configurations. The others are compared with the first.
+    /// The configurations' names. The others are compared with the first.
     pub names: Vec<String>,
     pub repeats: usize,
     /// Each quantity, with each configuration's values.
@@ -52,7 +52,7 @@ pub struct Cell<'a> {
     pub quantity: &'a Quantity,
     pub row: &'a Row,
     pub values: &'a [f64],
-    /// Of the means, against the first configuration.
+    /// The difference between this mean and the first configuration's.
     pub difference: Option<f64>,
     /// Whether the two configurations' ranges don't overlap, even though the repeats vary too much for a
     /// verdict.

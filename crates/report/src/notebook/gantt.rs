@@ -10,11 +10,11 @@ use switchyard_scheduler::{Run, Span};
 use super::plots::{MARGIN, Plots, WIDTH};
 use crate::chart::Lanes;
 
-/// With more jobs, the rows are nodes.
+/// The most jobs that get a row each. With more, the rows are nodes.
 const MOST_JOBS: usize = 40;
 /// With no more jobs than this, the schedule says more than the curves.
 const FEW_JOBS: usize = 16;
-/// For each run.
+/// The maximum number of bars drawn for one run.
 const MOST_BARS: usize = 2_000;
 /// The most attempts that a job's row has room for.
 const MOST_IN_ROW: usize = 300;
@@ -81,7 +81,7 @@ fn times(span: &Span) -> Range<f64> {
     span.start.as_secs_f64()..span.end.as_secs_f64()
 }
 
-/// A bar narrower than this would not be seen.
+/// Widens a bar that would be too narrow to see.
 fn visible(rect: Rect) -> Rect {
     Rect { width: rect.width.max(0.8), ..rect }
 }

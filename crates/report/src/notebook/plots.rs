@@ -29,7 +29,7 @@ const QUANTILES: usize = 200;
 pub struct Side<'a> {
     pub name: String,
     pub curves: Cow<'a, Curves>,
-    /// Only the resources that the curves cover.
+    /// The cluster's capacity, for only the resources that the curves cover.
     pub capacity: Resources,
     /// The attempts of each job, and what was in use on each node.
     pub schedule: Option<[&'a Run; 2]>,
@@ -43,7 +43,7 @@ pub struct Plots<'a> {
     pub workload: Option<String>,
     /// Where time zero is on the trace's own clock.
     pub origin: SimTime,
-    /// The present of a live cluster.
+    /// The current time of a live cluster.
     pub now: Option<SimTime>,
     pub fleet: Option<&'a Fleet>,
     pub names: Names,

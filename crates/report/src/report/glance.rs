@@ -9,7 +9,7 @@ use switchyard_scheduler::metrics::{Better, Verdict};
 
 use super::Report;
 
-/// Whether the panel has a column for it.
+/// Whether the panel has a column for this quantity.
 fn is_shown(quantity: &Quantity) -> bool {
     use Metric::*;
     match quantity.metric() {
@@ -76,7 +76,7 @@ fn cell(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     )
 }
 
-/// What became of a quantity, with how sure that is.
+/// Describes how a quantity differs from the baseline, and how certain that is.
 fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let paired = compared.rows.get(index).and_then(|row| Some((row, row.paired.as_ref()?)));
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {

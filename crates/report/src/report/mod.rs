@@ -24,9 +24,9 @@ const WIDTH: u32 = 920;
 
 /// What every report shows.
 pub(crate) struct Report<'a> {
-    /// Of the policies; the first is the baseline.
+    /// The policy names; the first is the baseline.
     pub(crate) names: Vec<&'a str>,
-    /// Of each policy.
+    /// The number of runs of each policy.
     pub(crate) runs: usize,
     pub(crate) subtitle: String,
     pub(crate) cautions: Vec<String>,

@@ -8,7 +8,7 @@ use crate::brief::Brief;
 use crate::html::Tag;
 use crate::notebook::Plots;
 
-/// The report; `command` is the call that gives the same.
+/// Renders a replay's report. `command` is the call that reproduces it.
 pub fn replay_page(title: &str, brief: &Brief, plots: &Plots<'_>, command: &str) -> String {
     let mut rows = [vec![vec!["Metric".to_owned(), "Value".to_owned()]], brief.rows.clone()].concat();
     // HTML would ignore the spaces that indent a row.

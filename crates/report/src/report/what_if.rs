@@ -100,7 +100,7 @@ fn search(curve: &Curve) -> String {
     format!("<h2>What the search tried</h2>\n{}", table(&rows))
 }
 
-/// The first row has the headings.
+/// An HTML table, with the first row as its headings.
 fn table(rows: &[Vec<String>]) -> String {
     if rows.is_empty() {
         String::new()

@@ -52,7 +52,7 @@ pub static NIC_FAILOVER: Setting = Setting {
         (FrontEnd::WhatIf, ONLY_NODES_FAIL),
     ],
     ignored: |run| {
-        // Every new cluster on the page has it off, without anyone asking for that.
+        // The page turns NIC failover off by default, so only warn if it was turned on.
         let is_wasted = run.spec.nic_failover == Some(true) && run.conditions.hardware.is_none();
         is_wasted.then_some("the cluster has no hardware model (--hardware)")
     },

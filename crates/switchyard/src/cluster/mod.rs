@@ -40,7 +40,7 @@ pub struct Cluster {
     origin: Origin,
     warn: WarningListener,
     notes: Vec<String>,
-    /// How many of the notes, at their end, are about the script.
+    /// The number of trailing notes that are about the script.
     script_notes: usize,
 }
 
@@ -128,7 +128,7 @@ impl Cluster {
         self.world.apply(command).map_err(|error| Error::setting(error.to_string()))
     }
 
-    /// The main numbers now.
+    /// The cluster's main metrics at the current time.
     pub fn state(&self) -> State {
         let (world, counts) = (&self.world, self.world.counts());
         let violations = world.violations().iter();

@@ -29,7 +29,7 @@ mod sealed {
 
     /// What each kind of result has to show.
     pub trait Parts {
-        /// Its cautions are the result's notes.
+        /// The result's summary, with its notes as the cautions.
         fn brief(&self) -> Brief;
 
         fn plots(&self) -> Result<Plots<'_>, Error> {
@@ -71,7 +71,8 @@ pub trait Show: sealed::Parts {
         brief.text() + &notes.iter().map(item).collect::<String>()
     }
 
-    /// The same with a chart, as HTML for a light or dark page such as a notebook. It has no scripts, IDs or style sheets.
+    /// The answer, metrics and notes with a chart, as HTML for a light or dark page such as a notebook. It has no
+    /// scripts, IDs or style sheets.
     ///
     /// # Errors
     /// When the replay for a What if's chart fails.
@@ -131,7 +132,7 @@ impl<T: sealed::Parts> Show for T {}
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Chart {
-    /// What it shows.
+    /// The chart's title.
     pub title: String,
     /// An SVG document with a white background.
     pub svg: String,

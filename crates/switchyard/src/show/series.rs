@@ -7,7 +7,7 @@ use switchyard_scheduler::metrics::Series;
 
 use crate::Table;
 
-/// A side from one change until the next.
+/// The interval between two consecutive changes in one run's curves.
 struct Row<'a> {
     side: &'a Side<'a>,
     at: SimTime,

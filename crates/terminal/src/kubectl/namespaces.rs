@@ -22,7 +22,7 @@ pub(super) enum Scope<'a> {
 }
 
 impl<'a> Scope<'a> {
-    /// As in the real `kubectl`, `-A` overrides `-n`.
+    /// The scope that the options select. As in the real `kubectl`, `-A` overrides `-n`.
     pub(super) fn of(options: &Options<'a>) -> Self {
         match options.value("-n") {
             _ if options.has("-A") => Scope::All,

@@ -42,7 +42,7 @@ struct Workload {
 }
 
 impl Workload {
-    /// All of them, by ID.
+    /// All workloads that haven't ended, sorted by ID.
     fn all(context: &Context<'_>, queues: &Queues<'_>) -> Vec<Workload> {
         let records = context.world.cluster_state().jobs().values();
         let active = records.filter(|record| !matches!(record.state, JobState::Finished(_)));

@@ -158,7 +158,7 @@ impl Wiring<'_> {
         }
     }
 
-    /// The real tool separates columns with tabs. Spaces keep them aligned in any font.
+    /// The output of `nvidia-smi topo -m`. The real tool separates columns with tabs. Spaces keep them aligned in any font.
     fn matrix(self) -> String {
         let hardware = self.fabric.hardware();
         let nics = 0..hardware.network.nics;
@@ -224,7 +224,7 @@ impl Wiring<'_> {
         ))
     }
 
-    /// The real table has more columns, for engines that aren't modeled.
+    /// The table of MIG profiles. The real table has more columns, for engines that aren't modeled.
     fn mig_profiles(self, gpus: &[u32]) -> Printed {
         let (hardware, rule) = (self.fabric.hardware(), format!("+{}+\n", "-".repeat(42)));
         let rows = self.for_mig_gpus(gpus, |gpu, instances| {

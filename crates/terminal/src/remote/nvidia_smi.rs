@@ -43,7 +43,7 @@ struct Model<'a> {
 }
 
 impl<'a> Model<'a> {
-    /// The world's readings are those of this GPU.
+    /// The GPU model that the simulation's raw readings are based on.
     const H100: Model<'static> = Model {
         name: "NVIDIA H100 80GB HBM3",
         count: 0,

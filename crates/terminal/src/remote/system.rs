@@ -161,7 +161,7 @@ pub(super) fn ps(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Prin
     Ok(out)
 }
 
-/// A port that retransmits is up all the same. A slow NIC has negotiated a lower rate.
+/// Shows the InfiniBand ports. A port that retransmits still appears up, and a slow NIC shows a lower rate.
 pub(super) fn ibstat(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let node = host.node("ibstat")?;
     let port = |nic: u32, rate: f64| {

@@ -50,7 +50,7 @@ struct Json<'a, C> {
     recorded: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unused_settings: &'a [Unused],
-    /// With `--metrics`: what a comparison of policies prints.
+    /// The same results as in a policy comparison. Only present with `--metrics`.
     #[serde(skip_serializing_if = "Option::is_none")]
     comparison: Option<C>,
 }

@@ -23,7 +23,7 @@ pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
     let found = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?[0];
     let question = Question { find: args.job.clone(), rows: usize::MAX, ..Question::default() };
     let answer = Forecaster::new(Arc::clone(&live))?.answer(&question)?;
-    // Of the tasks of an array, this is the first to start.
+    // For a job array, this is the task that starts first.
     let row = answer.rows.iter().find(|row| Some(row.job) == answer.job);
     let name = live.label(row.map_or(found, |row| row.job));
     let state = if row.is_some() || live.is_starting(found) { "pending" } else { "running" };

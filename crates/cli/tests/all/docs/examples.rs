@@ -7,14 +7,14 @@ use std::{env, fs};
 
 use crate::docs::{root, text_of};
 
-/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and two more by browser tests.
-/// The last has commands that measure time.
+/// The pages whose examples aren't run here. The first is read by the tests of `switchyard_link`, the next by those
+/// of `switchyard_figure`, and two more by browser tests. The last has commands that measure time.
 const OTHER_PAGES: [&str; 5] =
     ["embed/links.md", "embed/figures.md", "embed/element.md", "embed/hosting.md", "evidence/performance.md"];
 
 struct Block<'a> {
     line: usize,
-    /// The comment above it, split at its colon.
+    /// The comment above the code block, split at its colon.
     mark: Option<(&'a str, &'a str)>,
     language: &'a str,
     text: String,

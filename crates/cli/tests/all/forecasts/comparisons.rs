@@ -7,7 +7,7 @@ use crate::forecasts::dumps::{claiming, devices, dump, ended, gpus, node, saved,
 
 const POLICIES: [&str; 4] = ["kube-scheduler", "first-fit-fifo", "first-fit-preempt", "easy"];
 
-/// Under each policy, to the nearest hour.
+/// The makespan under each policy, to the nearest hour.
 fn makespans(args: &[&str]) -> [u64; 4] {
     POLICIES.map(|policy| {
         let makespan = &figures(&[&["replay", "--policy", policy], args].concat())["makespan_s"];

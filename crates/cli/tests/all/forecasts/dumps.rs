@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::common::file;
 
-/// `base` with the members of `more`, at any depth.
+/// Recursively merges `more` into `base`.
 pub(crate) fn with(mut base: Value, more: Value) -> Value {
     let (Some(own), Value::Object(members)) = (base.as_object_mut(), more.clone()) else { return more };
     for (name, value) in members {
@@ -83,7 +83,7 @@ pub(crate) fn gpus(count: u32) -> Value {
     json!({"nvidia.com/gpu": count})
 }
 
-/// Writes a file of its own, and returns the path.
+/// Writes `text` to a new temporary file, and returns its path.
 pub(crate) fn saved(text: &str) -> String {
     static COUNT: AtomicUsize = AtomicUsize::new(0);
     file(&format!("forecasts-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed)), text)

@@ -11,7 +11,7 @@ fn answer(files: &[&str]) -> Value {
     figures(&[&["now", "--job", "next", "--draws", "1", "--no-remedies"], files].concat())
 }
 
-/// `HH:MM` or `never`, for a forecast that has no doubts.
+/// The forecast start as `HH:MM` or `never`. The forecast must have no caveats.
 #[track_caller]
 fn start_in(files: &[&str]) -> String {
     let answer = answer(files);
@@ -241,7 +241,7 @@ fn the_headline_names_what_is_not_modeled() {
 #[test]
 fn yaml_gives_the_same_answer_as_json_however_it_is_laid_out() {
     let mut items = vec![node("n1", gpus(1)), running("a", "n1", 15, gpus(1)), pending("next", gpus(1))];
-    // Long enough to be read item by item.
+    // Make the dump long enough to be parsed one item at a time.
     items.extend(
         (0..3).map(|index| with(node(&format!("x{index}"), json!({})), json!({"note": "x".repeat(30_000)}))),
     );

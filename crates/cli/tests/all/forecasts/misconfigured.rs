@@ -107,7 +107,7 @@ fn headline(items: &[Value], more_files: &[&str]) -> String {
     figures(&[&args, more_files].concat())["sentence"].as_str().unwrap().to_owned()
 }
 
-/// Under Kueue, with a quota of 8 GPUs.
+/// The headline under Kueue, with a quota of 8 GPUs.
 fn kueue(items: &[Value]) -> String {
     let local = object(KUEUE, "LocalQueue", "main", json!({"clusterQueue": "team"}));
     headline(

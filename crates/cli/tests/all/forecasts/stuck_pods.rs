@@ -13,7 +13,7 @@ pub(super) fn answer(items: &[Value]) -> Value {
     figures(&["now", "--job", "train", "--draws", "1", "--no-remedies", &dump(items)])
 }
 
-/// `start` is `now`, `HH:MM` by the deadlines, `never`, or `unknown`.
+/// Asserts the pod's forecast start and headline. `start` is `now`, `HH:MM` by the deadlines, `never`, or `unknown`.
 #[track_caller]
 pub(super) fn assert_says(items: &[Value], start: &str, phrases: &[&str]) {
     let answer = answer(items);

@@ -12,7 +12,7 @@ use crate::recorded::history::PastJob;
 /// The groups of a scope must go above their peaks this many times in all, and this many times each on average.
 const MIN_TOTAL: u64 = 12;
 const MIN_MEAN: u64 = 2;
-/// A group that does so this many times gets a ceiling.
+/// A group that exceeds its recorded peak this many times gets a ceiling.
 const MIN_OWN: u64 = 4;
 
 /// A job with its wait in the replay, if it started there.

@@ -17,14 +17,15 @@ pub(super) type Amounts = [u64; Capped::ALL.len()];
 
 /// The starts and ends of some jobs, which are numbered in the order given.
 pub(super) struct Timeline {
-    /// A time in microseconds and a job, in order. A start has the number of jobs added, so ends come first.
+    /// The start and end events, each with its time in microseconds and its job number.
+    /// Starts add the job count to that number, so that ends sort first.
     events: Vec<(u64, usize)>,
     pub(super) requests: Vec<Amounts>,
 }
 
 /// What each group of a [`Timeline`] held.
 pub(super) struct Usage {
-    /// For each group.
+    /// Each group's peak usage.
     pub(super) peaks: Vec<Amounts>,
     /// For each job, what its group held just before the job ended.
     pub(super) before_end: Vec<Amounts>,

@@ -12,7 +12,7 @@ type Outcome = Result<Measures, String>;
 #[derive(Debug)]
 pub struct Answerer {
     study: Result<Study, Error>,
-    /// By batch, then by the index in the batch.
+    /// The replay results so far, indexed by batch, then by the index in the batch.
     known: Vec<Vec<Option<Outcome>>>,
 }
 
@@ -74,10 +74,10 @@ impl Answerer {
             .then(|| results.iter().flatten().map(|result| result.clone().map_err(Error::Worker)).collect())
     }
 
-    /// `sizes` are those of the batches so far.
+    /// The answer from the runs that have finished, if any. `sizes` has the size of each batch so far.
     fn preliminary(&self, study: &Study, question: &Question, sizes: &[usize]) -> Option<Preliminary> {
         let total_runs = study.seeds.len();
-        // The smaller batches before it compare the baseline with a trace's recorded waits.
+        // The smaller batches before the main one compare the baseline with a trace's recorded waits.
         let main = sizes.iter().position(|size| *size >= total_runs)?;
         let done = self.known.get(main)?.iter().take_while(|result| result.is_some()).count();
         let (runs, mut batches) = (done * total_runs / sizes[main], 0..);

@@ -38,9 +38,9 @@ pub enum News {
 #[derive(Debug)]
 pub struct Dispatcher {
     question: String,
-    /// In the order in which they arrived.
+    /// The replay results, in the order in which they arrived.
     results: Vec<Replayed>,
-    /// How many of those each worker has been sent.
+    /// How many of the `results` each worker has been sent.
     sent: Vec<usize>,
     /// The batch to hand out next, with its size.
     next_batch: Option<(usize, usize)>,

@@ -32,7 +32,7 @@ pub struct Preliminary {
 }
 
 impl Preliminary {
-    /// What must be shown with it.
+    /// The warning to show with a preliminary answer.
     pub fn warning(&self) -> String {
         format!(
             "Preliminary answer, based on {} of {} runs. It may still change.",

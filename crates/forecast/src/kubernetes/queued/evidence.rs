@@ -130,7 +130,7 @@ impl<'a> QueuedCluster<'a> {
                 format!("Pods such as {} use {name}, but the dump doesn't have their jobs.", pod.label);
             found.add(UnknownKind::Allocation, sentence, dump_command(self.kind()), all());
         }
-        // Such a setting may protect a victim.
+        // An unmodeled setting may protect a running job from preemption.
         let running = self.state.jobs.iter().filter(|queued| queued.job.bindings().next().is_some());
         let mut settings =
             running.flat_map(|queued| queued.caveats.iter().map(move |caveat| (queued, caveat)));
@@ -186,7 +186,7 @@ impl<'a> QueuedCluster<'a> {
         }
     }
 
-    /// The model also keeps a job pending, but the real scheduler may know of something else.
+    /// For a job that the model also keeps pending, notes any other obstacle that the real scheduler reports.
     fn compare_reasons(self, queued: &QueuedJob, starts_later: bool, found: &mut Found) {
         let (name, id, message) = (self.kind().project(), queued.job.id, &queued.message);
         let reported = reported_obstacle(message);
@@ -198,7 +198,7 @@ impl<'a> QueuedCluster<'a> {
         }
     }
 
-    /// The model starts a job at once that the real scheduler has left pending.
+    /// Adds a caveat for a job that the model starts at once, but that the real scheduler has left pending.
     fn explain_early_start(self, id: JobId, queued: &QueuedJob, found: &mut Found) {
         let (name, zero) = (self.kind().project(), SimTime::from_secs(self.live.clock.unix_start));
         let job = queued.job_at(zero, self.live.initial.at);

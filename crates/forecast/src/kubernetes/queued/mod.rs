@@ -112,7 +112,7 @@ impl<'a> QueuedCluster<'a> {
         Ok(run)
     }
 
-    /// The same, with the reasoning behind each eviction.
+    /// Like `settled`, with the reasoning behind each eviction.
     fn explained(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
         let mut run = Run::new(self, case, None, None)?;
         run.scheduler.set_explains(true);
@@ -135,7 +135,8 @@ impl<'a> QueuedCluster<'a> {
         Ok(run.outcome)
     }
 
-    /// Also returns which jobs start without waiting for a job to end, or for a terminating pod to be gone.
+    /// Runs the scheduler on the dump as it is. Also returns which jobs start without waiting for a job to end, or
+    /// for a terminating pod to be gone.
     pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Played), NowError> {
         let mut run = Run::new(self, (case, self.kind()), None, None)?;
         let mut steps = run.scheduler.explain_pending(run.now, &mut run.draws.clone());

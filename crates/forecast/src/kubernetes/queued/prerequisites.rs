@@ -51,7 +51,7 @@ impl Trials<'_> {
         run.outcome.starts.contains_key(&self.job)
     }
 
-    /// From here on, a job that doesn't start proves nothing.
+    /// Whether the search budget is spent, after which a job's failure to start proves nothing.
     fn is_exhausted(&self) -> bool {
         self.work.get() >= SEARCH_WORK
     }
@@ -64,7 +64,7 @@ impl<'a> QueuedCluster<'a> {
         Some(Trials { live: self.live, before, job, work: Cell::new(0) })
     }
 
-    /// `None` if finding out takes too long.
+    /// Which running jobs must end before `job` can start, or `None` if finding out takes too long.
     pub(super) fn prerequisites(self, job: JobId) -> Option<Prerequisites> {
         let trials = self.trials(job)?;
         let found = self.search(&trials);

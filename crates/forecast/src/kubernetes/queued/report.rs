@@ -21,9 +21,9 @@ use crate::words::{counted, span, wait_change};
 /// The queues of a dump from Kueue, Volcano or KAI.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct QueueReport {
-    /// At the moment of the dump.
+    /// The state of the queues at the moment of the dump.
     pub now: QueueChart,
-    /// One for each what-if, unless it tries a scheduler without queues.
+    /// The costs per team for each what-if, unless it tries a scheduler without queues.
     pub what_ifs: Vec<Option<TeamCosts>>,
 }
 
@@ -43,14 +43,14 @@ pub struct QueueChart {
 #[derive(Clone, Debug)]
 pub struct DumpedQueues {
     pub chart: QueueChart,
-    /// Oldest first.
+    /// The dump's jobs, oldest first.
     pub jobs: Vec<DumpedJob>,
 }
 
 /// A Workload or PodGroup in a dump.
 #[derive(Clone, Debug)]
 pub struct DumpedJob {
-    /// Its times are on the snapshot's clock.
+    /// The job, with its times on the snapshot's clock.
     pub queued: QueuedJob,
     /// The GPUs that it requests, including fractions.
     pub gpus: f64,
@@ -118,13 +118,13 @@ impl QueueChart {
 pub struct TeamCosts {
     /// What happens right away, in a sentence or two.
     pub summary: String,
-    /// In the order of the queues' names.
+    /// The cost to each team, sorted by queue name.
     pub teams: Vec<TeamCost>,
-    /// Once the scheduler has done all it can without any job ending.
+    /// The state of the queues once the scheduler has done all it can without any job ending.
     pub after: QueueChart,
 }
 
-/// Each pair has the value without the change, then with it.
+/// What a change costs one team. Each pair has the value without the change, then with it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TeamCost {
     /// The name of its queue.
@@ -133,9 +133,9 @@ pub struct TeamCost {
     pub started: [usize; 2],
     /// Running jobs that lose pods before any job ends.
     pub preempted: [usize; 2],
-    /// The work that those pods had done.
+    /// The work that the preempted pods had done.
     pub lost_gpu_hours: [f64; 2],
-    /// What that work costs, if there is a price.
+    /// The cost of the lost GPU-hours, if there is a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_usd: Option<[f64; 2]>,
     /// Preemptions in the whole forecast, as a mean over its runs.
@@ -176,7 +176,7 @@ impl TeamCost {
         ]
     }
 
-    /// The same row as a line of text.
+    /// The team's costs as a line of text.
     pub fn sentence(&self) -> String {
         let [team, started, preempted, lost, wait, change] =
             TeamCost { lost_usd: None, ..self.clone() }.cells();

@@ -54,7 +54,7 @@ struct Tracked {
     started: Option<SimTime>,
     waiting_since: SimTime,
     waited: SimDuration,
-    /// The pod without a deadline on whose assumed end its own end depends.
+    /// The index of the pod without a deadline whose assumed end determines when this job ends.
     guess: Option<usize>,
 }
 
@@ -76,7 +76,7 @@ pub(super) struct Run<'a> {
     lifecycle: Lifecycle<End>,
     /// The node of each running pod that no queue manages.
     other_pods: BTreeMap<usize, u32>,
-    /// The same pods, sorted by node.
+    /// The running pods that no queue manages, sorted by node.
     other_pods_by_node: BTreeSet<(u32, usize)>,
     /// The pending pods that no queue manages, with their runtimes.
     pending_pods: Vec<(usize, Option<SimDuration>)>,
@@ -85,7 +85,7 @@ pub(super) struct Run<'a> {
     is_paused: bool,
     guess: Option<usize>,
     pub(super) outcome: Played,
-    /// Empty unless the scheduler is explaining.
+    /// The evictions with their reasoning. Empty unless the scheduler records explanations.
     pub(super) explained_evictions: Vec<Eviction>,
 }
 

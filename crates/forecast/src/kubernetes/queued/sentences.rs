@@ -40,7 +40,7 @@ impl QueuedCluster<'_> {
         Some((text, detail))
     }
 
-    /// The same as one text.
+    /// Why a job is pending and the numbers behind that, as one string.
     pub(super) fn obstacle(self, queued: &QueuedJob) -> String {
         let (reason, evidence) = self.pending_reason(queued.job.id).unwrap_or_default();
         format!("{reason} {evidence}").trim_end().to_owned()
@@ -88,7 +88,8 @@ impl QueuedCluster<'_> {
             .then(|| format!("The forecast doesn't model {}.", listed(settings.clone(), "or")))
     }
 
-    /// Goes on from "With this change," or starts a sentence once it is capitalized.
+    /// A clause about jobs that evict each other in a loop. It can follow "With this change," or be capitalized to
+    /// start a sentence.
     pub(super) fn loop_clause(self, jobs: &BTreeSet<JobId>) -> Option<String> {
         match jobs.len() {
             0 => None,
@@ -214,7 +215,7 @@ impl QueuedCluster<'_> {
         Some(format!("{name} {verb} it at {}{cause}.", self.live.time(self.evicted_at(queued)?)))
     }
 
-    /// An elastic job that runs with fewer pods than it has, or a job whose end is unknown.
+    /// The headline for an elastic job that runs with fewer pods than it has, or a job whose end is unknown.
     fn of_running_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Option<String> {
         let job = &queued.job;
         if let Some(headline) = self.live.evidence.stuck_pods.headline(self.live, job.id) {

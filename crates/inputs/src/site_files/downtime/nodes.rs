@@ -17,7 +17,7 @@ pub(super) struct NodeMap<'a> {
     is_derived: bool,
     /// The CPUs of the real cluster, or 0 if that is unknown.
     real_cpus: u32,
-    /// For each node, when the last reservation that was given it without a name ends.
+    /// For each node, when its last reservation ends, among those that didn't name their nodes.
     reserved_until: Vec<SimTime>,
 }
 
@@ -104,7 +104,7 @@ impl<'a> NodeMap<'a> {
         nodes
     }
 
-    /// Says so if stand-ins are used.
+    /// A note for the user if simulated nodes stand in for real ones with other names.
     pub(super) fn note(&self) -> Option<String> {
         let (real, own) = (self.real_nodes?, self.fleet.nodes().len());
         let amount = if real > own {
