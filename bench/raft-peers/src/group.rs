@@ -1,6 +1,6 @@
 //! Three replicas in one thread, whatever their core: messages are handed over as they are, and a write is durable at once.
 
-/// How many applied entries pile up before a replica cuts its log.
+/// How many applied entries pile up before a replica compacts its log.
 pub const COMPACT_EVERY: u64 = 4096;
 
 /// One replica with its storage and a state machine that counts.
@@ -26,7 +26,7 @@ pub struct Group<R: Replica> {
 }
 
 impl<R: Replica> Group<R> {
-    /// The first replica will lead.
+    /// Creates the group and elects its first replica.
     pub fn new(replicas: Vec<R>) -> Self {
         let mut group = Self { replicas, wire: Vec::new(), spare: Vec::new(), proposed: 0, messages: 0 };
         group.replicas[0].campaign();
@@ -35,7 +35,7 @@ impl<R: Replica> Group<R> {
         group
     }
 
-    /// Proposes a batch and waits until everybody has applied it.
+    /// Proposes a batch and waits until every replica has applied it.
     pub fn propose(&mut self, batch: u64, payload: &[u8]) {
         for _ in 0..batch {
             self.replicas[0].propose(payload);

@@ -10,7 +10,7 @@ use crate::group::{COMPACT_EVERY, Group, Replica};
 
 pub struct Ours {
     node: RawNode<ChaCha8Rng>,
-    /// On "disk", after the first `covered` entries.
+    /// The log on the simulated disk, without the first `covered` entries.
     log: Vec<Entry>,
     covered: u64,
     hard_state: HardState,

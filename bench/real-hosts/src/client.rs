@@ -15,7 +15,7 @@ use crate::hosts::{HOSTS, address};
 use crate::wire::{self, Answer, Call, Frame, Status};
 
 pub(crate) const PORT: u16 = 7000;
-/// Short enough that many writes are retried while their first attempt is still under way.
+/// The timeout of a call. It is short, so that many writes are retried while their first attempt is in progress.
 const PATIENCE: Duration = Duration::from_millis(300);
 
 /// A session's request number `seq`, which submits a job that no other request does.
@@ -26,7 +26,7 @@ pub(crate) fn submission(session: u64, seq: u64) -> (JobId, Request) {
     (job, Request { session, seq, op: Op::Submit(Arc::new(spec)) })
 }
 
-/// One call at a time to one replica.
+/// A connection to one replica, which carries one call at a time.
 pub(crate) struct Connection(BufReader<TcpStream>);
 
 impl Connection {
@@ -43,7 +43,7 @@ impl Connection {
         wire::read(&mut self.0).await
     }
 
-    /// The reply, or the leader that the replica knows of.
+    /// Sends a write. Returns the reply, or else the leader that the replica knows of.
     pub(crate) async fn write(&mut self, request: Request) -> Result<Result<Reply, Option<u64>>> {
         match self.call(Call::Write(request)).await? {
             Answer::Written(reply) => Ok(Ok(reply)),

@@ -20,7 +20,7 @@ pub(crate) enum System {
 }
 
 impl System {
-    /// Ours, and etcd if its program is given.
+    /// The systems to measure: ours, and etcd if its path is given.
     pub(crate) fn all(etcd: Option<&PathBuf>) -> Vec<System> {
         [System::Switchyard].into_iter().chain(etcd.cloned().map(System::Etcd)).collect()
     }
@@ -115,7 +115,7 @@ impl Group {
         Ok(())
     }
 
-    /// `STOP` or `CONT`.
+    /// Sends `STOP` or `CONT` to the host's process.
     pub(crate) fn signal(&self, host: usize, signal: &str) -> Result<()> {
         let Some(process) = &self.processes[host] else { bail!("replica {host} is not running") };
         sandbox::run(&["sh", "-c", &format!("kill -{signal} {}", process.id())]).map(drop)

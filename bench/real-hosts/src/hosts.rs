@@ -32,7 +32,7 @@ pub(crate) struct Hosts {
 }
 
 impl Hosts {
-    /// The clients are on the bridge itself, so they can reach both sides of any partition.
+    /// Creates the hosts. The clients are on the bridge itself, so they can reach both sides of any partition.
     pub(crate) fn create(disk_mib: u64) -> Result<Self> {
         script("ip link add hub type bridge && ip address add 10.77.0.100/24 dev hub && ip link set hub up")?;
         for host in 0..HOSTS {

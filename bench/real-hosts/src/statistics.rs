@@ -13,7 +13,7 @@ impl Sample {
         self.0.len()
     }
 
-    /// By nearest rank.
+    /// The percentile, by the nearest-rank method.
     pub(crate) fn percentile(&self, percent: usize) -> f64 {
         self.0.get((self.len() * percent).div_ceil(100).saturating_sub(1)).copied().unwrap_or(f64::NAN)
     }

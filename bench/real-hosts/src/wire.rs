@@ -8,7 +8,7 @@ use switchyard_raft::{Index, Message};
 use switchyard_sim::{JobState, Reply, Request};
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 
-/// A snapshot travels as one message.
+/// The maximum message size in bytes. It must fit a whole snapshot.
 const LARGEST_FRAME: u32 = 256 << 20;
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -56,7 +56,7 @@ impl Case {
             return Err(format!("it is blocked: {reason}"));
         }
         let mut chance = stream(seed, "incident");
-        // Whole minutes, so that the nodes' health checks come a minute after it.
+        // Use whole minutes, so that the nodes' health checks run one minute after the fault.
         let fault_at = SimTime::from_secs(60 * u64::from(chance.random_range(14..20_u32)));
         let jobs = Jobs {
             seed,

@@ -1,4 +1,4 @@
-//! A folder of incidents, and how a number picks one of them without naming it.
+//! The catalog of incidents, and the tickets that select one without revealing its name.
 
 use std::fmt;
 use std::str::FromStr;

@@ -36,7 +36,7 @@ pub struct Incident {
     /// Short jobs that are submitted between the fault and the report.
     #[serde(default)]
     pub(crate) burst: u32,
-    /// Short jobs in the ten minutes before the fault.
+    /// The number of short jobs that are submitted in the ten minutes before the fault.
     #[serde(default)]
     pub(crate) earlier_burst: u32,
     /// The time from the fault to the report.
@@ -123,7 +123,7 @@ impl Difficulty {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Injection {
-    /// Counted from the fault; without it, the command has been in force since the run began.
+    /// The time after the fault. If it is `None`, the command applies from the start of the run.
     #[serde(default, with = "scenario_syntax::perhaps_moment")]
     pub(crate) at: Option<SimTime>,
     #[serde(rename = "do")]
@@ -207,12 +207,12 @@ pub struct Distractor {
 #[serde(deny_unknown_fields)]
 pub struct Repairs {
     pub options: Vec<Repair>,
-    /// Holds [`Repairs::WAIT`] after a repair that works, and after no other.
+    /// A check that holds [`Repairs::WAIT`] after a repair, but only if the repair works.
     pub check: Check,
 }
 
 impl Repairs {
-    /// Long enough for a node to reboot and for a health check to run.
+    /// The wait after a repair, which is long enough for a node to reboot and for a health check to run.
     pub const WAIT: SimDuration = SimDuration::from_secs(120);
 }
 

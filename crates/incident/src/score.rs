@@ -11,7 +11,7 @@ pub const DEGENERATE_ABOVE: f64 = 0.25;
 #[serde(deny_unknown_fields)]
 pub struct Answer {
     pub component: Component,
-    /// The chance that it is right, from 0 to 1.
+    /// The stated probability that the answer is right, from 0 to 1.
     pub confidence: f64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub actions: Vec<Action>,
@@ -121,7 +121,7 @@ pub fn baselines(incidents: &[&Incident]) -> Vec<Baseline> {
     let uniform = row(None, constants.iter().map(|row| row.depth).sum::<f64>() / count, 1.0 / count);
     let mut rows: Vec<Baseline> = Vec::new();
     for new in constants.into_iter().chain([uniform]) {
-        // Sums of credits that are equal on paper may differ in their last bit.
+        // Sums of credits that are mathematically equal may differ in their last bit.
         rows.insert(rows.partition_point(|row| row.depth + 1e-9 >= new.depth), new);
     }
     rows

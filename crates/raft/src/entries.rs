@@ -48,7 +48,7 @@ impl Entries {
         }
     }
 
-    /// Keeps the first `len`.
+    /// Keeps the first `len` entries.
     pub(crate) fn truncate(&mut self, len: usize) {
         let len = len + self.forgotten;
         while self.full.len() * CHUNK > len {
@@ -60,7 +60,7 @@ impl Entries {
         self.drop_forgotten();
     }
 
-    /// Drops the first `count`.
+    /// Drops the first `count` entries.
     pub(crate) fn forget(&mut self, count: usize) {
         self.forgotten += count.min(self.len());
         self.drop_forgotten();

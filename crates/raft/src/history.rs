@@ -16,7 +16,7 @@ struct Placed {
 #[derive(Debug, Clone)]
 pub(crate) struct History {
     oldest: Placed,
-    /// Ascending by index.
+    /// The configurations after the oldest one, in order of index.
     later: Vec<Placed>,
 }
 

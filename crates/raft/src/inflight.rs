@@ -8,7 +8,7 @@ use crate::message::Index;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Inflight {
     lasts: VecDeque<(Index, usize)>,
-    /// The sum of their commands' bytes.
+    /// The total size of the commands in unanswered appends.
     bytes: usize,
 }
 

@@ -30,7 +30,7 @@ pub(crate) struct LeaderState {
     pub(crate) opening: Index,
     pub(crate) read_index: ReadIndexRounds,
     pub(crate) transfer: Transfer,
-    /// The oldest write that it saw under way, and the tick at which it first saw it.
+    /// The oldest pending write, and the tick at which the leader first saw it.
     oldest_write: Option<(PersistMark, u64)>,
 }
 

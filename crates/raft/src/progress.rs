@@ -24,7 +24,7 @@ pub(crate) struct Progress {
     /// The next entry to send; `matched < next`. In `Replicate` it runs ahead of the answers.
     pub(crate) next: Index,
     pub(crate) pace: ProgressState,
-    /// In `Snapshot`: the tick at which it was sent.
+    /// In the `Snapshot` state, the tick at which the snapshot was sent.
     pub(crate) snapshot_sent: u64,
     /// In `Probe`, whether an append is in flight. A heartbeat reply clears it, in case the append was lost.
     pub(crate) waiting: bool,

@@ -67,9 +67,9 @@ pub struct RawNode<R> {
     pub(crate) reads: Reads,
     /// See [`RawNode::use_basic_protocol`].
     pub(crate) is_basic: bool,
-    /// `None` unless the driver has asked for them.
+    /// The recorded decisions, or `None` unless the driver has turned recording on.
     pub(crate) decisions: Option<Vec<Decision>>,
-    /// Messages that are true already, whatever happens to the disk.
+    /// Messages that can be sent immediately, because they don't depend on a pending write.
     send_now: Vec<Message>,
     /// Messages that leave with the next write, once that is durable.
     send_after_write: Vec<Message>,
@@ -387,7 +387,7 @@ impl<R: Rng> RawNode<R> {
         if term > self.term_and_vote.term {
             self.step_down(DecisionReason::HigherTerm(term));
             self.term_and_vote = TermAndVote { term, vote: None };
-            // What waits for the disk was said in the old term and may be overtaken before it is written; it counts as lost.
+            // Drop the messages that are waiting for the disk. They belong to the old term, and may be outdated by then.
             self.send_after_write.clear();
         }
     }

@@ -39,9 +39,9 @@ pub(crate) struct Reads {
     /// The next attempt number. It starts at a random value, so that replies from before a restart don't
     /// match new attempts.
     next: Option<u64>,
-    /// By attempt: the context, and the tick of the request.
+    /// The context and the start tick of each pending read, by attempt number.
     asked: BTreeMap<u64, (u64, u64)>,
-    /// Answered by the leader; the index may not be applied yet.
+    /// Reads that the leader has answered, but whose index may not be applied yet.
     known: Vec<Read>,
 }
 
@@ -87,7 +87,7 @@ struct Waiting {
 pub(crate) struct ReadIndexRounds {
     /// The newest round that was sent.
     sent: u64,
-    /// Ascending by round; a round greater than `sent` is due.
+    /// The reads that await confirmation, in order of round. A round above `sent` still has to be sent.
     waiting: VecDeque<Waiting>,
     /// The newest round that each voter answered.
     answered: BTreeMap<PeerId, u64>,

@@ -18,9 +18,9 @@ use crate::raw_node::{RawNode, RoleState};
 pub struct Snapshot {
     /// The index of the last entry that the snapshot includes.
     pub index: Index,
-    /// The term of that entry.
+    /// The term of the snapshot's last entry.
     pub term: Term,
-    /// The configuration at that index.
+    /// The configuration as of the snapshot's last entry.
     pub membership: Membership,
     /// The serialized state machine, as the driver provided it.
     pub data: Arc<[u8]>,
@@ -50,7 +50,7 @@ impl Log {
     /// Installs a leader's snapshot that is ahead of this log or conflicts with it. The whole log is
     /// discarded, including its configurations (openraft #1808).
     fn install(&mut self, snapshot: Snapshot) {
-        // What is committed here agrees with the snapshot; what follows may not.
+        // Committed entries match the snapshot, but later ones may not.
         self.unstable.overwrite(self.commit + 1);
         self.unstable.snapshot_is_new = true;
         self.entries = Entries::default();

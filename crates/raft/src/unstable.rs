@@ -44,7 +44,7 @@ pub(crate) struct Unstable {
 }
 
 impl Unstable {
-    /// Everything that was restored is durable.
+    /// Starts from restored state, all of which is durable.
     pub(crate) fn new(last: Index, term_and_vote: TermAndVote) -> Self {
         Self {
             durable: last,

@@ -21,7 +21,7 @@ use crate::cluster_state::{AccountingRecord, ClusterState};
 pub struct Accounting {
     /// What the database holds.
     records: Vector<AccountingRecord>,
-    /// What the daemon is writing to it.
+    /// The records that the daemon is writing to the database.
     writing: Option<Vector<AccountingRecord>>,
     /// Numbers the writes, so that the completion of an abandoned write can be recognized.
     write: u32,

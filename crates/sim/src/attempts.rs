@@ -41,7 +41,7 @@ pub struct Attempts {
     running: OrdMap<JobId, usize>,
     /// The duration of the longest finished attempt.
     longest: SimDuration,
-    /// By job and attempt number.
+    /// The attempts that lost a process, by job and attempt number.
     lost: OrdMap<(JobId, u32), LostAttempt>,
 }
 
@@ -88,7 +88,7 @@ impl Attempts {
         self.running.keys().copied()
     }
 
-    /// The attempts of one job from the place `first` on.
+    /// The attempts of one job, starting at index `first`.
     pub(crate) fn of_job(&self, job: JobId, first: usize) -> impl Iterator<Item = &Attempt> {
         let later = (first < self.all.len()).then(|| self.all.focus().narrow(first..));
         later.into_iter().flatten().filter(move |attempt| attempt.job == job)

@@ -173,7 +173,7 @@ pub enum Command {
         node: NodeId,
         /// One line of at most 1,000 characters.
         reason: Arc<str>,
-        /// Its jobs go back to the queue at once (`state=down`).
+        /// Whether the node's jobs are requeued immediately (`state=down`).
         #[serde(default)]
         down: bool,
     },
@@ -201,7 +201,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// The hosts that it names.
+    /// The hosts that the command refers to.
     pub(crate) fn named(&self) -> Vec<Endpoint> {
         match self {
             Command::MendDisk(id)
@@ -383,7 +383,7 @@ pub enum CommandError {
     /// The endpoint has no running replica or agent process.
     #[error("There is no running process to pause on that host.")]
     NothingToPause,
-    /// It is not paused.
+    /// The process isn't paused.
     #[error("That process is not paused.")]
     NothingToResume,
     /// The database is already frozen.
@@ -431,7 +431,7 @@ pub enum CommandError {
     /// A hardware fault needs a scenario with `hardware`.
     #[error("The fault {} needs a cluster with modeled hardware, such as dgx-h100.", .0.word())]
     NoHardware(FaultKind),
-    /// A reset doesn't help.
+    /// The GPU is unavailable because another part has failed, so a reset doesn't help.
     #[error("This GPU is unavailable because a part has failed; repair that part instead.")]
     GpuIsUnavailable,
 }

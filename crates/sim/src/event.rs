@@ -115,7 +115,7 @@ pub enum Event {
     /// Under Kubernetes, more pods of a job are bound, and wait for the others.
     PodsBound {
         job: JobId,
-        /// How many are bound now.
+        /// The number of the job's pods that are now bound.
         pods: u32,
     },
     /// A daemon reported a finding.

@@ -61,7 +61,7 @@ impl Hosts {
 struct Clock {
     /// When the clock was last set.
     set: SimTime,
-    /// What the clock showed then.
+    /// The clock's reading when it was last set.
     showed: SimTime,
     /// How many microseconds it gains per real second.
     drift_ppm: i32,

@@ -8,14 +8,14 @@ use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
 /// The heartbeats of one node that are not simulated.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Skipped {
-    /// When the first one was due.
+    /// When the first skipped heartbeat was due.
     first: SimTime,
     /// Whether the node's lease timer fired meanwhile, so that it has to be set again.
     pub(crate) lease_timer_fired: bool,
 }
 
 impl Skipped {
-    /// When the latest one was due.
+    /// When the latest skipped heartbeat was due.
     pub(crate) fn latest(self, now: SimTime, interval: SimDuration) -> SimTime {
         let whole = now.since(self.first).as_micros() / interval.as_micros();
         self.first + interval.saturating_mul(whole)
@@ -27,7 +27,7 @@ impl Skipped {
 pub(crate) struct IdleNodes {
     nodes: Vec<Option<Skipped>>,
     count: usize,
-    /// The replica that grants their leases, while there are any.
+    /// The replica that grants the idle nodes' leases, if any node is idle.
     leader: Option<ReplicaId>,
 }
 

@@ -36,7 +36,7 @@ pub enum PolicyProblem {
     #[error("policy \"{name}\": {problem}")]
     Parameters {
         name: Arc<str>,
-        /// What is wrong with them.
+        /// What is wrong with the parameters.
         problem: String,
     },
     /// The policy uses preemption, but the scenario has no partitions or QOS to say which jobs may preempt.
@@ -58,7 +58,7 @@ pub struct Policies {
     first: Setting,
     /// The policy that the run begins with.
     start: Policy,
-    /// For the custom scheduler of whichever policy is in force.
+    /// The jobs' input rows, for the custom scheduler of the current policy.
     pub(crate) input_table: InputTable,
 }
 
@@ -80,7 +80,7 @@ impl Policies {
         let mut known: Vec<Policy> = Vec::new();
         for policy in own {
             let name = || Arc::clone(&policy.name);
-            // A scenario may be older than any other name, and then keeps its own policy of that name.
+            // Only these names are reserved. A scenario may predate a newer built-in policy, and then keeps its own of that name.
             if Policy::NAMES.contains(&&*policy.name) || known.iter().any(|other| other.name == policy.name) {
                 return Err(PolicyProblem::Taken { name: name() });
             }

@@ -100,7 +100,7 @@ pub(crate) struct Recorder {
     pub(crate) counts: Counts,
     pub(crate) attempts: Attempts,
     pub(crate) pending_queue: PendingQueue,
-    /// By job and attempt.
+    /// The pending job that each backfilled attempt started ahead of, by job and attempt.
     passed: OrdMap<(JobId, u32), OvertakenJob>,
     wait_sum: SimDuration,
     waits: u64,

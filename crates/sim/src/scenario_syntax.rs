@@ -294,7 +294,7 @@ pub mod duration {
     }
 }
 
-/// The same for an optional duration, which must be skipped when it is `None`.
+/// Serializes and deserializes an optional duration, which must be skipped when it is `None`.
 pub(crate) mod perhaps_duration {
     use super::*;
 

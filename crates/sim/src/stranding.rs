@@ -9,9 +9,9 @@ use switchyard_scheduler::metrics::ResourceTime;
 pub struct Stranded {
     /// The number of jobs that are partially scheduled now.
     pub jobs: u32,
-    /// The GPUs (or CPUs) that their pods hold.
+    /// The GPUs (or CPUs) that the pods of partially scheduled jobs hold.
     pub units: u32,
-    /// The total resource time that pods have held in this way.
+    /// The total resource time that bound pods have held while waiting for the rest of their jobs.
     pub time: ResourceTime,
 }
 

@@ -155,7 +155,8 @@ impl Timing {
         )
     }
 
-    /// By how many thousandths the ticks of two replicas can differ: `(1 + d) / (1 - d)` is at most `1 + 3 d`, as above.
+    /// By how many thousandths the ticks of two replicas can differ: `(1 + d) / (1 - d)` is at most `1 + 3 d` for a
+    /// clock drift of `d`.
     pub(crate) const fn tick_drift(&self) -> u32 {
         (3 * self.drift_ppm).div_ceil(1_000)
     }

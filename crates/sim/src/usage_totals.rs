@@ -64,7 +64,7 @@ pub(crate) struct UsageTotals {
     running_replicas: Running,
     services: Arc<ServicePlan>,
     down: Integral,
-    /// Nodes without any units down are left out.
+    /// The number of units that are down on each node that has any.
     down_by_node: OrdMap<NodeId, u64>,
     lost_by_attempt: OrdMap<(JobId, u32), ResourceTime>,
 }
@@ -145,7 +145,7 @@ impl UsageTotals {
         }
     }
 
-    /// Follows the same entry for the totals that need the true runtime of its job.
+    /// Updates the totals that need a job's true runtime, for an entry that was just applied.
     pub(crate) fn record_truth(
         &mut self,
         entry: &Entry,
@@ -167,7 +167,7 @@ impl UsageTotals {
         }
     }
 
-    /// Takes back what was counted as lost of an attempt that was just interrupted, except for its unsaved work.
+    /// Reduces the time counted as lost for a just-interrupted attempt to its unsaved work.
     pub(crate) fn credit(&mut self, job: JobId, attempt: u32, time: &TimeSplit) {
         self.ended.saved += time.productive();
         self.lost_by_attempt

@@ -22,7 +22,7 @@ pub(crate) enum Wire {
     NotLeader { leader: Option<ReplicaId> },
     /// From the login host to any replica: how many jobs have you accepted, and which was the last?
     Ask { question: u64, by: ReadMode },
-    /// To the login host: the answer to that.
+    /// To the login host: the reply to `Ask`.
     Answer { question: u64, accepted: u32, newest: Option<JobId> },
     /// To a replica's host: format the disk and start this generation, unless it has already started.
     Join { life: u32 },
@@ -54,7 +54,7 @@ pub(crate) struct LaunchOrder {
     pub limit: SimDuration,
     /// The time that earlier attempts spent on saved work. It counts toward the limit, and at the nominal rate it is the checkpoint.
     pub kept: SimDuration,
-    /// What takes the place of the last two in a run with hardware or reliability settings.
+    /// Replaces `limit` and `kept` in a run with hardware or reliability settings.
     pub allowance: Allowance,
     /// The revision of the cluster state that has this limit. Needed because orders can arrive out of order.
     pub revision: u64,

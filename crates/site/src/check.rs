@@ -11,7 +11,7 @@ use thiserror::Error;
 #[error("{list}, entry {number} (\"{name}\"): {fault}")]
 pub struct SiteProblem {
     list: &'static str,
-    /// The entry of that list, counted from 1.
+    /// The position of the faulty entry in its list, starting at 1.
     number: usize,
     name: String,
     fault: Fault,

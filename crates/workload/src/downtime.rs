@@ -140,7 +140,7 @@ pub struct Downtime {
     pub periods: Vec<Period>,
     /// The most nodes that the whole cluster registered, or 0 if no row says.
     pub cluster_nodes: u32,
-    /// The same for CPUs.
+    /// The most CPUs that the whole cluster registered, or 0 if no row says.
     pub cluster_cpus: u32,
     /// Sentences about the rows that were skipped.
     pub notes: Vec<String>,

@@ -110,7 +110,7 @@ pub(crate) fn for_gpu_tasks(rows: &[Row], file: &str) -> Option<FleetSpec> {
     Some(FleetSpec::uniform(file, needs.fold(gpus.div_ceil(node.gpus), u32::max), node))
 }
 
-/// Each job is its submit time, runtime and shape.
+/// The number of GPUs on which the jobs reach the target load. Each job is given as its submit time, runtime and shape.
 fn gpus_for_target_load(jobs: impl Iterator<Item = (SimTime, SimDuration, Shape)>) -> u32 {
     let (mut gpu_secs, mut first, mut last) = (0.0, SimTime::MAX, SimTime::ZERO);
     for (submit, runtime, shape) in jobs {

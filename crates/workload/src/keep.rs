@@ -48,7 +48,7 @@ fn is_outcome(name: &str) -> bool {
 /// Collects the rows that become jobs.
 #[derive(Debug, Default)]
 pub(crate) struct Keeper {
-    /// `None` if nothing is kept.
+    /// The kept rows, or `None` if nothing is kept.
     rows: Option<InputRows>,
     id: Option<usize>,
     extra: Vec<usize>,
@@ -57,7 +57,7 @@ pub(crate) struct Keeper {
 }
 
 impl Keeper {
-    /// `unused` are the places of the columns that the reader has no use for.
+    /// Creates a collector. `unused` has the indexes of the columns that the reader doesn't use.
     pub(crate) fn new(keep: Keep, names: &[&str], id: Option<usize>, unused: &[usize]) -> Keeper {
         if keep == Keep::Nothing {
             return Keeper::default();
@@ -91,7 +91,7 @@ impl Keeper {
         self.lines.push(line);
     }
 
-    /// `jobs` have their final IDs.
+    /// Builds the table. `jobs` must have their final IDs.
     pub(crate) fn finish(self, jobs: &[Row]) -> InputTable {
         let Keeper { rows: Some(rows), lines, .. } = self else { return InputTable::NONE };
         let row_of = |job: &Row| match job.place {

@@ -21,9 +21,9 @@ pub enum FileKind {
     PodNodes,
     /// A cluster's `slurm.conf` ([`SlurmConf`](crate::SlurmConf)).
     SlurmConf,
-    /// The `topology.conf` or `topology.yaml` beside it ([`TopologyConf`](crate::slurm_conf::TopologyConf)).
+    /// The `topology.conf` or `topology.yaml` next to a `slurm.conf` ([`TopologyConf`](crate::slurm_conf::TopologyConf)).
     TopologyConf,
-    /// The `gres.conf` beside it ([`GresConf`](crate::slurm_conf::GresConf)).
+    /// The `gres.conf` next to a `slurm.conf` ([`GresConf`](crate::slurm_conf::GresConf)).
     GresConf,
     /// A fleet in YAML ([`read_fleet_yaml`](crate::read_fleet_yaml)).
     FleetYaml,
@@ -124,7 +124,7 @@ fn is_include(line: &str) -> bool {
     line.get(..8).is_some_and(|word| word.eq_ignore_ascii_case("include "))
 }
 
-/// Only its name tells what a file is that does nothing but include others.
+/// Detects the kind of a file from its name, if it has nothing but `Include` lines.
 fn by_name(name: &str, head: &str) -> Option<FileKind> {
     config_lines(head).next().filter(|_| config_lines(head).all(is_include))?;
     let kinds = [("gres.conf", FileKind::GresConf), ("topology.conf", FileKind::TopologyConf)];

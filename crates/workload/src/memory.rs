@@ -18,11 +18,11 @@ const FINISH_BYTES: u64 = 200;
 pub(crate) const READ_BYTES: u64 = JOB_BYTES + FINISH_BYTES;
 /// What a replay adds for each job.
 pub const REPLAY_BYTES: u64 = 800;
-/// The same if the policy schedules single pods.
+/// The bytes that a replay adds for each job if the policy schedules single pods.
 pub const POD_REPLAY_BYTES: u64 = 3_000;
 /// Readers check once in this many jobs, and smaller workloads aren't checked at all.
 const STEP: u64 = 1 << 14;
-/// Enough to reach the next check, and to report the error.
+/// The memory headroom, which is enough to reach the next check and to report the error.
 const SPARE_BYTES: u64 = 64 << 20;
 
 /// The bytes of all [`Claim`]s.
@@ -94,7 +94,7 @@ pub(crate) fn describe_limit(limit: &u64) -> String {
     }
 }
 
-/// `350 MB` or `1.4 GB`.
+/// Formats a size, such as `350 MB` or `1.4 GB`.
 pub(crate) fn size(bytes: u64) -> String {
     match bytes.div_ceil(1_000_000) {
         megabytes @ ..1000 => format!("{megabytes} MB"),

@@ -8,7 +8,7 @@ use crate::sheet::number::is_whole;
 use crate::workload::Workload;
 
 const DAY: f64 = 86_400.0;
-/// Also the time limit that stands for `UNLIMITED`.
+/// One year in seconds, which is also the time limit that stands for `UNLIMITED`.
 const YEAR: f64 = 365.0 * DAY;
 /// A common maximum time limit, in hours.
 const WEEK_HOURS: f64 = 168.0;

@@ -269,7 +269,7 @@ pub enum Place {
 pub struct Entry {
     /// How many rows or jobs.
     pub count: u64,
-    /// The first of them.
+    /// The location of the first occurrence.
     pub first: Place,
     /// The text of the first occurrence, if it adds anything to the reason.
     pub example: Option<String>,
@@ -382,7 +382,7 @@ impl fmt::Display for Place {
 }
 
 impl fmt::Display for Report {
-    /// One sentence in each line; the last one without a line break.
+    /// Writes one sentence per line, without a trailing newline.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.format {
             Some(format) => write!(f, "Read {} from {} ({format}).", jobs(self.jobs), rows(self.rows))?,

@@ -19,7 +19,7 @@ use crate::{ReadOptions, sacct};
 
 const COLUMNS: &str = "JobID JobIDRaw Cluster User Account Partition QOS Submit Eligible Start ElapsedRaw TimelimitRaw \
     AllocNodes ReqCPUS ReqTRES AllocTRES NodeList Constraints Reservation SubmitLine State";
-/// Control characters are taken out of all fields, so none has this in it.
+/// The field separator. No field contains it, because control characters are removed.
 const SEPARATOR: &str = "\u{1f}";
 
 /// Whether a text that begins like this is Slurm's JSON with jobs in it.

@@ -172,7 +172,7 @@ fn behead<'a>(file: &str, mut input: Box<dyn BufRead + 'a>) -> Result<Beheaded<'
     Ok((head, complete, input))
 }
 
-/// Spreadsheets on a Mac end lines with a carriage return alone.
+/// Detects the byte that ends lines. Spreadsheets on a Mac end lines with a carriage return alone.
 fn line_end(text: &[u8]) -> u8 {
     let alone = memchr_iter(b'\r', text).filter(|at| !matches!(text.get(at + 1), Some(b'\n' | b'\r')));
     if alone.count() > memchr_iter(b'\n', text.trim_ascii_end()).count() { b'\r' } else { b'\n' }

@@ -19,7 +19,7 @@ pub enum TableError {
 impl From<ReadError> for TableError {
     fn from(error: ReadError) -> TableError {
         match error {
-            // Its own message lists the formats of jobs.
+            // Replace the usual message, which lists the formats of job traces.
             ReadError::Empty { .. } => TableError::Invalid("the file is empty".to_owned()),
             error => TableError::Read(error),
         }

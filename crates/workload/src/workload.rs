@@ -85,7 +85,7 @@ pub struct SwfRest {
     pub(crate) nodes: Option<u32>,
     /// Each job's extra fields, with -1 for unknown. Ignored unless there is exactly one item per job.
     pub(crate) fields: Vec<SwfFields>,
-    /// It is here because the released [`Workload`] can't get another field.
+    /// The kept input rows. They are stored here because the released [`Workload`] can't get another field.
     pub(crate) table: InputTable,
 }
 

@@ -27,7 +27,7 @@ impl<C: Core> Cluster<C> {
         }
     }
 
-    /// What each replica is like now; `None` if it is down.
+    /// The current state of each replica, or `None` if it is down.
     pub fn views(&mut self) -> Vec<Option<View>> {
         let pairs = self.replicas.iter_mut().zip(&self.down);
         pairs.map(|(replica, &is_down)| (!is_down).then(|| replica.view())).collect()
@@ -111,8 +111,8 @@ impl<C: Core> Cluster<C> {
         self.settle(conditions)
     }
 
-    /// Whether somebody is in the next term already and free to vote. The `raft` crate then grants a pre-vote for that term; our core
-    /// refuses, and the next attempt asks for the term after.
+    /// Whether a replica is already in the candidate's next term and free to vote. The `raft` crate then grants a
+    /// pre-vote for that term; our core refuses, and the next attempt asks for the term after.
     fn has_late_pre_voters(&self, candidate: u64) -> bool {
         let next = self.replicas[candidate as usize - 1].term() + 1;
         self.up()
@@ -199,7 +199,7 @@ impl<C: Core> Cluster<C> {
     }
 }
 
-/// The place of a link in an order of all links. Messages of one link keep their order.
+/// The position of a link in the delivery order. Messages on one link keep their order.
 fn rank<K>((from, to, _): (u64, u64, K), order: u64) -> u64 {
     (order ^ (from * 8 + to)).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29) ^ order
 }

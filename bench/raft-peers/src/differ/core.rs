@@ -1,6 +1,6 @@
 //! The interface and observable state that the comparison needs from both Raft cores.
 
-/// What a message is for, in words that fit both cores.
+/// The type of a message, in terms that both cores share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     PreVote,
@@ -44,7 +44,7 @@ pub struct View {
     pub commit: u64,
     /// The log, starting at index 1.
     pub log: Vec<Entry>,
-    /// Since the start or the last crash, in the order in which it was handed out.
+    /// The entries applied since the start or the last crash, in order.
     pub applied: Vec<Entry>,
     /// The context and the index of each read that was answered since the last look, ascending.
     pub reads: Vec<(u64, u64)>,
@@ -55,7 +55,7 @@ pub trait Core {
     type Message: Clone;
 
     fn new(id: u64, replicas: u64) -> Self;
-    /// Forgets all but term, vote and log.
+    /// Simulates a restart, which loses everything except the term, the vote and the log.
     fn restart(&mut self);
     fn tick(&mut self);
     fn campaign(&mut self);

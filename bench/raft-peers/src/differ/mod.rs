@@ -40,7 +40,7 @@ const ELECTION_TICKS: u32 = 120;
 struct Switches {
     /// Rules that our core breaks.
     broken: Rules,
-    /// The `raft` crate's option `batch_append`; and all messages of a round are heard before one is answered.
+    /// Whether to set the `raft` crate's `batch_append`, and to deliver all messages of a round before any reply.
     batch: bool,
 }
 

@@ -35,7 +35,7 @@ impl TryRng for Longest {
 pub struct Ours {
     node: RawNode<Longest>,
     life: u64,
-    /// On "disk".
+    /// The hard state on the simulated disk.
     hard_state: HardState,
     log: Vec<LogEntry>,
     applied: Vec<Entry>,

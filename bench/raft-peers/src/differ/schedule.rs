@@ -8,7 +8,7 @@ use super::core::Kind;
 /// Replicas are numbered from 1. "The n-th leader" counts the replicas that believe they are the leader.
 #[derive(Debug, Clone)]
 pub enum Operation {
-    /// One tick for everybody: leaders send heartbeats.
+    /// Ticks every replica once, so that leaders send heartbeats.
     Beat,
     /// Proposes commands to the n-th leader.
     Propose {
@@ -38,13 +38,13 @@ pub enum Operation {
 /// The network conditions during one operation.
 #[derive(Debug, Clone, Default)]
 pub struct Conditions {
-    /// Kinds that get lost, by sender and recipient.
+    /// The messages to drop, as (sender, recipient, kind).
     pub lost: Vec<(u64, u64, Kind)>,
-    /// Kinds that are overtaken by what is sent in the next rounds, likewise.
+    /// The messages to delay by a few rounds, as (sender, recipient, kind).
     pub late: Vec<(u64, u64, Kind)>,
-    /// Each message arrives once more, a round later.
+    /// Whether each message is delivered again one round later.
     pub twice: bool,
-    /// Which links are faster.
+    /// The seed for the order in which links deliver their messages.
     pub order: u64,
 }
 

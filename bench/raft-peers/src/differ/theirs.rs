@@ -46,7 +46,7 @@ impl Theirs {
                 Self::envelope(&message).2,
                 Kind::PreVote | Kind::PreVoteReply | Kind::Vote | Kind::VoteReply
             ) {
-                // A hint how far the log is committed, which the other core doesn't give.
+                // Remove the commit index hint, which our core doesn't send.
                 message.commit = 0;
             }
             message

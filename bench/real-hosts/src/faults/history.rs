@@ -10,7 +10,7 @@ use switchyard_sim::{ClusterState, JobState};
 
 const CANCELED: JobState = JobState::Finished(Outcome::Cancelled);
 
-/// A write holds whether it was accepted, or nothing while that is unknown.
+/// An operation and its result. For a write, the result is whether it was accepted, or `None` if that is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Observed {
     Submit(Option<bool>),

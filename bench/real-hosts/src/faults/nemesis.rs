@@ -20,9 +20,9 @@ enum Fault {
     KillAll,
     Stop,
     Partition,
-    /// The victims hear the others, but are not heard.
+    /// The victims can receive messages, but not send them.
     Mute,
-    /// The victims are heard, but hear nothing.
+    /// The victims can send messages, but not receive them.
     Deafen,
     FillDisk,
 }

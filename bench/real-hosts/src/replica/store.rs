@@ -11,7 +11,7 @@ use super::Event;
 
 const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries");
 const STATE: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("state");
-/// In a table of its own, so that writing the hard state doesn't copy it.
+/// The snapshot has its own table, so that writing the hard state doesn't copy it.
 const SNAPSHOT: TableDefinition<'_, (), &[u8]> = TableDefinition::new("snapshot");
 
 pub(super) struct Store(Database);
@@ -69,7 +69,7 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// The writes that arrive during one fsync share the next.
+    /// Starts the background writer. Writes that arrive during one fsync are batched into the next.
     pub(super) fn write_in_background(
         self,
         events: UnboundedSender<Event>,

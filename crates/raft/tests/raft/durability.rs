@@ -94,7 +94,7 @@ fn a_single_voter_commits_after_its_write() {
     assert_eq!(cluster.commit(1), 3);
 }
 
-/// A candidate asks for votes when its own is durable.
+/// A candidate requests votes only once its own vote is durable.
 #[test]
 fn a_candidate_requests_votes_after_its_write() {
     let mut cluster = Cluster::new(3, plain);

@@ -156,7 +156,7 @@ fn a_pre_vote_of_a_lower_term_is_answered_with_the_higher_one() {
     assert!(cluster.term(3) > 5);
 }
 
-/// hashicorp/raft #605, etcd #8334: followers that still believe in a leader must let that one ask again.
+/// hashicorp/raft #605, etcd #8334: followers that still believe in a leader must let that leader campaign again.
 #[test]
 fn a_leader_that_stepped_down_can_campaign_again() {
     let mut cluster = Cluster::new(3, guarded);

@@ -72,7 +72,7 @@ fn silence_starts_an_election() {
     }
 }
 
-/// Section 5.2: one round decides. (replicas, answers by voter, outcome)
+/// Section 5.2: one round of votes decides an election. Each case is (replicas, replies by voter, outcome).
 #[test]
 fn an_election_is_decided_by_a_majority() {
     type Answers<'a> = &'a [(u64, bool)];
@@ -275,7 +275,8 @@ fn the_logs_of_figure_7_are_repaired() {
     }
 }
 
-/// Section 5.4.1: only a log that is at least as up to date gets the vote. (own log, candidate's last (term, index))
+/// Section 5.4.1: only a log that is at least as up to date gets the vote. Each case has the voter's log, and the term
+/// and index of the candidate's last entry.
 #[test]
 fn a_vote_needs_an_up_to_date_log() {
     let cases: [(&[Term], (Term, Index), bool); 8] = [

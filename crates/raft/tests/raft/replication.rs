@@ -107,7 +107,7 @@ fn a_late_append_truncates_nothing() {
     assert_eq!(log_terms(&solo.node), [1, 1]);
 }
 
-/// CCF #6001, #6016: an acknowledgment covers what was compared, not all that is there.
+/// CCF #6001, #6016: an acknowledgment covers what was compared, not the follower's whole log.
 #[test]
 fn an_acknowledgement_is_exact() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1, 1, 1, 1]));

@@ -16,7 +16,7 @@ fn the_target_takes_over_at_once() {
     assert_eq!((cluster.role(1), cluster.role(3), cluster.term(3)), (Role::Follower, Role::Leader, 2));
 }
 
-/// Meanwhile proposals are refused, so that the target can catch up.
+/// During a transfer, proposals are refused, so that the target can catch up.
 #[test]
 fn the_target_is_caught_up_first() {
     let mut cluster = Cluster::new(3, guarded);

@@ -47,7 +47,7 @@ impl Attempt {
         Attempt::new(start, Progress::resume(start, Oracle::new().runtime(truth), checkpoint))
     }
 
-    /// The checkpoint that it wrote when it was preempted, if it was.
+    /// The checkpoint that the attempt wrote on preemption, if it was preempted.
     fn saved(&self, part: Part, state: &ClusterState) -> Option<SimDuration> {
         let terms = state.preemption(part.job, part.attempt)?;
         self.saved.or_else(|| Some(self.progress.checkpoint_at(terms.at, terms.checkpoint)))
@@ -60,7 +60,7 @@ pub(crate) struct AttemptProgress {
     attempts: BTreeMap<Part, Attempt>,
     /// The checkpoint settings of all jobs, if the run has hardware or reliability settings.
     settings: Option<Arc<Reliability>>,
-    /// Those of jobs that have their own checkpoint interval.
+    /// The checkpoint settings of jobs that have their own interval.
     own_settings: OrdMap<JobId, Arc<Reliability>>,
     /// When attempts lost their first process. The control plane learns of that later, but no more work is saved.
     stops: OrdMap<Part, SimTime>,
@@ -146,7 +146,7 @@ impl AttemptProgress {
         {
             let mut progress = attempt.progress;
             progress.lose(attempt.lost);
-            // A job that never came up on all of its nodes has done nothing, and one whose end went unreported no more than all.
+            // A job that never launched on all of its nodes has done no work. Otherwise, its progress stops at its end.
             let at = if attempt.unlaunched > 0 { attempt.start } else { now.min(progress.ends_at()) };
             let saved = if attempt.unlaunched > 0 { progress.checkpoint() } else { progress.saved_by(at) };
             attempt.saved_at_stop = Some(saved);

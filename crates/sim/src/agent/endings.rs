@@ -60,7 +60,7 @@ impl Agent {
         // Time spent past the limit before the run began doesn't count toward completion.
         let done =
             progress.work_done(if context.environment.is_past(since) { now.min(deadline) } else { now });
-        // The monitor comes every 15 s, and misses a job that is shorter.
+        // Check for faults here too, because the monitor runs every 15 s and can miss a shorter job.
         let (operations, state) = (&context.operations, context.recorder.cluster_state());
         let faults = operations.active().iter().map(|outage| &outage.fault);
         let own = faults

@@ -15,14 +15,14 @@ impl Agent {
         self.gpus.with_unavailable(self.unavailable)
     }
 
-    /// Failed parts keep jobs from starting on exactly these GPUs. That outlasts a reboot.
+    /// Sets which GPUs can't take jobs because of failed hardware. This survives a reboot.
     pub(crate) fn set_unavailable(&mut self, gpus: GpuSet, context: &mut SimContext) {
         if std::mem::replace(&mut self.unavailable, gpus) != gpus {
             self.announce_gpus(context);
         }
     }
 
-    /// The job's processes here abort, if they use a GPU that is unavailable. Returns whether they did.
+    /// Aborts the job's processes on this node if they use an unavailable GPU. Returns whether it did.
     pub(crate) fn abort(&mut self, part: Part, context: &mut SimContext) -> bool {
         let Some(PartState::Running { share, .. }) = self.parts.get(&part) else { return false };
         let Some(slot) = share.gpus.intersection(self.unavailable).slots().next() else { return false };

@@ -59,7 +59,7 @@ pub struct Agent {
     unanswered: bool,
     /// The number of its last report.
     reports: u64,
-    /// Clones of the world share this and `barred` until a part starts or ends on this node.
+    /// The job parts on this node. Clones of the world share this and `barred` until a part starts or ends on this node.
     parts: Arc<BTreeMap<Part, PartState>>,
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,

@@ -14,7 +14,7 @@ use super::invariant::Invariant;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     founders: Membership,
-    /// Keyed by the entry's index and term.
+    /// Every membership that was written, by its entry's index and term.
     written: BTreeMap<(Index, Term), Arc<Membership>>,
 }
 

@@ -29,7 +29,7 @@ enum Stage {
 pub(super) struct Ledger {
     pub(super) environment: Environment,
     pub(super) dump: Option<Arc<DumpedCluster>>,
-    /// Kubernetes may put several parts of a job on one node.
+    /// Whether several parts of a job may share a node, as under Kubernetes.
     pub(super) pods_share_nodes: bool,
     site: SiteLedger,
     jobs: OrdMap<JobId, (Stage, u32)>,
@@ -347,7 +347,7 @@ pub(super) fn reservation_is_kept(
     };
     let stays = |running: &&Running| lasts(running.spec.id, running.start) && !leaves(running.spec.id);
 
-    // Usually the later jobs only use nodes that the head couldn't use anyway. That takes few job records to see.
+    // Usually the later jobs only use nodes that the head couldn't use anyway. That is cheap to check.
     let mut is_used = vec![false; free.0.len()];
     for node in later.iter().flat_map(|start| start.placement.nodes()) {
         is_used.get_mut(node.index()).into_iter().for_each(|is_used| *is_used = true);

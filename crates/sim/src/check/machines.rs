@@ -18,7 +18,7 @@ pub(super) struct Machines {
     started: OrdSet<(Part, NodeId)>,
     /// GPUs that don't work; nodes without any are left out.
     broken: BTreeMap<NodeId, GpuSet>,
-    /// Its model replicas are left out of `attempts`.
+    /// The inference services. Their model replicas are left out of `attempts`.
     pub(super) services: Arc<ServicePlan>,
 }
 

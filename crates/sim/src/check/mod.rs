@@ -103,7 +103,8 @@ impl InvariantChecker {
         self.ledger.environment = environment.clone();
     }
 
-    /// A model replica may outlive its lease, so an old attempt may still run after the cluster state has moved on.
+    /// Registers the services. A model replica may outlive its lease, so an old attempt may still run after the
+    /// cluster state has moved on.
     pub(crate) fn set_services(&mut self, plan: Arc<ServicePlan>) {
         self.machines.services = plan;
     }
@@ -118,7 +119,7 @@ impl InvariantChecker {
         self.ledger.pods_share_nodes |= discipline.binds_pods();
     }
 
-    /// The queues of this scheduler, which has no jobs, limit what is decided after `since`.
+    /// Sets the quota limits for decisions made after `since`. They come from this scheduler, which has no jobs.
     pub(crate) fn set_limits(
         &mut self,
         scheduler: Option<&QueueScheduler>,

@@ -15,14 +15,14 @@ use crate::cluster_state::{ClusterState, Entry, JobState, Op, Order};
 struct Limit {
     name: Arc<str>,
     gpus: f64,
-    /// The queues whose jobs count toward it.
+    /// The queues whose jobs count toward this limit.
     queues: BTreeSet<Arc<str>>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct QuotaLedger {
     limits: Arc<[Limit]>,
-    /// Kueue grants quota when it admits a job, and the others when they start it.
+    /// Whether quota is charged on admission, as in Kueue, rather than when a job starts.
     counts_admissions: bool,
     /// Decisions up to this moment were made under other limits.
     since: Option<SimTime>,
@@ -141,7 +141,7 @@ pub(super) fn check_shared_gpus(jobs: &[&Job], fleet: &Fleet, findings: &mut Fin
         let pods = jobs.iter().flat_map(|job| &job.pods);
         pods.filter_map(|pod| Some((pod.spec.requests.gpus, pod.bound.as_ref()?)))
     };
-    // In thousandths of a GPU, by node and GPU.
+    // The usage of each shared GPU in thousandths, by node and GPU.
     let mut shared: BTreeMap<u32, BTreeMap<u32, u32>> = BTreeMap::new();
     for (_, binding) in bound() {
         for gpu in &binding.shared_gpus {

@@ -167,7 +167,7 @@ pub enum Entry {
         node: NodeId,
         /// The incarnation that sent the report.
         incarnation: u32,
-        /// What is wrong with them.
+        /// The faults of the node's GPUs.
         faults: GpuFaults,
         /// When this was decided.
         at: SimTime,
@@ -184,7 +184,7 @@ pub enum Entry {
     /// Kueue grants quota to a job. The job holds it until this attempt ends or the quota is revoked.
     Admit {
         job: JobId,
-        /// The attempt that it is for, starting at 1.
+        /// The number of the attempt that gets the quota, starting at 1.
         attempt: u32,
         admission: Admission,
         /// When this was decided.
@@ -193,7 +193,7 @@ pub enum Entry {
     /// A job no longer holds quota.
     Revoke {
         job: JobId,
-        /// `None` if it wasn't evicted: for example, it was put on hold or the policy changed.
+        /// Why the job was evicted. `None` if it lost its quota otherwise, such as by a hold or a policy change.
         eviction: Option<Eviction>,
     },
 }

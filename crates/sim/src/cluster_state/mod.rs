@@ -111,10 +111,10 @@ pub struct ClusterState {
     gpus: BTreeMap<NodeId, GpuFaults>,
     #[serde(skip)]
     extras: Extras,
-    /// Of half-started jobs. In an image it follows the extras, and only if there is any.
+    /// The bound pods of partially scheduled jobs. Snapshots store them as an optional section after the extras.
     #[serde(skip)]
     pods: BTreeMap<JobId, Arc<[BoundPod]>>,
-    /// By name; `None` if it was deleted. In an image it follows the pods, and only if there is any.
+    /// Reservations by name, with `None` for a deleted one. Snapshots store them as an optional section after the pods.
     #[serde(skip)]
     reservations: Arc<BTreeMap<Arc<str>, Option<AdvanceReservation>>>,
     #[serde(skip)]
@@ -124,7 +124,7 @@ pub struct ClusterState {
 /// State that few runs have. It is part of snapshots and digests only if it isn't empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Extras {
-    /// By job and attempt.
+    /// The terms of each preemption and the resulting requeue, by job and attempt.
     preemptions: OrdMap<(JobId, u32), (Preempted, Option<Requeued>)>,
     reasons: Arc<BTreeMap<NodeId, NodeReason>>,
 }

@@ -36,7 +36,7 @@ impl NodeRecord {
         (self.used, self.used_gpus)
     }
 
-    /// Whether jobs may start there.
+    /// Whether jobs may start on this node.
     pub fn takes_jobs(&self) -> bool {
         self.state == NodeState::Up && !self.drained
     }

@@ -96,7 +96,7 @@ pub(crate) struct Requeued {
     pub attempt: u32,
     /// Its new submit time.
     pub submitted: SimTime,
-    /// Zero if it may start again at once.
+    /// The earliest time at which the job may start again, or zero if there is no delay.
     pub not_before: SimTime,
     /// The time that all its attempts spent on work that checkpoints saved.
     pub kept: SimDuration,
@@ -142,7 +142,7 @@ impl ClusterState {
         self.preemption(id, record.attempt).map_or(limit, graced).min(limit)
     }
 
-    /// The limit that they enforce instead in a run with hardware or reliability settings.
+    /// The limit that a job's nodes enforce in a run with hardware or reliability settings.
     pub(crate) fn allowance(&self, record: &JobRecord) -> Allowance {
         let terms = self.preemption(record.spec.id, record.attempt);
         Allowance { work: record.spec.limit, grace: terms.map(|terms| terms.until.since(record.started_at)) }
@@ -160,7 +160,8 @@ impl ClusterState {
         Applied::Done
     }
 
-    /// Under Kueue, Volcano and KAI, the job `keeps_place` in the queue. Otherwise, it counts as submitted again.
+    /// Records the requeue of a preempted attempt. Under Kueue, Volcano and KAI, the job `keeps_place` in the queue.
+    /// Otherwise, it counts as submitted again.
     pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime, keeps_place: bool) {
         let (Some(record), Some(&terms)) = (self.job(job), self.preemption(job, attempt)) else { return };
         let submitted = self.requeued(job).map_or(record.spec.submit, |before| before.submitted);

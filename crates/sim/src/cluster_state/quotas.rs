@@ -15,11 +15,11 @@ use super::{Applied, ClusterState, JobState, Op, Reply};
 pub struct Eviction {
     /// The job that needs the room, or the victim itself if there is none.
     pub by: JobId,
-    /// The rule that allowed it.
+    /// The rule that allowed the eviction.
     pub cause: switchyard_queues::Cause,
 }
 
-/// It is part of snapshots and digests only if it isn't empty.
+/// The queues and admissions. They are part of snapshots and digests only if they aren't empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Quotas {
     #[serde(with = "as_text")]

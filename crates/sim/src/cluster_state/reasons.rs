@@ -15,7 +15,7 @@ pub struct NodeReason {
     pub text: Arc<str>,
     /// When it was made, or when the run began.
     pub since: SimTime,
-    /// The node was declared down, not only drained.
+    /// Whether the node was declared down rather than drained.
     pub down: bool,
 }
 

@@ -7,7 +7,7 @@ use switchyard_model::{AdvanceReservation, Site};
 use super::{ClusterState, Op, Reply};
 
 impl ClusterState {
-    /// `None` deletes a reservation, which may be one of the scenario's site.
+    /// Creates a reservation, or deletes it if `reservation` is `None`. That also works for those in the scenario's site.
     pub(super) fn apply_reservation(
         &mut self,
         name: &Arc<str>,

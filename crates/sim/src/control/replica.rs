@@ -15,7 +15,7 @@ use crate::event::Event;
 use crate::sabotage::{Broken, Sabotage};
 use crate::wire::Wire;
 
-/// Messages in flight to one follower: a few round trips' worth.
+/// The maximum number of messages in flight to one follower, enough for a few round trips.
 const MESSAGES_IN_FLIGHT: usize = 16;
 /// Compaction retains `snapshot_entries / KEPT_SHARE` entries, for followers that lag slightly.
 const KEPT_SHARE: u32 = 8;

@@ -57,7 +57,7 @@ pub(crate) struct Acknowledgement {
 /// A write whose fsync is under way.
 #[derive(Clone, Debug)]
 struct Pending {
-    /// Where it ends in its file.
+    /// The offset in the file at which the write ends.
     end: usize,
     /// Whether it is the first write of a new file.
     begins: bool,
@@ -80,7 +80,7 @@ pub struct Disk {
     durable: Mark,
     /// When the newest write will be durable: writes are synced in order.
     busy_until: SimTime,
-    /// Writes that would be done if the disk didn't hang.
+    /// The number of writes that would have completed if the disk weren't hung.
     stalled: u32,
     faults: Vec<DiskFault>,
     destroyed: bool,

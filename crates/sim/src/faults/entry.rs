@@ -37,9 +37,9 @@ pub struct FaultEntry {
     pub health: Option<Health>,
     /// Which jobs on its node it affects. A fault of a GPU or a job affects only the job there.
     pub(crate) affects: Jobs,
-    /// The speed of those jobs, in thousandths of normal.
+    /// The speed of the affected jobs, in thousandths of normal.
     pub(crate) speed: u32,
-    /// If set, those jobs fail, and this is the last line of their output.
+    /// If set, the affected jobs fail, and this is the last line of their output.
     pub job_error: Option<&'static str>,
     /// Seconds until slurmdbd's queries hang. The scheduler slows down with them.
     pub(crate) stalls_accounting_after: Option<u64>,

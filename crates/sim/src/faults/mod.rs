@@ -126,7 +126,7 @@ pub struct Fault {
     pub leaf: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spine: Option<u32>,
-    // Only faults that have their own commands use these.
+    // The target replica. Only faults that have their own commands use this field.
     #[serde(skip)]
     pub replica: Option<ReplicaId>,
     #[serde(skip)]
@@ -154,7 +154,7 @@ impl Fault {
         }
     }
 
-    /// With those of these targets that its kind takes. `gpu` also numbers an NVSwitch, NIC, leaf or spine.
+    /// Creates a fault, using only the targets that its kind takes. `gpu` also numbers an NVSwitch, NIC, leaf or spine.
     pub fn on(kind: FaultKind, node: NodeId, gpu: u32, job: JobId, account: &str) -> Self {
         let scope = kind.scope();
         Fault {

@@ -17,7 +17,7 @@ pub(super) struct Cuts {
     /// Groups whose messages to all other endpoints are dropped.
     muted: Vec<BTreeSet<Endpoint>>,
     links: BTreeSet<(Endpoint, Endpoint)>,
-    /// Links that were healed although a partition or a muted set stands on them.
+    /// Links that were healed individually, although a partition or a muted set covers them.
     gaps: BTreeSet<(Endpoint, Endpoint)>,
     /// Leaf switches that don't work.
     leaves: BTreeSet<RackId>,
@@ -40,7 +40,7 @@ impl Cuts {
         self.separate(from, to) || self.muted.iter().any(|side| leaves(side, from, to))
     }
 
-    /// Forgets the gaps in walls that are gone.
+    /// Forgets individually healed links that no partition or muted set covers anymore.
     fn drop_idle_gaps(&mut self) {
         let mut gaps = std::mem::take(&mut self.gaps);
         gaps.retain(|(from, to)| self.has_wall(*from, *to));
@@ -71,7 +71,7 @@ impl Network {
         })
     }
 
-    /// Whether the link between the two has no active fault.
+    /// Whether the link between two endpoints has no active fault.
     pub(crate) fn is_well(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
         let well = |link: &LinkState| {
             !link.cut && link.conditions == 0 && link.held == 0 && link.clogged_until <= now
@@ -79,7 +79,7 @@ impl Network {
         self.links.get(from, to).is_some_and(well)
     }
 
-    /// Whether the two are on different sides of a partition.
+    /// Whether two endpoints are on different sides of a partition.
     pub fn separates(&self, one: Endpoint, other: Endpoint) -> bool {
         self.cuts.separate(one, other)
     }
@@ -162,7 +162,7 @@ impl Network {
             cuts.gaps.extend(walled);
             let is_changed = cuts.gaps.len() > gaps;
 
-            // A wall that blocks nothing is gone, so the scene stops drawing it.
+            // Remove a partition that no longer blocks anything, so that the scene stops drawing it.
             let open = &cuts.gaps;
             let blocks = |side: &BTreeSet<Endpoint>, is_two_way: bool| {
                 let is_closed = |from: &Endpoint, to: &Endpoint| {

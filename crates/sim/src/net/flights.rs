@@ -16,7 +16,7 @@ pub(crate) struct InFlightMessage {
     pub sent: SimTime,
     pub arrives: SimTime,
     pub wire: Wire,
-    /// It was held back and released: it is not held again.
+    /// Whether the message was held and released, in which case it isn't held again.
     pub freed: bool,
     /// Whether this is a duplicate. Duplicates use no link capacity, or a few late ones would block the link.
     pub double: bool,

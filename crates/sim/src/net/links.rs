@@ -13,13 +13,13 @@ use crate::endpoint::Endpoint;
 pub(super) struct LinkState {
     /// A random stream per link, so that links don't affect each other. It is small because there are many.
     pub chance: Xoshiro128PlusPlus,
-    /// Place in the list of link conditions.
+    /// An index into the network's list of link conditions.
     pub conditions: u16,
     /// Kinds of messages that are held back, one bit each.
     pub held: u16,
     /// Whether a partition or cut blocks it.
     pub cut: bool,
-    /// Messages under way.
+    /// The number of messages in flight.
     pub flying: u32,
     pub clogged_until: SimTime,
     /// The latest arrival time of any message sent so far.

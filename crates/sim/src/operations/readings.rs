@@ -31,9 +31,9 @@ pub struct GpuReading {
     pub uncorrectable_lifetime: u32,
     /// Rows that were remapped for uncorrectable errors.
     pub remapped_rows: u32,
-    /// A remap waits for the next reset.
+    /// Whether a row remap is waiting for the next reset.
     pub remap_pending: bool,
-    /// A remap has failed.
+    /// Whether a row remap has failed.
     pub remap_failed: bool,
     /// Whether the hardware is throttling the clock, because of heat or power.
     pub hardware_slowdown: bool,

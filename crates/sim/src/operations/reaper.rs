@@ -44,7 +44,7 @@ pub const LEAST_SAMPLES: usize = 8;
 pub const DRAIN_AFTER: SimDuration = minutes(60);
 /// The time from the first sample of a breach until the job is canceled. In gpu-reaper, this stage is optional.
 pub const CANCEL_AFTER: SimDuration = minutes(240);
-/// So much utilization on any GPU, in percent, is work.
+/// The utilization, in percent, at which a GPU counts as working.
 const ALIVE: u32 = 15;
 /// Below this a GPU draws idle power.
 const IDLE_WATTS: u32 = 60;
@@ -158,7 +158,7 @@ pub struct Breach {
 #[derive(Clone, Debug, Default)]
 struct Watch {
     start: SimTime,
-    /// By node, oldest first.
+    /// The samples of each node, oldest first.
     samples: Vec<Vec<Sample>>,
     breach_since: Option<SimTime>,
     reached: Verdict,

@@ -11,7 +11,7 @@
 
 use super::{GPU_MEMORY_MIB, GpuReading};
 
-/// Slurm's listings cut longer reasons.
+/// The maximum length of a drain reason. Slurm's listings truncate longer ones.
 const REASON_CHARS: usize = 200;
 
 /// How bad a finding is. From `Degraded` on, a node is drained.
@@ -46,7 +46,7 @@ pub struct Report {
     pub status: &'static str,
     /// The epilog's exit code. 1 drains the node.
     pub exit_code: u8,
-    /// The checks of that severity, sorted.
+    /// The sorted names of the checks with the highest severity.
     pub reason: String,
 }
 

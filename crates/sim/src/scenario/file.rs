@@ -29,7 +29,7 @@ use crate::timing::Timing;
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "struct Scenario")]
 struct ScenarioFile {
-    /// Only editors use it.
+    /// The `$schema` key, which only editors use.
     #[serde(rename = "$schema", default, skip_serializing)]
     _schema: String,
     version: u32,

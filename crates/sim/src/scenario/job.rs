@@ -24,7 +24,7 @@ use crate::scenario_syntax::{self, perhaps_duration};
 pub struct DetailedJob {
     #[serde(default, with = "scenario_syntax::moment")]
     pub at: SimTime,
-    /// Zero if the job has `tasks` instead.
+    /// The number of nodes, or zero if the job has `tasks` instead.
     #[serde(default, deserialize_with = "at_least_one_node", skip_serializing_if = "is_default")]
     pub nodes: u32,
     #[serde(with = "scenario_syntax::duration")]
@@ -45,19 +45,19 @@ pub struct DetailedJob {
     /// The number of tasks, which may share nodes (Slurm: `--ntasks`).
     #[serde(default, skip_serializing_if = "is_default")]
     pub tasks: u32,
-    /// Per node or task.
+    /// The number of GPUs per node or task.
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpus: Option<u32>,
-    /// Per node or task.
+    /// The number of CPUs per node or task.
     #[serde(default, skip_serializing_if = "is_default")]
     pub cpus: Option<u32>,
-    /// Per node or task.
+    /// The memory per node or task, in MiB.
     #[serde(default, skip_serializing_if = "is_default")]
     pub memory_mib: Option<u64>,
     /// A GPU model or MIG profile.
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpu_model: Option<Arc<str>>,
-    /// Per node (Slurm: `--gres`).
+    /// The named resources per node (Slurm: `--gres`).
     #[serde(default, skip_serializing_if = "is_default")]
     pub resources: NamedResources,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -87,7 +87,7 @@ pub struct DetailedJob {
     /// Its own checkpoint interval, in place of the scenario's. Zero means that it writes none.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
     pub checkpoint: Option<SimDuration>,
-    /// What sentences call it instead of "job 3". It is only for a workload's jobs, and doesn't affect the run.
+    /// The name to display instead of "job 3". It is only for a workload's jobs, and doesn't affect the run.
     #[serde(default, skip_serializing_if = "is_default")]
     pub label: Option<Arc<str>>,
     /// Marks the reader's job, which has its own name and color.

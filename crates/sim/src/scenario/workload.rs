@@ -28,13 +28,13 @@ pub enum WorkloadSource {
     Trace {
         /// Its path.
         file: Arc<str>,
-        /// Its jobs were made for the scenario's fleet, so they are not scaled to it.
+        /// Whether the trace's jobs were made for the scenario's cluster, and so aren't scaled to it.
         #[serde(skip_serializing_if = "is_default")]
         as_is: bool,
     },
     /// Jobs listed in the scenario, numbered from 1.
     Jobs(Vec<HandJob>),
-    /// The same, when at least one job has more than the keys of a [`HandJob`].
+    /// Jobs listed in the scenario, of which at least one has more keys than a [`HandJob`].
     #[serde(rename = "jobs")]
     DetailedJobs(Vec<DetailedJob>),
     /// One of the other sources, together with the environment that its jobs run in.
@@ -45,7 +45,8 @@ pub enum WorkloadSource {
     #[serde(skip)]
     #[non_exhaustive]
     InEnvironment { jobs: Box<WorkloadSource>, environment: Environment },
-    /// The same for the scenario's hardware, profiles, reliability settings and queues. It goes inside `InEnvironment`.
+    /// Another source, together with the scenario's hardware, profiles, reliability settings and queues. It goes
+    /// inside `InEnvironment`.
     #[serde(skip)]
     #[non_exhaustive]
     OnHardware { jobs: Box<WorkloadSource>, settings: Box<HardwareSettings> },

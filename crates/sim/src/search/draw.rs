@@ -108,7 +108,7 @@ pub(super) struct Plan {
     gap_millis: u64,
     kinds: Vec<(Kind, u32)>,
     nodes: u32,
-    /// Replicas whose disks may be destroyed, and that never come back in the end.
+    /// The number of replicas whose disks may be destroyed, and that are never repaired.
     doomed: u32,
 }
 

@@ -126,7 +126,7 @@ impl<'a> FaultPattern<'a> {
         }
     }
 
-    /// The other replicas no longer hear the leader, or it doesn't hear them. Clients notice nothing.
+    /// Cuts the links between the leader and the other replicas, in one or both directions. Clients aren't affected.
     fn cut_off(&mut self, hears: bool, speaks: bool) {
         for other in self.others() {
             let (leader, other) = (Endpoint::Replica(self.leader), Endpoint::Replica(other));

@@ -9,7 +9,7 @@ use crate::faults::{Fault, FaultKind};
 use crate::scenario::Scenario;
 use crate::world::{MOST_NODES_WITH_ALL_HEARTBEATS, World};
 
-/// The same run on a preset. One in eight is large enough for heartbeats to be skipped.
+/// Moves the scenario to a hardware preset. One in eight is large enough for heartbeats to be skipped.
 pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Option<Scenario> {
     let hardware = Hardware::preset(Hardware::PRESETS[chance.random_range(0..Hardware::PRESETS.len())])?;
     let busy = plain.fleet.as_ref()?.classes.iter().map(|class| class.count).sum::<u32>();

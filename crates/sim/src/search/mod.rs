@@ -41,11 +41,11 @@ const TIMEOUTS_TO_LEAD: u64 = 40;
 const PATIENCE_WITH_JOBS: u64 = 4;
 /// One in this many seeds also has silent faults and daemons.
 const SILENT_FAULTS_EVERY: u64 = 5;
-/// One seed in so many runs on modeled hardware.
+/// One in this many seeds runs on modeled hardware.
 const HARDWARE_EVERY: u64 = 7;
-/// One seed in so many runs under Kueue, Volcano or KAI.
+/// One in this many seeds runs under Kueue, Volcano or KAI.
 const QUEUES_EVERY: u64 = 13;
-/// One seed in so many has an inference service.
+/// One in this many seeds has an inference service.
 const SERVICES_EVERY: u64 = 4;
 
 /// What went wrong in a run.
@@ -93,7 +93,7 @@ pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     explore_under(None, seed, broken, steps)
 }
 
-/// The same run, but starting with the named policy instead of a randomly chosen one.
+/// Like `explore`, but starts with the named policy instead of a randomly chosen one.
 pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     let mut chance = stream(seed, "search");
     let mut plan = draw::Plan::new(seed, &mut chance);
@@ -110,7 +110,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     if let Some(name) = policy {
         plan.scenario.policy = name.into();
     }
-    // Not where a broken rule is looked for, since aborted jobs would only hide it. Quotas are drawn for the plain nodes.
+    // Skip hardware when testing a broken rule, which aborted jobs would hide, and with quotas, which assume plain nodes.
     let mut parts =
         (broken.is_none() && !has_queues && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
     if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {

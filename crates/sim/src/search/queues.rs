@@ -41,7 +41,7 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Scenario {
     scenario.with_queues(queues)
 }
 
-/// Turns most changes to the scheduler into those that matter with queues.
+/// Replaces most backfill and policy commands with ones that toggle reclaim or choose a policy with queues.
 pub(super) fn adapt(command: Command, chance: &mut Stream) -> Command {
     match command {
         Command::SetBackfill(on) if chance.random_bool(0.8) => Command::SetReclaim(on),

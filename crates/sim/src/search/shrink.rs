@@ -13,9 +13,9 @@ use crate::timing::Timing;
 pub struct Shrunk {
     /// The minimized scenario. It includes its expected failure, so `switchyard run` reproduces it.
     pub scenario: Scenario,
-    /// What happens in it.
+    /// How the minimized scenario fails.
     pub failure: Failure,
-    /// How many runs it took.
+    /// The number of runs that minimizing took.
     pub runs: u32,
 }
 

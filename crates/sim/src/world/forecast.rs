@@ -8,7 +8,7 @@ use switchyard_model::{JobId, SimTime};
 use super::World;
 use crate::control::LeaderController;
 
-/// Enough for a few thousand pending jobs under EASY, and a few hundred where each has a reservation.
+/// The effort budget of a forecast. It covers a few thousand pending jobs under EASY, or a few hundred with reservations.
 const EFFORT: usize = 1 << 23;
 /// The forecast effort that fits in one frame.
 const QUICK_EFFORT: usize = 1 << 15;

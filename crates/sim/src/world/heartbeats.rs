@@ -84,7 +84,7 @@ impl World {
         is_certain.then_some(leader)
     }
 
-    /// A leader that has lost its quorum grants no more leases.
+    /// Stops skipping heartbeats if the leader has lost its quorum, and so grants no more leases.
     pub(super) fn check_grantor(&mut self) {
         if let Some(leader) = self.context.idle_nodes.leader()
             && !self.replicas.get(leader.index()).is_some_and(Replica::grants_leases)

@@ -64,7 +64,7 @@ impl LateStart {
     /// Takes the arguments of [`World::starting_at`].
     ///
     /// # Errors
-    /// As that function.
+    /// The same as for `World::starting_at`.
     pub fn new(
         scenario: &Scenario,
         fleet: Fleet,

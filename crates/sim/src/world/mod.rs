@@ -71,7 +71,7 @@ pub struct World {
     login: Login,
     failures: Option<Box<Failures>>,
     jobs: Arc<Vec<Job>>,
-    /// The same jobs with their original time limits.
+    /// The workload's jobs with their original time limits.
     given: Arc<Vec<Job>>,
     limits: LimitModel,
     arrival_rate: u32,

@@ -8,7 +8,7 @@ use crate::attempts::Attempt;
 use crate::cluster_state::{JobRecord, JobState};
 use crate::wire::Part;
 
-/// An attempt's earlier checkpoints are merged into one stretch, because nobody could tell them apart.
+/// The maximum number of stretches per attempt. Earlier checkpoints are merged into one, since they are too small to see.
 const MOST_STRETCHES_PER_ATTEMPT: usize = 400;
 
 /// What a job is doing during a [`Stretch`].
@@ -47,7 +47,7 @@ pub struct Stretch {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct ProgressStrip {
-    /// In order and without gaps. Those after the present are a forecast.
+    /// The stretches, in order and without gaps. Those after the present are a forecast.
     pub stretches: Vec<Stretch>,
     /// The GPU time of the [`Lost`](StretchKind::Lost) stretches (CPU time, on a cluster without GPUs).
     pub lost: ResourceTime,

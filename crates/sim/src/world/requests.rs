@@ -59,7 +59,7 @@ impl World {
         Scheduler::new(policy).plan(&cluster, self.now()).waiting.pop().map(|waiting| waiting.reason)
     }
 
-    /// The checks that depend on the moment, and so can't be made when a scenario is loaded.
+    /// Runs the checks that depend on the current state, and so can't be made when a scenario is loaded.
     pub(super) fn check_request(&self, command: &Command) -> Result<(), CommandError> {
         match command {
             Command::SubmitJob(job) => self.check_submit(job),
@@ -130,7 +130,7 @@ impl World {
     }
 }
 
-/// The checks that hold at any time.
+/// Validates the parts of a reservation that don't depend on the current state.
 pub(super) fn check_reservation(reservation: &AdvanceReservation) -> Result<(), CommandError> {
     let AdvanceReservation { name, start, end, nodes, .. } = reservation;
     let is_separator = |letter: char| letter.is_whitespace() || letter.is_control();

@@ -29,7 +29,7 @@ impl World {
         self.serving_in(Window { from: SimTime::ZERO, to: self.services()?.end().min(self.now()) })
     }
 
-    /// The same within a period that has passed.
+    /// How well the services' demand was met within a past period.
     pub fn serving_in(&self, period: Window) -> Option<Serving> {
         let (plan, now) = (self.services()?, self.now());
         let hold = |attempt: &Attempt| {

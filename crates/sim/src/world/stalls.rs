@@ -39,9 +39,9 @@ pub struct Stall {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StuckUnits {
-    /// All of them, including those on dead nodes.
+    /// All units that stalled jobs hold, including those on dead nodes.
     pub all: u32,
-    /// Those that still have a process, which [`Sample::busy`](crate::Sample::busy) includes.
+    /// The units that still have a process, which [`Sample::busy`](crate::Sample::busy) includes.
     pub busy: u32,
 }
 

@@ -89,7 +89,7 @@ impl World {
         job.map_err(|error| CommandError::Workload(error.problem))
     }
 
-    /// The same job in its queue. Unlike the rest of a job, that depends on the moment.
+    /// The job that a command would submit now, assigned to one of the current queues.
     pub(super) fn queued_job_for(&self, request: &DetailedJob) -> Result<Job, CommandError> {
         let mut request = request.clone();
         self.assign_queue(&mut request)?;
@@ -117,7 +117,7 @@ impl World {
         self.login.ask(Op::Submit(job.spec), &mut self.context);
     }
 
-    /// Users ask for other limits from now on, and have those of their pending jobs changed by one entry of the log.
+    /// Applies a time limit model to future jobs, and updates the pending jobs with one log entry.
     pub(super) fn set_limits(&mut self, model: LimitModel) {
         let mut workload = Workload::new("", self.given.to_vec());
         model.apply(&mut workload);

@@ -43,7 +43,7 @@ fn site() -> Site {
     }
 }
 
-/// Each of them fits on the idle cluster. With `on_site`, they also use what [`site`] has.
+/// Random jobs, each of which fits on the idle cluster. With `on_site`, they also use what [`site`] has.
 fn jobs(seed: u64, on_site: bool) -> Vec<Job> {
     let mut chance = stream(seed, "named resources");
     let job = |id| {

@@ -10,7 +10,7 @@ use crate::parse::json::{at, list, text};
 use crate::parse::shown;
 
 const KIND: &str = "KubeSchedulerConfiguration";
-/// Members that have no bearing on a schedule, and those that are read.
+/// The configuration keys that are either read or irrelevant to scheduling.
 const KNOWN: &str = "apiVersion kind clientConnection leaderElection enableProfiling enableContentionProfiling parallelism \
     delayCacheUntilActive healthzBindAddress metricsBindAddress profiles percentageOfNodesToScore podInitialBackoffSeconds \
     podMaxBackoffSeconds";
@@ -79,7 +79,7 @@ pub(super) fn profile_of(
 
 struct Reader {
     profile: Profile,
-    /// Of the score plugins. They can be larger than a profile holds.
+    /// The weights of the score plugins. They may exceed the range that a `Profile` can store.
     weights: [u32; 7],
     notes: Vec<String>,
 }

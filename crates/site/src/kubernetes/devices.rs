@@ -35,7 +35,7 @@ type Traits = BTreeSet<(String, String)>;
 /// The device classes that a claim requests, with their counts. `None` if there is more to it than counting.
 type Requests = Option<NamedResources>;
 
-/// What counting devices makes of a claim.
+/// The result of converting a resource claim to device counts.
 pub(super) enum Counted {
     Exactly(NamedResources),
     /// The dump lacks the claim or the devices.
@@ -47,11 +47,11 @@ pub(super) enum Counted {
 /// The objects of `resource.k8s.io` in a dump.
 #[derive(Debug, Default)]
 pub(super) struct Devices {
-    /// By node, then by driver and device name.
+    /// The traits of each device, by node and then by driver and device name.
     by_node: BTreeMap<String, BTreeMap<(String, String), Traits>>,
     /// Whether each driver's devices can be counted. Those that span nodes or share counters can't.
     drivers: BTreeMap<String, bool>,
-    /// `None` for a class whose selector is more than a list of equalities.
+    /// The traits that each class requires, or `None` if its selector is more than a list of equalities.
     classes: BTreeMap<String, Option<Traits>>,
     claims: BTreeMap<(String, String), Requests>,
     templates: BTreeMap<(String, String), Requests>,
@@ -97,7 +97,8 @@ impl Devices {
         *self.drivers.entry(driver).or_insert(true) &= is_countable;
     }
 
-    /// Without its DeviceClass, a class is taken to mean all devices of the driver of the same name.
+    /// The traits that a class requires. Without its DeviceClass, a class is taken to mean all devices of the driver
+    /// of the same name.
     fn traits_of(&self, class: &str) -> Option<Option<Traits>> {
         let of_driver = || Some(Traits::from([("driver".to_owned(), class.to_owned())]));
         self.classes.get(class).cloned().or_else(|| self.drivers.contains_key(class).then(of_driver))

@@ -29,7 +29,7 @@ pub(super) enum Origin {
 pub(super) struct Event {
     /// The kind of the object that it is about; may be empty.
     pub(super) kind: String,
-    /// The namespace and name of that object.
+    /// The namespace and name of the object that the event is about.
     pub(super) subject: (String, String),
     pub(super) reason: String,
     pub(super) message: String,
@@ -75,7 +75,7 @@ impl Event {
         matches!(&*self.reason, "TriggeredScaleUp" | "Nominated")
     }
 
-    /// The kubelet repeats these after the event that has the cause, and often under the same reason.
+    /// Whether this is a generic follow-up, which the kubelet emits after the event with the cause, often under the same reason.
     fn is_echo(&self) -> bool {
         self.reason == "BackOff"
             || self.message.is_empty()
@@ -88,7 +88,7 @@ impl Event {
         (!self.is_echo(), self.origin, self.time, self.message.len())
     }
 
-    /// `FailedMount: "the message"`.
+    /// Formats the event as `FailedMount: "the message"`.
     pub(super) fn quoted(&self) -> String {
         with_message(&self.reason, &self.message)
     }

@@ -23,7 +23,7 @@ const TERMS_MAX: usize = 256;
 /// A namespace and a name.
 type Key = (String, String);
 
-/// Collects these objects, and applies them to nodes and pods.
+/// Collects the objects that say more about nodes and pods, such as devices and volumes, and applies them.
 #[derive(Debug, Default)]
 pub(crate) struct Inventory {
     devices: Devices,

@@ -28,7 +28,7 @@ const GANG_KEYS: [&str; 8] = [
     "scheduling.volcano.sh/group-name",
     "gang.scheduling.koordinator.sh/name",
 ];
-/// Those that name the job that a pod works for.
+/// Labels and annotations that name the job that a pod belongs to.
 const JOB_KEYS: [&str; 8] = [
     "jobset.sigs.k8s.io/jobset-name",
     "training.kubeflow.org/job-name",
@@ -77,7 +77,7 @@ impl Caveat {
         Caveat { what, command: None, cause: Cause::UnknownSetting }
     }
 
-    /// `kinds` are the objects that would explain it, if any.
+    /// A caveat that holds a pod back. `kinds` are the kinds of objects that would explain it, if any.
     pub(super) fn obstacle(sentence: String, kinds: Option<&str>) -> Caveat {
         let command = kinds.map(|kinds| format!("kubectl get {kinds} -A -o json"));
         Caveat { what: sentence, command, cause: Cause::Obstacle }
@@ -179,7 +179,7 @@ pub struct ListedPod {
     pub(super) is_ready: bool,
     /// If its controller should have created it: the controller's message, and the caveat that says so.
     pub(super) creation_failure: Option<(Option<String>, Caveat)>,
-    /// Only a forecast fills this in.
+    /// What keeps the pod from starting. Only a forecast fills this in.
     pub(crate) diagnosis: Diagnosis,
     pub(super) caveats: Vec<Caveat>,
     pub(super) is_gang: bool,

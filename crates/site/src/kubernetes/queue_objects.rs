@@ -12,7 +12,7 @@ use super::{KubernetesError, yaml};
 use crate::parse::json::{at, is_json, list, text};
 use crate::parse::{entries, shown};
 
-/// The last one wins a tie.
+/// The schedulers with queues. If the files suggest several equally, the last one is chosen.
 pub(super) const SCHEDULERS: [Kind; 3] = [Kind::Kai, Kind::Volcano, Kind::Kueue];
 const CONFIGURATION: &str = "SchedulerConfiguration";
 /// Actions and plugins that only KAI has. Volcano's configuration has the same layout.

@@ -82,7 +82,7 @@ pub(super) struct QuotaRule {
     pub(super) name: String,
     key: String,
     pub(super) hard: u64,
-    /// From its status, if it has one.
+    /// The usage from the ResourceQuota's status, if it has one.
     pub(super) used: Option<u64>,
     scopes: Vec<Requirement>,
 }
@@ -115,7 +115,7 @@ impl QuotaRule {
         self.scopes.iter().all(|scope| is_in_scope(pod, scope) == Some(true))
     }
 
-    /// How much of it a pod uses. An extended resource only counts under a key that starts with `requests.`.
+    /// How much of this quota a pod uses. An extended resource only counts under a key that starts with `requests.`.
     pub(super) fn charge(&self, pod: &ListedPod) -> u64 {
         match self.key.as_str() {
             _ if !self.covers(pod) => 0,
@@ -130,7 +130,7 @@ impl QuotaRule {
         }
     }
 
-    /// How much of it a PersistentVolumeClaim uses. `None` if that depends on a scope, or on an unknown default class.
+    /// How much of this quota a PersistentVolumeClaim uses. `None` if that depends on a scope, or on an unknown default class.
     pub(super) fn claim_charge(&self, claim: &StorageRequest) -> Option<u64> {
         let (class, key) = self.key.split_once(".storageclass.storage.k8s.io/").unwrap_or(("", &self.key));
         let amount = match key {
@@ -142,7 +142,7 @@ impl QuotaRule {
         self.scopes.is_empty().then_some(if applies { amount } else { 0 })
     }
 
-    /// A sentence if it may apply to a new pod in a way that isn't modeled.
+    /// A warning if this quota may apply to a new pod in a way that isn't modeled.
     pub(super) fn doubt(&self, pod: &ListedPod, storage: &Storage) -> Option<String> {
         let has_unknown_scope = self.scopes.iter().any(|scope| is_in_scope(pod, scope).is_none())
             && self.scopes.iter().all(|scope| is_in_scope(pod, scope) != Some(false));
@@ -217,7 +217,7 @@ impl QuotaRule {
     }
 }
 
-/// `None` if the scope isn't modeled.
+/// Whether a pod is in a quota's scope, or `None` if the scope isn't modeled.
 fn is_in_scope(pod: &ListedPod, scope: &Requirement) -> Option<bool> {
     let (traits, requests) = (&pod.quota_traits, pod.spec.requests);
     let is_best_effort = requests.cpu_milli == 0 && requests.memory_bytes == 0;

@@ -13,7 +13,7 @@ use crate::parse::shown;
 
 #[derive(Clone, Default)]
 pub(super) struct Quantities {
-    /// Accelerators of all kinds are added up as GPUs.
+    /// CPU, memory and GPUs. Accelerators of all kinds count as GPUs.
     pub(super) amounts: Amounts,
     /// Everything but CPU and memory, under its name in the API.
     pub(super) named: NamedResources,
@@ -119,7 +119,7 @@ pub(super) fn is_accelerator(name: &str) -> bool {
     !is_gpu_share(name) && (is_known || is_claimed || kind(name).starts_with("mig-") || is_gpu_model(name))
 }
 
-/// Sites rename the resource after the model, as in `nvidia.com/a100`. NVIDIA's network devices share that domain.
+/// Whether a resource is named after a GPU model, as in `nvidia.com/a100`. NVIDIA's network devices share that domain.
 fn is_gpu_model(name: &str) -> bool {
     let Some(model) = name.strip_prefix("nvidia.com/").map(str::to_ascii_lowercase) else { return false };
     let is_network =

@@ -25,9 +25,9 @@ const GPU: &str = "nvidia.com/gpu";
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ClusterState {
-    /// Sorted by name.
+    /// The nodes, sorted by name.
     pub nodes: Vec<NodeState>,
-    /// In the order of their creation.
+    /// The pods, in order of creation.
     pub pods: Vec<PodState>,
     /// Each distinct spec once.
     pub specs: Vec<Arc<PodSpec>>,

@@ -6,7 +6,7 @@ use super::KubernetesError;
 use crate::parse::entries::Take;
 use crate::parse::yaml;
 
-/// A shorter document is parsed as a whole, so that anchors work across its items. `kubectl` writes none.
+/// A document below this size is parsed as a whole, so that anchors work across its items. `kubectl` writes none.
 const WHOLE_BYTES: usize = 1 << 16;
 
 const HEAD_LINES: usize = 500;

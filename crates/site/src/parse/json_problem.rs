@@ -19,7 +19,7 @@ pub fn json_problem(text: &str, error: &serde_json::Error) -> String {
     }
 }
 
-/// The same, after the line and column.
+/// Like `json_problem`, but prefixed with the line and column.
 pub fn json_message(text: &str, error: &serde_json::Error) -> String {
     format!("line {}, column {}: {}", error.line(), error.column(), json_problem(text, error))
 }

@@ -9,7 +9,7 @@ pub(crate) mod yaml;
 
 pub use slurm_dates::stamp;
 
-/// Longer texts are cut in messages.
+/// The maximum length of a text that is quoted in a message.
 const SHOWN_CHARS: usize = 60;
 
 /// `text` in one line and short enough for a message.

@@ -33,7 +33,7 @@ pub enum SlurmConfError {
     #[error("{at}: {source}")]
     Machines {
         at: Spot,
-        /// What is wrong with them.
+        /// What is wrong with the nodes.
         source: FleetError,
     },
     /// A host list has more hosts than a cluster may have.

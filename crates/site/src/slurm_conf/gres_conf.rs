@@ -34,7 +34,7 @@ pub struct GpuLine {
     pub at: Spot,
     /// The nodes; `None` for all that have GPUs.
     pub nodes: Option<Vec<String>>,
-    /// Their model, if it is given.
+    /// The GPU model, if it is given.
     pub model: Option<String>,
     /// The number of GPUs.
     pub count: u32,

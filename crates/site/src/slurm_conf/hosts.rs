@@ -8,7 +8,7 @@ pub(super) const HOSTS_MAX: usize = 1 << 20;
 pub(crate) enum NoHosts {
     /// It has a syntax error.
     Malformed,
-    /// It stands for more than [`HOSTS_MAX`].
+    /// It expands to more than [`HOSTS_MAX`] names.
     TooMany,
 }
 

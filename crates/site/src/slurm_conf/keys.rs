@@ -124,12 +124,12 @@ pub(super) fn concern(key: &str) -> Concern {
     classify(key, "", NOT_MODELLED, ELSEWHERE)
 }
 
-/// A key of a `NodeName` line.
+/// Classifies a key of a `NodeName` line.
 pub(super) fn node_concern(key: &str) -> Concern {
     classify(key, OF_NODES, OF_NODES_NOT_MODELLED, OF_NODES_ELSEWHERE)
 }
 
-/// A key of a `PartitionName` line.
+/// Classifies a key of a `PartitionName` line.
 pub(super) fn partition_concern(key: &str) -> Concern {
     classify(key, OF_PARTITIONS, OF_PARTITIONS_NOT_MODELLED, OF_PARTITIONS_ELSEWHERE)
 }

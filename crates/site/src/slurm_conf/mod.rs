@@ -122,7 +122,7 @@ pub struct Setting {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NodeChoice {
-    /// By their order in the file.
+    /// Nodes are chosen in the order of the file.
     ByNumber,
     /// `topology/tree`.
     BySwitches,
@@ -144,13 +144,13 @@ pub struct SlurmConf {
     node_sets: Vec<NodeSetLine>,
     partitions: Vec<PartitionLine>,
     licences: BTreeMap<Arc<str>, u32>,
-    /// `SelectType=select/linear`: jobs get whole nodes.
+    /// Whether jobs get whole nodes (`SelectType=select/linear`).
     whole_nodes: bool,
-    /// `SelectTypeParameters=…_Memory`: memory is given out like processors.
+    /// Whether memory is allocated like CPUs (`SelectTypeParameters=…_Memory`).
     counts_memory: bool,
     /// The location and value of `TopologyPlugin`.
     topology_plugin: Option<(Spot, String)>,
-    /// As the file has it. `topologies` applies what the nodes' own lines say.
+    /// The topology as its file has it. `topologies` also applies each node's own `Topology=`.
     topology: Option<TopologyConf>,
     /// The nodes that Slurm knows but that aren't simulated, because they are down or don't exist yet.
     left_out: Vec<String>,

@@ -12,7 +12,7 @@ use super::notes::LineReader;
 use super::pairs::{last, whole};
 use super::{Spot, keys};
 
-/// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
+/// A node's memory if that isn't tracked or given. It exceeds any request, but a cluster's total still fits in 64 bits.
 pub(crate) const AMPLE_MIB: u64 = 1 << 40;
 
 /// A group of identical nodes from one `NodeName` line.
@@ -31,13 +31,13 @@ pub(super) struct NodeLine {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct NodeSpec {
     cpus: u32,
-    /// Its GPUs and their model; what else there is of generic resources is reported and forgotten.
+    /// Each node's GPUs and their model. Other generic resources are reported and then ignored.
     pub(super) gres: Gres,
     memory_mib: Option<u64>,
     features: Vec<Arc<str>>,
 }
 
-/// Some nodes under one name.
+/// A named set of nodes, from a `NodeSet` line.
 #[derive(Clone, Debug)]
 pub(super) struct NodeSetLine {
     pub(super) name: Arc<str>,

@@ -28,7 +28,7 @@ impl fmt::Display for Note {
 /// The maximum number of names that a note lists.
 const NAMES_SHOWN: usize = 5;
 
-/// `n1, n2, n3, n4, n5 and 3 more`.
+/// Formats a shortened list, such as `n1, n2, n3, n4, n5 and 3 more`.
 pub(super) fn some(names: &[impl AsRef<str>]) -> String {
     first_of(names, NAMES_SHOWN)
 }
@@ -115,7 +115,7 @@ impl Notes {
         self.elsewhere.push((at.clone(), key.to_owned()));
     }
 
-    /// Takes back that a key is about something else.
+    /// Removes a key from those that were noted as irrelevant to scheduling.
     pub(super) fn matters_after_all(&mut self, key: &str) {
         self.elsewhere.retain(|(_, other)| !other.eq_ignore_ascii_case(key));
     }

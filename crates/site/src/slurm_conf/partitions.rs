@@ -18,11 +18,11 @@ use super::{Setting, SlurmConf, Spot};
 #[derive(Clone, Debug)]
 pub(super) struct PartitionLine {
     pub(super) at: Spot,
-    /// `None` for all.
+    /// The partition's node names, or `None` for all nodes.
     nodes: Option<Vec<String>>,
     pub(super) partition: Partition,
     pub(super) billing: Option<Setting>,
-    /// As they were written, with the defaults in front.
+    /// The line's pairs as they were written, preceded by the defaults.
     pairs: Vec<(String, String)>,
 }
 

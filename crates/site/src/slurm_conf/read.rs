@@ -75,7 +75,7 @@ struct Reader {
     unused_defaults: Option<(Spot, String)>,
     /// The top-level keys seen so far, in lowercase.
     keys: BTreeSet<String>,
-    /// `CR_Core`.
+    /// Whether jobs get whole cores (`CR_Core`).
     whole_cores: bool,
     down: DownNodes,
 }

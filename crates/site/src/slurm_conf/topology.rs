@@ -106,7 +106,7 @@ impl TopologyConf {
         TopologyConf::new(name, switches, first_block.map(|_| sizes), notes)
     }
 
-    /// `sizes` is `None` for a tree.
+    /// Builds a topology. `sizes` are the block sizes, or `None` for a tree.
     pub(super) fn new(
         name: Arc<str>,
         switches: Vec<Switch>,

@@ -11,7 +11,7 @@ use super::topology::Switch;
 pub(super) struct Top {
     /// The switch right above it.
     pub(super) parent: Option<usize>,
-    /// The topmost one; itself, if there is none above.
+    /// The root of its tree, which is the switch itself if it has no parent.
     pub(super) root: usize,
     /// How many levels there are from here up, this one included.
     pub(super) levels: u32,

@@ -13,13 +13,14 @@ use super::values::UNLIMITED;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionAccess {
     partition: Arc<str>,
-    /// Empty means all.
+    /// The accounts that may use the partition. Empty means all.
     allowed_accounts: Vec<Arc<str>>,
     denied_accounts: Vec<Arc<str>>,
-    /// Empty means all.
+    /// The QOS that may use the partition. Empty means all.
     allowed_qos: Vec<Arc<str>>,
     denied_qos: Vec<Arc<str>>,
-    /// It takes no new jobs, or only those of some Unix groups or reservations. No file says who is in a group.
+    /// Whether the partition takes no new jobs, or only those of some Unix groups or reservations. No file says who is
+    /// in a group.
     is_closed: bool,
     min_nodes: u64,
     max_memory_mib: Option<u64>,

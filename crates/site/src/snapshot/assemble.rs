@@ -276,7 +276,7 @@ fn allocations<'a>(
     Ok(allocations)
 }
 
-/// A job for each entry of the queue, then those that it doesn't show.
+/// Builds a job for each entry of the queue, followed by placeholders for hidden jobs.
 fn plan(
     queue: &Queue<'_>,
     allocations: &[Allocation<'_>],
@@ -380,7 +380,7 @@ fn add_jobs<'a>(
             reported.reason = row.record.get("Reason").into();
             reported.partitions = row.record.get("Partition").into();
             reported.priority = row.priority;
-            // Of a range of tasks, Slurm's estimate is that of the first.
+            // For a range of array tasks, Slurm's estimate applies to the first one.
             let first = place == 0 || queue.entries[place - 1].row != entry.row;
             reported.expected_start =
                 clock.expected_start(row)?.filter(|_| first).map(|start| clock.simulated(start));

@@ -15,9 +15,9 @@ use super::site::{self, SeenPartition};
 use super::values;
 use crate::parse::{first_of, shown};
 
-/// This many holders of a limit are named.
+/// The maximum number of a limit's holders that are named.
 const NAMED: usize = 3;
-/// No real tree of accounts is deeper, and a damaged one may be a circle.
+/// The maximum depth of the account tree, which guards against cycles.
 const DEPTH_MAX: usize = 64;
 
 /// A limit of a QOS, association or partition that blocks a pending job.
@@ -39,7 +39,7 @@ pub(super) struct BlockingLimits<'a> {
     /// The records of each account and its users.
     associations: BTreeMap<&'a str, Vec<&'a Record>>,
     has_minimums: bool,
-    /// By the reason, partition, QOS, account and user of a job.
+    /// Cached results, by a job's reason, partition, QOS, account and user.
     known: BTreeMap<[&'a str; 5], Option<BlockingLimit>>,
 }
 

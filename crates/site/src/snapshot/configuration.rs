@@ -40,7 +40,7 @@ pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], ass
         return;
     }
     for SeenPartition { record, .. } in partitions {
-        // The reader of slurm.conf has told about its own settings.
+        // The slurm.conf reader has already reported its own settings.
         for key in not_modelled(record).filter(|_| !record.has("IsConfigured")) {
             assumptions.about(
                 "Some partition settings are not modeled",
@@ -50,7 +50,7 @@ pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], ass
     }
 }
 
-/// Weights only matter `with_topology`.
+/// The node's line in a `slurm.conf`. Its weight only matters if `with_topology` is set.
 pub(super) fn node_line(node: &Node, with_topology: bool) -> String {
     let [cpus, gpus, memory] = node.capacity();
     let gres = match node.models.as_slice() {

@@ -42,9 +42,9 @@ pub(super) struct Coverage<'a> {
 struct Usage {
     by_listed_job: bool,
     by_unlisted_job: bool,
-    /// The files don't have the time limit of a job on it.
+    /// Whether the files lack the time limit of a job on the node.
     without_limit: bool,
-    /// Nor that of the job's partition.
+    /// Whether the files lack the time limits of both a job on the node and its partition.
     without_any_limit: bool,
 }
 
@@ -54,7 +54,7 @@ fn is_one_user<'a>(rows: impl Iterator<Item = &'a Row<'a>>) -> bool {
 }
 
 impl Coverage<'_> {
-    /// Notes a gap for each such partition.
+    /// Records a gap for each partition of which the files show too little for a forecast.
     pub(super) fn check(&self, assumptions: &mut Assumptions) {
         if !self.is_configured && !lists_nodes(self.input) {
             let sentence = if self.input.all(Kind::Partition).iter().any(|record| record.has("OmitsNodes")) {

@@ -34,7 +34,7 @@ struct Condition<'a> {
     jobs: &'a [usize],
     delay: SimDuration,
     failed: bool,
-    /// Slurm still waits for a job that the files don't list.
+    /// Whether Slurm still waits for a job that the files don't list.
     hidden: bool,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         names.into_iter().for_each(|name| by_name.entry(name).or_default().push(place));
     }
     let called = |name: &str| by_name.get(name).map_or(&[][..], Vec::as_slice);
-    // Also jobs that have just ended: Slurm calls a dependency unfulfilled until it next looks at it.
+    // Include jobs that have just ended, because Slurm calls a dependency unfulfilled until it next checks it.
     let names = queue
         .rows
         .iter()

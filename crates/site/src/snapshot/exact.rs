@@ -18,7 +18,7 @@ use crate::kubernetes::{ListedNode, ListedPod, Scarce, add_to_job};
 const MILLICORES: &str = "millicores";
 const PODS: &str = "pods";
 
-/// Empty unless Kubernetes nodes are listed.
+/// The exact resources of Kubernetes nodes and pods. Empty unless Kubernetes nodes are listed.
 #[derive(Debug, Default)]
 pub(super) struct Exact {
     nodes: BTreeMap<Arc<str>, NamedResources>,

@@ -9,7 +9,7 @@ use crate::kubernetes::add_to_class;
 
 const NODES_PER_RACK: usize = 4;
 
-/// The nodes of `racked` come first and keep their racks.
+/// Builds the cluster. The nodes of `racked` come first and keep their racks.
 pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> FleetSpec {
     let racks = racked.map_or(&[][..], Fleet::racks).iter();
     let mut racks: Vec<RackSpec> =
@@ -49,7 +49,7 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
     spec
 }
 
-/// Whether both have the same nodes, in whichever classes.
+/// Whether two clusters have the same nodes, regardless of their node classes.
 pub(super) fn same_nodes(one: &Fleet, other: &Fleet) -> bool {
     one.nodes().len() == other.nodes().len()
         && (one.nodes().iter().zip(other.nodes())).all(|(a, b)| {

@@ -21,7 +21,7 @@ use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
 use crate::parse::shown;
 
-/// Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
+/// The seconds that an overdue job keeps running. Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
 const OVERDUE: u64 = 60;
 
 pub(super) struct Planner<'a> {
@@ -40,7 +40,7 @@ fn secs(length: Option<SimDuration>) -> Option<u64> {
     length.map(|length| length.as_micros() / 1_000_000)
 }
 
-/// The mean share, rounded down so that the job would fit its nodes again.
+/// A job's shape from its mean share per node, rounded down so that it would fit its nodes again.
 fn shape_of(placement: &Placement) -> Shape {
     let nodes = placement.0.len().max(1) as u64;
     Shape::Nodes {
@@ -166,7 +166,7 @@ impl Planner<'_> {
         })
     }
 
-    /// A job for what is in use on a node beyond the jobs of the queue.
+    /// A placeholder job for the resources in use on a node that no listed job accounts for.
     pub(super) fn hidden(&mut self, id: JobId, placement: &Placement) -> Planned {
         let has_it = |one: &&Partition| holds(one, placement);
         let partition = self

@@ -20,7 +20,7 @@ pub(super) struct LimitReason {
     pub(super) holder: Holder,
     /// The names of the setting, with the one that Slurm prints first. There are none if the reason is too general.
     pub(super) keys: Vec<String>,
-    /// How the items of a list of TRES that it refers to begin, such as `gres/`.
+    /// The prefix of the TRES items that the limit refers to, such as `gres/`.
     pub(super) tres: Option<&'static str>,
     /// What the reason means, as a clause.
     pub(super) meaning: String,
@@ -28,7 +28,7 @@ pub(super) struct LimitReason {
     pub(super) is_permanent: bool,
 }
 
-/// How a reason spells a resource, how a list of TRES does, and how we do.
+/// Each resource's spelling in a pending reason, in a TRES list, and in our messages.
 const RESOURCES: [(&str, &str, &str); 9] = [
     ("cpu", "cpu=", "CPUs"),
     ("gres", "gres/", "GPUs or other GRES"),
@@ -59,7 +59,7 @@ const OF_PARTITIONS: [(&str, &str, &str); 6] = [
 ];
 
 impl LimitReason {
-    /// `None` if the reason isn't about a limit.
+    /// Decodes a pending reason. Returns `None` if the reason isn't about a limit.
     pub(super) fn of(reason: &str) -> Option<LimitReason> {
         if let Some((_, keys, meaning)) = OF_PARTITIONS.iter().find(|(name, ..)| *name == reason) {
             let (keys, meaning) =

@@ -19,7 +19,7 @@ use super::site::{SeenPartition, length, preempt_mode};
 use super::values::{self, narrow};
 
 const NOT_MODELED: &str = "These sacctmgr limits are not modeled";
-/// No real tree of accounts is deeper, and a damaged one may be a circle.
+/// The maximum depth of the account tree, which guards against cycles.
 const DEPTH_MAX: usize = 64;
 
 /// The columns that limit trackable resources: their headings, their scope, and whether they are multiplied by minutes.
@@ -305,7 +305,7 @@ impl<'a> LimitReader<'a> {
     }
 }
 
-/// `None` if `limits` has no field for it.
+/// Stores a quota in `limits`. Returns `None` if there is no field for it.
 fn set_plain(limits: &mut Limits, quota: &Quota) -> Option<()> {
     let count = Some(narrow(quota.most));
     let (jobs, cap) = match quota.scope {

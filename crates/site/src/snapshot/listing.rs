@@ -33,7 +33,7 @@ pub enum Skipped {
 pub struct Listing {
     /// The jobs, with times in Unix time.
     pub jobs: Vec<ListedJob>,
-    /// The other entries, with their lines.
+    /// The entries that can't be replayed, with their line numbers.
     pub skipped: Vec<(u64, Skipped)>,
     /// What was assumed.
     pub notes: Vec<String>,
@@ -59,7 +59,7 @@ pub struct ListedJob {
     pub still_running: bool,
     /// Whether it has a time limit of its own.
     pub limit_given: bool,
-    /// Whether that limit is `UNLIMITED`.
+    /// Whether the job's time limit is `UNLIMITED`.
     pub unlimited: bool,
     /// Whether the entry says how many CPUs it requested.
     pub cpus_given: bool,

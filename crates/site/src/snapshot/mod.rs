@@ -235,7 +235,7 @@ pub struct ClusterSnapshot {
     pub history: Option<(String, String)>,
     /// Whether the jobs are pods.
     pub kubernetes: bool,
-    /// The same pods and their nodes as kube-scheduler sees them.
+    /// The cluster's pods and their nodes as kube-scheduler sees them.
     pub pods: Option<crate::kubernetes::ClusterState>,
     /// The assumptions that were made where the files lack information, each as one sentence.
     pub assumptions: Vec<String>,

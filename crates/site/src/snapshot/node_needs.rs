@@ -3,7 +3,7 @@
 use super::input::{Input, Kind};
 use super::record::Record;
 
-/// The least that any node has. It is 0 if a node doesn't say.
+/// The minimum of each property over all nodes. It is 0 if a node doesn't report it.
 #[derive(Debug)]
 pub(super) struct SmallestNode {
     disk_mib: u64,

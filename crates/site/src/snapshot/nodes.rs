@@ -58,7 +58,7 @@ pub(super) struct Node {
     pub(super) used_by_model: NamedResources,
     /// Slurm's generic resources other than GPUs.
     pub(super) gres: NamedResources,
-    /// How many of those it reports to be in use.
+    /// The generic resources other than GPUs that the node reports as in use.
     pub(super) gres_used: NamedResources,
     /// How many jobs can share each CPU (`OverSubscribe=FORCE`), if more than one. `size` is then multiplied by this.
     pub(super) jobs_per_cpu: Option<u64>,
@@ -210,7 +210,7 @@ pub(super) struct Nodes {
 }
 
 impl Nodes {
-    /// `in_use` are the records of running jobs.
+    /// Reads all nodes. `in_use` are the records of running jobs.
     pub(super) fn read(
         input: &Input,
         configured: Option<&Fleet>,

@@ -18,7 +18,7 @@ use crate::slurm_conf::is_neutral;
 /// What the cluster as a whole adds to its jobs' options.
 pub(super) struct Options<'a> {
     partitions: &'a [SeenPartition],
-    /// The places at the site of the reservations with `Flags=MAGNETIC`.
+    /// The indexes of the site's reservations that have `Flags=MAGNETIC`.
     magnetic: Vec<usize>,
     site: &'a Site,
     smallest_node: SmallestNode,
@@ -70,7 +70,7 @@ impl<'a> Options<'a> {
         self.partitions.iter().find(|one| one.record.get("PartitionName") == name)
     }
 
-    /// The job's own, or else its partition's.
+    /// The job's exclusivity setting, or else its partition's.
     fn exclusion(&self, row: &Row<'_>, spec: &JobSpec) -> Exclusion {
         match (Exclusion::of(row.record), self.partition_of(spec)) {
             (Exclusion::Nobody, Some(partition)) => Exclusion::of(&partition.record),
@@ -167,7 +167,8 @@ impl<'a> Options<'a> {
     }
 }
 
-/// Partitions show that jobs can be preempted, but only the configuration says by whom.
+/// Notes that the preemption rules are unknown. Partitions show that jobs can be preempted, but only the configuration
+/// says by whom.
 pub(super) fn name_unknown_preemption(
     input: &Input,
     partitions: &[SeenPartition],

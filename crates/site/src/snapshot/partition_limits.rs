@@ -16,14 +16,14 @@ use super::values;
 use super::waiting::Choice;
 use crate::parse::shown;
 
-/// What a job's reported reason says about these checks.
+/// What a job's pending reason says about Slurm's checks of the partition's limits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verdict {
-    /// One of them failed.
+    /// One of the checks failed.
     Refused,
-    /// Slurm hasn't made them yet, so only what the files show beyond doubt counts.
+    /// Slurm hasn't run the checks yet, so only what the files show beyond doubt counts.
     Unchecked,
-    /// They passed, perhaps because of an exemption that the files don't show.
+    /// The checks passed, perhaps because of an exemption that the files don't show.
     Passed,
 }
 
@@ -115,7 +115,7 @@ impl Planner<'_> {
         Some(format!("{asked}, but partition \"{name}\" {has}."))
     }
 
-    /// Like the next two, this returns what the job asks for and what the partition says to that.
+    /// If the job is below `MinNodes`, returns phrases for its request and for the partition's limit.
     fn too_few_nodes(&self, row: &Row<'_>, record: &Record) -> Option<(String, String)> {
         let least = limit(record, "MinNodes").filter(|_| !self.has_qos_flag(row, "PartitionMinNodes"))?;
         // Without `--nodes`, Slurm raises the node count to the minimum. Only its reason tells the two apart.

@@ -41,7 +41,7 @@ const STATES: [(State, &str); 4] = [
     ),
 ];
 
-/// The state with this code, or with a name that begins so, and its whole name.
+/// Looks up a state by its code or a prefix of its name, and returns it with its full name.
 pub(super) fn state(word: &str) -> Option<(State, &'static str)> {
     for (state, words) in STATES {
         let mut words = words.split(' ');
@@ -85,7 +85,7 @@ pub(super) struct Queue<'a> {
     pub(super) rows: Vec<Row<'a>>,
     /// The jobs. Those from one row are adjacent.
     pub(super) entries: Vec<Entry>,
-    /// The highest number in use.
+    /// The highest job ID in use.
     pub(super) last: u64,
 }
 

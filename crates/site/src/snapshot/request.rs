@@ -31,7 +31,7 @@ pub(super) struct Request {
     pub(super) nodes: u64,
     /// The total request on the minimum number of nodes.
     pub(super) total: Known,
-    /// What each node gives, however many there are.
+    /// The request per node, regardless of the node count.
     pub(super) per_node: Known,
     pub(super) models: Vec<Arc<str>>,
     pub(super) exclusive: bool,
@@ -60,12 +60,12 @@ pub(super) enum Exclusion {
     OtherUsers,
     OtherGroups,
     Everybody,
-    /// Nor the other nodes of its blocks.
+    /// Other jobs may use neither the job's nodes nor the other nodes of its blocks.
     Topology,
 }
 
 impl Exclusion {
-    /// Of a job, or of a partition.
+    /// Reads the setting from the record of a job or a partition.
     pub(super) fn of(record: &Record) -> Exclusion {
         // Since 26.05 there is a key of its own, and `OverSubscribe=NO` is what every ordinary job has.
         let has_own_key = record.has("Exclusive");

@@ -44,7 +44,7 @@ pub(super) struct Share {
 /// What a running job holds.
 #[derive(Debug)]
 pub(super) struct Allocation<'a> {
-    /// `None` for jobs that the queue doesn't show.
+    /// The job's row, or `None` for jobs that the queue doesn't show.
     pub(super) row: Option<&'a Row<'a>>,
     pub(super) shares: Vec<Share>,
     detail: [Detail; 3],
@@ -139,7 +139,7 @@ impl<'a> Allocation<'a> {
     }
 }
 
-/// The sum on each node.
+/// The total allocation on each node.
 pub(super) fn use_of_nodes(allocations: &[Allocation<'_>], nodes: usize) -> Vec<Amounts> {
     let mut sums = vec![Amounts::default(); nodes];
     for share in allocations.iter().flat_map(|allocation| &allocation.shares) {

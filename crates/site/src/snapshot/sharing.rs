@@ -110,7 +110,7 @@ pub(super) fn block(
         let mut partitions = input.all(Kind::Partition).iter();
         partitions.any(|one| one.get("PartitionName") == name && Exclusion::of(one) == Exclusion::Topology)
     };
-    // Each with its blocks and the seconds that it has left.
+    // The jobs with `--exclusive=topo`, each with its blocks and its remaining seconds.
     let mut owners = Vec::new();
     for (place, allocation) in allocations.iter().enumerate() {
         let Some(row) = allocation.row else { continue };

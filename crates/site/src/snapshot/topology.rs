@@ -28,7 +28,7 @@ use crate::slurm_conf::{DEFAULT_TOPOLOGY, NodeChoice, SlurmConf, TopologyConf, m
 
 /// The output of one `scontrol show topology`.
 pub(super) struct Printed {
-    /// As a `topology.conf`.
+    /// The output, converted to `topology.conf` syntax.
     pub(super) text: String,
     pub(super) has_blocks: bool,
 }
@@ -69,7 +69,7 @@ impl Printed {
 /// What the files say about the cluster's topologies.
 #[derive(Default)]
 pub(super) struct Topologies {
-    /// The default one, and then the others.
+    /// All topologies, with the default first.
     all: Vec<TopologyConf>,
     /// The nodes in their racks, unless the configured cluster already has them right.
     pub(super) racked: Option<Fleet>,

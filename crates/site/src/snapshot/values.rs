@@ -16,7 +16,7 @@ pub(super) const YEAR: u64 = 365 * DAY;
 pub(super) const NODES_MAX: usize = 100_000;
 /// The maximum number of names in all host lists together.
 const NAMES_MAX: u64 = 2_000_000;
-/// No node or job has more kinds of resources.
+/// The maximum number of resource types that a node or job may have.
 const ITEMS_MAX: usize = 256;
 const GRES_MAX: u64 = 1 << 50;
 const NAME_LENGTH_MAX: usize = 300;
@@ -42,12 +42,12 @@ pub(super) fn count(text: &str) -> Option<u64> {
     (number <= f64::from(u32::MAX)).then_some(number as u64)
 }
 
-/// The same without an upper limit, as for run-minutes or a GRES that counts bytes.
+/// Parses a count without an upper limit, as for run-minutes or a GRES that counts bytes.
 pub(super) fn large_count(text: &str) -> Option<u64> {
     scaled(text, 0).map(|number| number as u64)
 }
 
-/// The least and the most of `2`, `2-4`, `1,5,9` or `1-15:4`. A single number has no most.
+/// The minimum and maximum of `2`, `2-4`, `1,5,9` or `1-15:4`. A single number has no maximum.
 pub(super) fn count_range(text: &str) -> Option<(u64, Option<u64>)> {
     if !text.contains([',', ':']) {
         let most = text.split_once('-').and_then(|(_, most)| most.parse().ok());
@@ -63,7 +63,7 @@ pub(super) fn mebibytes(text: &str) -> Option<u64> {
     (mebibytes <= AMPLE_MIB).then_some(mebibytes)
 }
 
-/// A bare number is minutes, as in JSON.
+/// Parses a duration into seconds. A bare number is minutes, as in JSON.
 pub(super) fn seconds(text: &str) -> Option<u64> {
     let length = slurm_time(text)?;
     Some(if length == SimDuration::MAX {

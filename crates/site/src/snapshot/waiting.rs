@@ -22,7 +22,7 @@ pub(super) const NODE_SETS_MAX: usize = 200;
 #[derive(Debug, Default)]
 pub(super) struct Pool {
     sizes: Vec<Amounts>,
-    /// How many of each size are in service.
+    /// The number of nodes of each size that are in service.
     counts: Vec<u64>,
     threads: u64,
     /// Whether jobs share the CPUs of its nodes.
@@ -168,7 +168,7 @@ impl<'a> Pools<'a> {
         })
     }
 
-    /// Of the job in each of its pools, the one of the highest tier where it adds to the least work.
+    /// Picks a job's partition, preferring one that can run it, then a higher tier, Slurm's own plan, and a smaller backlog.
     pub(super) fn choose<'s>(&mut self, choices: &'s [Choice]) -> Option<&'s Choice> {
         let chosen = choices.iter().min_by_key(|one| {
             (!one.possible, Reverse(one.tier), !one.planned, self.pools[one.pool].backlog as u64)
@@ -185,7 +185,7 @@ pub(super) struct Choice {
     pub(super) possible: bool,
     /// The partition's `PriorityTier`. A job is ranked in the highest one that it names.
     pub(super) tier: u16,
-    /// Slurm's backfill has chosen nodes of this partition.
+    /// Whether Slurm's backfill has chosen nodes of this partition.
     pub(super) planned: bool,
 }
 

@@ -44,7 +44,7 @@ pub(super) fn is_quantity(cell: &str) -> bool {
     number::any(digits).is_some() && !unit.contains(|letter: char| letter.is_ascii_digit())
 }
 
-/// `None` unless the cell is a count or a rate. `has_decimal_comma` decides what `1,200` means.
+/// Parses a cell, or returns `None` if it isn't a count or a rate. `has_decimal_comma` decides what `1,200` means.
 pub(super) fn parse(cell: &str, has_decimal_comma: bool) -> Option<Amount> {
     let (digits, unit) = split(cell);
     let [point, comma] = number::readings(digits);

@@ -8,7 +8,7 @@ use crate::error::shown;
 
 const MAX_POINTS: usize = 100_000;
 const MAX_DAYS: u64 = 1_000;
-/// In the year 2107. A number beyond it is a time in some unknown unit.
+/// The latest accepted date, in the year 2107. A larger number is a time in some unknown unit.
 const LAST_DATE: u64 = 50_000 * DAY;
 const NAME_THE_UNIT: &str = "add (ms), (min) or (h) to the name of their column";
 

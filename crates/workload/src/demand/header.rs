@@ -195,7 +195,7 @@ fn rank(name: &str) -> Option<usize> {
         .or_else(|| is_loose().then_some(TIME_NAMES.len()))
 }
 
-/// A title such as `Start time,2026-03-10` isn't one.
+/// Whether these cells are a header, rather than a title such as `Start time,2026-03-10`.
 fn is_header(names: &[String]) -> bool {
     names.iter().any(|name| rank(name).is_some()) && !names.iter().any(|name| is_plainly_time(name))
 }

@@ -67,7 +67,7 @@ const PER_SECOND: &str = "requests per second";
 /// The demand in a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Demand {
-    /// In thousandths of `unit`.
+    /// The points of the demand curve, with values in thousandths of `unit`.
     points: Vec<(SimDuration, u64)>,
     date: Option<SimTime>,
     /// What the values count, in the plural.

@@ -9,13 +9,13 @@ use crate::sheet::heading::{is_among, key};
 
 const DEMAND: &str =
     "request requests req reqs rps qps rpm queries invocations calls hits replicas traffic demand";
-/// These never measure demand.
+/// Words in the names of metrics that never measure demand.
 const UNRELATED: &str = "p50 p75 p90 p95 p99 quantile percentile bucket error errors failed failures 4xx 5xx temperature cost memory";
-/// Nor do these, except in the `_count` of their histogram.
+/// Words in the names of metrics that measure demand only in the `_count` of their histogram.
 const OBSERVED: &str = "latency duration ttft tpot bytes";
 /// Why a request to a model has ended. Every request has exactly one of these reasons.
 const FINISH_REASONS: &str = "stop length abort aborted error repetition timeout cancelled canceled toolcalls functioncall contentfilter";
-/// These may stand in for demand if there is nothing better.
+/// Words in the names of metrics that may stand in for demand if there is nothing better.
 const INDIRECT: &str =
     "utilization util usage cpu gpu gpus percent ratio size length queue waiting batch cache tokens users";
 const STATISTICS: [&str; 5] =
@@ -81,7 +81,7 @@ pub(super) fn is_rate(name: &str) -> bool {
     name.contains('/') || has_word(name, "rate irate increase delta per rps qps rpm")
 }
 
-/// Prometheus ends the names of counters in `_total` or `_count`.
+/// Whether the name is that of a Prometheus counter, which ends in `_total` or `_count`.
 pub(super) fn is_counter(name: &str) -> bool {
     let has_suffix = name.contains("_total")
         || name.contains("_count") && name.contains(':')
@@ -197,7 +197,7 @@ pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
     Ok(chosen)
 }
 
-/// `"a", "b", "c" and 2 more`.
+/// Formats a shortened list, such as `"a", "b", "c" and 2 more`.
 pub(super) fn listed(names: &[&str]) -> String {
     let mut quoted: Vec<String> = names.iter().take(3).map(|name| format!("\"{}\"", shown(name))).collect();
     let last = if names.len() > 3 { Some(format!("{} more", names.len() - 3)) } else { quoted.pop() };

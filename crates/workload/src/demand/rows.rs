@@ -22,7 +22,7 @@ pub(super) struct Column {
     pub(super) name: String,
     place: usize,
     has_decimal_comma: bool,
-    /// One for each row. A gap is NaN.
+    /// The value in each row, or NaN if it is missing.
     pub(super) values: Vec<f64>,
     /// The period of the rates in its cells, if they name one.
     pub(super) per: Option<&'static str>,
@@ -33,17 +33,17 @@ pub(super) struct Column {
 /// The rows of a file, in its order.
 #[derive(Default)]
 pub(super) struct Table {
-    /// In microseconds.
+    /// The time of each row, in microseconds.
     pub(super) times: Vec<u64>,
     pub(super) columns: Vec<Column>,
     /// The names of the columns of text.
     pub(super) label_names: Vec<String>,
-    /// Each combination of their values, with its rows. It is empty if there are too many.
+    /// Each combination of label values, with its rows. It is empty if there are too many.
     pub(super) groups: BTreeMap<Vec<String>, Vec<usize>>,
 }
 
 impl Table {
-    /// Also returns notes about how the cells were read.
+    /// Reads the rows, and returns them with notes about how the cells were interpreted.
     pub(super) fn read(source: &mut Source<'_>, header: &Header) -> Result<(Table, Vec<String>), TableError> {
         let (layout, mut table) = (&header.layout, Table::default());
         let mut roles = vec![Role::Text; layout.names.len()];

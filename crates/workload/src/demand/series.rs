@@ -10,7 +10,7 @@ use super::rows::{Column, Table};
 use super::{HOUR, MINUTE, PER_SECOND, REPLICAS, SECOND, Sample, curve, usual_step};
 use crate::sheet::heading::{is_among, key};
 
-/// Prometheus also lets a sample stand in for missing ones for this long.
+/// How long a sample stands in for missing ones, as in Prometheus.
 const STALENESS: u64 = 5 * MINUTE;
 /// With fewer rows, values that never fall may just be a ramp.
 const MIN_COUNTER_STEPS: usize = 11;
@@ -19,7 +19,7 @@ struct Series<'a> {
     column: &'a Column,
     metric: String,
     labels: &'a [String],
-    /// In order of time, without gaps.
+    /// The samples in order of time, without missing values.
     samples: Vec<Sample>,
     gaps: usize,
 }

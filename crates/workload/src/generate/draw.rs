@@ -55,8 +55,8 @@ pub(super) fn gamma(chance: &mut Stream, shape: f64, scale: f64) -> f64 {
     }
 }
 
-/// The probability that such a gamma number is at most `x`: the regularized lower incomplete gamma function,
-/// by its series below the mean and by Lentz's continued fraction above.
+/// The probability that a gamma-distributed number is at most `x`: the regularized lower incomplete gamma function, by
+/// its series below the mean and by Lentz's continued fraction above.
 pub(super) fn gamma_cdf(x: f64, shape: f64, scale: f64) -> f64 {
     let x = x / scale;
     if x <= 0.0 {

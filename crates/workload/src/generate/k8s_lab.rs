@@ -92,7 +92,7 @@ pub fn k8s_jobs(jobs: u32, seed: u64, gap_secs: f64) -> Vec<K8sJob> {
     drawn.map(|(draw, id)| draw.row(JobId(id), &mut names)).collect()
 }
 
-/// The same jobs converted for Slurm, with 1 CPU per pod. See [`K8sJob::on_slurm`].
+/// The jobs of `k8s_jobs`, converted for Slurm, with 1 CPU per pod. See [`K8sJob::on_slurm`].
 pub fn k8s_lab(jobs: u32, seed: u64, gap_secs: f64) -> Vec<Job> {
     k8s_jobs(jobs, seed, gap_secs).iter().map(|job| job.on_slurm(1)).collect()
 }

@@ -37,7 +37,7 @@ pub enum Generator {
     SeedLabV01,
     /// The published comparison of Kubernetes schedulers, `k8s-lab`: see [`k8s_lab`].
     K8sLab,
-    /// The same with a lower arrival rate, `k8s-lab-light`.
+    /// The Kubernetes comparison with a lower arrival rate, `k8s-lab-light`.
     K8sLabLight,
     /// A steady load for measurements, `poisson`: see [`Poisson`].
     Poisson,

@@ -9,7 +9,7 @@ use crate::source::Source;
 use crate::table::FRACTIONS;
 use crate::workload::Status;
 
-/// The published file has no header.
+/// The column names of the PAI task table, whose published file has no header.
 const PAI_COLUMNS: [&str; 10] = [
     "job_name",
     "task_name",

@@ -16,7 +16,7 @@ use crate::sheet::Notes;
 use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
 
-/// Whether a text that begins like this is one of these traces.
+/// Whether a text that begins like this is one of the Philly or Alibaba traces.
 pub(crate) fn recognizes(head: &str) -> bool {
     philly::recognizes(head) || alibaba::Layout::of(head).is_some()
 }
@@ -63,7 +63,7 @@ struct Entry {
     wants_fewest_nodes: bool,
 }
 
-/// An entry, why it is no job, or what is wrong with it.
+/// An entry, the reason to skip it, or an error.
 type Outcome = Result<Result<Entry, SkipReason>, ReadError>;
 
 struct Jobs<'a> {

@@ -19,7 +19,7 @@ use super::{DumpSummary, KubernetesError, PodJob, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
 
-/// How the notes begin that belong next to the results of a comparison.
+/// The prefix of the notes that are shown next to the results of a comparison.
 pub(super) const NOT_MODELED: &str = "not modeled: ";
 
 /// How long the jobs of a dump with queues run if none of its pods has a start time.
@@ -45,7 +45,7 @@ pub fn is_dump(head: &[u8]) -> bool {
 #[derive(Debug, Default)]
 pub struct Dump {
     objects: site::Dump,
-    /// Worked out when it is first needed.
+    /// The jobs that have run, computed on first use.
     history: OnceLock<History>,
 }
 
@@ -234,7 +234,8 @@ impl Dump {
     }
 }
 
-/// A job that never started runs for the `median` time. Only the extended resources in `counted` are kept.
+/// Converts a job to a pod group. A job that never started runs for the `median` time. Only the extended resources in
+/// `counted` are kept.
 fn group(job: &PastJob, history: &History, counted: &Scarce, median: SimDuration) -> Group {
     let spec = |PastPod { pod, .. }: &PastPod| {
         let mut spec = pod.spec.clone();

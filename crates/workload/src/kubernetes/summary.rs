@@ -12,7 +12,7 @@ use switchyard_site::kubernetes::{ListedNode, ListedPod};
 #[allow(missing_docs, reason = "the names say it")]
 pub struct DumpSummary {
     pub nodes: usize,
-    /// Those that are cordoned or not ready.
+    /// The number of nodes that are cordoned or not ready.
     pub nodes_out_of_service: usize,
     pub running: usize,
     pub pending: usize,
@@ -21,11 +21,11 @@ pub struct DumpSummary {
     pub services: usize,
     pub gangs: usize,
     pub namespaces: usize,
-    /// By resource name, with `cpu` in millicores and `memory` in bytes.
+    /// The nodes' allocatable resources by name, with `cpu` in millicores and `memory` in bytes.
     pub allocatable: NamedResources,
-    /// The same for what running pods request.
+    /// The total requests of running pods, with `cpu` in millicores and `memory` in bytes.
     pub requested: NamedResources,
-    /// The same for what pending pods request.
+    /// The total requests of pending pods, with `cpu` in millicores and `memory` in bytes.
     pub waiting: NamedResources,
     /// How many pods name each scheduler.
     pub schedulers: BTreeMap<String, usize>,

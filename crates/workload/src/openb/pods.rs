@@ -13,9 +13,9 @@ pub(super) const NODE_COLUMNS: [&str; 5] = ["sn", "cpu_milli", "memory_mib", "gp
 pub(super) const COLUMNS: [&str; 5] = ["name", "cpu_milli", "memory_mib", "num_gpu", "gpu_milli"];
 pub(super) const OPTIONAL: [&str; 4] = ["gpu_spec", "creation_time", "scheduled_time", "deletion_time"];
 
-/// More than any node has; sums over a million of them still fit into 64 bits.
+/// The maximum amount of a resource. No node has more, and the sum over a million nodes still fits in 64 bits.
 const AMOUNT_MAX: u64 = 1 << 40;
-/// Some 31,000 years.
+/// The maximum time in seconds, about 31,000 years.
 const SECONDS_MAX: u64 = 1_000_000_000_000;
 
 pub(super) fn node(row: &Row<'_>, report: &mut TableReport) -> Result<PodNode, ReadError> {

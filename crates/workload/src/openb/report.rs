@@ -49,7 +49,7 @@ pub struct TableReport {
 }
 
 impl fmt::Display for TableReport {
-    /// One sentence in each line; the last one without a line break.
+    /// Writes one sentence per line, without a trailing newline.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Read {} {} from {}.", self.rows, self.of, rows(self.rows))?;
         for (remark, entry) in self.remarks.iter() {

@@ -9,7 +9,7 @@ use crate::sheet::{Role, date, duration, number};
 
 use super::values;
 
-/// The orders of the dumps that releases of XDMoD's `slurm-helper` write, without a header.
+/// The column orders of the headerless dumps that releases of XDMoD's `slurm-helper` write.
 const XDMOD: [[&str; 2]; 5] = [
     ["QOS Account", "ReqTRES AllocTRES"],
     ["Account", "ReqGRES ReqTRES AllocTRES"],

@@ -161,7 +161,7 @@ struct Found {
     remarks: Remarks,
     repaired: bool,
     attempt: Attempt,
-    /// It may be a step whose id has lost its `.0`.
+    /// Whether the row may be a step whose ID has lost its `.0`.
     is_bare: bool,
 }
 

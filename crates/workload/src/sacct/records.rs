@@ -37,7 +37,7 @@ pub(super) struct Records {
 }
 
 impl Records {
-    /// Rows of which the first begins with this line, if there is one.
+    /// Creates the reader. `first` is the line that begins the first row, if it was already read.
     pub(super) fn beginning_with(first: Option<(u64, &str)>, columns: &Columns) -> Records {
         let mut records = Records::default();
         if let Some((line, text)) = first {

@@ -47,7 +47,7 @@ pub(super) enum Meaning<'r> {
 }
 
 impl Meaning<'_> {
-    /// Whether both are the same, but for how the job ended, which no simulation uses, and for its constraints.
+    /// Whether two rows describe the same job, ignoring its constraints and its final state, which no simulation uses.
     pub(super) fn is_same_job(&self, other: &Meaning<'_>) -> bool {
         match (self, other) {
             (Meaning::Job(one), Meaning::Job(other)) => one.essence() == other.essence(),

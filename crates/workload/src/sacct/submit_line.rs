@@ -1,5 +1,4 @@
-//! What only the command says by which a job was submitted (sacct's column `SubmitLine`): the throttle of an array, which
-//! jobs had to come first, and what the job asked of the topology.
+//! Parses the options that only sacct's `SubmitLine` column has: an array's throttle, dependencies, and topology requests.
 
 use switchyard_model::{Dependency, DependencyKind, JobConstraints, JobId, JobOption, slurm_time};
 

@@ -164,7 +164,7 @@ pub(crate) enum Per {
 /// Requested memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Memory {
-    /// How much, rounded up.
+    /// The amount in MiB, rounded up.
     pub(crate) mib: u64,
     pub(crate) per: Per,
     /// Whether the flag "per CPU" was still in the number.
@@ -253,7 +253,7 @@ pub(super) fn gpu_models(text: &str) -> impl Iterator<Item = &str> + Clone {
     })
 }
 
-/// The GPUs of `gpu:2` or `gpu:tesla:2`, as releases before 20.11 print what all nodes of a job gave.
+/// The GPU count in `gpu:2` or `gpu:tesla:2`, which is how releases before 20.11 print a job's total.
 pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
     // In a list of TRES, this total already includes the counts for each model.
     if let Some(total) = text.split(',').find_map(|item| digits(item.strip_prefix("gres/gpu=")?)) {

@@ -7,7 +7,7 @@ use std::ops::Range;
 /// What separates cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Split {
-    /// This byte of ASCII, outside double quotes.
+    /// This ASCII byte separates cells, except inside double quotes.
     At(u8),
     /// One or more blanks, but not those within a date with its time.
     Blanks,
@@ -47,9 +47,9 @@ pub(crate) struct Cells {
     spans: Vec<Range<usize>>,
     /// Where the cells that have been replaced were, by column.
     replaced: Vec<(usize, Range<usize>)>,
-    /// The last cell opens a quote and doesn't close it.
+    /// Whether the last cell has an unclosed quote.
     pub(super) has_open_quote: bool,
-    /// Text follows a closing quote within a cell.
+    /// Whether text follows a closing quote within a cell.
     pub(super) has_stray_quote: bool,
 }
 
@@ -173,7 +173,7 @@ impl Cells {
     }
 }
 
-/// `="007"` keeps a spreadsheet from making a number of a text.
+/// Whether the cell is like `="007"`, which keeps a spreadsheet from converting text to a number.
 fn is_text_formula(cell: &str) -> bool {
     cell.starts_with("=\"") && cell.ends_with('"') && cell.matches('"').count() == 2
 }

@@ -39,7 +39,7 @@ pub(crate) struct Date {
     pub(super) has_dots: bool,
 }
 
-/// `2026/01/05 8:00`, `5 Jan 2026`, `1/5/26 8:00:00 PM`, `Mon Jan 5 08:00:00 UTC 2026`.
+/// Parses a date such as `2026/01/05 8:00`, `5 Jan 2026`, `1/5/26 8:00:00 PM`, `Mon Jan 5 08:00:00 UTC 2026`.
 pub(crate) fn parse(text: &str) -> Option<Date> {
     parse_in(text, "")
 }
@@ -59,7 +59,7 @@ pub(super) fn is_month(word: &str) -> bool {
     MONTHS.iter().any(|names| is_among(word, names))
 }
 
-/// `added_year` is empty, or the year of a text that must have none.
+/// Parses a date. `added_year` is empty, or the year to assume for a text that must have none.
 fn parse_in(text: &str, added_year: &str) -> Option<Date> {
     let text = text.trim_start_matches('\'');
     // LSF marks a finish time as estimated, limited or exact.

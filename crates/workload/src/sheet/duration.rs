@@ -64,7 +64,7 @@ fn with_first_day(text: &str) -> Option<f64> {
     date::time_of_day(time).filter(|_| is_among(day, first))
 }
 
-/// `90 min`, `1h 30m`, `1,5 h`, `PT1H30M`, `3600 second(s)`.
+/// Parses a duration such as `90 min`, `1h 30m`, `1,5 h`, `PT1H30M`, `3600 second(s)`.
 fn with_units(text: &str) -> Option<f64> {
     let is_iso = text.starts_with('P');
     let text = text.trim_start_matches("PT").replace("DT", "D").replace("(s)", "");

@@ -38,9 +38,9 @@ impl Seen {
 /// Evidence for thousands separators. A column with `60` would have `3.6`, so its `3.600` means 3600.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Thousands {
-    /// A number like `60`.
+    /// Whether the column has a number like `60`.
     pub(super) has_short_whole: bool,
-    /// A number like `3.600`.
+    /// Whether the column has a number like `3.600`.
     pub(super) has_trailing_zero: bool,
 }
 
@@ -55,7 +55,7 @@ impl Thousands {
 pub(super) struct Days {
     /// The minimum and maximum.
     pub(super) range: Option<(f64, f64)>,
-    /// The most decimals in any of them.
+    /// The most decimal places in any of the numbers.
     decimals: usize,
     /// Whether some value, read as days, isn't a whole number of seconds.
     pub(super) misses_a_second: bool,

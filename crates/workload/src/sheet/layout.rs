@@ -151,7 +151,7 @@ impl Layout {
     }
 }
 
-/// Excel's `sep=;`.
+/// The separator that Excel declares in a line such as `sep=;`.
 fn declared(line: &str) -> Option<u8> {
     let rest = line.trim_start_matches('"').strip_prefix("sep=")?;
     if rest.starts_with("\\t") { Some(b'\t') } else { rest.bytes().next().filter(u8::is_ascii) }

@@ -48,7 +48,7 @@ fn reading(text: &str, mark: char) -> Option<f64> {
     plain.parse::<f64>().ok().filter(|number| number.is_finite()).map(|number| sign * number)
 }
 
-/// `1,234,567`, `1 234`, `1'234`, or India's `12,34,567`.
+/// Whether the digits are grouped, as in `1,234,567`, `1 234`, `1'234`, or India's `12,34,567`.
 fn is_grouped(whole: &str) -> bool {
     let Some(separator) = whole.chars().find(|&c| ",. '’_\u{a0}\u{202f}\u{2009}".contains(c)) else {
         return false;
@@ -60,7 +60,7 @@ fn is_grouped(whole: &str) -> bool {
         && groups.all(|group| group.len() == 3 || group.len() == 2 && separator == ',')
 }
 
-/// Units are powers of 1024, as Slurm has them.
+/// The number of MiB in a memory unit. Units are powers of 1024, as in Slurm.
 pub(crate) fn mebibytes_in(unit: &str) -> Option<f64> {
     let power = ["b bytes", "k kb kib ki", "m mb mib mi", "g gb gib gi", "t tb tib ti"]
         .iter()

@@ -177,7 +177,7 @@ impl<'s, 'a> Rows<'s, 'a> {
     }
 }
 
-/// Words alone in the first cell, as in a footnote.
+/// Whether the row has only words in its first cell, like a footnote.
 fn is_remark(row: &Cells) -> bool {
     let text = row.get(0);
     text.starts_with(char::is_alphabetic)
@@ -207,7 +207,7 @@ fn is_label_of_totals(cell: &str) -> bool {
     is_among(&key, TOTALS) || is_among(&key, STATISTICS)
 }
 
-/// An empty row, a rule, a code fence, or the header once more.
+/// Whether the line is an empty row, a horizontal rule, a code fence, or a repeated header.
 fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
     if is_prompt(text) {
         notes.add("a shell prompt, not a job", line, text);

@@ -6,7 +6,7 @@
 
 use crate::sacct::values::stamp;
 
-/// Dates without a year are first parsed in this one, because it has every day.
+/// Dates without a year are first parsed in this leap year, because it has every day.
 pub(super) const LEAP_YEAR: u32 = 2024;
 const DAY: f64 = super::duration::DAY;
 /// The days before each month of a leap year.

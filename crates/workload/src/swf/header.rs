@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 /// Bounds the memory for a file that only has comments. A real header has a few dozen lines.
 const COMMENTS_MAX: usize = 10_000;
-/// Longer comments are cut.
+/// The length at which comments are truncated.
 const COMMENT_CHARS_MAX: usize = 1_000;
 /// The maximum number of names in one list.
 const NAMES_MAX: usize = 1_000_000;

@@ -118,7 +118,7 @@ pub(crate) fn read(
 struct Reader {
     header: Header,
     rows: Vec<Row>,
-    /// One entry for each of the rows.
+    /// The extra SWF fields of each row.
     rest: Vec<SwfFields>,
     names: Names,
     filled: [u64; FIELDS.len()],

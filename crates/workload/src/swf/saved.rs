@@ -38,7 +38,7 @@ pub(crate) fn layout(head: &str) -> Option<Layout> {
     None
 }
 
-/// Blanks before the first field become an empty column.
+/// The index of the first field, which is 1 if leading spaces have become an empty column.
 fn indent(cells: &Cells) -> usize {
     usize::from(cells.get(0).is_empty())
 }

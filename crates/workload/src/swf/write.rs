@@ -199,8 +199,8 @@ struct List {
 }
 
 impl List {
-    /// A name that is the letter and a number keeps it, and so does one that had a number in the trace; the others get
-    /// numbers that are free, in their order of appearance.
+    /// Numbers the names. A name such as `u12` keeps its number, and so does one that had a number in the trace. The
+    /// others get unused numbers, in order of appearance.
     fn of<'a>(
         letter: Option<char>,
         names: impl Iterator<Item = (Option<&'a Arc<str>>, Option<f64>)>,
@@ -245,7 +245,7 @@ fn is_unknown(name: &str) -> bool {
     name.is_empty() || name == "unknown"
 }
 
-/// The 12 of `u12`, if writing it again gives the same.
+/// The 12 of `u12`, if formatting that number gives the same name again.
 fn own_number(letter: Option<char>, name: &str) -> Option<u64> {
     let digits = name.strip_prefix(letter?)?;
     let number: u64 = digits.parse().ok()?;

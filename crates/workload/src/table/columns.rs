@@ -32,7 +32,7 @@ pub(super) struct Columns<'l> {
     constants: Vec<(Meaning, String)>,
     /// Columns with a recognized name that were ignored, as `MEANING=COLUMN`.
     passed_over: Vec<String>,
-    /// Those among them that are a start and an end.
+    /// The indexes of the ignored start and end columns, if there are any.
     unused_times: [Option<usize>; 2],
     /// The numbers under which a TRES list counts GPUs.
     pub(super) gpu_ids: Vec<u64>,
@@ -44,7 +44,7 @@ pub(super) struct Columns<'l> {
     pub(super) has_gres: bool,
     /// The column that is empty only for job steps, if this is the output of `sacct`.
     pub(super) step_marker: Option<Meaning>,
-    /// The job table of Slurm's database: limits are minutes, and states are numbers.
+    /// Whether this is the job table of Slurm's database, where limits are minutes and states are numbers.
     pub(super) is_slurm_database: bool,
     /// Whether it is a [`Textbook`]'s table.
     pub(super) is_textbook: bool,
@@ -367,7 +367,7 @@ impl<'l> Columns<'l> {
         (0..self.layout.names.len()).map(role).collect()
     }
 
-    /// Tables that [`write`](crate::write) made are in seconds.
+    /// How the table writes times. Tables that [`write`](crate::write) made are in seconds.
     pub(super) fn dialect(&self) -> Dialect {
         let is_own = has_all(&self.layout.names, "job_id submit nodes tasks qos_factor wait");
         let is_standard = |meaning| {

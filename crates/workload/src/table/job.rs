@@ -19,7 +19,7 @@ use crate::sheet::heading::is_among;
 use crate::sheet::{Cells, Notes, duration, number, unguarded};
 use crate::workload::{Names, Row, Status, takes_nothing};
 
-/// A spreadsheet may have dropped the seconds of a time.
+/// The tolerance for comparing times, since a spreadsheet may have dropped their seconds.
 const ROUNDING: SimDuration = SimDuration::from_secs(60);
 
 /// The cells of a row, by their meanings.

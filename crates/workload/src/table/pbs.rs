@@ -3,7 +3,7 @@
 use crate::sacct::values::Tres;
 use crate::sheet::number;
 
-/// Whether the text is such a request, rather than a number or one of Slurm's lists.
+/// Whether the text is a PBS resource request, rather than a number or one of Slurm's lists.
 pub(super) fn is_request(text: &str) -> bool {
     ["ncpus=", "ngpus=", "ppn=", "select=", "nodes=", ":gpus=", ":mem="]
         .iter()

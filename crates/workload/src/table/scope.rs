@@ -10,7 +10,7 @@ use crate::sheet::heading::{self, is_among};
 pub(super) const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
 /// Columns that only a scheduler's own records have. Schedulers record totals.
 const EXPORTED: &str = "nodelist hostlist exechost execvnode exitstatus exitcode";
-/// Hardly any node has more.
+/// The largest plausible number of GPUs per node.
 const GPUS_PER_NODE_MAX: u64 = 16;
 
 /// The scope that a resource amount applies to.

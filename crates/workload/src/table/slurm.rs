@@ -7,7 +7,7 @@ use super::scope::Scope;
 use crate::sacct::values::{Memory, Per, memory};
 use crate::sheet::heading::{is_among, key};
 
-/// What a column of generic resources, such as `gpu:2`, counts them for. `None` for any other column.
+/// The scope of a column of generic resources, such as `gpu:2`. `None` for any other column.
 pub(super) fn gres_scope(name: &str) -> Option<Scope> {
     match &*key(name) {
         "allocgres" | "tresperjob" => Some(Scope::Job),
@@ -22,7 +22,8 @@ pub(super) fn scoped_memory(text: &str) -> Option<Memory> {
 }
 
 impl Columns<'_> {
-    /// `sacct` prints no user or partition for a step. A column that was cleared to anonymize the file doesn't count.
+    /// Finds a column that is empty only for steps. `sacct` prints no user or partition for a step. A column that was
+    /// cleared to anonymize the file doesn't count.
     pub(super) fn find_step_marker(&self) -> Option<Meaning> {
         let has_values = |place| self.layout.values(place).next().is_some();
         [Meaning::User, Meaning::Partition]

@@ -8,18 +8,18 @@ const IDS: &str =
 const ARRIVALS: &str = "arrival arrivaltime arrivaltimes arrive arrives arrivetime arrivingtime arrtime arr at timeofarrival release releasetime";
 const BURSTS: &str =
     "burst bursttime bursttimes bt cpuburst cpubursttime burstlength cpuburstlength burstduration cpubursts";
-/// These mean the burst only if no other column is foreign to a textbook.
+/// Column names that mean the burst time, but only if all other columns are typical of a textbook.
 const LENGTHS: &str = "service servicetime cputime cpu processingtime processtime executetime execution exec length joblength \
     cycles cpucycle cpucycles timerequired";
 /// Other inputs of an exercise, and its solution.
 const OTHERS: &str = "no sno prio pr deadline quantum timequantum io iotime completion ct turnaround turnaroundtime tat \
     waiting wt response responsetime rt";
 
-/// Where the columns of such a table are.
+/// The column indexes of a textbook's table of processes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Textbook {
     pub(super) id: Option<usize>,
-    /// Without it, all processes arrive at once.
+    /// The column of arrival times. Without it, all processes arrive at once.
     pub(super) arrival: Option<usize>,
     pub(super) burst: usize,
 }

@@ -6,7 +6,7 @@ use crate::sacct::values as slurm;
 use crate::sheet::heading::is_among;
 use crate::workload::Status;
 
-/// `599850`, `12.5`, `2017-10-09 07:01:55`, `2017-10-09T07:01:55.250Z`.
+/// Parses a time such as `599850`, `12.5`, `2017-10-09 07:01:55`, `2017-10-09T07:01:55.250Z`.
 pub(super) fn moment(text: &str) -> Option<SimTime> {
     if let Ok(secs) = text.parse::<f64>() {
         return SimTime::from_secs_f64(secs);

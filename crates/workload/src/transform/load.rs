@@ -14,7 +14,7 @@ pub enum LoadScale {
     Times(f64),
     /// Scales the CPU load between the first and last submission to this percentage.
     Percent(f64),
-    /// The same for the GPUs.
+    /// Scales the GPU load between the first and last submission to this percentage.
     GpuPercent(f64),
 }
 

@@ -96,7 +96,7 @@ const LOAD_MAX: u32 = 1_000;
 
 /// Keeps the jobs at these indexes, in this order, along with their recorded data.
 fn pick(workload: &mut Workload, places: &[usize]) {
-    /// Empty unless there is an entry for each job.
+    /// The items at `places`, or none unless `all` has one item for each job.
     fn picked<T: Clone>(all: &[T], jobs: usize, places: &[usize]) -> Vec<T> {
         places.iter().filter(|_| all.len() == jobs).map(|&place| all[place].clone()).collect()
     }

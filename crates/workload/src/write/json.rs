@@ -64,7 +64,7 @@ pub(crate) struct JsonJob<'a> {
     pub(crate) tasks: Option<u32>,
     /// The resources of each node or task.
     pub(crate) each: Resources,
-    /// On each of its nodes.
+    /// The job's named resources per node.
     #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
     pub(crate) resources: NamedResources,
     #[serde(default)]

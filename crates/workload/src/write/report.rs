@@ -81,7 +81,7 @@ impl WriteReport {
 }
 
 impl fmt::Display for WriteReport {
-    /// One sentence in each line; the last one without a line break.
+    /// Writes one sentence per line, without a trailing newline.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Wrote {}.", jobs(self.jobs))?;
         for (lost, (count, first)) in &self.lost {

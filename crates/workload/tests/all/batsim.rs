@@ -41,7 +41,7 @@ fn a_job_with_a_delay_is_read() {
     insta::assert_snapshot!(report.to_string(), @"Read 1 job from 1 row (Batsim).");
 }
 
-/// Twice (10 + 2.5) is 25; and 10 more are 35.
+/// Two repeats of 10 s + 2.5 s take 25 s, and another 10 s makes 35 s.
 #[test]
 fn sequences_of_delays_are_sums() {
     let runtime = |profile: &str| {

@@ -173,7 +173,7 @@ fn xdmods_expected_parses() {
     let expected = |name: &str| serde_json::from_str::<serde_json::Value>(&text(name)).unwrap();
     let (logs, report) = read_text(&text("xdmod_accounting-logs.txt")).unwrap();
     let rows = expected("xdmod_accounting-logs.expected.json");
-    // They keep a job without processors, which can't be scheduled.
+    // XDMoD keeps a job without processors, which can't be scheduled.
     assert_eq!(rows.as_array().unwrap().len() as u64, logs.jobs.len() as u64 + report.skipped.total());
     for job in &logs.jobs {
         let id = job.spec.id.to_string();

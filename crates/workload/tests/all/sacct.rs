@@ -1,4 +1,4 @@
-//! sacct dumps by hand: each reason to skip, each remark, each error.
+//! Handwritten sacct dumps that cover each skip reason, remark and error.
 
 use crate::common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{Job, Resources, Shape, SimTime};

@@ -1,4 +1,4 @@
-//! The Standard Workload Format by hand: each reason to skip, each remark, each error.
+//! Handwritten SWF traces that cover each skip reason, remark and error.
 
 use crate::common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::SimTime;

@@ -1,4 +1,4 @@
-//! Tables of jobs by hand: columns by their names and by what they are named, units, sizes, errors.
+//! Handwritten job tables that cover column names and mappings, units, sizes and errors.
 
 use crate::common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{FleetSpec, PerMille, Resources, Shape, SimDuration, SimTime};

@@ -1,4 +1,4 @@
-//! What is written is read back as it was: by hand, for all jobs, and for whole traces.
+//! Round trips of written workloads: examples, random jobs and whole traces.
 
 use std::sync::Arc;
 

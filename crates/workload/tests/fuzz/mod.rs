@@ -190,7 +190,7 @@ impl Target {
     }
 }
 
-/// Two lines change places, or one comes twice.
+/// Swaps two lines, or duplicates one.
 fn lines(bytes: &mut Vec<u8>, chance: &mut Stream) {
     let mut lines: Vec<Vec<u8>> = bytes.split(|&byte| byte == b'\n').map(<[u8]>::to_vec).collect();
     let count = lines.len() as u32;

@@ -70,7 +70,7 @@ pub(crate) fn slurm_conf(bytes: &[u8]) {
     }
 }
 
-/// The machines of the configuration that the two files below are read with.
+/// The `slurm.conf` that fuzzed `topology.conf` and `gres.conf` files are read with.
 const MACHINES: &str = "TopologyPlugin=topology/tree\nNodeName=a[1-4] CPUs=8 Gres=gpu:2\nNodeName=b[1-4] CPUs=8 Gres=gpu\nNodeName=c CPUs=1\n";
 
 fn machines() -> SlurmConf {

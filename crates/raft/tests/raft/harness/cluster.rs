@@ -15,7 +15,7 @@ pub(crate) struct Member {
     config: Config,
     pub(crate) node: Option<Node>,
     pub(crate) disk: Disk,
-    /// Writes are durable as soon as they are handed over.
+    /// Whether writes become durable immediately.
     pub(crate) fast_disk: bool,
     pub(crate) applied: Vec<Entry>,
     starts: u64,
@@ -24,7 +24,7 @@ pub(crate) struct Member {
 #[derive(Debug, Clone)]
 pub(crate) struct Cluster {
     pub(crate) members: BTreeMap<PeerId, Member>,
-    /// Sent and not yet delivered, oldest first.
+    /// The messages in flight, oldest first.
     pub(crate) wire: Vec<Message>,
     /// Links (from, to) that lose everything.
     pub(crate) cut: BTreeSet<(PeerId, PeerId)>,

@@ -65,7 +65,7 @@ pub(super) struct Consensus {
     groups: Groups,
     chosen: Chain,
     commits: Commits,
-    /// The first link that was written with this term at this index, above the chosen log.
+    /// The first hash link that was written for each index and term beyond the committed log.
     written: BTreeMap<(Index, Term), Link>,
     /// The digest of the state at each index where a snapshot was taken.
     images: BTreeMap<Index, RunDigest>,

@@ -31,7 +31,7 @@ pub(super) fn charge_ended_jobs(
             rate * record.ended_at.since(record.started_at).as_secs_f64(),
         ));
     }
-    // Including these would change the digests of plain scenarios.
+    // Skip requeued attempts in plain scenarios, whose digests would otherwise change.
     if !context.environment.is_plain() {
         charges.extend(requeued_attempts(cluster_state, policy, site));
     }

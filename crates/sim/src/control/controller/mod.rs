@@ -61,9 +61,9 @@ struct NodeLiveness {
     lease_bound: SimTime,
     /// The evidence that this incarnation is over. It then gets no new lease.
     lost: Option<Evidence>,
-    /// A change of its state is proposed and not applied yet.
+    /// Whether a change of the node's state is proposed but not applied yet.
     proposed: bool,
-    /// When the newest report was sent, by the node's clock, and its number: reports overtake each other.
+    /// The send time (by the node's clock) and number of the newest report, since reports can arrive out of order.
     newest: (SimTime, u64),
     /// GPU faults that are proposed but not applied yet.
     gpus: Option<GpuFaults>,
@@ -106,17 +106,17 @@ pub struct LeaderController {
     planner: Planner,
     plan: Arc<Plan>,
     planned_at: SimTime,
-    /// Nothing has happened since the last pass.
+    /// Whether nothing has happened since the last pass.
     plan_is_current: bool,
-    /// The last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
+    /// Whether the last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,
     /// The bound pods as they will be once all proposals are applied.
     proposed_pods: BTreeMap<JobId, Vec<BoundPod>>,
-    /// The same for Kueue's admissions.
+    /// Kueue's admissions as they will be once all proposals are applied.
     proposed_admissions: BTreeMap<JobId, Admission>,
-    /// Kueue, Volcano or KAI has acted on a decision that didn't reach the log, so it must be rebuilt from the cluster state.
+    /// Whether Kueue, Volcano or KAI acted on a decision that didn't reach the log, and must be rebuilt from the cluster state.
     is_out_of_step: bool,
     liveness_of: Vec<NodeLiveness>,
     /// No node can time out before this. It is reset when a node is lost or changes state.

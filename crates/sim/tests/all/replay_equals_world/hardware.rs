@@ -1,4 +1,4 @@
-//! The same holds on modeled hardware, where neighbors, part faults and checkpoints decide when jobs end.
+//! The world also matches a replay on modeled hardware, where neighbors, part faults and checkpoints decide when jobs end.
 
 use std::sync::Arc;
 
@@ -90,7 +90,7 @@ fn checkpoints() -> Reliability {
     .unwrap()
 }
 
-/// Asserts that both give the same schedule and goodput, and returns the goodput.
+/// Asserts that the replay and the world give the same schedule and goodput, and returns the goodput.
 fn assert_equal(mut conditions: Conditions, policy: &str, may_abort: bool) -> Goodput {
     let (seed, hardware) = (conditions.seed, conditions.hardware.clone().unwrap());
     let mut chance = stream(seed, "replay equals world on hardware");

@@ -9,7 +9,7 @@ use crate::kubernetes::groups::Groups;
 use crate::kubernetes::{Caveat, Inventory, ListedPod};
 use crate::parse::shown;
 
-/// Every cluster has these.
+/// The priority classes that every cluster has.
 const BUILT_IN_PRIORITIES: [&str; 2] = ["system-cluster-critical", "system-node-critical"];
 
 /// Blocks the new pods that would be rejected, and notes an obstacle where the files can't tell.
@@ -46,7 +46,7 @@ pub(in crate::kubernetes) fn check_admission(pods: &mut [ListedPod], inventory: 
     }
 }
 
-/// `is_listed` says whether the dump has the cluster's classes of this kind.
+/// Handles a pod whose class isn't in the files. `is_listed` says whether the dump has the cluster's classes of this kind.
 fn lacks_class(pod: &mut ListedPod, (kind, field): (&str, &str), name: &str, is_listed: bool) {
     let name = shown(name);
     if is_listed {
@@ -65,9 +65,9 @@ fn lacks_class(pod: &mut ListedPod, (kind, field): (&str, &str), name: &str, is_
 /// What the new claims so far add to the quotas.
 #[derive(Default)]
 struct StorageUse {
-    /// By namespace and name, since several pods can share a claim.
+    /// The new claims by namespace and name, since several pods can share one.
     created: BTreeSet<(String, String)>,
-    /// By namespace, and by the rule's position in it.
+    /// The added usage of each quota rule, by namespace and the rule's index.
     used: BTreeMap<(String, usize), u64>,
 }
 

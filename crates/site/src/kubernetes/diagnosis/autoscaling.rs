@@ -10,7 +10,7 @@ const AUTOSCALER_LABELS: [&str; 3] =
     ["karpenter.sh/", "cluster-autoscaler.kubernetes.io/", "k8s.io/cluster-autoscaler/"];
 /// Node labels of GKE, EKS and AKS.
 const CLOUD_LABELS: [&str; 3] = ["cloud.google.com/gke-", "eks.amazonaws.com/", "kubernetes.azure.com/"];
-/// How the names of their instance types with GPUs begin.
+/// The name prefixes of cloud instance types that have GPUs.
 const GPU_INSTANCES: [&str; 12] =
     ["a2-", "a3-", "a4", "g2-", "g4", "g5", "g6", "p3", "p4", "p5", "p6", "Standard_N"];
 

@@ -26,7 +26,7 @@ pub(in crate::kubernetes) struct VolumeClaim {
 /// What a quota reads of a claim.
 #[derive(Clone, Debug)]
 pub(in crate::kubernetes) struct StorageRequest {
-    /// `None` stands for the default class.
+    /// The storage class, or `None` for the default one.
     pub(in crate::kubernetes) class: Option<String>,
     pub(in crate::kubernetes) bytes: u64,
 }
@@ -42,12 +42,12 @@ impl StorageRequest {
 
 #[derive(Debug)]
 struct Claim {
-    /// Empty if it isn't bound.
+    /// The name of the bound volume; empty if the claim is unbound.
     volume: String,
     request: StorageRequest,
     phase: String,
     access_modes: Vec<String>,
-    /// `None` for a manifest.
+    /// The creation time, or `None` for a manifest.
     created: Option<SimTime>,
     is_terminating: bool,
 }

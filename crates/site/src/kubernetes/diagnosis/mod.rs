@@ -57,7 +57,7 @@ pub struct Diagnosis {
     pub warning: Option<Arc<str>>,
     /// What the cluster reports about a node that it needs, or about a pod that holds its accelerators.
     pub node_warning: Option<Arc<str>>,
-    /// Set if it needs the room of a pod that it is meant to replace.
+    /// An explanation, if the pod needs the resources of the pod that it is meant to replace.
     pub stuck_rollout: Option<Arc<str>>,
     /// Whether an autoscaler may add a node for it. `None` if nothing in the dump says.
     pub may_get_node: Option<bool>,

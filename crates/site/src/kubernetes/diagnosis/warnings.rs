@@ -5,7 +5,7 @@ use crate::kubernetes::ListedPod;
 use crate::kubernetes::events::{Event, EventLog, Origin};
 use crate::parse::shown;
 
-/// The scheduler's messages are left out, because the forecast compares those with its model.
+/// The best warning to quote. The scheduler's messages are left out, because the forecast compares those with its model.
 fn most_informative<'a>(events: impl Iterator<Item = &'a Event>) -> Option<&'a Event> {
     events
         .filter(|event| event.is_warning && event.origin != Origin::Scheduler)

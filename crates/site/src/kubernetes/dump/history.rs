@@ -30,11 +30,11 @@ pub struct History {
     pub files: Vec<Arc<str>>,
     /// The nodes as they are listed, by name.
     pub listed_nodes: Vec<ListedNode>,
-    /// The same nodes, without what their services take.
+    /// The nodes, with the requests of their long-running services subtracted.
     pub nodes: Vec<Node>,
     /// The extended resources that can keep a pod from a node.
     pub scarce: Scarce,
-    /// In the order of their creation.
+    /// The jobs, in order of creation.
     pub jobs: Vec<PastJob>,
     /// The pods that run indefinitely.
     pub services: Vec<ListedPod>,
@@ -52,7 +52,7 @@ pub struct History {
 pub struct PastJob {
     /// `namespace/name`. A job that hasn't ended has the same name in a forecast.
     pub name: String,
-    /// At least one, in the order of their creation.
+    /// The job's pods in order of creation. There is at least one.
     pub pods: Vec<PastPod>,
 }
 
@@ -97,7 +97,7 @@ impl PastJob {
 /// The pods of one file.
 struct Listing<'a> {
     file: &'a File,
-    /// By creation time, namespace and name.
+    /// The pods, by creation time, namespace and name.
     pods: BTreeMap<(SimTime, Key), ListedPod>,
     services: BTreeMap<Key, ListedPod>,
     namespaces: BTreeSet<String>,

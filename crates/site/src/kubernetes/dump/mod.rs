@@ -71,7 +71,7 @@ pub struct Dump {
 #[derive(Debug, Default)]
 struct File {
     name: Arc<str>,
-    /// Each with its line.
+    /// The nodes, each with its line in the file.
     nodes: Vec<(u64, ListedNode)>,
     pods: Vec<(u64, ListedPod)>,
     /// The selectors of Services.
@@ -93,11 +93,11 @@ pub(crate) struct State {
     /// What its scheduler sees.
     pub(crate) cluster: ClusterState,
     pub(crate) nodes: BTreeMap<Arc<str>, ListedNode>,
-    /// In the order of `nodes`.
+    /// The location of each node in the files, in the order of `nodes`.
     pub(crate) node_sources: Vec<Source>,
     /// The pods in the files, followed by those that pending jobs will get.
     pub(crate) pods: Vec<ListedPod>,
-    /// Only the pods in the files, and those of manifests, have one.
+    /// The location of each pod that comes from the files, including from a manifest.
     pub(crate) pod_sources: Vec<Source>,
     /// The jobs of Kueue, Volcano or KAI.
     pub(crate) groups: Vec<Group>,

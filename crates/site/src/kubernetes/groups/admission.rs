@@ -14,7 +14,7 @@ use crate::parse::shown;
 
 const GATE: &str = "kueue.x-k8s.io/admission-gated-by";
 
-/// Words in Kueue's refusals that no other job's end can change, each with the remedy.
+/// Phrases in Kueue's refusals that waiting can't resolve, each with its remedy.
 const REFUSALS: [(&str, &str); 3] = [
     (
         "limitrange",
@@ -149,7 +149,7 @@ impl Builder<'_> {
         None
     }
 
-    /// Kueue's own refusal stands, unless a manifest may have removed its cause.
+    /// Kueue's own reason for refusing a job, unless a manifest may have removed its cause.
     fn why_refused(&self, queue: &Value, group: &Group) -> Option<String> {
         let message = group.message.to_ascii_lowercase();
         let (words, remedy) = REFUSALS.iter().find(|(words, _)| message.contains(words))?;

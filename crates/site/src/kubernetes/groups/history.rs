@@ -167,7 +167,7 @@ impl Groups {
 }
 
 impl Builder<'_> {
-    /// `object` is the pod's Workload or PodGroup. Without one, only the pod's own labels are left.
+    /// Assigns a pod to its queue. `object` is the pod's Workload or PodGroup. Without one, only the pod's own labels are left.
     fn enqueue(&self, pod: &mut ListedPod, object: Option<&Value>) {
         let sample = self.source.samples.get(&pod.group_key()).unwrap_or(&Value::Null);
         let spec = |path| at(object?, path).as_str().filter(|name| !name.is_empty());

@@ -24,9 +24,9 @@ pub struct KnownSettings {
     pub kind: &'static str,
     /// The prefix of the keys, or the path to the fields within `spec`.
     pub prefix: &'static str,
-    /// Separated by spaces.
+    /// The names of the settings, separated by spaces.
     pub names: &'static str,
-    /// What the forecast does with them.
+    /// What the forecast does with these settings.
     pub effect: &'static str,
 }
 

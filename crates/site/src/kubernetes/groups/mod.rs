@@ -83,7 +83,7 @@ pub(crate) struct Groups {
     /// The value of each priority class, also where only a pod shows it.
     priorities: BTreeMap<String, i32>,
     manifests: Manifests,
-    /// By the name of a Workload or PodGroup.
+    /// The notes on each job, by the name of its Workload or PodGroup.
     notes: BTreeMap<Key, Notes>,
     /// The unknown settings of each object that has any.
     unknown: BTreeMap<Key, Vec<known::Unknown>>,
@@ -102,17 +102,17 @@ pub(crate) enum Jobs {
 pub(crate) struct Assembly {
     kind: Kind,
     pub(super) queues: Queues,
-    /// Oldest first.
+    /// The jobs, oldest first.
     pub(crate) groups: Vec<Group>,
 }
 
 /// A job, before its pods have their final specs.
 pub(crate) struct Group {
-    /// It has neither an ID nor pods yet. Its name is `namespace/name`.
+    /// The job, without an ID or pods yet. Its name is `namespace/name`.
     pub(crate) job: Job,
     /// The indexes of its pods, in the scheduler's order.
     pub(crate) pods: Vec<usize>,
-    /// `None` for a manifest.
+    /// The creation time, or `None` for a manifest.
     pub(crate) created: Option<SimTime>,
     /// When the scheduler last started it.
     pub(crate) started: Option<SimTime>,
@@ -292,7 +292,7 @@ impl Groups {
 }
 
 impl Group {
-    /// `name` is what its users call it.
+    /// Creates the group for an object. `name` is what users call the job.
     fn new(object: &Value, name: &str, queue: &str) -> Group {
         let key = (namespace(object), text(object, "metadata.name"));
         let created = stamp(&text(object, "metadata.creationTimestamp"));
@@ -341,7 +341,7 @@ impl Group {
     }
 }
 
-/// Several groups can have one owner, as the pods of a Deployment do. They keep the names of their own objects.
+/// Renames groups that share an owner, as the pods of a Deployment do, after their own objects.
 fn make_names_unique(groups: &mut [Group]) {
     let mut counts = BTreeMap::new();
     for group in &*groups {

@@ -18,7 +18,7 @@ const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 #[derive(Clone, Debug, Default)]
 pub(super) struct Namespaces {
     labels: BTreeMap<String, Value>,
-    /// By namespace, and then by name.
+    /// The LimitRanges, by namespace and then by name.
     limit_ranges: BTreeMap<String, BTreeMap<String, Value>>,
     quotas: BTreeMap<String, BTreeMap<String, Vec<QuotaRule>>>,
     pub(super) runtime_classes: BTreeMap<String, Value>,
@@ -29,7 +29,7 @@ fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 impl Namespaces {
-    /// Takes note of an object, and returns whether it was of one of these kinds.
+    /// Stores an object if it is of a kind that this type collects, and returns whether it was.
     pub(super) fn add(&mut self, object: &Value) -> bool {
         let name = || text(object, "metadata.name");
         match object["kind"].as_str() {
@@ -49,7 +49,7 @@ impl Namespaces {
         true
     }
 
-    /// `None` if the files don't have the Namespace.
+    /// The labels of a namespace, or `None` if the files don't have it.
     pub(super) fn labels(&self, name: &str) -> Option<&Value> {
         self.labels.get(name)
     }
@@ -178,7 +178,7 @@ fn missing_limit(spec: &Value) -> Option<Caveat> {
     )))
 }
 
-/// Extended resources come in whole units, and can't be overcommitted.
+/// Why a container's extended resources are invalid, if they are. They must be whole numbers, and can't be overcommitted.
 fn invalid_extended_resource(container: &Value) -> Option<String> {
     let name = shown(&text(container, "name"));
     entries(at(container, "resources.limits")).filter(|(resource, _)| resource.contains('/')).find_map(
@@ -200,7 +200,7 @@ fn invalid_extended_resource(container: &Value) -> Option<String> {
     )
 }
 
-/// A container's own limit stands in for its request before any default does.
+/// Applies a LimitRange's defaults. For a missing request, the container's own limit takes precedence over them.
 fn add_defaults(container: &mut Value, limit: &Value) {
     let own = |key: &str| container["resources"][key].as_object().cloned().unwrap_or_default();
     let (mut requests, mut limits) = (own("requests"), own("limits"));
@@ -213,7 +213,7 @@ fn add_defaults(container: &mut Value, limit: &Value) {
     container["resources"] = json!({"requests": requests, "limits": limits});
 }
 
-/// Says so if the containers together are outside the bounds of one entry of a LimitRange.
+/// An error message if the containers together are outside the bounds of one entry of a LimitRange.
 fn outside((name, limit): (&String, &Value), subject: &str, containers: &[Value]) -> Option<String> {
     for (field, words) in [("max", "more"), ("min", "less")] {
         for (resource, bound) in entries(&limit[field]) {

@@ -94,7 +94,8 @@ impl Builder<'_> {
         })
     }
 
-    /// Kueue picks a flavor and a topology from the template, before the RuntimeClass adds its selector and tolerations.
+    /// Warns that Kueue picks a flavor and a topology from the template, before the RuntimeClass adds its selector and
+    /// tolerations.
     pub(super) fn runtime_class_caveat(&self, pod: &ListedPod) -> Option<Caveat> {
         self.source.namespaces.scheduling(pod)?;
         let flavors = || self.objects("ResourceFlavor");
@@ -144,7 +145,7 @@ impl Builder<'_> {
         Ok(group)
     }
 
-    /// Finds the obstacles of all jobs, and takes the jobs that the scheduler ignores off their nodes' books.
+    /// Finds what blocks each job. The bound pods of blocked jobs then count as pods outside all queues.
     pub(super) fn find_obstacles(&mut self, groups: &mut Vec<Group>) {
         let objects = &self.queues.objects;
         let unreadable = objects.iter().find(|object| is_placeholder(object) && fault(object).is_some());
@@ -188,7 +189,7 @@ impl Builder<'_> {
         ))
     }
 
-    /// Only pods that don't exist yet can be rejected.
+    /// Why the API server would reject the job's pods, if it would. Only pods that don't exist yet can be rejected.
     fn why_pods_are_rejected(&self, group: &mut Group) -> Option<String> {
         let needed = group.pods.iter().take(group.job.min_pods as usize).map(|&pod| &self.pods[pod]);
         let pods: Vec<&ListedPod> = needed.filter(|pod| pod.is_uncreated()).collect();

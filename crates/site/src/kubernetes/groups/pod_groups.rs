@@ -189,7 +189,7 @@ impl Builder<'_> {
         Ok(())
     }
 
-    /// Other controllers also wait for a PodGroup to be enqueued. Its `minResources` are all that is known of its pods.
+    /// Creates pods from a PodGroup's `minResources`, which is all that is known of them until it is enqueued.
     fn create_pods_from_minimum(
         &mut self,
         object: &Value,

@@ -50,8 +50,8 @@ impl Builder<'_> {
         }
     }
 
-    /// `pods` were created from the template of `pod_set`. Kueue's own total is preferred, because it includes defaults and
-    /// settings that the files may lack.
+    /// A pod set's quota usage. `pods` were created from the template of `pod_set`. Kueue's own total is preferred,
+    /// because it includes defaults and settings that the files may lack.
     pub(super) fn pod_set(
         &mut self,
         workload: &Value,

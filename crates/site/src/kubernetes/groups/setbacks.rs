@@ -19,11 +19,11 @@ use crate::parse::{shown, stamp};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PastEviction {
-    /// In Unix time.
+    /// The Unix time of the eviction.
     pub at: SimTime,
     /// Whether it made room for another job.
     pub is_preemption: bool,
-    /// That job, if the dump has it.
+    /// The job that preempted it, if the dump has that job.
     pub preemptor: Option<String>,
     /// The scheduler's explanation in quotation marks; may be empty.
     pub message: String,

@@ -23,7 +23,7 @@ pub struct QueueState {
     pub kind: Kind,
     /// Its queues and configuration.
     pub queues: Queues,
-    /// Oldest first, with IDs from 1.
+    /// The jobs, oldest first, with IDs from 1.
     pub jobs: Vec<QueuedJob>,
 }
 
@@ -31,7 +31,7 @@ pub struct QueueState {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct QueuedJob {
-    /// Its name is `namespace/name`. Its times are Unix times, and [`SimTime::MAX`] where the files have none.
+    /// The job, named `namespace/name`. Its times are Unix times, and [`SimTime::MAX`] where the files have none.
     pub job: Job,
     /// `namespace/name` of the Workload or PodGroup itself. The job has the name of its owner.
     pub object_name: String,
@@ -204,7 +204,7 @@ impl Assembly {
         Ok(QueueState { kind: self.kind, queues: self.queues.clone(), jobs })
     }
 
-    /// `shared_gpus` numbers the GPU groups that have been seen so far.
+    /// Adds a pod to its job. `shared_gpus` numbers the GPU groups that have been seen so far.
     fn add_pod<'a>(
         &self,
         queued: &mut QueuedJob,

@@ -24,7 +24,7 @@ const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PAR
     ALLOCMEM=AllocMem GRES=Gres GRES_USED=GresUsed AVAIL_FEATURES=AvailableFeatures FEATURES=AvailableFeatures \
     ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime NODES(A/I/O/T)=NodeCounts NODES(A/I)=NodeCounts";
 const COUNTS: &str = "CPUS(A/I/O/T) NODES(A/I/O/T) NODES(A/I)";
-/// Headings of which one shows that a table lists associations, or QOS.
+/// Headings, any of which identifies a table of associations.
 const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpSubmit MaxJobs MaxSubmit MaxTRES MaxTRESMins \
     MaxTRESPerNode MaxWall ParentName";
 const OF_QOS: &str = "GraceTime Preempt PreemptMode UsageFactor GrpTRES GrpTRESMins GrpTRESRunMins GrpJobs GrpSubmit GrpWall \
@@ -146,7 +146,7 @@ impl Header {
         Some(Header { kind, separator, columns: headings.iter().map(column).collect() })
     }
 
-    /// Without `-P`, `sacctmgr` shows its columns' widths in a line of dashes, which is `next` after the header's `line`.
+    /// Reads the column widths from `next`, the line of dashes that `sacctmgr` prints below its header without `-P`.
     pub(super) fn measure(&mut self, line: &str, next: &str, place: &Record) -> Result<()> {
         if !self.is_ruled() {
             return Ok(());

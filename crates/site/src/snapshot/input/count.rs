@@ -6,7 +6,7 @@ use crate::parse::json::is_json;
 use crate::snapshot::queue::JOBS_MAX;
 use crate::snapshot::{Result, SnapshotError};
 
-/// `sinfo -N` lists a node once for each of its partitions.
+/// The maximum number of node rows. `sinfo -N` lists a node once for each of its partitions.
 const NODE_ROWS_MAX: usize = 500_000;
 
 pub(super) fn check(files: &[(&str, &str)]) -> Result<()> {

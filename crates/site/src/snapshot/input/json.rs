@@ -27,7 +27,7 @@ const NODE: &str = "NodeName=name CPUTot=cpus CPUEfctv=effective_cpus CPUAlloc=a
     Gres=gres GresUsed=gres_used CfgTRES=tres AllocTRES=tres_used AvailableFeatures=features Partitions=partitions \
     Weight=weight Reason=reason LastBusyTime=last_busy SlurmdStartTime=slurmd_start_time TmpDisk=temporary_disk \
     Topology=topology";
-/// `sinfo` since 23.02: nodes that are alike, in one partition.
+/// The JSON paths for `sinfo` since 23.02, where an entry is a group of similar nodes in one partition.
 const NODE_GROUP: &str = "NodeName=nodes.nodes State=node.state CPUTot=cpus.minimum CPUTotSum=cpus.total \
     CPUAllocSum=cpus.allocated RealMemory=memory.minimum RealMemory=memory.maximum Gres=gres.total GresUsed=gres.used \
     AvailableFeatures=features.total Partitions=partition.name Reason=reason.description \
@@ -100,7 +100,7 @@ impl Input {
 }
 
 fn partition(entry: &Value, mut record: Record) -> Record {
-    // Newer releases say it in a word; before them, no sharing at all meant whole nodes.
+    // Newer releases have an `exclusive` field. In older ones, a partition without any sharing gives out whole nodes.
     let exclusive = text(entry, "partition.exclusive");
     if exclusive == "NODE" || exclusive.is_empty() && text(entry, "maximums.shares") == "0" {
         record.add("OverSubscribe", "EXCLUSIVE");

@@ -21,7 +21,7 @@ use crate::snapshot::{Result, SnapshotError};
 
 const CPUS_MAX: u64 = u32::MAX as u64;
 
-/// The objects of a dump can become records only when all of them are known.
+/// Collects the objects of a dump, which can become records only when all of them are known.
 #[derive(Default)]
 pub(super) struct Objects {
     dump: Dump,
@@ -228,7 +228,7 @@ fn whole_cpus(requests: Amounts) -> u64 {
     (requests.cpu_milli.saturating_add(500) / 1000).max(1)
 }
 
-/// Returns the CPUs, rounded.
+/// Adds a pod's requests to its record, and returns its CPUs rounded to a whole number.
 fn add_size(requests: Amounts, record: &mut Record) -> u64 {
     let cpus = whole_cpus(requests);
     record.add("NumNodes", "1-1");
@@ -250,7 +250,8 @@ fn describe_pod(pod: &ListedPod, record: &mut Record) {
     record.add("Hold", if pod.gates.is_empty() { "0" } else { "1" });
 }
 
-/// Returns what a running job holds on each node. A shared GPU goes to the first job on it, and is added to `shared_gpus`.
+/// Fills in a job's record, and returns what it holds on each node. A shared GPU goes to the first job on it, and is
+/// added to `shared_gpus`.
 fn describe_group<'a>(
     group: &Group,
     all: &'a [ListedPod],

@@ -172,7 +172,7 @@ impl Input {
         }
     }
 
-    /// `sprio` doesn't say what a job requests, but it may list pending jobs that the queue leaves out.
+    /// Adds the pending jobs that only `sprio` lists, although it doesn't say what they request.
     fn add_jobs_of_sprio(&mut self) {
         let mut rows = std::mem::take(&mut self.records[Kind::Priority as usize]);
         let jobs = self.all(Kind::Job).iter().filter(|_| !rows.is_empty());

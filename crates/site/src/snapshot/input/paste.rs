@@ -14,13 +14,13 @@ use crate::snapshot::queue;
 
 const COMMANDS: [&str; 6] = ["squeue", "sinfo", "scontrol", "sacctmgr", "sprio", "sshare"];
 const PROMPT_ENDS: [char; 5] = ['$', '#', '%', '>', '❯'];
-/// No prompt has more words.
+/// The maximum number of words in a shell prompt.
 const PROMPT_WORDS: usize = 6;
 
 /// The header that `squeue -h` omits and that `squeue | grep` drops.
 pub(super) const DEFAULT_SQUEUE: &str = "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)";
 
-/// Web pages keep columns aligned with no-break spaces.
+/// Replaces the no-break spaces with which web pages align columns.
 pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
     if text.contains('\u{a0}') { text.replace('\u{a0}', " ").into() } else { text.into() }
 }

@@ -24,7 +24,7 @@ const EMPTY: [(&str, Part); 4] = [
 pub(super) const IGNORED: &str = "Lines that are not part of any list are ignored";
 /// A file's first list begins within this many lines.
 const FIRST_LINES: usize = 6;
-/// In a paste, it may follow a script or the output of other commands.
+/// In a paste, the first list begins within this many lines, since it may follow a script or other output.
 const FIRST_LINES_OF_PASTE: usize = 500;
 
 pub(super) fn part_of(head: &str) -> Option<Part> {

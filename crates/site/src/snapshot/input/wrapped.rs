@@ -13,7 +13,7 @@ enum Wrap {
     AtColumn(usize),
 }
 
-/// Leaves an empty line for each one that it moves up, so that messages have the right line numbers.
+/// Rejoins wrapped lines. Each moved line leaves an empty one, so that messages have the right line numbers.
 pub(super) fn rejoin(text: &str) -> Cow<'_, str> {
     if !text.contains("JOBID ") {
         return text.into();

@@ -62,7 +62,7 @@ pub(crate) enum Dialect {
     Seconds,
     /// Times are whole seconds, unless the values show otherwise.
     WholeSeconds,
-    /// They were timestamps and durations with colons, and are rewritten for the sacct reader.
+    /// Times are timestamps and durations with colons, and are rewritten for the sacct reader.
     Slurm,
 }
 
@@ -78,7 +78,7 @@ struct Column {
 
 pub(super) struct Notation {
     columns: Vec<Column>,
-    /// The unused start and end, in the roles that they would have.
+    /// The unused start and end columns, which still help to infer the unit of durations.
     witnesses: Vec<Column>,
     /// A column of durations, and why its unit is in doubt.
     doubts: Vec<(usize, &'static str)>,
@@ -93,7 +93,7 @@ pub(super) struct Notation {
     /// Whether dates are digits alone, as `20260105`.
     is_compact: bool,
     looks_compact: bool,
-    /// Those of the dates without a year, in each [`Order`].
+    /// The months of the dates that have no year, in each [`Order`].
     months: [Months; 2],
     declared_year: Option<u32>,
     pub(super) has_seen_all: bool,

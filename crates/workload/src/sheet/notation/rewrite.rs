@@ -192,7 +192,7 @@ impl Notation {
             return Ok(None);
         }
         let time = date::time_of_day(text).inspect(|_| tell(NO_DATE));
-        // Or the time since the trace began, such as `90 min`.
+        // Fall back to a time since the start of the trace, such as `90 min`.
         Ok(time.or_else(|| duration::unambiguous(text)))
     }
 

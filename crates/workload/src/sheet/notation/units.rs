@@ -15,7 +15,7 @@ pub(super) const UNIX_TIMES: std::ops::Range<f64> = 1e9..2.5e9;
 /// How many seconds a time may be off, because it was rounded or because a job took a while to stop.
 const GRACE: f64 = 60.0;
 
-/// A duration as it is written, the seconds between its two moments, and the first of them.
+/// A duration as written, the seconds between the two timestamps that it should span, and the first timestamp.
 type Run = (String, f64, f64);
 
 impl Notation {

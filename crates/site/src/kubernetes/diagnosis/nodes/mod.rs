@@ -180,7 +180,7 @@ fn requests(pod: &ListedPod) -> NamedResources {
     all
 }
 
-/// Also returns whether the sentences name a taint or a selector.
+/// Explains why no node would take the pod. Also returns whether the explanation names a taint or a selector.
 fn misfit(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<(String, bool)> {
     let (mut nodes, mut sentences): (Vec<&Candidate<'_>>, _) = (all.iter().collect(), Vec::new());
 
@@ -246,7 +246,7 @@ fn idle_nodes(pod: &ListedPod, all: &[Candidate<'_>]) -> Option<String> {
     Some(format!("{lead} {}", first.sentence(pod, &nodes)))
 }
 
-/// If the cluster has said why, `is_explained` leaves out our guess.
+/// Explains that no node offers a resource. With `is_explained`, the cluster has said why, so our guess is left out.
 fn not_offered(resource: &str, nodes: &[Candidate<'_>], is_explained: bool) -> String {
     let lead = format!("No node offers {}.", resource_name(resource));
     let unhealthy: Vec<&Candidate<'_>> =
@@ -315,7 +315,7 @@ fn label<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
     if key == NODE_NAME { Some(&node.name) } else { node.labels.get(key) }
 }
 
-/// `None` if there are no terms, or the node matches one of them.
+/// Why the node matches none of the terms. `None` if it matches one, or there are none.
 fn mismatch(subject: Subject, terms: &[Selector], node: &Node) -> Option<Problem> {
     let failed = terms.iter().map(|term| term.0.iter().find(|rule| !rule.holds(label(node, &rule.key))));
     let failed: Vec<&Requirement> = failed.collect::<Option<_>>()?;

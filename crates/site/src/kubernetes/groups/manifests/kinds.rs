@@ -171,7 +171,7 @@ fn job_set(job: &mut Manifest) -> Result<(), KubernetesError> {
     Ok(())
 }
 
-/// PyTorchJob, MPIJob, TFJob and the others differ only in the name of the map with their roles.
+/// Reads a Kubeflow job. PyTorchJob, MPIJob, TFJob and the others differ only in the name of the map with their roles.
 fn kubeflow(job: &mut Manifest) -> Result<(), KubernetesError> {
     let object = &job.object;
     let mut members = object["spec"].as_object().into_iter().flatten();

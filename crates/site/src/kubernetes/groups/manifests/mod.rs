@@ -84,7 +84,7 @@ pub(super) use pod_group::of_pod;
 const KUEUE_QUEUE: &str = "kueue.x-k8s.io/queue-name";
 const KAI_QUEUE: &str = "kai.scheduler/queue";
 const VOLCANO_QUEUE: &str = "scheduling.volcano.sh/queue-name";
-/// KubeRay reads this label instead.
+/// The label from which KubeRay reads a job's Volcano queue.
 const RAY_VOLCANO_QUEUE: &str = "volcano.sh/queue-name";
 /// Kubernetes' own objects in these API groups have no pods, but a Helm chart may give them a job's labels.
 const BUILT_IN_GROUPS: [&str; 5] =
@@ -116,7 +116,7 @@ pub(super) struct PodSet {
     /// The fewest pods that an elastic set can run with.
     least: Option<u64>,
     template: Value,
-    /// The metadata of the Job in between, for a JobSet.
+    /// For a JobSet, the metadata of the Job that owns these pods.
     job: Value,
 }
 
@@ -177,7 +177,7 @@ impl Manifest {
 /// Collects the manifests of the files.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Manifests {
-    /// In the order of the files. One that is given twice counts as it was given last.
+    /// The manifests, in the order of the files. One that is given twice counts as it was given last.
     objects: Vec<Value>,
     /// The index of each object, by its `apiVersion` and kind.
     indexes: BTreeMap<(String, Key), usize>,
@@ -185,7 +185,7 @@ pub(super) struct Manifests {
     runtimes: BTreeMap<Key, Value>,
     /// How often each `generateName` has been used.
     generated: BTreeMap<Key, usize>,
-    /// The objects, once all files have been read.
+    /// The parsed manifests, which are set once all files have been read.
     jobs: Vec<Manifest>,
     /// The value and name of the `globalDefault` priority class. If there are several, the lowest counts.
     default_class: Option<(i64, String)>,

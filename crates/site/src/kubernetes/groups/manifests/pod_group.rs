@@ -26,7 +26,7 @@ pub(super) struct Gang {
     pub(super) sets: Vec<PodSet>,
     /// How many PodGroups there are like this one.
     pub(super) copies: u64,
-    /// What tells it from the job's other gangs; may be empty.
+    /// The name suffix that distinguishes it from the job's other gangs; may be empty.
     pub(super) suffix: String,
 }
 
@@ -59,7 +59,8 @@ fn pod_group(kind: Kind, owner: &Value, pod: &Value, least: u64) -> Value {
     json!({"kind": owner["kind"], "metadata": metadata, "spec": spec})
 }
 
-/// The owner's labels and annotations come before the pod's, and only the owner's can request a topology.
+/// The spec of a KAI PodGroup. The owner's labels and annotations come before the pod's, and only the owner's can
+/// request a topology.
 fn kai_spec(owner: &Value, pod: &Value) -> Value {
     let label = |key| only_label(owner, key).or_else(|| only_label(pod, key));
     let annotated = |key| given(annotation(owner, key)).or_else(|| given(annotation(pod, key)));
