@@ -74,7 +74,7 @@ impl Collective {
         self.passes() * f64::from(gpus.saturating_sub(1)) / f64::from(gpus.max(1))
     }
 
-    /// An all-reduce is a reduce-scatter followed by an all-gather.
+    /// The number of passes over the data. An all-reduce takes two: a reduce-scatter, then an all-gather.
     fn passes(self) -> f64 {
         if self == Collective::AllReduce { 2.0 } else { 1.0 }
     }
@@ -141,7 +141,7 @@ pub struct Measurement {
     pub busbw: f64,
     /// The GPUs that take part.
     pub gpus: u32,
-    /// The NVLink domains, or PCIe nodes, that they are in.
+    /// The number of NVLink domains, or PCIe nodes, that the collective spans.
     pub domains: u32,
     /// What takes the most time.
     pub limit: Limit,

@@ -122,9 +122,9 @@ pub struct Device {
 pub struct MigLayout {
     /// The names of the nodes. Empty means all nodes.
     pub nodes: Vec<String>,
-    /// The GPUs on each of them. Empty means all GPUs.
+    /// The GPUs to divide on each of `nodes`. Empty means all GPUs.
     pub gpus: Vec<u32>,
-    /// The instances on each of those GPUs, by first slot.
+    /// The MIG instances on each divided GPU, sorted by first slot.
     pub layout: Vec<MigInstance>,
 }
 

@@ -37,9 +37,9 @@ pub struct Traffic {
     pub best: Step,
     /// Its physical GPUs.
     pub gpus: u32,
-    /// The nodes that they are on.
+    /// The number of nodes that the job runs on.
     pub nodes: u32,
-    /// The fewest nodes that could hold them.
+    /// The fewest nodes that could hold the job's GPUs.
     pub best_nodes: u32,
 }
 
@@ -96,7 +96,7 @@ pub enum Cause {
 pub struct Bottleneck {
     /// The part, unless the cause is the placement.
     pub part: Option<Part>,
-    /// What is wrong with it.
+    /// Why the job is slowed down.
     pub cause: Cause,
     /// A label, such as "NIC 5 on n23".
     pub title: String,

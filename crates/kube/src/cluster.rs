@@ -22,7 +22,7 @@ pub(crate) struct Resident {
     pub(crate) id: PodId,
     pub(crate) spec: DecodedPod,
     pub(crate) since: SimTime,
-    /// It was preempted and is in its grace period.
+    /// Whether the pod was preempted and is in its grace period.
     pub(crate) terminating: bool,
 }
 
@@ -80,7 +80,7 @@ pub(crate) struct Cluster {
     pub(crate) nodes: Vec<NodeInfo>,
     /// The number of bound pods with affinity terms. While it is zero, scoring can skip the existing pods' terms.
     pub(crate) with_affinity: usize,
-    /// The number of those pods that have required anti-affinity.
+    /// The number of bound pods that have required anti-affinity.
     pub(crate) with_anti_affinity: usize,
 }
 

@@ -39,7 +39,7 @@ impl Rejections {
         .with(Self::AFFINITY)
         .with(Self::ANTI_AFFINITY)
         .with(Self::OTHERS_ANTI_AFFINITY);
-    /// Those that preemption can't resolve.
+    /// The rejections that preemption can't resolve.
     pub(crate) const UNRESOLVABLE: Self = Self::CORDONED
         .with(Self::TAINT)
         .with(Self::NODE_AFFINITY)
@@ -47,7 +47,7 @@ impl Rejections {
         .with(Self::AFFINITY)
         .with(Self::TOO_SMALL);
 
-    /// The pod's extended resource at this index is short. Those beyond the 19th share a bit.
+    /// The rejection for a shortage of the pod's extended resource at this index. Resources beyond the 19th share a bit.
     pub(crate) fn extended(index: usize) -> Self {
         Self(1 << (13 + index).min(31))
     }

@@ -13,17 +13,17 @@ pub const ZONE: &str = "topology.kubernetes.io/zone";
 /// The label that holds the model of a node's GPUs.
 pub const GPU_PRODUCT: &str = "nvidia.com/gpu.product";
 
-/// The kubelet's default.
+/// The kubelet's default limit on pods per node.
 const MAX_PODS: u32 = 110;
 
 /// What a taint does to pods that don't tolerate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
-    /// Such pods are not scheduled on the node.
+    /// Pods that don't tolerate the taint are not scheduled on the node.
     NoSchedule,
-    /// The node gets a lower score for such pods.
+    /// The node gets a lower score for pods that don't tolerate the taint.
     PreferNoSchedule,
-    /// Such pods are not scheduled on the node. The eviction of running pods is not modeled.
+    /// Pods that don't tolerate the taint are not scheduled on the node. The eviction of running pods is not modeled.
     NoExecute,
 }
 

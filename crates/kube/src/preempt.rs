@@ -18,7 +18,7 @@ const CANDIDATES_MIN: usize = 100;
 pub struct DisruptionBudget {
     /// The pods that it protects.
     pub selector: Selector,
-    /// The number of those pods that may be evicted (`status.disruptionsAllowed`).
+    /// The number of protected pods that may be evicted (`status.disruptionsAllowed`).
     pub allowed: u32,
 }
 

@@ -40,7 +40,7 @@ pub(crate) struct Queue {
     active: BinaryHeap<Reverse<Queued>>,
     /// The pods in backoff, each with the last moment of its backoff.
     backoff: BinaryHeap<Reverse<(SimTime, Queued)>>,
-    /// In the order of their failures.
+    /// The unschedulable pods, in the order in which they failed.
     unschedulable: VecDeque<Failed>,
     /// A failing attempt that is not over yet, and whether an event has woken its pod meanwhile.
     in_flight: Option<(Failed, bool)>,
@@ -174,7 +174,7 @@ impl Queue {
         self.pool_flush_of(self.unschedulable.front()?, SimTime::MAX)
     }
 
-    /// When a pod leaves the pool without an event, if that is by `latest`.
+    /// When the periodic flush retries an unschedulable pod, or `None` if that is after `latest`.
     fn pool_flush_of(&self, failed: &Failed, latest: SimTime) -> Option<SimTime> {
         let patience = self.profile.seconds(self.profile.max_unschedulable_secs);
         let due = Some(failed.at + patience).filter(|due| *due < latest)?;

@@ -291,7 +291,7 @@ impl KubeScheduler {
         self.has_room_for_decoded(pods.map(compat::with_extended))
     }
 
-    /// The same for pods that come with their extended resources.
+    /// Like `has_room_for`, for pods whose extended resources are already decoded.
     pub(crate) fn has_room_for_decoded<'a>(
         &self,
         mut pods: impl Iterator<Item = (&'a PodSpec, Cow<'a, NamedResources>)>,

@@ -195,7 +195,7 @@ impl FailureSource {
 #[derive(Clone, Debug)]
 enum Origin {
     Random(Box<RandomFailures>),
-    /// Sorted by node and start.
+    /// Faults from a trace, sorted by node and start.
     Recorded(Arc<[RecordedFault]>),
 }
 

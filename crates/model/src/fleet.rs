@@ -49,9 +49,9 @@ pub struct NodeClass {
     pub node: Resources,
     /// The number of nodes in each rack.
     pub nodes_per_rack: u32,
-    /// Which of their GPUs share an NVSwitch domain.
+    /// Which of the class's GPUs share an NVSwitch domain.
     pub domains: Domains,
-    /// The model of their GPUs.
+    /// The GPU model of the class's nodes.
     pub gpu_model: Option<Arc<str>>,
     /// The features that jobs can require of these nodes (Slurm: `Features`).
     ///
@@ -212,14 +212,14 @@ pub enum FleetError {
     TooManyCpus {
         /// The class's name.
         class: Arc<str>,
-        /// The number that the description specifies.
+        /// The number of CPUs per node that was specified.
         cpus: u32,
     },
     /// The cluster has more CPUs in total than are supported.
     #[error("cluster \"{name}\" has {cpus} CPUs; up to {} are supported", u32::MAX)]
     TooManyCpusInAll {
         name: Arc<str>,
-        /// The number that the description specifies.
+        /// The total number of CPUs that was specified.
         cpus: u64,
     },
     /// A class has 0 nodes per rack.
@@ -233,14 +233,14 @@ pub enum FleetError {
     TooManyGpus {
         /// The class's name.
         class: Arc<str>,
-        /// The number that the description specifies.
+        /// The number of GPUs per node that was specified.
         gpus: u32,
     },
     /// The cluster has more nodes than are supported.
     #[error("cluster \"{name}\" has {nodes} nodes; up to {NODES_MAX} are supported")]
     TooManyNodes {
         name: Arc<str>,
-        /// The number that the description specifies.
+        /// The number of nodes that was specified.
         nodes: u64,
     },
     /// The list of racks is invalid, for example because it doesn't contain each node exactly once.

@@ -37,7 +37,7 @@ pub struct InitialState {
 pub struct Assessment {
     /// The reason, as a sentence.
     pub reason: Arc<str>,
-    /// The numbers behind it; may be empty.
+    /// The numbers behind the reason; may be empty.
     pub evidence: Arc<str>,
     /// Its start if every job runs to its time limit, or `None` if that is unknown.
     pub start: Option<SimTime>,

@@ -26,7 +26,7 @@ pub enum ColumnValue<'a> {
     Integer(i64),
     /// A cell in any other column of numbers.
     Float(f64),
-    /// A cell in any other column.
+    /// A cell in a column that is neither numeric nor boolean.
     Text(&'a str),
 }
 
@@ -61,7 +61,7 @@ enum Kind {
 pub struct InputRows {
     /// The name of the ID column. Each row starts with its ID, which is empty without such a column.
     pub id_column: Option<String>,
-    /// The names of the other cells.
+    /// The names of the stored columns other than the ID column.
     pub names: Vec<String>,
     /// The columns that record how the jobs really ran.
     pub hidden: Vec<String>,
@@ -206,7 +206,7 @@ impl InputTable {
         JobColumns { table: self.clone(), job }
     }
 
-    /// Keeps only these jobs, so that a job that gets the ID of another one later doesn't get its row too.
+    /// Keeps only the rows of these jobs, so that a new job that reuses a dropped job's ID doesn't inherit its row.
     #[must_use]
     pub fn only(&self, jobs: impl Iterator<Item = JobId>) -> InputTable {
         let Some(table) = &self.0 else { return InputTable::NONE };
@@ -215,7 +215,7 @@ impl InputTable {
         InputTable(Some(Arc::new(Indexed { rows: Arc::clone(&table.rows), jobs })))
     }
 
-    /// Only the names of the columns.
+    /// A copy of the table with its column names but no rows.
     #[must_use]
     pub fn without_rows(&self) -> InputTable {
         let Some(Indexed { rows, .. }) = self.0.as_deref() else { return InputTable::NONE };

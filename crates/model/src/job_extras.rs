@@ -25,7 +25,7 @@ pub struct JobExtras {
     pub features: Vec<Arc<str>>,
     /// The named resources that it holds on each of its nodes (Slurm: `--gres`).
     pub resources: NamedResources,
-    /// Its other options.
+    /// The job's options, such as `--segment` and `--time-min`.
     pub options: JobOptions,
 }
 

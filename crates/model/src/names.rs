@@ -18,7 +18,7 @@ pub struct Names {
     /// Whether the named jobs are model replicas. Those names come from a service's plan, and are never stored.
     #[serde(skip)]
     are_model_replicas: bool,
-    /// Labels replace both the noun and the number. A scenario stores them with its jobs.
+    /// Labels that replace a whole phrase such as "job 17". A scenario stores them with its jobs.
     #[serde(skip)]
     labels: Arc<BTreeMap<JobId, Arc<str>>>,
     /// The reader's job, which is called "your job" unless it has a label.

@@ -42,7 +42,7 @@ impl Price {
         gpu_hours * self.per_gpu_hour()
     }
 
-    /// The same as text, such as `$11,451`. See [`dollars`].
+    /// The cost of these GPU-hours as text, such as `$11,451`. See [`dollars`].
     pub fn cost_text(self, gpu_hours: f64) -> String {
         dollars(self.cost(gpu_hours))
     }

@@ -156,7 +156,7 @@ impl Profile {
         self.count as u32
     }
 
-    /// The size of each of those collectives.
+    /// The size in bytes of each collective inside a group.
     pub const fn bytes(&self) -> u64 {
         self.bytes
     }
@@ -287,7 +287,7 @@ pub fn format_bytes(bytes: u64) -> String {
     format_amount(bytes, &BYTE_UNITS)
 }
 
-/// A number with one of `units`, or with none, in which case it counts `bare` each.
+/// Parses a number followed by one of `units`. A number without a unit is multiplied by `bare`.
 fn parse_amount(text: &str, units: &[(&str, u64)], bare: u64) -> Option<u64> {
     let text = text.trim();
     let number = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());

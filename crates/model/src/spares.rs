@@ -10,7 +10,7 @@ use crate::{CollectTree, NodeId};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SparePool {
     standby: BTreeSet<NodeId>,
-    /// Failed nodes for which there was no spare.
+    /// The number of failed nodes for which there was no spare.
     missing: u32,
 }
 

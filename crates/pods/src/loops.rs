@@ -39,7 +39,8 @@ impl EvictionLoops {
         self.repeated().flat_map(|(victim, preemptors)| preemptors.iter().copied().chain([victim])).collect()
     }
 
-    /// Whether each repeated victim was last evicted on its own account, as when its pods aren't ready in time.
+    /// Whether each repeated victim's last eviction was a timeout, as when its pods aren't ready in time, rather than
+    /// for another job.
     pub fn are_timeouts(&self) -> bool {
         self.repeated().all(|(victim, preemptors)| preemptors.last() == Some(&victim))
     }

@@ -127,7 +127,7 @@ pub(crate) struct QueueLoad {
     pub(crate) held: Usage,
     /// Pending pods, without GPU fractions.
     pub(crate) pending: Usage,
-    /// The extended resources of the same pods.
+    /// The extended resources of the running and pipelined pods.
     pub(crate) held_extended: NamedResources,
     pub(crate) pending_extended: NamedResources,
 }

@@ -14,7 +14,8 @@ const MAX_STEPS: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Decision {
-    /// The job that it was done for. For an eviction, this is the job that needs the room, or the victim if there is none.
+    /// The job that the decision was made for. For an eviction, this is the job that needs the room, or the victim if
+    /// there is none.
     pub job: JobId,
     /// What was done.
     pub action: Action,
@@ -41,15 +42,15 @@ pub enum Action {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Cause {
-    /// For a job in the same queue.
+    /// Evicted for a job in the same queue.
     Preempt,
-    /// For a job in another queue.
+    /// Evicted for a job in another queue.
     Reclaim,
-    /// For a job in another queue that is itself borrowing (Kueue).
+    /// Evicted for a job in another queue that is itself borrowing (Kueue).
     ReclaimWhileBorrowing,
-    /// To even out borrowing (Kueue).
+    /// Evicted to even out borrowing (Kueue).
     FairSharing,
-    /// To restart on other nodes (KAI).
+    /// Evicted to restart on other nodes (KAI).
     Consolidation,
     /// The job stayed below its minimum for too long: Kueue's `waitForPodsReady`, or a stale gang in KAI.
     Timeout,
@@ -142,11 +143,11 @@ impl Verdict {
 pub enum StepKind {
     /// Something that the scheduler checked.
     Check,
-    /// It chose a victim.
+    /// The scheduler chose a victim.
     Evict,
-    /// It passed over a possible victim.
+    /// The scheduler passed over a possible victim.
     Spare,
-    /// It admitted or started the job.
+    /// The scheduler admitted or started the job.
     Start,
     /// The job stays pending because of its queue's quota, share or limit.
     NoQuota,
@@ -160,7 +161,7 @@ pub enum StepKind {
 #[derive(Debug, Default)]
 pub(crate) struct Log {
     pub(crate) explains: bool,
-    /// The cycle only runs to find out why jobs are pending.
+    /// Whether the cycle only runs to find out why jobs are pending.
     pub(crate) explains_pending: bool,
     /// Whether to also record why each search for victims failed. Such a step is never a job's last one.
     pub(crate) explains_failures: bool,
@@ -173,7 +174,7 @@ pub(crate) struct Log {
 }
 
 impl Log {
-    /// For a cycle that only runs to find out why jobs are pending.
+    /// Creates the log for a cycle that only runs to find out why jobs are pending.
     pub(crate) fn of_pending() -> Log {
         Log { explains: true, explains_pending: true, ..Log::default() }
     }

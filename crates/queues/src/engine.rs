@@ -68,11 +68,11 @@ impl Kind {
 pub(crate) struct Setup<'a> {
     /// Objects of any kind. Without a configuration among them, the scheduler's defaults apply.
     pub(crate) objects: &'a [Value],
-    /// If there are any, they replace the queues in `objects`. The engine turns them into its own objects.
+    /// The teams. If there are any, they replace the queues in `objects`. The engine turns them into its own objects.
     pub(crate) teams: &'a [Team],
     /// See [`Queues::reclaim`](crate::Queues::reclaim).
     pub(crate) reclaim: Option<bool>,
-    /// The sum of all nodes.
+    /// The total capacity of all nodes.
     pub(crate) capacity: Usage,
 }
 
@@ -122,14 +122,14 @@ pub(crate) trait Engine: Any + Debug + Send + Sync {
     /// One entry per queue of the tree.
     fn quotas(&self, cluster: &Cluster) -> Vec<Quota>;
 
-    /// Takes over what the jobs themselves don't say from the engine that it replaces when the queues change.
+    /// Copies the state that isn't stored in the jobs from the previous engine, which this one replaces when the queues change.
     fn inherit(&mut self, _previous: &dyn Engine, _now: SimTime) {}
 
     fn clone_box(&self) -> Box<dyn Engine>;
 }
 
 impl dyn Engine {
-    /// For what only one scheduler has, such as its shares.
+    /// The concrete engine, for access to data that only one scheduler has, such as its shares.
     pub(crate) fn downcast<T: Engine>(&self) -> Option<&T> {
         (self as &dyn Any).downcast_ref()
     }

@@ -17,7 +17,7 @@ pub struct Job {
     pub id: JobId,
     /// What explanations call it, such as `job 5` or `ml/train`.
     pub name: Arc<str>,
-    /// Only jobs from dumps are serialized, and they have no title.
+    /// The job's name at the start of a sentence. Only jobs from dumps are serialized, and they have no title.
     #[serde(skip)]
     title: Option<Arc<str>>,
     /// The name of its queue. For Kueue, this is the ClusterQueue.
@@ -107,7 +107,7 @@ impl Job {
         self.pods.iter().filter_map(|pod| pod.bound.as_ref())
     }
 
-    /// When the first of those pods was bound.
+    /// When the first of the job's running or terminating pods was bound.
     pub(crate) fn bound_since(&self) -> Option<SimTime> {
         self.bindings().map(|binding| binding.since).min()
     }
@@ -205,9 +205,9 @@ pub struct Pod {
     pub spec: DecodedPod,
     /// Where it runs or is terminating.
     pub bound: Option<Binding>,
-    /// It still occupies its node, but no longer counts toward its queue.
+    /// Whether the pod is terminating: it still occupies its node, but no longer counts toward its queue.
     pub is_terminating: bool,
-    /// It has succeeded or was deleted, and won't be replaced.
+    /// Whether the pod has succeeded or was deleted, and won't be replaced.
     pub has_ended: bool,
     /// The resources of terminating pods that it holds for the current cycle.
     #[serde(skip)]

@@ -7,14 +7,14 @@ use switchyard_model::JobId;
 
 use crate::cluster::JobEntry;
 
-/// With this many hints for each job, few jobs share one.
+/// The size of the lookup cache per job. It is large enough that few jobs collide.
 const HINTS_PER_JOB: usize = 8;
 
 /// A map from IDs to jobs that iterates in ascending order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct JobTable {
-    /// In no particular order. Every explanation and forecast works on a copy of the table, so copies share a job until
-    /// one of them changes it.
+    /// The jobs, in no particular order. Every explanation and forecast works on a copy of the table, so copies share a
+    /// job until one of them changes it.
     entries: Vec<Arc<JobEntry>>,
     /// Each job's index in `entries`.
     places: BTreeMap<JobId, usize>,

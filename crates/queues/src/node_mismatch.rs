@@ -78,7 +78,7 @@ impl Cluster {
     }
 }
 
-/// `pool=a100`, or `zone In a, b`.
+/// Formats a requirement, such as `pool=a100` or `zone In a, b`.
 fn describe(rule: &Requirement) -> String {
     let operator = match (rule.operator, &rule.values[..]) {
         (Operator::In, [value]) => return format!("{}={value}", rule.key),

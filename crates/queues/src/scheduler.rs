@@ -1,4 +1,4 @@
-//! The public face of the three schedulers.
+//! The public interface of the three schedulers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -211,7 +211,7 @@ impl QueueScheduler {
         self.budget = budget;
     }
 
-    /// What is left of that budget.
+    /// What is left of the budget for KAI's search for victims.
     pub const fn search_budget(&self) -> SearchBudget {
         self.budget
     }

@@ -2,7 +2,7 @@
 
 /// The work that one search may always do.
 const BASE_WORK: u64 = 2_000;
-/// And this much more for each pod that it has to place.
+/// The additional work that a search may do for each pod that it has to place.
 const WORK_PER_POD: u64 = 500;
 
 /// How much searching is left. A unit of work is about one pod placed tentatively. The default is unlimited.

@@ -8,7 +8,7 @@ use crate::{Binding, PodKey};
 pub(crate) struct Change {
     pub(crate) pod: PodKey,
     pub(crate) operation: Operation,
-    /// Empty for a placed pod, which was pending.
+    /// The pod's state before the change. Empty for a placed pod, which was pending.
     before: Hold,
 }
 

@@ -54,7 +54,7 @@ pub(crate) fn declare<Spec>(
 pub(crate) struct Queue {
     pub(crate) name: Arc<str>,
     pub(crate) parent: Option<QueueId>,
-    /// In the order of declaration, which is also the order of age.
+    /// The child queues in the order of declaration, which is also the order of age.
     pub(crate) children: Vec<QueueId>,
 }
 

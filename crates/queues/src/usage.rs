@@ -51,7 +51,7 @@ pub struct Usage {
     pub gpu_milli: i64,
     /// Thousandths of a core.
     pub cpu_milli: i64,
-    /// Bytes.
+    /// Memory in bytes.
     pub memory_bytes: i64,
     /// The number of pods.
     pub pods: i64,

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 
-/// The smaller number of jobs.
+/// The number of jobs in the shorter of the two runs.
 const JOBS: u64 = 2_000;
 
 fn growth(criterion: &mut Criterion) {

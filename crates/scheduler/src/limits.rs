@@ -88,7 +88,7 @@ pub(crate) const RUN_MINUTES_PERIOD: SimDuration = SimDuration::from_secs(300);
 pub(crate) struct Used<'a> {
     pub(crate) amount: Resources,
     pub(crate) nodes: u32,
-    /// Where, once that is known.
+    /// The job's placement, once it is known.
     pub(crate) placement: Option<&'a Placement>,
 }
 
@@ -106,7 +106,7 @@ pub(crate) enum Measure {
     Gpus,
     Memory,
     Nodes,
-    /// Nodes that no other job of the sum is on.
+    /// The job's nodes that no other job under the same limit uses.
     DistinctNodes,
     /// `by_node` has the GPUs of the model. As in Slurm, a job that accepts any model counts only once it has some.
     GpusOfModel {
@@ -122,13 +122,13 @@ pub(crate) enum Measure {
 pub(crate) struct Cap {
     pub(crate) holder: Holder,
     pub(crate) scope: LimitScope,
-    /// The number of the running sum; `None` where only the job itself counts.
+    /// The ID of the usage total that the job counts toward, or `None` for a per-job limit.
     pub(crate) sum: Option<u32>,
     pub(crate) limited: Limited,
     pub(crate) measure: Measure,
     /// The job's time limit, if the amount is multiplied by time. Sums are then in seconds, and `most` is in minutes.
     pub(crate) length: Option<SimDuration>,
-    /// `None` if the job counts toward the sum, but isn't held to it.
+    /// The limit, or `None` if the job counts toward the total but isn't subject to the limit.
     pub(crate) most: Option<u64>,
 }
 

@@ -58,12 +58,12 @@ pub struct Reservation {
     pub at: SimTime,
     /// The reserved nodes. It is empty if any nodes that are free at that time will do.
     pub nodes: Vec<NodeId>,
-    /// The running jobs on those nodes that have to end first.
+    /// The running jobs on the reserved nodes that have to end first.
     pub waits_for: Vec<JobId>,
 }
 
 impl Reservation {
-    /// Only the time, for a plan without reasons.
+    /// A reservation with only a time, for a plan without pending reasons.
     pub(crate) const fn bare(job: JobId, at: SimTime) -> Reservation {
         Reservation { job, at, nodes: Vec::new(), waits_for: Vec::new() }
     }

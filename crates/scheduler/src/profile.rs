@@ -63,7 +63,7 @@ struct Step<A> {
 /// Intervals are half-open, so an allocation can begin at the moment that another ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Profile<A = Resources> {
-    /// Adjacent steps differ. Only the default profile has none.
+    /// The steps in time order. Adjacent steps differ. Only the default profile has none.
     steps: Vec<Step<A>>,
 }
 

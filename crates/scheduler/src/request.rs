@@ -53,7 +53,7 @@ pub(crate) fn parts_on(shape: &Shape, free: &Resources) -> u32 {
     }
 }
 
-/// The same for this job. An exclusive job only fits on a node whose whole `capacity` is free.
+/// How many parts of `job` a node with `free` can take. An exclusive job only fits on a node whose whole `capacity` is free.
 pub(crate) fn parts_for(job: &Pending, free: &Resources, capacity: &Resources) -> u32 {
     if job.is_exclusive() && free != capacity { 0 } else { parts_on(&job.request.shape, free) }
 }

@@ -34,7 +34,7 @@ pub struct Scheduler {
     booked: BookedBackfill,
     /// What the last plan wanted to start.
     planned: Vec<JobId>,
-    /// The requests of those of them that start on other terms.
+    /// The revised requests of the planned jobs that start with a different partition, reservation or time limit.
     revised: Vec<Arc<JobSpec>>,
     lowers_limits: bool,
     /// The time of the last pass, if it started a job whose start other jobs depend on.
@@ -45,7 +45,7 @@ pub struct Scheduler {
 }
 
 impl Scheduler {
-    /// A scheduler that gives a reason forevery job that stays in the queue.
+    /// A scheduler that gives a reason for every job that stays in the queue.
     pub fn new(policy: Policy) -> Self {
         Scheduler {
             explains: true,

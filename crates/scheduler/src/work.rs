@@ -33,16 +33,16 @@ impl Work {
     pub(crate) const EXAMINED_JOB: u64 = 100;
     pub(crate) const CYCLE_ENTRY: u64 = 60;
     pub(crate) const RANKED_JOB: u64 = 120;
-    /// A task that gets its rank, or its place in the queue, from the one before it.
+    /// The cost of an array task that gets its rank, or its place in the queue, from the one before it.
     pub(crate) const BATCHED_TASK: u64 = 8;
     pub(crate) const PASS: u64 = 1_500;
     pub(crate) const SEARCH: u64 = 1_000;
-    /// For each node of the cluster: in a pass, in a search for one job's start, and in a count of the nodes outside advance
-    /// reservations.
+    /// The cost for each node of the cluster: in a pass, in a search for one job's start, and in a count of the nodes
+    /// outside advance reservations.
     pub(crate) const NODE_IN_PASS: u64 = 1;
     pub(crate) const NODE_IN_SEARCH: u64 = 3;
     pub(crate) const NODE_IN_COUNT: u64 = 10;
-    /// The same where GPUs and named resources are booked one by one, or the job limits how it is spread.
+    /// The cost for each node when GPUs and named resources are booked one by one, or the job limits how it is spread.
     pub(crate) const NODE_IN_DETAILED_PASS: u64 = 60;
     pub(crate) const NODE_IN_DETAILED_ATTEMPT: u64 = 50;
     pub(crate) const NODE_IN_DETAILED_SEARCH: u64 = 400;
@@ -55,7 +55,7 @@ impl Work {
 }
 
 impl Throttle {
-    /// Only the scheduler can get an idle cluster going again, so it must not pause then.
+    /// Ends the pauses if no job is running. Only the scheduler can get an idle cluster going again, so it must not pause then.
     pub(crate) fn with_running_jobs(self, count: usize) -> Throttle {
         if count > 0 { self } else { Throttle { cycle_limit: self.cycle_limit, ..Throttle::default() } }
     }

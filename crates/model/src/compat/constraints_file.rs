@@ -103,7 +103,7 @@ impl<'de> Visitor<'de> for ConstraintsVisitor {
     }
 }
 
-/// Keeps a map's options, and passes its other entries on.
+/// A map reader that collects the entries that are job options, and passes the others on.
 struct SplitOptions<A> {
     map: A,
     options: Vec<(&'static str, Option<String>)>,

@@ -9,7 +9,7 @@ use crate::{FleetSpec, NodeClass, NodeId, PartitionTopology, RackSpec, Topology,
 
 const BLOCK_SIZES: &str = "topology/block_sizes=";
 const WEIGHTS: &str = "topology/weights=";
-/// Followed by `PARENT;NODES;NAME`.
+/// The prefix of a feature that stores a block or switch. It is followed by `PARENT;NODES;NAME`.
 const UNIT: &str = "topology/unit=";
 /// Begins a [`PartitionTopology`], which the block sizes, units and partitions after it belong to.
 const SECTION: &str = "topology/by_partition=";

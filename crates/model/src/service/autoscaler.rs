@@ -18,7 +18,7 @@ use crate::{JobId, JobSpec, SimTime};
 pub enum Scaling {
     /// Submit this model replica.
     Up(Arc<JobSpec>),
-    /// Cancel this one, whether it is pending or running.
+    /// Cancel this model replica, whether it is pending or running.
     Down(JobId),
 }
 

@@ -52,7 +52,7 @@ pub struct Service {
     pub gpus: u32,
     /// The fewest replicas that the autoscaler asks for.
     pub min: u32,
-    /// The most replicas that it asks for.
+    /// The most replicas that the autoscaler asks for.
     pub max: u32,
     /// How long a replica holds its GPUs before it serves requests.
     pub load: SimDuration,

@@ -17,7 +17,7 @@ use crate::{
     SimTime, Site, Truth,
 };
 
-/// For all services together. It is enough for 20 services with the built-in day for a year and a half.
+/// The limit on demand steps for all services together. It is enough for 20 services with the built-in day for a year and a half.
 const MAX_DEMAND_STEPS: u64 = 3_200_000;
 const MAX_REPLICA_JOBS: usize = 200_000;
 pub(super) const HOUR: SimDuration = SimDuration::from_secs(3_600);
@@ -30,7 +30,7 @@ const DEFAULT_QOS: &str = "normal";
 #[derive(Clone, Debug, Default)]
 pub struct ServicePlan {
     pub(super) services: Vec<PlannedService>,
-    /// In order of submission, with consecutive IDs.
+    /// All model replicas in order of submission, with consecutive IDs.
     pub(super) replicas: Vec<ModelReplica>,
     /// When a service, by its index, gives up one replica. In order of time.
     pub(super) scale_downs: Vec<(SimTime, usize)>,

@@ -27,7 +27,7 @@ impl Resource {
         if matches!(self, Resource::Gpu) { ONE_GPU as f64 } else { 1.0 }
     }
 
-    /// "8 GPUs", "0.5 CPUs" or "64 GiB of memory".
+    /// Formats an amount: "8 GPUs", "0.5 CPUs" or "64 GiB of memory".
     pub(super) fn describe(self, amount: i64) -> String {
         match self {
             Resource::Gpu => gpus(amount as f64 / ONE_GPU as f64),

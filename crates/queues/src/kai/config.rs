@@ -62,7 +62,7 @@ pub(super) enum Stage {
 
 const RECLAIM: Stage = Stage::Evict(Eviction::Reclaim);
 
-/// In the order of a default install.
+/// The actions by name, in the order of a default install.
 const STAGES: [(&str, Stage); 5] = [
     ("allocate", Stage::Allocate),
     ("consolidation", Stage::Evict(Eviction::Consolidation)),
@@ -85,7 +85,7 @@ pub(super) struct Config {
     pub(super) gpu_pods: Packing,
     pub(super) cpu_pods: Packing,
     pub(super) shared_gpus: Packing,
-    /// The `gpusharingorder` plugin.
+    /// Whether the `gpusharingorder` plugin is enabled.
     pub(super) prefers_shared_gpus: bool,
     /// How many running jobs consolidation considers at a time.
     pub(super) sample_size: usize,

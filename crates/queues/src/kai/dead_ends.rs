@@ -14,7 +14,7 @@ use super::session::Session;
 use super::trial::{Rejection, Victim};
 use crate::PodKey;
 
-/// What has failed since the cluster last changed.
+/// The reclaim trials and searches that have failed since the cluster last changed.
 #[derive(Default)]
 pub(super) struct DeadEnds {
     trials: Vec<DeadEnd>,
@@ -25,7 +25,7 @@ pub(super) struct DeadEnds {
 pub(super) type FailedSearches = Vec<(Question, Failure)>;
 
 impl DeadEnds {
-    /// Goes on from an earlier cycle that ended with the same pods and shares.
+    /// Starts with the failed searches of an earlier cycle that ended with the same pods and shares.
     pub(super) const fn after(searches: FailedSearches) -> DeadEnds {
         DeadEnds { trials: Vec::new(), searches }
     }
@@ -34,7 +34,8 @@ impl DeadEnds {
         self.searches
     }
 
-    /// A search that gets nowhere with its first pod ends there, so the same pod and candidates lead to the same trials.
+    /// The cached failure of an identical search. A search ends if its first pod can't be placed, so the same pod and
+    /// candidates lead to the same trials.
     pub(super) fn answer(&self, question: &Question) -> Option<Failure> {
         let is_repeated = |(earlier, _): &&(Question, Failure)| {
             earlier.asker.queue == question.asker.queue
@@ -64,12 +65,12 @@ pub(super) struct Question {
 struct DeadEnd {
     asker: Ticket,
     victims: Vec<PodKey>,
-    /// The GPUs that were free at its turn, on each node that had some.
+    /// The GPUs that were free at the pending job's turn, on each node that had some.
     free: Vec<i64>,
 }
 
 impl Session<'_> {
-    /// `None` if more than the first pod matters, or if its trials can't be dead ends.
+    /// The key for caching a search's failure. `None` if more than the first pod matters, or if its trials can't be dead ends.
     pub(super) fn question(
         &self,
         asker: Ticket,

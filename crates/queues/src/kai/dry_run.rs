@@ -19,7 +19,7 @@ use crate::{Job, Usage};
 /// A usable node.
 struct Slot {
     node: u32,
-    /// Its place in the order of names.
+    /// The node's position when nodes are sorted by name.
     rank: u32,
     /// What a pod can use once terminating pods are gone, and right now.
     free: Usage,

@@ -369,7 +369,7 @@ impl Session<'_> {
         Resource::Gpu.describe(self.free.total)
     }
 
-    /// "n0", "n0 and n1", or "n0, n1, n2 and 5 more nodes".
+    /// Lists nodes: "n0", "n0 and n1", or "n0, n1, n2 and 5 more nodes".
     fn node_names(&self, nodes: &mut dyn Iterator<Item = u32>) -> String {
         let mut names: Vec<String> = Vec::new();
         for name in nodes.map(|node| self.transaction.nodes[node as usize].node.name.to_string()) {

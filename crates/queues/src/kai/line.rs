@@ -19,12 +19,12 @@ struct Standing {
     would_exceed_quota: bool,
     priority: Reverse<i32>,
     would_use_forbidden: bool,
-    /// The bits of a positive float sort as the number does.
+    /// The queue's usage ratio after its next job, as the bits of a positive float, which sort as the number does.
     ratio_after: u64,
     ratio_before: u64,
 }
 
-/// A queue's part of a line.
+/// One queue's jobs and child queues in a `Line`.
 #[derive(Default)]
 struct Branch {
     /// A leaf's jobs with the next one last, and whether each is wanted or only takes up its place.

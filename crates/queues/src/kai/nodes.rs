@@ -10,7 +10,7 @@ use crate::cluster::{Cluster, NodeState};
 /// Facts about one node.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct NodeFacts {
-    /// Its place in the order of names, which breaks ties.
+    /// The node's position when nodes are sorted by name, which breaks ties.
     pub(super) rank: u32,
     pub(super) is_schedulable: bool,
     pub(super) uses_dra: bool,
@@ -72,7 +72,7 @@ impl std::ops::Index<u32> for NodeTable {
 #[derive(Debug, Default)]
 pub(super) struct FreeGpus {
     by_node: Vec<i64>,
-    /// The nodes that have some, in ascending order.
+    /// The nodes that have free GPUs, in ascending order.
     pub(super) nodes: Vec<u32>,
     pub(super) total: i64,
     /// The results of [`slots`](Self::slots) so far.

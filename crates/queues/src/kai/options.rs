@@ -39,7 +39,7 @@ pub struct JobOptions {
     pub topology: Option<TopologyConstraint>,
     /// The part of a GPU that each of its pods needs, unless the pod requests whole GPUs.
     pub shared_gpus: Option<SharedGpus>,
-    /// Its pods get their whole GPUs through resource claims, so they only run on nodes with the [`DRA_LABEL`].
+    /// Whether the job's pods get their whole GPUs through resource claims, so they only run on nodes with the [`DRA_LABEL`].
     pub uses_claims: bool,
 }
 
@@ -61,7 +61,7 @@ pub struct TopologyConstraint {
 pub struct SharedGpus {
     /// How much of each GPU it needs.
     pub portion: Portion,
-    /// On how many GPUs.
+    /// The number of GPUs that the pod needs a portion of.
     pub devices: u32,
 }
 

@@ -16,7 +16,7 @@ use crate::PodKey;
 /// Pods of one job that are evicted together: one extra pod, or all the rest. The last pod comes first.
 pub(super) type Batch = Vec<Victim>;
 
-/// The batches of one probe.
+/// The batches of possible victims that one probe of a search has collected.
 pub(super) struct Pile {
     line: Line,
     /// The pods of the batches that the last successful probe kept, which aren't piled again.

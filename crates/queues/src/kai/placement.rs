@@ -20,16 +20,16 @@ pub(super) enum Refusal {
     /// Its topology constraint can't be used, for this reason.
     InvalidTopology(String),
     NoDomain,
-    /// No node had room for the pod after this many.
+    /// This many pods were placed, and then no node had room for the next one.
     NoNode(usize),
 }
 
 /// What pods are being placed for.
 #[derive(Clone, Copy)]
 pub(super) enum Purpose<'a> {
-    /// They start if they fit in idle resources.
+    /// The pods start if they fit in idle resources.
     Allocate,
-    /// They are only pipelined, or spared if they are among these victims, in ascending order, and land where they were.
+    /// The pods are only pipelined, or spared if they are among these victims, in ascending order, and land where they were.
     Trial(&'a [&'a Victim]),
 }
 
@@ -172,7 +172,7 @@ impl Session<'_> {
         ))
     }
 
-    /// `None` if the pod doesn't fit in the node's free resources.
+    /// The node's score for a pod, or `None` if the pod doesn't fit in the node's free resources.
     fn score(&self, pod: &Request, node: u32, state: &NodeState) -> Option<Score> {
         let config = &self.rules.config;
         let gpu_mib = self.nodes[node].gpu_mib();

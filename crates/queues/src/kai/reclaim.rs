@@ -18,7 +18,7 @@ struct Loss {
 }
 
 impl Session<'_> {
-    /// Whether a job's own queue stays within its fair share with it.
+    /// Whether a job's own queue stays within its fair share if the job starts.
     pub(super) fn may_reclaim(&self, asker: &Waiting) -> bool {
         let Ticket { queue, cost, .. } = asker.ticket;
         (self.used(queue) + cost).is_within(self.shares[queue].fair)

@@ -12,7 +12,7 @@ use crate::{Job, Pod, PodKey, Usage};
 pub(super) struct Request {
     pub(super) key: PodKey,
     pub(super) spec: DecodedPod,
-    /// Everything but shared GPUs.
+    /// The pod's requests, without shared GPUs.
     pub(super) whole: Usage,
     pub(super) shared: Option<SharedGpus>,
     pub(super) uses_claims: bool,
@@ -34,7 +34,7 @@ impl Request {
         self.whole.gpu_milli > 0 || self.shared.is_some()
     }
 
-    /// Its size where KAI has no node in mind. A request for GPU memory counts as no GPU there.
+    /// The pod's size before a node is chosen. A request for GPU memory counts as no GPU here.
     pub(super) fn nominal(&self) -> Amount {
         self.cost(None)
     }

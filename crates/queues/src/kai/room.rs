@@ -10,11 +10,11 @@ use crate::cluster::NodeFilter;
 #[derive(Clone, Copy, Default)]
 struct Freed {
     amount: Amount,
-    /// The GPUs that they count toward their queues.
+    /// The GPUs that the victims count toward their queues.
     charged_gpus: i64,
-    /// Their GPUs, less the room for asking pods that they will take up wherever they move.
+    /// The victims' GPUs, minus the room for the pending job's pods that the victims will take up wherever they move.
     net_gpus: i64,
-    /// Whether the node suits an asking pod, once that has been needed.
+    /// Whether the node suits one of the pending job's pods. It is computed on demand.
     is_suitable: Option<bool>,
     /// What the node adds to [`Room::slots`].
     slots: [i64; 2],
@@ -25,7 +25,7 @@ pub(super) struct Demand<'a> {
     /// One pod for each run of equal ones.
     kinds: Vec<(&'a Request, NodeFilter<'a>)>,
     size: Amount,
-    /// Victims have to be placed again, as in consolidation.
+    /// Whether victims have to be placed again, as in consolidation.
     victims_must_move: bool,
 }
 
@@ -61,7 +61,7 @@ impl<'a> Demand<'a> {
 /// The room that a set of victims would make.
 #[derive(Clone)]
 pub(super) struct Room {
-    /// By node, in ascending order.
+    /// What the victims would free on each node, sorted by node.
     freed: Vec<(u32, Freed)>,
     slots: [i64; 2],
     /// The free GPUs of the whole cluster, and those of the victims.

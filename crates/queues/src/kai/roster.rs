@@ -46,7 +46,7 @@ pub(super) struct Rank {
 pub(super) struct Ticket {
     pub(super) rank: Rank,
     pub(super) queue: QueueId,
-    /// Its next pods if it is pending, or its running pods if it is a possible victim.
+    /// The resources of the job's next pods if it is pending, or of its running pods if it is a possible victim.
     pub(super) cost: Amount,
 }
 
@@ -67,7 +67,7 @@ impl Ticket {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Waiting {
     pub(super) ticket: Ticket,
-    /// It has enough pods for its minimum.
+    /// Whether the job has enough pods for its minimum.
     pub(super) is_ready: bool,
     pub(super) is_preemptible: bool,
     /// When its preemption delay ends.
@@ -75,7 +75,7 @@ pub(super) struct Waiting {
     /// Jobs are similar if they have the same constraints, and had as many pending pods when the cycle began.
     pub(super) signature: (usize, usize),
     pub(super) pending_pods: usize,
-    /// All its pending pods.
+    /// The total request of the job's pending pods.
     requested: Amount,
     /// What its next pods count against limits.
     pub(super) limited_cost: Amount,
@@ -120,11 +120,11 @@ impl Constraints {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roster {
     pub(super) records: BTreeMap<JobId, Record>,
-    /// By queue and rank.
+    /// The jobs with pending pods, by queue and rank.
     pub(super) waiting: Vec<Vec<Waiting>>,
     /// The preemptible jobs with running or pipelined pods, by queue and rank.
     pub(super) evictable: Vec<Vec<Ticket>>,
-    /// The same jobs by ID, to draw samples from.
+    /// The IDs of the jobs in `evictable`, to draw samples from.
     pub(super) evictable_ids: Vec<JobId>,
     /// What non-preemptible jobs use in each queue and those below it.
     pub(super) non_preemptible: Vec<Amount>,

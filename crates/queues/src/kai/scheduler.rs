@@ -25,11 +25,11 @@ const PERIOD: SimDuration = SimDuration::from_secs(1);
 /// How many cycles in a row repeat a search that failed by chance. The real scheduler never gives up, but a run must end.
 const MAX_RETRIES: u32 = 10;
 
-/// The engine.
+/// The state that KAI keeps between cycles.
 #[derive(Clone, Debug)]
 pub(super) struct Kai {
     rules: Arc<Rules>,
-    /// `None` after a node has changed.
+    /// The cached node table, or `None` after a node has changed.
     nodes: Option<Arc<NodeTable>>,
     roster: Roster,
     stale_since: BTreeMap<JobId, SimTime>,

@@ -37,7 +37,7 @@ pub(super) enum Failure {
 pub(super) struct Solution {
     pub(super) start: Checkpoint,
     pub(super) victims: Vec<Victim>,
-    /// Each queue's use before it.
+    /// Each queue's usage before the trial.
     pub(super) used: Vec<Amount>,
 }
 
@@ -60,7 +60,7 @@ enum Strategy {
 /// The jobs that may be evicted.
 enum Candidates {
     All(Vec<Ticket>),
-    /// Consolidation draws a new sample from these for every probe.
+    /// Consolidation draws a new sample from these jobs for every probe.
     Sampled(Vec<JobId>),
 }
 
@@ -321,7 +321,8 @@ struct RequiredDomains<'a> {
     levels: Option<Levels<'a>>,
     /// The free GPUs of each domain, and those of its victims.
     gpus: Vec<i64>,
-    /// This includes the job's running pods, so an elastic job rarely gets to evict for an extra one.
+    /// The GPUs that the whole job needs. This includes the job's running pods, so an elastic job rarely gets to evict
+    /// for an extra one.
     needed: i64,
     has_enough: bool,
 }

@@ -29,12 +29,12 @@ pub(super) struct Checkpoint {
     ghosts: usize,
 }
 
-/// Whether later cycles could decide something without any news.
+/// Whether later cycles could decide something even if no event arrives.
 #[derive(Default)]
 pub(super) struct Outlook {
-    /// The next cycle starts from a different state than this cycle's actions saw.
+    /// Whether the next cycle starts from a different state than this cycle's actions saw.
     pub(super) is_unsettled: bool,
-    /// A search failed that other random draws might have saved.
+    /// Whether a search failed that might have succeeded with other random draws.
     pub(super) was_unlucky: bool,
     /// The first end of a delay, a minimum runtime or a grace period that mattered.
     pub(super) timer: Option<SimTime>,
@@ -45,11 +45,11 @@ pub(super) struct Outlook {
 pub(super) struct Exceeded {
     pub(super) queue: QueueId,
     pub(super) resource: Resource,
-    /// The bound is its limit, and not the quota that holds its non-preemptible jobs.
+    /// Whether the bound is the queue's limit, rather than the quota that caps its non-preemptible jobs.
     pub(super) is_limit: bool,
 }
 
-/// One cycle.
+/// The state of one scheduling cycle.
 pub(super) struct Session<'a> {
     pub(super) transaction: Transaction<'a>,
     pub(super) rules: &'a Rules,
@@ -58,7 +58,7 @@ pub(super) struct Session<'a> {
     pub(super) shares: Vec<Share>,
     pub(super) free: FreeGpus,
     pub(super) ghosts: Vec<Ghost>,
-    /// They hold until something is kept.
+    /// The cache of failed reclaim trials. It is valid until `keep` makes a change final.
     pub(super) dead_ends: DeadEnds,
     pub(super) now: SimTime,
     pub(super) draws: &'a mut dyn Draws,
@@ -93,7 +93,7 @@ impl Session<'_> {
         })
     }
 
-    /// The only two checks of a queue that can block a start.
+    /// The limit or quota that adding `cost` would exceed. No other check of a queue can block a start.
     pub(super) fn exceeded(&self, queue: QueueId, is_preemptible: bool, cost: Amount) -> Option<Exceeded> {
         let quota = || if is_preemptible { None } else { self.exceeded_quota(queue, cost) };
         self.exceeded_limit(queue, cost).or_else(quota)
@@ -162,7 +162,7 @@ impl Session<'_> {
     }
 }
 
-/// Only the resources that the pods request are checked.
+/// The first resource in which `used` plus `cost` exceeds `bound`. Only the resources that the pods request are checked.
 pub(super) fn first_excess(used: Amount, cost: Amount, bound: Amount) -> Option<Resource> {
     let total = used + cost;
     Resource::ALL.into_iter().find(|&resource| cost[resource] > 0 && total[resource] > bound[resource])

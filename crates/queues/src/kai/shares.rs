@@ -18,7 +18,7 @@ struct Claim {
     weight: f64,
     priority: i32,
     share: f64,
-    /// What rounding took from its last offer.
+    /// The amount that was rounded off the share last offered to the queue.
     remainder: f64,
 }
 

@@ -43,7 +43,7 @@ pub(super) fn read_topologies(objects: &[Value]) -> Result<Vec<Topology>, QueueE
 #[derive(Debug, Default)]
 struct Domain {
     nodes: Vec<u32>,
-    /// In the order of their names.
+    /// The indexes of the child domains, sorted by name.
     children: Vec<usize>,
 }
 

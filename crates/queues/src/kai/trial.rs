@@ -23,7 +23,7 @@ pub(super) struct Victim {
     pub(super) requests: Usage,
     pub(super) cost: Amount,
     pub(super) was_pipelined: bool,
-    /// An earlier trial of this cycle has already evicted it, to move it.
+    /// Whether an earlier trial of this cycle has already evicted the pod, to move it.
     pub(super) was_evicted: bool,
 }
 
@@ -62,7 +62,7 @@ pub(super) enum Fate {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Rejection {
     AskerNotPlaced,
-    /// The same, and it holds for the jobs further back in its queue too.
+    /// The pending job doesn't fit, and the result also holds for the jobs further back in its queue.
     DeadEnd,
     /// Consolidation found no new place for a pod of this job.
     VictimNotPlaced(JobId),

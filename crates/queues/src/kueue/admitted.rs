@@ -46,7 +46,7 @@ pub(super) struct Holder {
     pub(super) flavors: Assignment,
     pub(super) is_protected: bool,
     pub(super) claim: Claim,
-    /// In the order of their indexes.
+    /// The job's admitted pods that haven't ended, sorted by index.
     pub(super) seats: Vec<Seat>,
 }
 

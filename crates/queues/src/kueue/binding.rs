@@ -29,7 +29,7 @@ struct Placed {
 pub(super) struct Placer {
     pub(super) kube: KubeScheduler,
     pods: BTreeMap<PodKey, Placed>,
-    /// By the index of their [`PodId`].
+    /// The key of each pod, by the index of its [`PodId`].
     keys: Vec<PodKey>,
     /// By node, the pods that no queue manages.
     other_pods: Vec<Vec<(PodId, DecodedPod)>>,

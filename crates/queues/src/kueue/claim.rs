@@ -2,13 +2,14 @@
 
 use crate::Usage;
 
-/// In the units of [`Usage`], or in whole units of a named resource. No sum of quotas or requests overflows it.
+/// An amount of a resource, in the units of [`Usage`], or in whole units of a named resource. No sum of quotas or
+/// requests overflows it.
 pub(super) type Amount = i128;
 
 /// The index of a ResourceFlavor.
 pub(super) type FlavorId = usize;
 
-/// In the order in which explanations prefer them.
+/// A resource that counts against quota. The variants are in the order in which explanations prefer them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Resource {
     Gpu,
@@ -53,7 +54,7 @@ impl Resource {
     }
 }
 
-/// What a quota is set for.
+/// The flavor and resource that a quota is set for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Key {
     pub(super) resource: Resource,

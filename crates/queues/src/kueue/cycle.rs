@@ -15,16 +15,16 @@ use crate::cluster::Cluster;
 use crate::decision::{Log, about};
 use crate::tree::QueueId;
 
-/// Heads that go around their flavors in vain are left where they are after this many cycles.
+/// The limit on cycles without progress, in which the first jobs of the queues only rotate through their flavors.
 const MAX_IDLE_CYCLES: usize = 256;
 
-/// What the heads that were already handled mean for the rest of a cycle.
+/// The state that a cycle accumulates as it handles the first job of each queue.
 #[derive(Default)]
 struct Cycle {
     /// Plans that count as used until the cycle ends, although their jobs weren't admitted.
     held: Vec<Plan>,
     victims: Vec<JobId>,
-    /// A job was admitted, evicted or parked.
+    /// Whether a job was admitted, evicted or parked.
     has_progress: bool,
 }
 
@@ -183,7 +183,7 @@ impl Kueue {
         (has_quota, has_nodes)
     }
 
-    /// What a head without victims keeps from the heads after it.
+    /// The quota that a queue's first job reserves if it finds no victims, so that later jobs in the cycle can't take it.
     fn reservation(&self, plan: &Plan) -> Claim {
         let mut reserved = Claim::default();
         for (key, amount) in plan.claim.items() {

@@ -29,7 +29,7 @@ pub struct PodSet {
 pub(super) struct Demand<'a> {
     pub(super) job: &'a Job,
     pub(super) pods: u32,
-    /// There is at least one.
+    /// The demand of each pod set. There is at least one.
     pub(super) sets: Vec<SetDemand<'a>>,
 }
 
@@ -52,7 +52,7 @@ impl<'a> Demand<'a> {
         Demand::of_pods(job, &mut live_pods(job).take(max_pods as usize).map(|(key, _)| key.index))
     }
 
-    /// `indexes` must be ascending.
+    /// The demand of the pods with these `indexes`, which must be ascending.
     pub(super) fn of_pods(job: &'a Job, indexes: &mut dyn Iterator<Item = u32>) -> Option<Demand<'a>> {
         let mut demand = Demand { job, pods: 0, sets: Vec::new() };
         for first in indexes {
@@ -83,7 +83,7 @@ impl<'a> SetDemand<'a> {
         }
     }
 
-    /// "job 5", or "pod set workers of job 5" if it has several.
+    /// The name in explanations: "job 5", or "pod set workers of job 5" if the job has several pod sets.
     pub(super) fn name(&self) -> String {
         match self.listed().filter(|_| self.job.pod_sets.len() > 1) {
             Some(set) => format!("pod set {} of {}", set.name, self.job.name),

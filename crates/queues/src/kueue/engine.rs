@@ -38,7 +38,7 @@ pub(super) struct Kueue {
     pub(super) blocked: VecDeque<Plan>,
     /// How many admissions there have been.
     pub(super) admissions: u64,
-    /// Something has happened since the last cycle.
+    /// Whether anything has happened since the last cycle.
     has_news: bool,
 }
 
@@ -80,7 +80,7 @@ impl Kueue {
         Arc::clone(&self.rules).tree.roots().for_each(|root| self.wake_soon(root, now));
     }
 
-    /// Only topology-aware scheduling looks at nodes.
+    /// Wakes parked jobs after the free room on nodes has changed, which only matters if a flavor has a topology.
     pub(super) fn room_changed(&mut self, now: SimTime) {
         if self.rules.flavors.iter().any(Flavor::has_topology) {
             self.wake_all_soon(now);

@@ -15,7 +15,7 @@ use crate::words::count;
 use crate::{Job, Step, StepKind};
 
 impl Kueue {
-    /// This runs on a copy of the scheduler.
+    /// Logs why each pending job is pending. This runs on a copy of the scheduler.
     pub(super) fn explain(&mut self, cluster: &mut Cluster, now: SimTime, log: &mut Log) {
         for job in cluster.waiting.iter().filter_map(|id| Some(&cluster.jobs.get(id)?.job)) {
             if let Some(holder) = self.admitted.get(job.id) {

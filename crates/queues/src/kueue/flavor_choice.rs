@@ -10,7 +10,7 @@ use crate::{Cause, StepKind};
 /// How a request fits in a flavor, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
-    /// It is more than the queue could ever get.
+    /// The request is more than the queue could ever get.
     TooLarge,
     /// It would have to preempt, but is larger than the queue's nominal quota.
     MayNotPreempt,
@@ -36,7 +36,7 @@ pub(super) struct Choice {
     pub(super) flavor: FlavorId,
     /// The resources that don't fit.
     short: Vec<Key>,
-    /// The highest level of any resource.
+    /// The highest borrowing level of any resource: how far up the cohort tree it has to borrow.
     level: u32,
     next_flavor: usize,
     /// Whether the group has other flavors.
@@ -139,7 +139,7 @@ impl<'a> Planner<'a> {
         best
     }
 
-    /// Higher is better.
+    /// The key for comparing flavors by their verdicts. Higher is better.
     fn rank(&self, verdict: Verdict) -> (Fit, i64, i64) {
         let (fit, nearness) = (verdict.fit as i64, -i64::from(verdict.level));
         let class = verdict.fit.min(Fit::Preempt);

@@ -94,7 +94,7 @@ pub(super) fn unbound_pods(job: &Job, holder: &Holder) -> String {
     }
 }
 
-/// "n0", "n0 and n1" or "n0, n1 and 3 more".
+/// Lists nodes: "n0", "n0 and n1" or "n0, n1 and 3 more".
 pub(super) fn node_names(cluster: &Cluster, nodes: &[u32]) -> String {
     let mut distinct = nodes.to_vec();
     distinct.shared_sort();

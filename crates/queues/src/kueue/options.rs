@@ -40,9 +40,10 @@ impl TopologyRequest {
 #[serde(default)]
 #[non_exhaustive]
 pub struct JobOptions {
-    /// Without one, the job is unconstrained in flavors that have a topology.
+    /// The job's topology request. Without one, the job is unconstrained in flavors that have a topology.
     pub topology: Option<TopologyRequest>,
-    /// It is never admitted: `spec.active` is false, or it has timed out more often than `backoffLimitCount` allows.
+    /// Whether the job can never be admitted: `spec.active` is false, or it has timed out more often than
+    /// `backoffLimitCount` allows.
     pub is_deactivated: bool,
     /// How often `waitForPodsReady` has evicted it.
     pub timeouts: u32,
@@ -50,8 +51,8 @@ pub struct JobOptions {
     pub requeue_at: Option<SimTime>,
     /// When it timed out, if it hasn't been admitted since. By default, this replaces its creation time in the queue.
     pub timed_out_at: Option<SimTime>,
-    /// After an eviction, it keeps its quota until its pods are gone, as plain Pods do. Other jobs give it up while their
-    /// pods are still terminating.
+    /// Whether an evicted job keeps its quota until its pods are gone, as plain Pods do. Other jobs give it up while
+    /// their pods are still terminating.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub holds_quota_while_terminating: bool,
     /// Orders admissions that happened at the same instant.

@@ -22,7 +22,7 @@ pub(super) struct Rank {
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Shape {
     priority: i32,
-    /// For each pod set.
+    /// The requests of each pod set.
     requests: Vec<[i64; 4]>,
     min_pods: u32,
     /// Selectors, tolerations, named resources and topology requests. They have no order of their own, so they are compared as text.
@@ -99,7 +99,7 @@ impl Pending {
         Pending { lines: vec![Line::default(); queues], entries: BTreeMap::new() }
     }
 
-    /// Does nothing if all its pods have ended.
+    /// Adds a job to its queue, unless all its pods have ended.
     pub(super) fn insert(&mut self, job: &Job, queue: QueueId, since: SimTime) {
         let Some(demand) = Demand::of(job, u32::MAX) else { return };
         let rank = Rank { priority: Reverse(job.priority), since, id: job.id };

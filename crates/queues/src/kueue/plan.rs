@@ -36,7 +36,7 @@ pub(super) struct Plan {
     pub(super) pods: u32,
     pub(super) flavors: Assignment,
     pub(super) claim: Claim,
-    /// How far up the tree it borrows.
+    /// How far up the cohort tree the job has to borrow.
     pub(super) level: u32,
     /// The pods that a topology assigns to nodes, in the order of their indexes.
     pub(super) seats: Vec<Seat>,

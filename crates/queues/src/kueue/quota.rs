@@ -47,7 +47,7 @@ pub(super) struct Ledger {
 /// How much a queue or cohort borrows, in thousandths of what it could, divided by its weight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, PartialOrd)]
 pub(super) struct Share {
-    /// It borrows with a weight of 0. The value then leaves out the weight.
+    /// Whether the queue borrows with a weight of 0. The value then leaves out the weight.
     pub(super) is_infinite: bool,
     pub(super) value: f64,
 }
@@ -198,7 +198,7 @@ impl Ledger {
         (0..self.resources).any(|resource| self.borrowed(queue, resource) > 0)
     }
 
-    /// `resource` is an index.
+    /// How much a queue borrows of the resource with this index.
     fn borrowed(&self, queue: QueueId, resource: usize) -> Amount {
         let cells =
             (0..self.flavors).map(|flavor| (queue * self.flavors + flavor) * self.resources + resource);

@@ -88,7 +88,7 @@ impl Taken {
 /// What Kueue knows about the nodes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Topologies {
-    /// By flavor. `None` after a node has changed.
+    /// The domains of each flavor, or `None` after a node has changed.
     layouts: Option<Arc<[Layout]>>,
     /// By node, the pods that a topology assigned to it, whether or not they are bound yet.
     assigned: Vec<Taken>,
@@ -122,7 +122,7 @@ impl Topologies {
         cluster.nodes[node].capacity - assigned - self.unassigned[node].usage
     }
 
-    /// The same for an extended resource.
+    /// Like `free`, for the extended resource with this name.
     fn free_extended(&self, name: &str, node: u32, cluster: &Cluster, is_empty: bool) -> i128 {
         let node = node as usize;
         let assigned = if is_empty { 0 } else { self.assigned[node].extended.get(name) };
@@ -238,7 +238,7 @@ pub(super) struct Rooms<'a> {
     /// The requested level, or `None` if the job is unconstrained.
     level: Option<usize>,
     is_required: bool,
-    /// `None` for a node that the pods don't accept.
+    /// The free resources of each node, or `None` for a node that the pods don't accept.
     free: Vec<Option<Usage>>,
     /// For each extended resource that the pods request, what is free on each node.
     free_extended: Vec<Vec<i128>>,

@@ -144,7 +144,7 @@ impl Planner<'_> {
         }
     }
 
-    /// The detail has no period yet.
+    /// A step's text and detail that compare a request with the queue's quota. The detail has no final period.
     fn against_quota(&self, job: &str, key: Key, amount: Amount) -> (Sentence, String) {
         let (id, queue) = (self.entry.queue, self.queue_name());
         if amount == 0 {

@@ -100,7 +100,7 @@ pub(super) struct TopologyScoring {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Config {
     pub(super) passes: Vec<Pass>,
-    /// Proportion or capacity.
+    /// The plugin that divides the cluster among queues: proportion or capacity.
     pub(super) queue_plugin: Option<Plugin>,
     pub(super) has_hierarchy: bool,
     pub(super) orders_queues: bool,
@@ -110,7 +110,7 @@ pub(super) struct Config {
     pub(super) orders_pods: bool,
     pub(super) job_order: Vec<Plugin>,
     pub(super) enqueue_voters: Tiers,
-    /// Those that decide whether a job keeps a placement that it can't start yet.
+    /// The plugins that decide whether a job keeps a placement that it can't start yet.
     pub(super) holding_voters: Tiers,
     pub(super) preempt_voters: Tiers,
     pub(super) reclaim_voters: Tiers,
@@ -119,7 +119,7 @@ pub(super) struct Config {
     pub(super) node_order: NodeOrder,
     pub(super) binpack: Packing,
     pub(super) topology: Option<TopologyScoring>,
-    /// Whether it was among the objects.
+    /// Whether the configuration came from the user's objects, rather than from the defaults.
     pub(super) was_given: bool,
 }
 

@@ -302,7 +302,7 @@ impl Session<'_> {
         promising.map(|(index, _)| index).collect()
     }
 
-    /// `candidates` is only a buffer, which saves an allocation for each node.
+    /// Tries to make room for a pod by evicting others from one node. `candidates` is a reusable buffer.
     fn make_room_on(&mut self, node: u32, pod: PodKey, scope: Scope, candidates: &mut Vec<PodKey>) -> bool {
         let (own, request) = (self.entry(pod.job), self.request(pod));
         let (queue, state) = (own.queue, &self.cluster.nodes[node as usize]);

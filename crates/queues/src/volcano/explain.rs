@@ -16,13 +16,13 @@ use crate::tree::QueueId;
 use crate::words::{count, gpus, memory};
 use crate::{PodKey, Step, StepKind, Usage};
 
-/// The nodes of a larger gang's other pods are left out.
+/// The maximum number of a gang's pods whose nodes an explanation names.
 const PODS_SHOWN: usize = 4;
 
 /// Writes a step's text and detail, given the name of the job that it is about.
 type Wording<'a, 's, Text> = &'a dyn Fn(&Session<'s>, &str) -> (Text, String);
 
-/// "8 GPUs", "1.5 CPUs" or "64 GiB of memory".
+/// Formats an amount: "8 GPUs", "1.5 CPUs" or "64 GiB of memory".
 pub(super) fn quantity(resource: usize, amount: f64) -> String {
     match resource {
         GPUS => gpus(amount / 1000.0),
@@ -91,13 +91,13 @@ impl<'s> Session<'s> {
         &self.cluster.nodes[node as usize].node.name
     }
 
-    /// "job 5" or "pod 2 of job 5".
+    /// A pod's name in explanations: "job 5" or "pod 2 of job 5".
     fn pod_name(&self, pod: PodKey) -> String {
         let job = self.job(pod.job);
         if job.pods.len() == 1 { job.name.to_string() } else { format!("pod {} of {}", pod.index, job.name) }
     }
 
-    /// "Queue climate uses 6 GPUs and deserves 4 GPUs."
+    /// Describes a queue's usage: "Queue climate uses 6 GPUs and deserves 4 GPUs."
     fn standing(&self, queue: QueueId) -> String {
         let (held, deserved) = (self.held(queue), self.entitlements[queue].deserved);
         let listed = Resources(deserved.0.map(|amount| if amount > 0.0 { amount } else { f64::INFINITY }));
@@ -106,7 +106,7 @@ impl<'s> Session<'s> {
         format!("Queue {} uses {held}, and its deserved share is {deserved}.", self.queue_name(queue))
     }
 
-    /// `counted` gives what already counts against a queue.
+    /// A step's text and detail for a queue's refusal of a request. `counted` gives what already counts against a queue.
     pub(super) fn describe(
         &self,
         refusal: Refusal,
@@ -153,7 +153,7 @@ impl<'s> Session<'s> {
         });
     }
 
-    /// Only `room` of the `needed` pods have found a node.
+    /// Records that only `room` of the `needed` pods have found a node.
     pub(super) fn block_by_nodes(&mut self, job: JobId, spec: &DecodedPod, room: u32, needed: u32) {
         self.block(job, StepKind::NoRoom, &|session, name| {
             let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
@@ -203,7 +203,7 @@ impl<'s> Session<'s> {
         });
     }
 
-    /// The job keeps places that it can't use yet.
+    /// Records that the job holds room on nodes, but can't start there yet.
     pub(super) fn block_holding(&mut self, job: JobId) {
         self.block(job, StepKind::Wait, &|session, _| {
             let tally = Tally::of(session.entry(job));
@@ -275,7 +275,7 @@ impl<'s> Session<'s> {
         });
     }
 
-    /// The queue has allowed these pods, and they have nodes.
+    /// Adds the steps that say that the queue allowed these pods, and which nodes they got.
     pub(super) fn note_choices(&mut self, job: JobId, choices: &[Choice]) {
         if self.config.limits_queues {
             self.note(job, StepKind::Check, job, &|session, _| {
@@ -406,7 +406,7 @@ impl<'s> Session<'s> {
         });
     }
 
-    /// The pods that were named but aren't needed, then those that a plugin left out.
+    /// Adds steps for the spared pods: first the possible victims that weren't needed, then those that a plugin excluded.
     pub(super) fn note_spared(&mut self, pod: PodKey, left_out: &[(PodKey, Plugin)], unneeded: &[PodKey]) {
         for &spared in unneeded.iter().take(PODS_SHOWN) {
             self.note(pod.job, StepKind::Spare, spared.job, &|session, _| {

@@ -22,7 +22,7 @@ pub(super) struct Extended {
     entitlements: Vec<Entitlement>,
 }
 
-/// Thousandths of a resource, in the place of GPUs.
+/// Stores thousandths of an extended resource in the GPU field, so that the code for GPUs can divide it.
 fn in_place_of_gpus(amount: f64) -> Resources {
     let mut resources = Resources::ZERO;
     resources.0[GPUS] = amount * 1000.0;

@@ -37,7 +37,7 @@ impl HyperNode {
 
 #[derive(Clone, Debug)]
 pub(super) struct HyperNodes {
-    /// Lowest tier first. The last is the implicit top, which holds all nodes.
+    /// All HyperNodes, lowest tier first. The last is the implicit top, which holds all nodes.
     pub(super) all: Vec<HyperNode>,
     /// The lowest HyperNode of each node.
     pub(super) leaves: Vec<HyperNodeId>,

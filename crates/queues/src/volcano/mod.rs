@@ -144,14 +144,14 @@ struct Volcano {
     config: Arc<Config>,
     specs: Arc<[QueueSpec]>,
     hypernodes: Option<HyperNodes>,
-    /// The sum of all nodes, or `None` if a node has changed since the last cycle.
+    /// The total capacity of all nodes, or `None` if a node has changed since the last cycle.
     total: Option<Resources>,
     /// The number of jobs in each queue.
     job_counts: Vec<u32>,
     /// The jobs whose phase is Pending or may be out of date. A cycle leaves the phases of the others alone.
     unsettled: BTreeSet<JobId>,
     has_more_to_do: bool,
-    /// The number of unlucky cycles in a row, and when the next attempt is due.
+    /// The number of cycles in a row in which other random draws might have let a job go on.
     retries: u32,
     retry_at: Option<SimTime>,
 }
@@ -166,7 +166,7 @@ impl Volcano {
         (0..self.specs.len()).filter(|&queue| self.job_counts[queue] > 0).collect()
     }
 
-    /// `order` has the queues with jobs.
+    /// What each queue deserves and may use. `order` lists the queues that have jobs.
     fn entitlements(&self, cluster: &Cluster, order: &[QueueId]) -> Vec<Entitlement> {
         let mut requests: Vec<Usage> =
             cluster.queues.iter().map(|queue| queue.held + queue.pending).collect();

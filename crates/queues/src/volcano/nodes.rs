@@ -18,7 +18,7 @@ const MAX_SHORTAGES: usize = 32;
 pub(super) struct Vacancies {
     with_room: Vec<u32>,
     with_gpus: Vec<u32>,
-    /// Pods of which the cluster has room for no more than this many.
+    /// Known shortages, each a pod and the most copies of it that the cluster has room for.
     shortages: Vec<(DecodedPod, i64)>,
 }
 

@@ -23,12 +23,12 @@ const JOB_API_GROUP: &str = "batch.volcano.sh";
 pub struct JobOptions {
     /// The PodGroup's `minResources`. A job without them is enqueued at once.
     pub min_resources: Option<Amounts>,
-    /// Its pods don't exist until it has been enqueued, as with a Volcano Job. Unless `min_resources` is set, it
-    /// becomes the requests of the first `min_pods` pods.
+    /// Whether the job's pods are only created once it has been enqueued, as with a Volcano Job. Unless `min_resources`
+    /// is set, it becomes the requests of the first `min_pods` pods.
     pub awaits_pods: bool,
-    /// Its pods are annotated `volcano.sh/preemptable: "false"`, so they are never evicted.
+    /// Whether its pods are annotated `volcano.sh/preemptable: "false"`, so they are never evicted.
     pub is_protected: bool,
-    /// Its pods are system-critical or in `kube-system`, so the conformance plugin never names them as victims.
+    /// Whether its pods are system-critical or in `kube-system`, so the conformance plugin never names them as victims.
     pub is_critical: bool,
     /// How long it may wait before the sla plugin treats it as overdue.
     pub sla_waiting_time: Option<SimDuration>,

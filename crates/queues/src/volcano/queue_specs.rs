@@ -21,7 +21,7 @@ pub(super) struct QueueSpec {
     pub(super) capability: Resources,
     pub(super) guarantee: Resources,
     pub(super) deserved: Resources,
-    /// The capability and the guarantee of each other resource that has either.
+    /// The capability and the guarantee of each extended resource that has either.
     pub(super) extended: Vec<(String, [f64; 2])>,
 }
 
@@ -140,7 +140,7 @@ fn read_spec(
     })
 }
 
-/// `other` gets the name, the field and the amount of each resource besides CPU, memory and GPUs.
+/// Reads a resource list. `other` gets the name, the field and the amount of each resource besides CPU, memory and GPUs.
 fn resources(
     list: &Field<'_>,
     missing: Resources,

@@ -21,7 +21,7 @@ use crate::transaction::{Checkpoint, Operation, Transaction};
 use crate::tree::QueueId;
 use crate::{Action, Binding, Draws, Job, Pod, PodKey, Subject, Usage};
 
-/// One cycle.
+/// The state of one scheduling cycle.
 pub(super) struct Session<'a> {
     pub(super) engine: &'a Volcano,
     pub(super) config: &'a Config,
@@ -41,11 +41,12 @@ pub(super) struct Session<'a> {
     pub(super) enqueued: BTreeSet<JobId>,
     /// The pods that were placed on idle resources, and whether they were then bound.
     pub(super) placed: BTreeMap<PodKey, bool>,
-    /// Whether this action or a later one scores nodes. If not, the next two fields aren't kept up to date.
+    /// Whether this action or a later one scores nodes. If not, `unseen` and `score_offsets` aren't kept up to date.
     pub(super) scores_again: bool,
     /// The pods that were evicted, even if that was undone. The least and balanced scores no longer see them.
     unseen: BTreeSet<PodKey>,
-    /// What those scores see on a node besides its bound pods: requests, and requests with defaults filled in.
+    /// What the least-requested and balanced scores see on a node besides its bound pods: requests, and requests with
+    /// defaults filled in.
     pub(super) score_offsets: BTreeMap<u32, (Usage, Usage)>,
     /// The pods whose last attempt involved an eviction, and where.
     pub(super) nominations: BTreeMap<PodKey, u32>,

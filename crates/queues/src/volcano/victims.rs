@@ -19,9 +19,9 @@ const SHARE_TOLERANCE: f64 = 1e-6;
 #[derive(Default)]
 pub(super) struct Verdict {
     pub(super) victims: Vec<PodKey>,
-    /// The plugin whose answer the others only narrowed.
+    /// The plugin that proposed the victims. The tier's other plugins only narrowed its list.
     pub(super) named_by: Option<Plugin>,
-    /// The other candidates, each with the plugin that left it out.
+    /// The candidates that aren't victims, each with the plugin that left it out.
     pub(super) spared: Vec<(PodKey, Plugin)>,
 }
 

@@ -18,7 +18,7 @@ pub(crate) enum Met {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
     ended: BTreeMap<JobId, Outcome>,
-    /// Left the queue without running.
+    /// The jobs that left the queue without running.
     cancelled: BTreeSet<JobId>,
     /// For each job, how many pending jobs are waiting for it to start.
     awaited: BTreeMap<JobId, u32>,

@@ -9,7 +9,7 @@ use super::{Change, Cluster, Handle, Pending, Place, Running, request_of};
 /// The totals of a job's earlier attempts.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct History {
-    /// How long they ran.
+    /// How long the job's earlier attempts ran in total.
     pub(crate) ran: SimDuration,
     /// The work that was saved when a custom scheduler last preempted the job. The job needs that much less of its time limit.
     pub(crate) saved: SimDuration,
@@ -42,7 +42,7 @@ impl Pending {
         self.spec.limit - self.history.saved
     }
 
-    /// The same job once it has started.
+    /// Converts the pending job into a running one that starts `now`.
     pub(crate) fn into_running(self, placement: Placement, now: SimTime) -> Running {
         Running {
             expected_end: now + self.time_left(),
@@ -62,7 +62,8 @@ impl Pending {
 }
 
 impl Running {
-    /// The same job if it goes to the back of the queue `now`. The copy is in no cluster's queue, so its handle is meaningless.
+    /// This job as it would be if it were requeued to the back of the queue `now`. The copy is in no cluster's queue, so
+    /// its handle is meaningless.
     pub(crate) fn to_pending(&self, now: SimTime, keeps_work: bool) -> Pending {
         let (History { ran, saved }, elapsed) = (self.history, now.since(self.start));
         let is_exclusive = self.rules.as_ref().is_some_and(|rules| rules.exclusive);

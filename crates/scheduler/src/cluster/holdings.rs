@@ -1,4 +1,5 @@
-//! What running jobs hold besides CPUs, GPUs and memory: named resources, licenses, parts of limits, places of their arrays.
+//! What running jobs hold besides CPUs, GPUs and memory: named resources, licenses, usage under limits, and slots in
+//! their array's throttle.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -13,9 +14,9 @@ use crate::limits::{Cap, Excess, Measure, Used, whole_secs};
 pub(crate) struct Holdings {
     /// The usage counted against each group limit, keyed by the cap's `sum`.
     sums: BTreeMap<u32, u64>,
-    /// For the sums that count a shared node once, how many jobs are on each node.
+    /// For the group limits that count a shared node once, how many jobs are on each node.
     nodes: BTreeMap<u32, BTreeMap<NodeId, u32>>,
-    /// For the sums that are multiplied by time, what the cluster's running jobs have left. Only the holdings of a pass have it.
+    /// For each limit on resource-minutes, the resource-seconds that running jobs have left. Only a pass's holdings set it.
     time_left: OnceLock<BTreeMap<u32, u64>>,
     /// The licenses in use, by kind.
     licences: BTreeMap<usize, u32>,
@@ -100,12 +101,12 @@ impl Holdings {
         self.sums.get(&sum).copied().unwrap_or(0)
     }
 
-    /// Whether a job of this sum is on the node.
+    /// Whether the node has a job that counts toward the group limit `sum`.
     pub(crate) fn counts(&self, sum: u32, node: NodeId) -> bool {
         self.nodes.get(&sum).is_some_and(|nodes| nodes.contains_key(&node))
     }
 
-    /// What a job would exceed of `cap` beside the cluster's running jobs and these, which a pass at `now` has started.
+    /// How a job would exceed `cap`, counting both the cluster's running jobs and the jobs that the pass at `now` has started.
     pub(crate) fn exceeded(
         &self,
         cluster: &Cluster,
@@ -146,7 +147,7 @@ pub(crate) fn used(placement: &Placement) -> Used<'_> {
     Used { amount: placement.total(), nodes, placement: Some(placement) }
 }
 
-/// For each sum that is multiplied by time, the amounts of the running jobs times the seconds that they have left.
+/// For each limit on resource-minutes, the amounts of the running jobs times the seconds that they have left.
 fn time_left(cluster: &Cluster, now: SimTime) -> BTreeMap<u32, u64> {
     let mut sums = BTreeMap::<u32, u64>::new();
     for job in cluster.running() {

@@ -37,7 +37,7 @@ pub struct Pending {
     pub(crate) handle: Handle,
     /// The site rules that apply to the job. `None` if only a lack of resources can keep it pending.
     pub(crate) rules: Option<Arc<Rules>>,
-    /// `None` for a job without node features, named resources or options.
+    /// The job's node features, named resources and options, or `None` if it has none.
     pub(super) extras: Option<Arc<JobExtras>>,
     /// `None` for a job without options.
     pub(super) options: Option<Arc<Options>>,

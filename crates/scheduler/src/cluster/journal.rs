@@ -14,9 +14,9 @@ const KEPT: usize = 1 << 14;
 /// Identifies what changed. The new state is read from the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
-    /// A job arrived, started, ended, went back or left.
+    /// A job arrived, started, ended, was requeued or left the queue.
     Job(JobId),
-    /// What a node has free.
+    /// A node's free resources changed.
     Node(NodeId),
     /// A node went out of service or came back.
     Service(NodeId),
@@ -64,7 +64,7 @@ impl Journal {
         Arc::ptr_eq(&self.of, &bookmark.of).then(|| self.changes.range(read..).copied())
     }
 
-    /// The same, and moves the bookmark past those changes.
+    /// Returns the changes since `bookmark`, as `since` does, and moves the bookmark past them.
     pub(crate) fn read(&self, bookmark: &mut Bookmark) -> Option<impl Iterator<Item = Change> + use<'_>> {
         let changes = self.since(bookmark)?;
         bookmark.next = self.first + self.changes.len() as u64;

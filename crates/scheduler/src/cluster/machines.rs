@@ -77,7 +77,7 @@ impl NodeSet {
         self.len == 0
     }
 
-    /// Whether they have a node in common.
+    /// Whether the two sets have a node in common.
     pub(crate) fn meets(&self, other: &NodeSet) -> bool {
         self.bits.iter().zip(&other.bits).any(|(a, b)| a & b != 0)
     }
@@ -96,7 +96,7 @@ pub struct Machines {
     domains: Vec<(Resources, u32)>,
     /// An ID that is unique among this cluster's node sets. 0 is the set of all nodes.
     pub(crate) number: u32,
-    /// The named resources of those jobs. The amounts above are what is left of each node beside them.
+    /// The named resources that this set's jobs need. The capacities in the other fields are what is left after taking them.
     pub(crate) named: Option<Arc<NamedNeeds>>,
 }
 
@@ -265,7 +265,7 @@ impl MachineSetCache {
         let nodes = NodeSet::of(fleet, |id| {
             fleet.node(id).is_some_and(|node| requirements.admits(node, fleet, site))
         });
-        // Where each node has a single GPU model, choosing the nodes is all that a model takes.
+        // If each node has a single GPU model, filtering the nodes is enough to satisfy a request for a model.
         let is_mixed =
             |node| fleet.gpus_of_models(node, &needs.gpu_models) != fleet.gpus_of_models(node, &[]);
         let named =

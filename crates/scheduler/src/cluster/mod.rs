@@ -98,7 +98,7 @@ pub struct Cluster {
     queue: BTreeMap<(SimTime, JobId), Handle>,
     /// The pending jobs themselves.
     pending: Slab<Pending>,
-    /// By expected end, ties by number.
+    /// The running jobs, sorted by expected end and then by ID.
     running: BTreeMap<(SimTime, JobId), Running>,
     places: BTreeMap<JobId, Place>,
     /// The job history that dependencies need.

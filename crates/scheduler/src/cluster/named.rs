@@ -37,7 +37,7 @@ impl NamedNeeds {
         Some((Resources { gpus: free.gpus.min(gpus.len()), ..free }, gpus))
     }
 
-    /// The same on an idle node whose `broken` GPUs don't work.
+    /// Like `usable`, on an idle node whose `broken` GPUs don't work.
     pub(crate) fn usable_if_idle(
         &self,
         fleet: &Fleet,

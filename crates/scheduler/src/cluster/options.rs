@@ -19,9 +19,9 @@ pub(crate) struct Segments {
 /// Which other jobs a job refuses to share with.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Exclusivity {
-    /// Other users' jobs can't use its nodes.
+    /// Whether other users' jobs are kept off the job's nodes.
     pub(crate) user: bool,
-    /// No other job can use its base blocks or leaf switches.
+    /// Whether other jobs are kept out of the job's base blocks or leaf switches.
     pub(crate) topology: bool,
 }
 
@@ -37,7 +37,7 @@ impl Exclusivity {
 #[derive(Clone, Debug)]
 pub(crate) struct Options {
     pub(crate) segments: Segments,
-    /// The most leaf switches that it waits for, and for how long if it says so.
+    /// The job's `--switches`: the most leaf switches that it wants to span, and optionally how long it waits for that.
     pub(crate) switches: Option<(u32, Option<SimDuration>)>,
     pub(crate) exclusivity: Exclusivity,
     /// The heterogeneous job that it is a component of.
@@ -62,7 +62,7 @@ static NO_OPTIONS: Options = Options {
 pub(crate) struct OptionsSeen {
     pub(crate) switches: bool,
     pub(crate) exclusivity: Exclusivity,
-    /// Several partitions, a magnetic reservation or `--time-min`.
+    /// Whether any job has had several partitions, a magnetic reservation or `--time-min`.
     pub(crate) variants: bool,
 }
 
@@ -84,7 +84,7 @@ impl Pending {
         self.options().shortest.as_ref().unwrap_or(self)
     }
 
-    /// Whether it can start on other terms than those of its `spec`.
+    /// Whether the job can start with a different partition, reservation or time limit than its `spec` has.
     pub(crate) fn has_variants(&self) -> bool {
         !self.options().alternatives.is_empty() || self.options().shortest.is_some()
     }
@@ -154,7 +154,8 @@ impl Cluster {
         }
     }
 
-    /// In its magnetic reservation first, and in partitions of higher tiers first. Empty if there is no choice.
+    /// The job's spec for each place where it may run: its magnetic reservation first, then partitions by descending
+    /// tier. Empty if there is no choice.
     fn alternative_specs(&self, spec: &JobSpec, requested: &JobOptions) -> Vec<JobSpec> {
         let find = |name: &str| self.site.partitions.iter().find(|partition| *partition.name == *name);
         let mut partitions = vec![spec.terms.partition.clone()];

@@ -12,7 +12,7 @@ use super::Cluster;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outages {
-    /// By time: whether a node's outage ends (or else begins).
+    /// The starts and ends of outages, sorted by time. The flag is true for an end.
     changes: Arc<[(SimTime, bool, NodeId)]>,
     /// How many of the changes have been applied.
     applied: usize,
@@ -23,7 +23,7 @@ pub(super) struct Outages {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Active {
     outages: u32,
-    /// Whether it would be available without them.
+    /// Whether the node would be available without its outages.
     pub(super) in_service: bool,
 }
 

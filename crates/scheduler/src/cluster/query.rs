@@ -41,7 +41,7 @@ impl Cluster {
         }
     }
 
-    /// The pending job with this number that is queued at this moment.
+    /// The pending job with this submit time and ID.
     pub(crate) fn pending_at(&self, submitted: SimTime, job: JobId) -> Option<&Pending> {
         self.pending_by(*self.queue.get(&(submitted, job))?)
     }

@@ -21,7 +21,7 @@ pub(crate) struct Rules {
     pub(crate) tier: u16,
     /// Whether it needs its nodes exclusively.
     pub(crate) exclusive: bool,
-    /// It needs GPUs of a single NVSwitch domain.
+    /// Whether the job needs GPUs of a single NVSwitch domain.
     pub(crate) one_domain: bool,
     /// The index of its advance reservation in the site.
     pub(crate) reservation: Option<usize>,
@@ -37,7 +37,7 @@ pub(crate) struct Rules {
     pub(crate) named: Option<Arc<NamedNeeds>>,
     /// The most nodes that it may have, by its partition and by limits.
     pub(crate) max_nodes: Option<u32>,
-    /// Its partition starts no jobs.
+    /// Whether the job's partition is down, and so starts no jobs.
     pub(crate) down: bool,
     /// Why it can never run, if it can't.
     pub(crate) never: Option<Ineligible>,
@@ -90,7 +90,7 @@ impl Rules {
             Destination::Unknown => Some(Ineligible::UnknownPartition),
             _ => rules.forbids(site, spec, &least, &caps),
         };
-        // These two are settled once and for all.
+        // Wall-time and per-node limits don't depend on other jobs, so they needn't be checked again.
         caps.retain(|cap| cap.limited != Limited::Wall && cap.scope != LimitScope::Node);
         rules.caps = caps;
         (rules != Rules::default()).then(|| Arc::new(rules))

@@ -23,7 +23,7 @@ pub struct ClusterView {
     pub(super) now: SimTime,
     pub(super) rule: PlacementRule,
     pub(super) order: Option<Order>,
-    /// The scheduler, if its `priority` replaces that order.
+    /// The custom scheduler, if its `priority` replaces the built-in queue order.
     pub(super) ranker: Option<Runner>,
     table: InputTable,
     pub(super) room: FreeCapacity,
@@ -33,14 +33,14 @@ pub struct ClusterView {
     pub(super) queue: VecDeque<(JobId, Option<Priority>)>,
     pub(super) pending: BTreeMap<JobId, Pending>,
     pub(super) holders: Vec<Holder>,
-    /// Built on demand from `holders`.
+    /// The running jobs, built on demand from `holders`.
     pub(super) running: OnceLock<Vec<JobView>>,
     /// Round robin's order of turns, which carries over to its next call.
     pub(super) turns: Vec<JobId>,
     pub(super) wake_at: Option<SimTime>,
     /// How many times a job has been stopped in this call.
     pub(super) stops: usize,
-    /// What a script has spent in this pass.
+    /// The operations that a script has used in this pass.
     pub(super) operations: i64,
 }
 

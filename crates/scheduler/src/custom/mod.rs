@@ -126,13 +126,13 @@ pub trait CustomScheduler: Send + Sync {
 /// Which functions a [`CustomScheduler`] has. Combine them with struct update syntax.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hooks {
-    /// [`CustomScheduler::priority`] orders the queue.
+    /// Whether [`CustomScheduler::priority`] orders the queue.
     pub priority: bool,
-    /// A job's priority doesn't change while it is pending, so it is computed only once.
+    /// Whether a job's priority stays the same while it is pending, so that it is computed only once.
     pub priority_is_fixed: bool,
-    /// [`CustomScheduler::node_score`] places jobs.
+    /// Whether [`CustomScheduler::node_score`] places jobs.
     pub node_score: bool,
-    /// [`CustomScheduler::schedule`] starts jobs.
+    /// Whether [`CustomScheduler::schedule`] starts jobs.
     pub schedule: bool,
 }
 

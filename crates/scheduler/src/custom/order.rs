@@ -19,7 +19,7 @@ use crate::{Discipline, Order, PlacementRule, Policy};
 pub struct CustomOrder {
     code: Code,
     pub(crate) base: Box<Order>,
-    /// It belongs to the jobs, so it is neither stored nor compared.
+    /// The table with the jobs' extra columns. It belongs to the jobs, so it is neither stored nor compared.
     pub(super) table: InputTable,
 }
 

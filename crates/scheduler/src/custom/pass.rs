@@ -23,7 +23,7 @@ pub(crate) struct CustomPass {
     runner: Option<Runner>,
     /// The preempted jobs that still hold their resources.
     leaving: BTreeMap<JobId, Leaving>,
-    /// The starts that wait for those jobs.
+    /// The starts that wait for preempted jobs to release their resources.
     deferred: Vec<(JobId, Placement)>,
     /// What the scheduler last saw, while jobs are leaving. It isn't called just because its own decisions take effect.
     last_seen: Option<Outline>,

@@ -31,7 +31,7 @@ struct Entry {
 /// Partition, QOS, account and user.
 type Owner = (Option<usize>, Option<Name>, Name, Name);
 
-/// The site's limits, indexed once.
+/// The index of each association, by account and user.
 #[derive(Debug, Default)]
 struct Index {
     qos_table: Arc<QosTable>,
@@ -48,7 +48,7 @@ struct Index {
 pub(crate) struct CapTable {
     index: Arc<Index>,
     known: BTreeMap<Owner, Arc<[Entry]>>,
-    /// The name is that of the user or account whose jobs count together, or empty.
+    /// The ID of each usage total. The name is that of the user or account whose jobs count together, or empty.
     sums: BTreeMap<(QuotaHolder, Key, Name), u32>,
     gpus_by_model: BTreeMap<Name, Arc<[GpuSet]>>,
 }
@@ -120,7 +120,7 @@ impl CapTable {
         entries.into()
     }
 
-    /// `None` if the job has none of the resource.
+    /// A limit as it applies to one job, or `None` if the job has none of the limited resource.
     fn cap(&mut self, entry: &Entry, fleet: &Fleet, spec: &JobSpec, extras: &JobExtras) -> Option<Cap> {
         let Key { scope, ref resource, in_minutes } = entry.key;
         let mut most = entry.most;

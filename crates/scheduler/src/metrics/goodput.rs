@@ -13,11 +13,11 @@ use super::{ResourceTime, UsageLedger};
 pub struct TimeSplit {
     /// Work that was kept, measured as the time that it takes at full speed.
     pub useful: ResourceTime,
-    /// The extra time that this work took because of its placement, its neighbors or degraded hardware.
+    /// The extra time that the useful work took because of its placement, its neighbors or degraded hardware.
     pub slowdown: ResourceTime,
-    /// Blocked while writing checkpoints.
+    /// Time spent blocked while writing checkpoints.
     pub writing: ResourceTime,
-    /// Restarting after interruptions.
+    /// Time spent restarting after interruptions.
     pub restarting: ResourceTime,
     /// Work not saved by a checkpoint when its attempt was interrupted or canceled.
     pub lost: ResourceTime,
@@ -77,7 +77,7 @@ pub struct AttemptUsage {
     pub units: u64,
     /// How long it ran.
     pub length: SimDuration,
-    /// How that time was spent.
+    /// How the attempt's time was spent.
     pub time: TimeSplit,
     /// How it ended; `None` while it is running.
     pub outcome: Option<Outcome>,
@@ -141,7 +141,7 @@ pub struct AttemptGroup {
     pub failed_jobs: u64,
     /// The lengths of the attempts, added up.
     pub running: SimDuration,
-    /// How their time was spent.
+    /// How the time of the group's attempts was spent.
     pub time: TimeSplit,
 }
 

@@ -35,7 +35,7 @@ impl Ledger {
         (self.delivered + self.lost + self.locked).share_of(self.capacity)
     }
 
-    /// The usage ledger in coarser parts, with the grace time of preempted attempts split off.
+    /// Derives the ledger from a `UsageLedger` by merging its categories. The grace time of preempted attempts counts as locked.
     fn of(spans: &[Span], resource: Resource, units: u64, window: Window, idle: ResourceTime) -> Ledger {
         let usage = UsageLedger::of_spans(spans, resource, units, window);
         let grace = |span: &Span| {
@@ -73,7 +73,7 @@ impl Ledgers {
         }
     }
 
-    /// `idle` must have observed the same spans and window.
+    /// Builds the ledger of each resource. `idle` must have observed the same spans and window.
     pub(super) fn new(spans: &[Span], window: Window, idle: &Idle) -> Ledgers {
         let ledger = |resource, units, idle| Ledger::of(spans, resource, units, window, idle);
         let [cpus, gpus, memory] = idle.capacity;
@@ -91,7 +91,7 @@ impl Ledgers {
 
 /// Integrates free capacity and busy nodes from the cluster's state, independently of attempt durations.
 pub(super) struct Idle {
-    /// By resource.
+    /// The cluster's capacity of each resource.
     capacity: [u64; 3],
     free: [u64; 3],
     integral: [ResourceTime; 3],

@@ -104,7 +104,7 @@ pub struct Paired {
     pub difference: Sample,
     /// Pairs in which the policy did better.
     pub better: u64,
-    /// Pairs in which it did worse.
+    /// Pairs in which the policy did worse.
     pub worse: u64,
     /// Pairs without a difference.
     pub equal: u64,

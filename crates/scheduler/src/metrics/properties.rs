@@ -122,7 +122,7 @@ fn secs(time: ResourceTime) -> u64 {
 
 /// The state of one node during one second.
 struct Second {
-    /// Node, rack, switch.
+    /// The IDs of the node, its rack and its switch.
     domains: [u32; 3],
     free: [u64; 2],
     used: [u64; 2],

@@ -118,9 +118,9 @@ pub struct Metrics {
     pub fragmentation: Fragmentation,
     /// How widely jobs were spread across the topology.
     pub placements: Placements,
-    /// By account, in the order of their names.
+    /// The metrics of each account, sorted by name.
     pub accounts: Vec<Group>,
-    /// By user, in the order of their names.
+    /// The metrics of each user, sorted by name.
     pub users: Vec<Group>,
     /// See [`FAIRNESS`](super::definition::FAIRNESS), in GPUs where the cluster has any, else CPUs.
     pub fairness: Option<f64>,

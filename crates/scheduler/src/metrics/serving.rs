@@ -14,7 +14,7 @@ pub struct GpuHold {
     pub job: JobId,
     /// The GPUs that it holds.
     pub gpus: u32,
-    /// From its start until it stops, or until now.
+    /// The period from the attempt's start until it stops, or until now.
     pub during: Window,
 }
 
@@ -65,7 +65,7 @@ impl GpuSplit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Shortfall {
-    /// When.
+    /// The period of the shortfall.
     pub during: Window,
     /// The most replicas that are missing at once.
     pub replicas: u64,
@@ -100,7 +100,7 @@ impl ServiceResult {
         (self.demand - self.unserved).as_hours_f64() / WHOLE_REPLICA as f64
     }
 
-    /// The GPU-hours of ready replicas that would have served the rest.
+    /// The GPU-hours of ready replicas that would have served the unserved demand.
     pub fn unserved_gpu_hours(&self) -> f64 {
         self.unserved.as_hours_f64() / WHOLE_REPLICA as f64
     }
@@ -117,7 +117,7 @@ impl ServiceResult {
 pub struct Serving {
     /// The period.
     pub period: Window,
-    /// In the order of the plan.
+    /// The results of each service, in the order of the plan.
     pub services: Vec<ServiceResult>,
     /// How long at least one service had fewer replicas ready than it needed.
     pub time_short: SimDuration,
@@ -127,7 +127,7 @@ pub struct Serving {
     pub training_gained: ResourceTime,
     /// The unsaved work of the training jobs that were evicted for a model replica.
     pub training_lost: ResourceTime,
-    /// The number of those evictions.
+    /// The number of times that a training job was evicted for a model replica.
     pub evictions: u64,
     /// Whether a model replica that was submitted in the period had to wait for GPUs.
     pub has_waited: bool,
@@ -282,7 +282,7 @@ fn add_shortfall(shortfalls: &mut Vec<Shortfall>, next: Shortfall) {
     }
 }
 
-/// A sum of amounts that each count for a while.
+/// A step function of time, built by adding amounts that each apply during an interval.
 #[derive(Clone, Debug, Default)]
 struct Level {
     starts: Vec<(SimTime, u64)>,

@@ -23,7 +23,7 @@ pub(super) enum Change<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Queued {
     pub(super) joins: bool,
-    /// What it asks for on each of its nodes.
+    /// The CPUs that the job requests on each of its nodes.
     pub(super) cpus: u32,
     pub(super) gpus: u32,
 }

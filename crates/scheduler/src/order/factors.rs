@@ -46,7 +46,7 @@ pub(super) struct Scale {
     largest_partition: u16,
     highest_qos: u32,
     tiered: bool,
-    /// What each partition has, and last what the cluster has.
+    /// The capacity of each partition, followed by that of the whole cluster.
     capacities: Vec<Amounts>,
     pub(super) options: Arc<PriorityOptions>,
 }
@@ -119,7 +119,7 @@ impl Scale {
     }
 }
 
-/// What the cluster has.
+/// The cluster's total capacity, which job sizes are measured against.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Whole {
     pub(super) nodes: u32,

@@ -24,7 +24,7 @@ fn classic(options: &PriorityOptions, shares: &mut Shares) {
     let normal = shares.normal_shares();
     let all = shares.members.first().map_or(0.0, |root| root.used);
     let dampening = f64::from(options.dampening.unwrap_or(1).max(1));
-    // S, U and A of each member.
+    // The share (S), effective usage (U) and actual usage (A) of each member.
     let mut parts: Vec<(f64, f64, f64)> = Vec::with_capacity(normal.len());
     for (place, (member, among_siblings)) in shares.members.iter_mut().zip(normal).enumerate() {
         let above = parts.get(member.parent).copied().unwrap_or((1.0, 1.0, 1.0));
@@ -69,9 +69,9 @@ struct FairTree<'a> {
 /// Siblings that are being ranked, best first.
 struct Siblings {
     sorted: Vec<Place>,
-    /// How many of them are done.
+    /// How many of the siblings have been ranked.
     done: usize,
-    /// Whether the first of them is tied with the user that was ranked last.
+    /// Whether the first sibling is tied with the user that was ranked last.
     tied: bool,
 }
 
@@ -150,7 +150,7 @@ impl<'a> FairTree<'a> {
 }
 
 impl Multifactor {
-    /// Whether the factor is taken before usage is brought up to date.
+    /// Whether the fair-share factor lags one period, because it is computed before usage is updated.
     pub(super) fn trails(&self) -> bool {
         self.fair_share == FairShare::Classic
     }

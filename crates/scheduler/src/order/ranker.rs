@@ -32,7 +32,7 @@ pub(crate) struct Ranker {
     newcomers: BTreeMap<JobId, SimTime>,
     /// The static factors of each pending job, indexed by handle.
     statics: Vec<StaticFactors>,
-    /// There was a tick since the last pass.
+    /// Whether priorities were recalculated since the last pass.
     ticked: bool,
     /// The custom scheduler, if it has a `priority`.
     custom: Option<CustomRanks>,

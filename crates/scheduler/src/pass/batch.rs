@@ -16,7 +16,7 @@ pub(crate) struct Batch(NonZeroU32);
 pub(crate) struct Batches(u32);
 
 impl Batches {
-    /// `previous` is the job that was assigned last, if it arrived in the same pass.
+    /// The batch of an arriving job, if it has one. `previous` is the job that was assigned last, if it arrived in the same pass.
     pub(crate) fn assign(&mut self, job: &Pending, previous: Option<&Pending>) -> Option<Batch> {
         job.spec.terms.array?;
         if !previous.is_some_and(|previous| are_alike(job, previous)) {

@@ -26,9 +26,9 @@ struct Booking {
     until: SimTime,
     share: NodeShare,
     rules: Option<Arc<Rules>>,
-    /// Its user, and whom it keeps away; `None` as long as no job keeps anybody away.
+    /// The job's user and exclusivity. It is `None` as long as no job excludes others.
     owner: Option<Owner>,
-    /// The job is pending.
+    /// Whether this is a reservation for a pending job.
     is_reservation: bool,
 }
 
@@ -284,7 +284,7 @@ impl FreeCapacity {
         ends.dedup();
         // An upper bound on the parts that each node can take.
         let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);
-        // The same for each base block or leaf switch.
+        // An upper bound on the parts that each base block or leaf switch can take.
         let mut units =
             self.topology.restricting(job).map(|layout| (layout, Need::of(job), layout.no_rooms()));
         for group in ends.chunk_by(|one, next| one.0 == next.0) {

@@ -92,12 +92,12 @@ pub(crate) struct Explainer<'a> {
     unreserved: ShapeMemo<u64, Demand>,
     /// Which of its named resources a job is short of, and how many parts that leaves room for.
     short: ShapeMemo<Option<(usize, u32)>, Demand>,
-    /// By demand, and by whether the problem outlasts the running jobs.
+    /// Cached topology problems, by demand and by whether the problem outlasts the running jobs.
     topology: Vec<((Demand, bool), Option<TopologyProblem>)>,
 }
 
-/// What decides which nodes a job may use now: its machines, whether it shares nodes, and the reservations that shut it out; and its
-/// user, where jobs keep others away.
+/// A cache key for the nodes that a job may use now: its node set, whether it shares nodes, the advance reservations
+/// that exclude it, and its user and exclusivity if any job excludes others.
 type Access = (u32, bool, Vec<usize>, Option<(Arc<str>, Exclusivity)>);
 
 struct Usable {
@@ -290,7 +290,7 @@ impl<'a> Explainer<'a> {
         (fits < job.request.parts()).then_some(Reason::NamedResource { name, ask: job.request, fits })
     }
 
-    /// What `find` says, which is asked only once for jobs that are alike.
+    /// The topology problem that `find` returns, cached for jobs with the same demand.
     fn topology_problem(
         &mut self,
         job: &Pending,
@@ -465,7 +465,7 @@ fn capped(parts: u64) -> u32 {
     u32::try_from(parts).unwrap_or(u32::MAX)
 }
 
-/// `"a", "b" and "c"`.
+/// Formats a list of quoted names, such as `"a", "b" and "c"`. `last` is the conjunction.
 fn quoted(names: &[Arc<str>], last: &str) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("\"{name}\"")).collect();
     joined(&quoted, last)

@@ -74,7 +74,7 @@ impl FreeCapacity {
         FreeCapacity { rule, mix, ..FreeCapacity::default() }
     }
 
-    /// A room in which jobs are placed as this policy says.
+    /// Creates an empty instance that places jobs as this policy specifies.
     pub(crate) fn for_policy(policy: &Policy) -> Self {
         let custom = policy
             .order
@@ -149,7 +149,7 @@ impl FreeCapacity {
         &self.nodes
     }
 
-    /// What is left in sum, on the nodes in service.
+    /// The total free resources of the nodes in service.
     pub(crate) const fn free(&self) -> Resources {
         self.free
     }
@@ -207,7 +207,7 @@ impl FreeCapacity {
         self.is_open_at(job, node, self.now)
     }
 
-    /// The same if it starts `at`.
+    /// Whether a job that starts `at` may use a node, regardless of free capacity.
     pub(super) fn is_open_at(&self, job: &Pending, node: NodeId, at: SimTime) -> bool {
         self.nodes.get(node.index()).is_some_and(|state| state.available)
             && job.machines.contains(node)
@@ -328,7 +328,7 @@ impl FreeCapacity {
         }
     }
 
-    /// Gives `placement` away. It was chosen from this room, so its nodes exist.
+    /// Subtracts `placement` from the free capacity. It was chosen from this capacity, so its nodes exist.
     pub(crate) fn take(&mut self, placement: &Placement) {
         for share in &placement.0 {
             let Some(state) = self.nodes.get_mut(share.node.index()) else { continue };

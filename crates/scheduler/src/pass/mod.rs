@@ -47,14 +47,14 @@ pub(crate) struct Pass<'a> {
     pub(crate) changes: &'a Changes,
     pub(crate) room: &'a mut FreeCapacity,
     pub(crate) starts: Vec<(&'a Pending, Start)>,
-    /// The requests of the jobs that start on other terms than those that they were submitted with.
+    /// The requests of the jobs that start with a different partition, reservation or time limit than they were submitted with.
     pub(crate) revised: Vec<Arc<JobSpec>>,
     /// Whether backfill may lower a time limit to the job's `--time-min`.
     pub(crate) lowers_limits: bool,
     pub(crate) preemptions: Vec<Preemption>,
     pub(crate) reservations: Vec<Reservation>,
     outcomes: Vec<(&'a Pending, PassOutcome)>,
-    /// One for each outcome that is [`PassOutcome::Given`].
+    /// The pending reason for each outcome that is [`PassOutcome::Given`].
     given: Vec<Reason>,
     /// The demands that didn't fit. Free capacity only shrinks during a pass, so they won't fit later either.
     refused: RefCell<Vec<Demand>>,
@@ -115,12 +115,12 @@ impl<'a> Pass<'a> {
         }
     }
 
-    /// The waiting job of a key of the ranking.
+    /// The pending job with this queue key.
     pub(crate) fn job(&self, key: Key) -> Option<&'a Pending> {
         self.cluster.pending_at(key.submitted, key.job)
     }
 
-    /// The waiting job of an entry of the ranking.
+    /// The pending job for this queue entry.
     pub(crate) fn job_of(&self, entry: &Entry) -> Option<&'a Pending> {
         self.cluster.pending_by(entry.handle)
     }

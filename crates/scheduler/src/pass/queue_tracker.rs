@@ -21,7 +21,7 @@ enum Known {
 /// What changed since the last pass.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Changes {
-    /// There was no last pass, or it was on another cluster: everything is new.
+    /// Whether everything is new, because this is the first pass or the last one was on another cluster.
     pub(crate) anew: bool,
     /// Jobs that entered the queue, sorted by key.
     pub(crate) arrived: Vec<Key>,
@@ -31,21 +31,21 @@ pub(crate) struct Changes {
     pub(crate) ended: Vec<JobId>,
     /// Jobs that left the queue without running.
     pub(crate) withdrawn: Vec<JobId>,
-    /// Nodes went out of service or came back, or the expected end of a running job moved.
+    /// Whether nodes went out of service or came back, or the expected end of a running job moved.
     pub(crate) service: bool,
-    /// Nodes went out of service or came back.
+    /// Whether nodes went out of service or came back.
     pub(crate) nodes: bool,
-    /// All ranks were recomputed.
+    /// Whether all ranks were recomputed.
     pub(crate) reordered: bool,
-    /// Recomputing the ranks changed the queue order.
+    /// Whether recomputing the ranks changed the queue order.
     pub(crate) overtaken: bool,
     /// What recomputing the ranks cost, in units of [`Work`].
     pub(crate) ranking_work: u64,
     /// The number of consecutive passes, including this one, in which only ranks changed.
     pub(crate) calm_passes: u64,
-    /// A job may have become eligible, because its time has come or a job that it depends on has started.
+    /// Whether a job may have become eligible, because its time has come or a job that it depends on has started.
     pub(crate) released: bool,
-    /// A job has stopped waiting for its `--switches`.
+    /// Whether a job has stopped waiting for its `--switches`.
     pub(crate) switch_timeout: bool,
 }
 
@@ -92,7 +92,7 @@ pub(crate) struct QueueTracker {
     changes: Changes,
     /// The jobs that have changed, each with the position of its change. It is a field only to reuse its memory.
     touched: Vec<(JobId, usize)>,
-    /// Ranks were due to be taken anew while timers were paused.
+    /// Whether a recomputation of the ranks came due while timers were paused.
     has_stale_ranks: bool,
 }
 
@@ -213,7 +213,7 @@ impl QueueTracker {
             ranker.ended(job, now);
         }
         let mut previous = None;
-        // Only now, because a new job may have the handle of one that has left.
+        // Handle arrivals after departures, because a new job may have the handle of one that has left.
         for pending in touched.iter().filter_map(|&(job, _)| cluster.pending_job(job)) {
             let key = Key::new(ranker.arrived(cluster, pending, now), pending);
             known.insert(pending.spec.id, Known::Pending(pending.handle));

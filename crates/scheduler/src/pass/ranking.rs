@@ -13,11 +13,12 @@ use crate::queue::Partitions;
 use crate::{Cluster, Pending};
 
 const BLOCK_MAX: usize = 128;
-/// Class k holds jobs of up to 2^(k - CLASSES + 1) of the fleet.
+/// The number of size classes. Class k holds jobs that need up to 2^(k - CLASSES + 1) of the cluster.
 const CLASSES: usize = 12;
 /// The capacity of the whole cluster, in the fixed-point unit of [`part`].
 const WHOLE: u32 = 1 << 24;
-/// The shortest limit of no jobs. Real limits count as at most [`LONGEST`], which only lets more blocks pass.
+/// The placeholder for the shortest time limit of an empty size class. Real limits count as at most [`LONGEST`], which
+/// only lets more blocks pass.
 const NO_JOB: SimDuration = SimDuration::from_micros(u64::MAX);
 const LONGEST: SimDuration = SimDuration::from_micros(u64::MAX - 1);
 

@@ -11,8 +11,8 @@ use crate::{Multifactor, Order, Pending};
 /// After this many passes without an event, the whole queue is examined. It is a day of Slurm's priority
 /// ticks.
 const CALM_PASSES: u64 = 288;
-/// The threshold when reasons are requested. It is higher because they cite the last pass, which should be
-/// recent.
+/// The value that replaces `CALM_PASSES` when reasons are requested. It is higher because they cite the last pass, which
+/// should be recent.
 const CALM_PASSES_WITH_REASONS: u64 = 50_000;
 
 /// What holds until a job comes or goes, a node changes, or a begin time or an edge of an advance reservation is reached.
@@ -120,8 +120,8 @@ impl Pass<'_> {
         self.starts.is_empty() && self.preemptions.is_empty()
     }
 
-    /// Before this, no waiting job comes to reach over the beginning or the end of an advance reservation, and
-    /// no limit on run-minutes leaves more room.
+    /// The earliest time at which a pending job's run would newly cross the start or end of an advance reservation, or a
+    /// limit on run-minutes could allow more.
     pub(crate) fn next_turn(&self) -> SimTime {
         let kept = self.cluster.kept();
         let entries = (!kept.is_empty()).then(|| self.ranking.entries()).into_iter().flatten();

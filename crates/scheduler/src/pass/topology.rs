@@ -21,8 +21,8 @@ use crate::cluster::{Pending, Segments};
 use crate::place::{Layout, Need, idle_offers, offers};
 use crate::{Cluster, PlacementRule, PlanOn, Policy, TopologyProblem};
 
-/// Equal for jobs that the topology treats alike: whether the job is one of tasks, its parts, the CPUs, GPUs and memory of each, its
-/// node set, its segments, its node limit, and its topology.
+/// A cache key that is equal for jobs that the topology treats alike: whether the job is one of tasks, its parts, the
+/// CPUs, GPUs and memory of each, its node set, its segments, its node limit, and its topology.
 type Kind = (bool, u32, (u32, u32, u64), u32, Segments, Option<u32>, Option<usize>);
 
 /// The topology as one scheduler sees it.
@@ -69,7 +69,7 @@ impl TopologyState {
         Some(self.layout.as_ref()?.of(job))
     }
 
-    /// Equal for jobs with the same layout.
+    /// The index of the job's topology, or `None` for the default one.
     pub(super) fn index_of(&self, job: &Pending) -> Option<usize> {
         self.layout.as_ref()?.index_of(job)
     }

@@ -42,20 +42,20 @@ use super::layout::{Choice, Chosen, Need, Unit, fit, heaviest_needed};
 /// The block sizes.
 #[derive(Debug)]
 pub(crate) struct Blocks {
-    /// The nodes of a base block.
+    /// The number of nodes in a base block.
     pub(crate) base: u32,
     /// How many base blocks form a block of each size, from 1 up.
     widths: Vec<u32>,
 }
 
-/// Where some nodes that belong together may lie.
+/// The block constraints on the nodes of one job or segment.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Bounds {
-    /// They lie in one aligned run of this many base blocks; `None` is the whole cluster.
+    /// The nodes must lie in one aligned run of this many base blocks; `None` is the whole cluster.
     pub(crate) width: Option<u32>,
     /// The base blocks in a block of the next smaller size.
     pub(crate) inner_width: u32,
-    /// How many of those smaller blocks they may use.
+    /// How many blocks of the next smaller size the nodes may span.
     pub(crate) most_inner: u32,
 }
 
@@ -73,7 +73,7 @@ impl Bounds {
 }
 
 impl Blocks {
-    /// `None` without sizes.
+    /// Creates the block hierarchy from `BlockSizes`, or returns `None` if `sizes` is empty.
     pub(super) fn new(sizes: &[u32]) -> Option<Blocks> {
         let base = (*sizes.first()?).max(1);
         Some(Blocks { base, widths: sizes.iter().map(|size| (size / base).max(1)).collect() })
@@ -147,7 +147,7 @@ fn place(bounds: Bounds, parts: u32, spread: bool, units: &mut [Unit], chosen: &
     let (index, block) =
         blocks.min_by_key(|(_, block)| (block.iter().filter_map(Unit::lightest).min(), room(block)))?;
     let heaviest = heaviest_needed(block.iter(), parts);
-    // Light nodes can be too scattered for the bounds. The topology wins then.
+    // Low-weight nodes can be too scattered for the bounds, in which case weights are ignored.
     let (nodes, left) = fill(bounds, parts, block, heaviest).or_else(|| fill(bounds, parts, block, None))?;
     for (unit, left) in block.iter_mut().zip(left) {
         *unit = if spread && left.room < unit.room { Unit::default() } else { left };

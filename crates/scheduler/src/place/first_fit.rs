@@ -59,8 +59,8 @@ pub(crate) fn densest(
     (left == 0).then_some(chosen)
 }
 
-/// The same with GPUs, from what is `usable` of each of the `nodes`. `None` if that takes more nodes than the job may have, or
-/// if it needs one NVSwitch domain.
+/// Like `densest`, but also chooses GPUs, from what is `usable` of each of the `nodes`. `None` if that takes more nodes
+/// than the job may have, or if it needs one NVSwitch domain.
 pub(crate) fn densest_placement(job: &Pending, nodes: usize, usable: &Usable<'_>) -> Option<Placement> {
     let free = (0..).map(NodeId).take(nodes).map(|node| usable(node).unwrap_or_default().0);
     let chosen = densest(&job.request.shape, free)?;

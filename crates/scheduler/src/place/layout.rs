@@ -19,7 +19,7 @@ pub(crate) struct Layout {
     unit_of: Vec<usize>,
     /// The nodes of each unit.
     members: Vec<Vec<NodeId>>,
-    /// By node; empty if all are equal.
+    /// The weight of each node. Empty if all are equal.
     weights: Vec<u32>,
     /// The topologies that some partitions use instead.
     others: Vec<Layout>,
@@ -36,11 +36,11 @@ enum Plugin {
 /// What a job asks of the topology.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Need {
-    /// Its nodes or tasks.
+    /// The number of nodes or tasks that the job requests.
     pub(crate) parts: u32,
-    /// How many nodes those take at least.
+    /// The minimum number of nodes that the job needs.
     pub(crate) nodes: u32,
-    /// `size` is 0 unless the job has several segments.
+    /// How the job is divided into segments. `size` is 0 unless the job has several segments.
     pub(crate) segments: Segments,
     /// The most nodes that a job of tasks may have.
     max_nodes: Option<u32>,
@@ -169,7 +169,7 @@ impl Layout {
         units.len() as u32
     }
 
-    /// No room in any base block or leaf switch, for adding up what [`may_hold`](Self::may_hold) takes.
+    /// A zeroed counter for each base block or leaf switch, for building the `rooms` that [`may_hold`](Self::may_hold) takes.
     pub(crate) fn no_rooms(&self) -> Vec<u64> {
         vec![0; self.members.len()]
     }
@@ -206,7 +206,7 @@ impl Layout {
         }
     }
 
-    /// The same among the offers that take at least `least` parts.
+    /// Like `choose`, but only among the offers that can take at least `least` parts.
     fn choose_with(&self, need: &Need, offers: &[Offer], least: u32) -> Option<Chosen> {
         let mut units = vec![Unit::default(); self.members.len()];
         for (index, offer) in offers.iter().enumerate().filter(|(_, offer)| offer.parts >= least) {
@@ -243,7 +243,7 @@ struct FreeNode {
 /// What is free in a base block or under a leaf switch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Unit {
-    /// In node order.
+    /// The unit's free nodes, in node order.
     nodes: Vec<FreeNode>,
     /// How many of the job's nodes or tasks fit.
     pub(super) room: u64,

@@ -17,7 +17,7 @@ const TYPICAL_MAX: usize = 64;
 struct Want {
     gpus: u32,
     cpus: u32,
-    /// Empty means any.
+    /// The acceptable GPU models. Empty means any.
     models: Vec<Arc<str>>,
 }
 

@@ -49,7 +49,7 @@ fn uses() -> impl Strategy<Value = Vec<(u32, u64, bool)>> {
     prop::collection::vec((0u32..=4, 0u64..16, up), 16)
 }
 
-/// The job may use only every second node.
+/// Restricts the job to every second node.
 fn masked(mut job: Pending, fleet: &Fleet) -> Pending {
     let only = NodeSet::of(fleet, |node| node.0 % 2 == 1);
     job.machines = Arc::new(Machines::new(fleet, Some(only), None));

@@ -85,7 +85,7 @@ impl PlacementRule {
         PlacementRule::Consecutive,
     ];
 
-    /// The names of those rules.
+    /// The names of the rules in `ALL`.
     pub const NAMES: [&str; 7] =
         ["first-fit", "best-fit", "worst-fit", "topology", "domain", "least-fragmentation", "consecutive"];
 

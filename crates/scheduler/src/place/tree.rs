@@ -93,8 +93,8 @@ impl Tree {
         choice.finish()
     }
 
-    /// The rooms that decide between two leaves: their own, or, as long as neither is enough and they are under different switches, the
-    /// rooms of those switches.
+    /// The free capacities to compare for two leaves: their own or, while neither is enough and they are under different
+    /// switches, those of their parent switches.
     fn contenders(&self, mut one: usize, mut other: usize, rooms: &[u64], missing: u32) -> (u64, u64) {
         let parent = |switch: usize| self.paths[switch].get(1).copied().unwrap_or(switch);
         while rooms[one].max(rooms[other]) < u64::from(missing) && parent(one) != parent(other) {

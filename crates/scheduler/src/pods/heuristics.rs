@@ -40,7 +40,7 @@ pub(super) struct Kind {
 }
 
 impl Kind {
-    /// `None` without GPUs.
+    /// The kind of a pod with this shape, or `None` if it has no GPUs.
     pub(super) fn of(shape: &PodShape) -> Option<Kind> {
         (shape.gpus > 0).then_some(Kind { gpus: shape.gpus, parts: shape.gpu_milli < WHOLE_GPU })
     }

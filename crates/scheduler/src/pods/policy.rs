@@ -55,7 +55,7 @@ impl PodPolicy {
         PodPolicy::Fgd,
     ];
 
-    /// The policies' names, in the same order.
+    /// The policies' names, in the order of `ALL`.
     pub const NAMES: [&str; 6] = ["random", "dotprod", "clustering", "packing", "bestfit", "fgd"];
 
     /// Looks up a policy by name.

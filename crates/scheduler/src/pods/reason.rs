@@ -44,7 +44,7 @@ impl PodReason {
         }
     }
 
-    /// The counts.
+    /// The number of nodes that rejected the pod, by cause.
     pub const fn refusals(&self) -> &Refusals {
         match self {
             PodReason::NeverFits(refusals)

@@ -14,9 +14,9 @@ use super::shape::{NodeRoom, PodShape};
 /// The shapes that most pods have, and how often each occurs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TypicalPods {
-    /// Most frequent first; among equals the larger shape, in the order of [`PodShape`].
+    /// The shapes and their pod counts, most frequent first. Ties go to the larger shape, in the order of [`PodShape`].
     shapes: Vec<(PodShape, u64)>,
-    /// The sum of their frequencies.
+    /// The number of pods that have a typical shape.
     total: u64,
 }
 

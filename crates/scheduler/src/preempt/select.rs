@@ -22,7 +22,7 @@ pub(crate) struct Need<'a> {
     pub(crate) shape: &'a Shape,
     /// The maximum number of nodes that it may use.
     pub(crate) max_nodes: Option<u32>,
-    /// Decides in place of the free amounts, on a cluster with named resources.
+    /// The placement test that replaces comparing free amounts, on a cluster with named resources.
     pub(crate) place_without: Option<&'a PlaceWithout<'a>>,
 }
 

@@ -78,7 +78,7 @@ pub enum Discipline {
     EasyAggregate,
     /// Conservative backfill. Every job has a reservation, and a job is backfilled only if it delays none of them. When
     /// resources are freed, each job moves up to its earliest slot, in queue order. Reservations are resource totals if
-    /// any free resources will do forevery pending job, and specific nodes otherwise.
+    /// any free resources will do for every pending job, and specific nodes otherwise.
     Conservative,
     /// Like [`Discipline::Conservative`], but all reservations are rebuilt in queue order at every event, so a job can
     /// lose an early slot to one ahead of it.

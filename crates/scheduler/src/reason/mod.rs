@@ -44,7 +44,7 @@ pub enum Reason {
         ask: Request,
         /// How many GPUs are free on the nodes that it may use.
         free: u32,
-        /// The number of domains that those GPUs are in.
+        /// The number of domains that the free GPUs are in.
         domains: u32,
         /// The most free GPUs in any one domain.
         most: u32,
@@ -70,7 +70,7 @@ pub enum Reason {
     /// Too little of one of its named resources is free.
     #[non_exhaustive]
     NamedResource {
-        /// Such as `rdma/ib` or `gpu:a100`.
+        /// The resource's name, such as `rdma/ib` or `gpu:a100`.
         name: Arc<str>,
         /// The job's request.
         ask: Request,
@@ -82,9 +82,9 @@ pub enum Reason {
         name: Arc<str>,
         /// The number of licenses that the job needs.
         asked: u32,
-        /// How many are free.
+        /// The number of free licenses.
         free: u32,
-        /// How many the site has.
+        /// The number of licenses that the site has.
         total: u32,
     },
     /// The job fits now, but backfilling it could delay the reservation of the first job in the queue.
@@ -127,7 +127,7 @@ pub enum Reason {
     ReservedNodes {
         /// The job's request.
         ask: Request,
-        /// How many of its nodes or tasks the other nodes could hold if they were empty.
+        /// How many of its nodes or tasks the unreserved nodes could hold if they were empty.
         open: u32,
         /// The advance reservation.
         reservation: Arc<str>,
@@ -173,7 +173,7 @@ pub enum Reason {
         on: JobId,
         /// The type of dependency.
         kind: DependencyKind,
-        /// The current state of that job.
+        /// The current state of the job that it depends on.
         state: Predecessor,
     },
     /// A dependency can never be satisfied, because of how the other job ended.
@@ -182,7 +182,7 @@ pub enum Reason {
         on: JobId,
         /// The type of dependency.
         kind: DependencyKind,
-        /// How it ended; `None` if it left the queue without running.
+        /// How the other job ended; `None` if it left the queue without running.
         outcome: Option<Outcome>,
     },
     /// The job's array has reached its limit on simultaneously running tasks.
@@ -232,11 +232,11 @@ pub enum Reason {
     PodsPending {
         /// The job's total number of pods.
         pods: u32,
-        /// How many of them are bound and wait for the others.
+        /// The number of the job's pods that are bound and waiting for the rest.
         bound: u32,
         /// The resources that the bound pods hold.
         held: Resources,
-        /// The scheduler's message for the next one; `None` if that fits and waits for its attempt.
+        /// The scheduler's message for the next unbound pod, or `None` if that pod fits and is waiting for its scheduling attempt.
         message: Option<Arc<str>>,
     },
     /// Slurm's topology plugin finds no suitable nodes.

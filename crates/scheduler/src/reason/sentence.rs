@@ -170,7 +170,7 @@ fn gpus_are(gpus: u32) -> String {
     format!("{} {}", Kind::Gpus.count(gpus.into()), if gpus == 1 { "is" } else { "are" })
 }
 
-/// "none are", "1 is", "3 are".
+/// A count with its verb: "none are", "1 is" or "3 are".
 pub(super) fn are(n: u32) -> String {
     match n {
         0 => "none are".to_owned(),
@@ -179,7 +179,7 @@ pub(super) fn are(n: u32) -> String {
     }
 }
 
-/// "runs", "run".
+/// The form of `verb` that agrees with the count `n`, such as "runs" or "run".
 fn verb(n: u32, verb: &str) -> String {
     format!("{verb}{}", if n == 1 { "s" } else { "" })
 }

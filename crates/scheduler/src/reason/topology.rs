@@ -26,11 +26,12 @@ pub enum TopologyProblem {
         needs: String,
         /// How many nodes have room for it.
         free: u32,
-        /// How many of those are in each of the blocks that have the most. Empty for switches.
+        /// The number of free nodes in each of the blocks that have the most. Empty for switches.
         largest: Vec<u32>,
         /// Whether the job has several segments.
         has_segments: bool,
-        /// It would not fit even if all jobs ended, because nodes are out of service. The counts are of the nodes in service then.
+        /// Whether out-of-service nodes would keep the job from fitting even if all jobs ended. If so, the counts are of
+        /// nodes in service.
         is_outage: bool,
         /// The largest `--segment` with which it would fit.
         segment: Option<u32>,
@@ -38,11 +39,11 @@ pub enum TopologyProblem {
     /// The nodes that Slurm would choose span more leaf switches than `--switches` allows.
     #[non_exhaustive]
     TooManySwitches {
-        /// How many the job allows.
+        /// The most leaf switches that the job allows.
         most: u32,
-        /// How many it would span now.
+        /// The number of leaf switches that the job would span now.
         needed: u32,
-        /// When it stops waiting for fewer.
+        /// When the job stops waiting for fewer switches.
         until: SimTime,
     },
     /// Its node count is not a multiple of its segment size.

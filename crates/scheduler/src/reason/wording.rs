@@ -24,7 +24,7 @@ impl Wording {
         fmt::from_fn(|f| reason.write_sentence(self, f)).to_string()
     }
 
-    /// The same, to follow a sentence that names the job: "It needs 4 nodes" instead of "Needs 4 nodes".
+    /// The reason, worded to follow a sentence that names the job: "It needs 4 nodes" instead of "Needs 4 nodes".
     pub fn sentence_with_subject(&self, reason: &Reason) -> String {
         let mut sentence = self.sentence(reason);
         let Some(subject) = reason.implied_subject() else { return sentence };

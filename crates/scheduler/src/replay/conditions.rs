@@ -46,11 +46,11 @@ impl Conditions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PartFault {
-    /// When.
+    /// When the part's health changes.
     pub at: SimTime,
-    /// Which part.
+    /// The part whose health changes.
     pub part: Part,
-    /// Its health from then on.
+    /// The part's new health.
     pub health: Health,
 }
 
@@ -94,7 +94,7 @@ pub enum Stopped {
     },
     /// The replay has simulated as many node failures as it allows.
     TooManyFailures {
-        /// That number.
+        /// The number of node failures that were simulated.
         failures: u64,
     },
 }

@@ -27,9 +27,9 @@ pub(super) struct Live {
     pub(super) span: usize,
     /// The preemption mode, if it is being preempted.
     pub(super) preempted: Option<PreemptMode>,
-    /// The job that it makes room for.
+    /// The job that this one is being preempted for.
     pub(super) evicted_for: Option<JobId>,
-    /// The work that it has saved by then.
+    /// The work that the job had saved when it was preempted.
     pub(super) checkpoint: SimDuration,
     /// Whether a custom scheduler has suspended it.
     pub(super) is_suspended: bool,
@@ -39,7 +39,7 @@ pub(super) struct Live {
 pub(super) struct Driver {
     pub(super) cluster: Cluster,
     pub(super) scheduler: Scheduler,
-    /// By submit time, ties by number.
+    /// All jobs, sorted by submit time and then by ID.
     pub(super) jobs: Vec<Planned>,
     /// Each job's index in `jobs`.
     pub(super) index: BTreeMap<JobId, usize>,
@@ -59,10 +59,10 @@ pub(super) struct Driver {
     pub(super) now: SimTime,
     /// When something last started, ended or was submitted.
     pub(super) stirred: SimTime,
-    /// A pass is made then even if nothing happens, and none before.
+    /// The time of the first pass, if it is fixed. That pass runs even if nothing happens.
     pub(super) first_pass: Option<SimTime>,
     pub(super) unused: Unused,
-    /// Only in a replay under conditions.
+    /// The state of the hardware and its failures. Only a replay under `Conditions` has one.
     pub(super) environment: Option<Box<Environment>>,
     pub(super) services: Option<Services>,
     pub(super) eviction_loops: Vec<EvictionLoop>,

@@ -14,7 +14,8 @@ use crate::metrics::{Goodput, GoodputTally, Resource, ResourceTime, UsageLedger,
 pub(super) struct Unused {
     /// Held by bound pods up to the last moment at which a job was running.
     stranded: ResourceTime,
-    /// Held since then. It only counts once another job runs, because the period ends with the last job.
+    /// Held by bound pods since a job was last running. It only counts once another job runs, because the period ends
+    /// with the last job.
     stranded_since: ResourceTime,
     /// Under conditions or in an outage: out of service up to the last moment at which a job was running, and since then.
     down: ResourceTime,

@@ -156,7 +156,7 @@ pub fn replay_with_ledger(
     Ok((replay.finish(), ledger))
 }
 
-/// Like [`replay`], but stops after the events at `at` and gives a reason forevery job that is pending then.
+/// Like [`replay`], but stops after the events at `at` and gives a reason for every job that is pending then.
 ///
 /// # Errors
 /// When two jobs have the same ID.

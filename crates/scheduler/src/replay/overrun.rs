@@ -25,7 +25,7 @@ pub(super) struct Planned {
     pub(super) spec: Arc<JobSpec>,
     /// How long it runs at the nominal rate if nothing stops it.
     pub(super) runtime: SimDuration,
-    /// It ends with an error then.
+    /// Whether the job exits with an error at the end of its runtime.
     fails: bool,
     /// The time limit that is enforced; the scheduler may plan with another.
     pub(super) limit: SimDuration,
@@ -37,7 +37,7 @@ pub(super) struct Planned {
     pub(super) limits_work: bool,
     /// When a failure last interrupted it.
     pub(super) interrupted_at: SimTime,
-    /// Its last attempt was suspended, so the next one needs no restart.
+    /// Whether the job's last attempt was suspended, so that the next one needs no restart.
     pub(super) is_suspended: bool,
 }
 

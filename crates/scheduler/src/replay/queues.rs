@@ -26,7 +26,7 @@ pub struct EvictionLoop {
 }
 
 impl EvictionLoop {
-    /// "Jobs 3 and 5 evict each other in a loop."
+    /// Describes a loop: "Jobs 3 and 5 evict each other in a loop."
     pub fn sentence(jobs: &[JobId]) -> String {
         EvictionLoop::sentence_with(jobs, &Names::default())
     }
@@ -49,7 +49,7 @@ impl fmt::Display for EvictionLoop {
     }
 }
 
-/// "a, b and c"
+/// Joins names as in "a, b and c".
 fn list(mut names: Vec<String>) -> String {
     if names.len() > MAX_NAMED {
         let more = names.drain(MAX_NAMED - 1..).count();

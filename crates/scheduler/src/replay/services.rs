@@ -120,7 +120,7 @@ impl StepwiseReplay<'_> {
         self.serving_in(Window { from: SimTime::ZERO, to: self.services()?.end().min(self.now()) })
     }
 
-    /// The same within a period that the replay has [advanced](Self::advance) past.
+    /// How well the services were served within a period that the replay has [advanced](Self::advance) past.
     pub fn serving_in(&self, period: Window) -> Option<Serving> {
         let (driver, services) = (&self.driver, self.driver.services.as_ref()?);
         let hold = |span: &Span| GpuHold {

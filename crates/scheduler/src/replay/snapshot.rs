@@ -14,9 +14,9 @@ pub struct Snapshot {
     pub pass_at: Option<SimTime>,
     /// The machines and the jobs, after that pass.
     pub cluster: Cluster,
-    /// The result of that pass, whose starts have already been applied. The expected starts come from a full forecast
-    /// at the time of the snapshot. They are exact forevery policy if all jobs run to their time limits and no new
-    /// ones arrive.
+    /// The result of that pass, whose starts have already been applied. The expected starts come from a full forecast at
+    /// the time of the snapshot. They are exact for every policy if all jobs run to their time limits and no new ones
+    /// arrive.
     pub plan: Plan,
     /// The attempts that have ended, in the order in which they started.
     pub ended: Vec<Span>,

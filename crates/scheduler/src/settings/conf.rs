@@ -19,15 +19,15 @@ pub struct SlurmSettings {
     priority_options: PriorityOptions,
     /// `PriorityUsageResetPeriod`, if it is given.
     reset: Option<String>,
-    /// `priority/basic`.
+    /// Whether `PriorityType` is `priority/basic`.
     basic: bool,
     params: SlurmParams,
     options: SlurmOptions,
-    /// `sched/builtin`.
+    /// Whether `SchedulerType` is `sched/builtin`.
     builtin: bool,
     preempt_type: String,
     mode: PreemptSetting,
-    /// `PreemptMode=SUSPEND`: only jobs whose partition or QOS has a mode of its own are preempted.
+    /// Whether `PreemptMode` is `SUSPEND`. If so, only jobs whose partition or QOS has a mode of its own are preempted.
     suspends: bool,
     rules: Preempt,
 }

@@ -14,7 +14,7 @@ pub enum SettingNote {
         /// What it was set to.
         value: String,
     },
-    /// Slurm doesn't know it.
+    /// A value that Slurm doesn't recognize.
     Unknown {
         /// The parameter.
         key: &'static str,

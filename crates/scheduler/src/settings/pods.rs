@@ -14,7 +14,7 @@ const KEYS: [(&str, &str); 6] = [
 ];
 
 impl Policy {
-    /// Returns `false` if `key` is not one of these parameters.
+    /// Sets a parameter of a policy that schedules pods. Returns `false` if `key` isn't such a parameter.
     pub(super) fn set_for_pods(&mut self, key: &str, value: &str) -> Result<bool, SettingError> {
         let Some(&(key, expected)) = KEYS.iter().find(|(known, _)| known.eq_ignore_ascii_case(key)) else {
             return Ok(false);

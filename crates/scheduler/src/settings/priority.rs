@@ -110,13 +110,13 @@ impl Multifactor {
     }
 }
 
-/// As in Slurm, `10k` is 10,240.
+/// Parses a whole number. As in Slurm, `10k` is 10,240.
 fn whole(value: &str) -> Option<u32> {
     let (digits, unit) = value.strip_suffix(['k', 'K']).map_or((value, 1), |digits| (digits, 1024));
     digits.parse::<u32>().ok()?.checked_mul(unit)
 }
 
-/// Rounded up to whole minutes.
+/// Parses a duration, rounding it up to whole minutes.
 fn minutes(value: &str) -> Option<SimDuration> {
     let time = slurm_time(value)?;
     if time == SimDuration::MAX {

@@ -6,7 +6,7 @@ use crate::{FairShare, Multifactor, PriorityOptions, UsageReset};
 
 const BILLING: &str = "TRESBillingWeights";
 const DAMPENING: &str = "FairShareDampeningFactor";
-/// Keeps every sum of usage finite.
+/// The largest allowed weight, which keeps every usage total finite.
 const WEIGHT_MAX: f64 = 1e18;
 
 /// Whether `key` is a priority parameter.

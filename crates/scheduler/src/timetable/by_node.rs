@@ -14,7 +14,7 @@ use crate::{Cluster, Pending};
 /// A profile for each node.
 #[derive(Clone, Debug)]
 pub(crate) struct ByNode {
-    /// Nodes out of service have nothing, and nothing is taken from them or given to them.
+    /// Each node's free capacity over time, or `None` for a node that is out of service.
     nodes: Vec<Option<Profile>>,
     fleet: Arc<Fleet>,
     kept: Arc<ReservedWindows>,

@@ -46,7 +46,7 @@ pub(crate) struct SlotRequest<'a> {
 pub(crate) struct Claim<'a> {
     /// The total. Unused if the timetable names nodes.
     pub(crate) total: &'a Resources,
-    /// On which nodes.
+    /// The resources that the job holds on each node.
     pub(crate) on: &'a [(NodeId, Resources)],
     pub(crate) licences: &'a [LicenceNeed],
 }

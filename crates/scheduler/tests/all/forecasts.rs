@@ -20,7 +20,7 @@ fn submit(cluster: &mut Cluster, jobs: &[(u64, u64, u32)]) {
 const QUEUE: [(u64, u64, u32); 6] =
     [(1, 100, 6), (2, 50, 8), (3, 200, 4), (4, 1000, 2), (5, 100, 3), (6, 30, 1)];
 
-/// Each starts when all before it have.
+/// Each job starts only after all jobs ahead of it have started.
 #[test]
 fn without_backfill() {
     let mut cluster = processors(10);

@@ -41,7 +41,7 @@ fn named() -> impl Strategy<Value = Policy> {
 }
 
 proptest! {
-    /// Under every policy, whatever holds a job back.
+    /// Predicted starts hold under every policy, whatever keeps a job pending.
     #[test]
     fn a_predicted_start_comes_true(case in cases(), policy in named(), now in 20u64..150) {
         let case = exact(case, 20);

@@ -67,7 +67,7 @@ fn live<'a>(run: &'a Run, begun: &'a Span) -> impl Iterator<Item = &'a Span> {
     run.spans.iter().filter(|span| span.start <= begun.start && begun.start < span.end)
 }
 
-/// What a job adds to limits.
+/// The total usage that these attempts count toward limits.
 fn sum<'a>(spans: impl Iterator<Item = &'a Span>) -> (u32, Resources, u32) {
     spans.fold((0, Resources::default(), 0), |(jobs, amount, nodes), span| {
         let here = span.placement.len() as u32;

@@ -187,7 +187,7 @@ fn a_wide_gang_waits_no_longer_than_the_small_jobs_before_it() {
     }
 }
 
-/// The other request in those reports: the age factor stops growing at a maximum.
+/// As requested in kai-scheduler#1969 and #1970: the age factor stops growing at a maximum.
 #[test]
 fn aging_has_a_bound() {
     let weights = Weights { age: 1000, ..Weights::default() };

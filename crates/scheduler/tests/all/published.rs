@@ -73,7 +73,7 @@ mod seed_lab {
         assert_eq!(summary.backfilled, 246);
     }
 
-    /// The weight of the job size against everything else.
+    /// Varies the priority weight of job size, and keeps the other weights fixed.
     #[test]
     fn job_size_sweep() {
         let expected = [
@@ -187,7 +187,7 @@ mod kth {
         assert_eq!(fixed(both.max_wait_secs, 0), "262194");
     }
 
-    /// The same log under the other rules for jobs that run over their limit.
+    /// The KTH log under the other rules for jobs that run over their limit.
     #[test]
     #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_easy_by_overrun_rule() {
@@ -243,7 +243,7 @@ mod kth {
         assert_eq!(fixed(summary.mean_bounded_slowdown, 1), "6825.4");
     }
 
-    /// If users knew how long their jobs run.
+    /// The KTH log with time limits that equal the runtimes.
     #[test]
     #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_with_exact_limits() {
@@ -457,7 +457,7 @@ mod batsim {
         }
     }
 
-    /// The same input tells the two kinds of EASY apart.
+    /// On Batsim's input, EASY by resource totals gives a different schedule than EASY with reserved nodes.
     #[test]
     #[ignore = "needs golden/batsim_easy_medium_late_jobs.csv"]
     fn easy_by_counting_differs() {

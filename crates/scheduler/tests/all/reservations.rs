@@ -50,7 +50,7 @@ fn on(nodes: &[(u64, &str)]) -> Vec<(u64, String)> {
     nodes.iter().map(|(job, nodes)| (*job, (*nodes).to_owned())).collect()
 }
 
-/// Job, second, nodes.
+/// Each reservation's job ID, start in seconds, and nodes.
 fn reserved(plan: &Plan) -> Vec<(u64, u64, Vec<u32>)> {
     let secs = |time: SimTime| time.as_micros() / 1_000_000;
     let nodes = |nodes: &[NodeId]| nodes.iter().map(|node| node.0).collect();
@@ -327,7 +327,7 @@ fn a_job_that_would_delay_another_names_it_in_its_reason() {
     assert_eq!(times(&plan), [(2, 100), (3, 150), (4, 150)]);
 }
 
-/// The same queue at once, without what was planned before.
+/// A new scheduler has no earlier reservations to keep, so it plans the whole queue in order.
 #[test]
 fn a_new_scheduler_plans_in_queue_order() {
     let mut cluster = processors(10);

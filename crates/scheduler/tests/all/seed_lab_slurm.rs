@@ -194,7 +194,7 @@ mod preemption {
         slowdown: f64,
         backfilled: (usize, usize),
         preempted: (usize, usize),
-        /// CPU-hours and GPU-hours.
+        /// The lost work, in CPU-hours and GPU-hours.
         lost: [f64; 2],
         grace: [f64; 2],
         makespan: f64,

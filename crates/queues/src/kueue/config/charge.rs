@@ -51,7 +51,7 @@ impl Names {
         rounded(amount as f64 / if is_in_bytes(self.name(resource)) { GIB } else { resource.unit() })
     }
 
-    /// "4 GPUs", "1.5 GiB of memory" or "8 google.com/tpu".
+    /// Formats an amount: "4 GPUs", "1.5 GiB of memory" or "8 google.com/tpu".
     pub(in crate::kueue) fn describe(&self, resource: Resource, amount: Amount) -> String {
         match resource {
             Resource::Gpu => gpus(self.number(resource, amount)),
@@ -66,7 +66,7 @@ impl Names {
 /// What one pod set requests of a queue.
 #[derive(Default)]
 pub(in crate::kueue) struct Charge {
-    /// One for each resource group that it uses, with that of its GPUs first.
+    /// The requests for each resource group that the pod set uses, starting with the group of its GPUs.
     pub(in crate::kueue) parts: Vec<Part>,
     /// The resources that need quota, but that the queue doesn't cover.
     pub(in crate::kueue) uncovered: Vec<String>,
@@ -75,7 +75,7 @@ pub(in crate::kueue) struct Charge {
 /// Requests that come from the same flavor.
 pub(in crate::kueue) struct Part {
     pub(in crate::kueue) group: usize,
-    /// Sorted by resource.
+    /// The requested amounts, sorted by resource.
     pub(in crate::kueue) amounts: Vec<(Resource, Amount)>,
 }
 

@@ -11,7 +11,7 @@ use crate::engine::Setup;
 use crate::kueue::TopologyRequest;
 use crate::manifest::Field;
 
-/// Kueue's own limit.
+/// Kueue's limit on the number of levels in a Topology.
 const MAX_LEVELS: usize = 16;
 
 const EFFECTS: [(&str, Effect); 3] = [
@@ -48,7 +48,7 @@ impl Flavor {
         self.labels.0.iter().all(|(key, value)| node.labels.get(key) == Some(value))
     }
 
-    /// Says so if its labels match none of the nodes.
+    /// An explanation if the flavor's labels match no node, and otherwise `None`.
     pub(in crate::kueue) fn why_no_node(&self, cluster: &Cluster) -> Option<String> {
         if self.labels.0.is_empty() || cluster.nodes.iter().any(|state| self.includes(&state.node)) {
             return None;

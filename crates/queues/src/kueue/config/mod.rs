@@ -166,7 +166,7 @@ fn read_queues(
     let known: BTreeSet<&str> = cluster_queues.iter().map(Field::name).collect_tree();
     for local in Field::objects(setup.objects, API_GROUP, "LocalQueue") {
         let field = local.get("spec.clusterQueue");
-        // One that is left over in a cluster only affects its own jobs.
+        // A leftover LocalQueue in a live cluster only affects its own jobs, so it isn't an error.
         let name =
             if local.get("metadata.creationTimestamp").is_set() { None } else { Some(required(&field)?) };
         if let Some(name) = name.filter(|name| !known.contains(name)) {

@@ -43,7 +43,7 @@ pub(in crate::kueue) struct Fungibility {
 #[derive(Debug)]
 pub(in crate::kueue) struct QueueRules {
     pub(in crate::kueue) is_cohort: bool,
-    /// It is a cohort with an object of its own, whose status updates wake parked jobs.
+    /// Whether this is a cohort with an object of its own, whose status updates wake parked jobs.
     pub(in crate::kueue) is_cohort_object: bool,
     pub(super) groups: Vec<Group>,
     pub(in crate::kueue) limits: Vec<Limit>,
@@ -91,7 +91,7 @@ impl QueueRules {
         }
     }
 
-    /// `None` if no resource group covers the resource.
+    /// The flavors that offer a resource, or `None` if no resource group covers it.
     pub(in crate::kueue) fn flavors_for(&self, resource: Resource) -> Option<&[FlavorId]> {
         self.group_of(resource).map(|group| &*self.groups[group].flavors)
     }

@@ -28,7 +28,7 @@ pub(in crate::kueue) enum Strategy {
 pub(in crate::kueue) struct PodsReady {
     pub(in crate::kueue) timeout: SimDuration,
     pub(in crate::kueue) blocks_admission: bool,
-    /// A job that timed out is still ordered by its creation time.
+    /// Whether a job that timed out is still ordered by its creation time.
     pub(in crate::kueue) keeps_position: bool,
     pub(in crate::kueue) max_requeues: u32,
     backoff_base: SimDuration,
@@ -64,12 +64,12 @@ impl PodsReady {
 /// The settings that apply to all queues.
 #[derive(Debug)]
 pub(in crate::kueue) struct Settings {
-    /// Empty if fair sharing is off.
+    /// The preemption strategies of fair sharing. Empty if fair sharing is off.
     pub(in crate::kueue) strategies: Vec<Strategy>,
     pub(in crate::kueue) pods_ready: Option<PodsReady>,
     /// Resources whose names start like this need no quota.
     pub(super) excluded: Vec<String>,
-    /// A resource that a queue doesn't cover needs no quota there.
+    /// Whether a resource that a queue doesn't cover needs no quota there.
     pub(super) ignores_undeclared: bool,
     transformations: Vec<Transformation>,
 }
@@ -80,7 +80,7 @@ struct Transformation {
     input: String,
     replaces: bool,
     multiply_by: Option<String>,
-    /// For each unit of the input.
+    /// The resources and amounts to charge for each unit of the input resource.
     outputs: Vec<(String, f64)>,
 }
 

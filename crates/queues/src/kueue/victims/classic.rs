@@ -12,7 +12,7 @@ use crate::{Cause, StepKind};
 /// Candidates are taken in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Group {
-    /// In another queue, and the preemptor's side of the tree owns enough quota for the whole job.
+    /// The candidate is in another queue, and the preemptor's side of the tree owns enough quota for the whole job.
     OnOwedQuota,
     OtherQueue,
     OwnQueue,
@@ -40,7 +40,8 @@ impl<'a> Search<'a, '_, '_> {
         let preempts_to_borrow = self.rules.queues[self.queue].borrow_threshold.is_some();
         let has_own = self.candidates(self.queue).next().is_some();
         let is_at_quota = self.short.items().any(|(key, _)| self.ledger.unused(self.queue, key) <= 0);
-        // Then a pass without borrowing is ruled out or hopeless, which saves listing most of the cohort's jobs.
+        // If the job must borrow, a pass without borrowing is ruled out or hopeless, which saves listing most of the
+        // cohort's jobs.
         let must_borrow =
             !preempts_to_borrow && (is_at_quota || !has_own && !self.ledger.covers(self.queue, self.claim));
         let (candidates, is_any_left_out) = self.list(must_borrow);

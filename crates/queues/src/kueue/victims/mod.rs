@@ -24,7 +24,7 @@ pub(super) enum Failure {
     WouldBorrow,
     /// The job wouldn't fit even without all the jobs that it may preempt.
     NotEnough,
-    /// No strategy of fair sharing allows enough.
+    /// No fair-sharing strategy allows enough victims.
     Shares,
 }
 
@@ -36,7 +36,7 @@ pub(super) struct Search<'a, 's, 'r> {
     pub(super) cluster: &'a Cluster,
     pub(super) admitted: &'a Admitted,
     pub(super) ledger: &'s mut Ledger,
-    /// If the victims must free nodes as well as quota.
+    /// The room in each topology domain, if the victims must free nodes as well as quota.
     pub(super) rooms: Option<&'s mut JobRooms<'r>>,
     pub(super) notes: &'s mut Notes,
     pub(super) job: &'a Job,
@@ -53,7 +53,7 @@ impl<'a, 's> Search<'a, 's, '_> {
         if self.rules.settings.is_fair() { self.fair() } else { self.classic() }
     }
 
-    /// The other queues that have borrowed something short, if the job may reclaim.
+    /// The other queues that are borrowing a resource that the job lacks, if the job may reclaim.
     fn borrowers(&self) -> impl Iterator<Item = QueueId> {
         let may_reclaim = self.rules.queues[self.queue].reclaim != Policy::Never;
         let queues = if may_reclaim { &*self.rules.leaves[self.rules.roots[self.queue]] } else { &[] };

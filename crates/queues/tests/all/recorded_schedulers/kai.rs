@@ -149,7 +149,7 @@ struct RecordedDraws<'a> {
     /// The shared GPUs that each pod started on, if they were already in use.
     shared_gpus: &'a BTreeMap<PodKey, Vec<u32>>,
     victims: &'a [JobId],
-    /// Without it, the first option is taken.
+    /// The random stream for draws that the recording doesn't show. Without one, the first option is taken.
     others: Option<Stream>,
     had_choice: bool,
 }
@@ -168,7 +168,7 @@ impl Draws for RecordedDraws<'_> {
     }
 }
 
-/// Plays the part of the driver.
+/// Replays a case in place of the driver that recorded it.
 struct Player {
     scheduler: QueueScheduler,
     queues: Queues,

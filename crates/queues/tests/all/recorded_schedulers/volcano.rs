@@ -120,7 +120,7 @@ impl Driver {
         })
     }
 
-    /// No two things were created at the same time.
+    /// Advances the clock, so that no two objects have the same creation time.
     fn tick(&mut self) -> SimTime {
         self.now += SimDuration::from_micros(1);
         self.now

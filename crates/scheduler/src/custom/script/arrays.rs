@@ -68,7 +68,7 @@ const READERS: &[Function<Array>] = &[
     ("split", "integer", |array, call| Ok(array.split_off(call.position(0, array.len())).into())),
 ];
 
-/// These change the array, and return nothing.
+/// The functions that change an array and return nothing.
 pub(super) const CHANGERS: &[Function<Array>] = &[
     ("push", "value", |array, call| {
         array.push(call.args[0].take());
@@ -113,7 +113,7 @@ pub(super) const CHANGERS: &[Function<Array>] = &[
     ("sort_by sort_by_key", "closure", sort),
 ];
 
-/// These remove items from the array, and return them.
+/// The functions that remove items from an array and return them.
 pub(super) const REMOVERS: &[Function<Array>] = &[
     ("pop", "", |array, _| Ok(array.pop().unwrap_or_default())),
     ("shift", "", |array, _| Ok(if array.is_empty() { Dynamic::UNIT } else { array.remove(0) })),

@@ -8,12 +8,12 @@ use super::api::{field_of_job, fields_of};
 use super::limits::spend;
 use crate::custom::JobView;
 
-/// It acts like a map, but copies nothing, and its errors can say why a column is missing.
+/// A job's extra columns in a script. It acts like a map, but copies nothing, and its errors can say why a column is missing.
 #[derive(Clone)]
 pub(super) struct Columns(pub(super) JobView);
 
 impl Columns {
-    /// A lookup may have to go through all columns.
+    /// Returns a job's columns, and charges the script for a lookup, which may have to scan all of them.
     fn paid(job: &JobView) -> Fallible<&JobColumns> {
         spend(job.columns.names().len() as i64 / 8).map(|()| &job.columns)
     }

@@ -8,7 +8,7 @@ use rhai::{Dynamic, ImmutableString, Map, Module};
 
 use super::table::{self, Function, Pass, done};
 
-/// What scripts write, and the start of a variable's name that replaces it. Both are equally long, so columns stay right.
+/// The qualifier that scripts write. It is replaced by `PREFIX`, which is equally long, so that error columns stay right.
 pub(super) const QUALIFIER: &str = "global::";
 pub(super) const PREFIX: &str = "global__";
 
@@ -17,7 +17,7 @@ thread_local! {
     static DEFINED: RefCell<Map> = const { RefCell::new(Map::new()) };
 }
 
-/// A statement that shares a constant.
+/// The Rhai statement that makes a constant visible in all of the script's functions.
 pub(super) fn sharing(name: &str) -> String {
     format!("share__(\"{name}\", {name});")
 }

@@ -96,7 +96,7 @@ pub(super) fn apply(engine: &mut Engine) {
         .set_max_string_size(STRING_BYTES)
         .set_max_array_size(COLLECTION_ITEMS)
         .set_max_map_size(COLLECTION_ITEMS);
-    // `eval` would run unchecked text, and the other two would hold collections where they aren't counted.
+    // `eval` would run unchecked text, and `this` and `curry` would hold collections where they aren't counted.
     for keyword in ["eval", "this", "curry"] {
         engine.disable_symbol(keyword);
     }

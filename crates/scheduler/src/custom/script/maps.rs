@@ -23,7 +23,7 @@ const READERS: &[Function<Map>] = &[
     }),
 ];
 
-/// These change the map, and return nothing.
+/// The functions that change a map and return nothing.
 pub(super) const CHANGERS: &[Function<Map>] = &[
     ("set", "string value", |map, call| done(map.insert(key(call).as_str().into(), call.args[1].take()))),
     ("clear", "", |map, _| done(std::mem::take(map))),

@@ -22,7 +22,7 @@ const UNARY: [(&str, Unary); 11] = [
     ("to_float", |x| x),
 ];
 
-/// Rhai has these both as functions and as properties.
+/// The operations on numbers that Rhai offers both as functions and as properties.
 const PARTS: &[Function<Dynamic>] = &[
     ("get$floor", "", |x, _| Ok(libm::floor(number(x)?).into())),
     ("get$ceiling", "", |x, _| Ok(libm::ceil(number(x)?).into())),

@@ -11,7 +11,7 @@ use super::limits::{spend, spend_on};
 use super::table::{self, Function, Pass};
 use crate::CustomError;
 
-/// This many of the first lines are kept, and as many of the last.
+/// The number of printed lines to keep from the start of the output, and again from its end.
 const LINES: usize = 100;
 const LINES_BEFORE_ERROR: usize = 20;
 const LINE_CHARS: usize = 500;
@@ -27,7 +27,7 @@ struct Log {
 }
 
 thread_local! {
-    /// A run stays on one thread, so runs that share a script don't mix their output.
+    /// The output of this thread's scripts. A run stays on one thread, so runs that share a script don't mix their output.
     static LOG: RefCell<Option<Log>> = const { RefCell::new(None) };
 }
 

@@ -45,7 +45,7 @@ const READERS: &[Function<Text>] = &[
     }),
 ];
 
-/// These change the string, and return nothing.
+/// The functions that change a string and return nothing.
 pub(super) const CHANGERS: &[Function<Text>] = &[
     ("trim", "", |text, _| set(text.trim().into(), text)),
     ("make_lower", "", |text, _| set(text.to_lowercase().into(), text)),

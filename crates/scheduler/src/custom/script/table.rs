@@ -110,7 +110,7 @@ pub(super) fn has<T>(functions: &[Function<T>], name: &str) -> bool {
     functions.iter().any(|(names, ..)| names.split(' ').any(|other| other == name))
 }
 
-/// The result of a function that has none.
+/// Discards a value and returns `()`, for script functions that have no result.
 pub(super) fn done<T>(_: T) -> Fallible<Dynamic> {
     Ok(Dynamic::UNIT)
 }

@@ -8,7 +8,7 @@ pub(super) struct PrefixSums {
 }
 
 impl PrefixSums {
-    /// For amounts up to `most`.
+    /// Creates an empty tree for free amounts up to `most`.
     pub(super) fn new(most: u32) -> PrefixSums {
         PrefixSums { sums: vec![0; most as usize] }
     }

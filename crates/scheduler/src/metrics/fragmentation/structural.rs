@@ -52,7 +52,7 @@ impl Level {
 /// Integrates definition C for one `Counted` variant.
 pub(super) struct Carved {
     counted: Counted,
-    /// Node, rack, switch.
+    /// The state at the node, rack and switch levels, in that order.
     levels: [Level; 3],
     free: u64,
     integral: ResourceTime,

@@ -49,9 +49,9 @@ fn grade(length: SimDuration) -> usize {
 /// The jobs whose sizes have the same number of bits.
 #[derive(Clone, Debug, Default)]
 struct Class {
-    /// `None` without jobs.
+    /// The bounds on the class's jobs, or `None` if it has no jobs.
     bounds: Option<Bounds>,
-    /// The longest first.
+    /// The gaps that the class's jobs might use, longest first.
     gaps: Vec<Gap>,
 }
 
@@ -126,7 +126,8 @@ impl Gaps {
         }
     }
 
-    /// The earliest start of a job that had its earliest slot at some time since the last walk began.
+    /// A job's earliest start, using only the tracked gaps. Its slot must have been the earliest at some point since the
+    /// last walk through the queue began.
     pub(super) fn earliest(&mut self, sums: &Profile, booking: &Booking, now: SimTime) -> SimTime {
         let (need, length, own) = (&booking.who.request.total, booking.who.length(), booking.slot.at);
         let mut best = sums.free_since(need, booking.who.steps_before).unwrap_or(own).max(now);

@@ -50,7 +50,7 @@ use reservation_list::{Booking, Keys, ReservationList, Waiter};
 struct Held {
     until: SimTime,
     total: Resources,
-    /// Empty when planning by aggregate capacity.
+    /// The resources held on each node. Empty when planning by aggregate capacity.
     on: Vec<(NodeId, Resources)>,
     rules: Option<Arc<Rules>>,
 }

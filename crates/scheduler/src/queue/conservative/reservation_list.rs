@@ -80,11 +80,11 @@ impl Booking {
 /// The jobs with a reservation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReservationList {
-    /// Sorted by key.
+    /// The reservations, in queue order.
     reserved: Vec<Booking>,
-    /// How many of them need specific nodes.
+    /// The number of jobs with a reservation that need specific nodes.
     solid: usize,
-    /// How many of them may come up against a limit.
+    /// The number of jobs with a reservation that are subject to a site limit.
     limited: usize,
     /// The reserved tasks of each throttled array.
     tasks: BTreeMap<JobId, BTreeSet<Key>>,

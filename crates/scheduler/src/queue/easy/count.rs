@@ -35,7 +35,7 @@ impl EasyCount {
         EasyCount { shadow: earliest_start.at, extra: free.minus(&head.total), among: Some(among) }
     }
 
-    /// Whether a job that runs beyond the shadow time may have this.
+    /// Whether a job that runs beyond the shadow time may have this placement.
     pub(super) fn lets(&self, placement: &Placement) -> bool {
         self.extra.covers(&self.counted(placement))
     }

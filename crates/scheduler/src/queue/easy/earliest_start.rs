@@ -48,7 +48,7 @@ pub(crate) struct EarliestStart<'a> {
     /// The nodes reserved for other pending jobs.
     promises: &'a [ReservedNodes],
     promised: Vec<bool>,
-    /// For each node, how many of those reservations overlap the job.
+    /// For each node, how many of the other pending jobs' reservations overlap the job.
     kept_by: Vec<u32>,
     /// The licenses reserved for other pending jobs.
     licence_reservations: &'a [ReservedLicences],
@@ -72,7 +72,7 @@ impl<'a> EarliestStart<'a> {
         EarliestStart { by_sum, licence_reservations, ..now }.until_it_fits(&Releases::of(pass))
     }
 
-    /// The earliest moment on single nodes beside what is kept for others who wait.
+    /// The earliest time at which the job fits node by node, given the reservations of other pending jobs.
     pub(crate) fn beside(
         promises: &'a [ReservedNodes],
         job: &'a Pending,

@@ -48,7 +48,7 @@ impl Waiter {
     }
 }
 
-/// The first in line for its nodes.
+/// The first pending job in the queue for its set of nodes.
 #[derive(Clone, Debug)]
 struct Head {
     waiter: Waiter,
@@ -60,7 +60,7 @@ struct Head {
 /// ends.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EasyBackfill {
-    /// In queue order. There is at most one if all jobs may use the same nodes.
+    /// The first blocked job for each set of nodes, in queue order. There is at most one if all jobs may use the same nodes.
     heads: Vec<Head>,
     /// Pending jobs behind the heads whose node sets differ from those of all earlier jobs.
     others: Vec<Waiter>,
@@ -111,7 +111,7 @@ impl EasyBackfill {
                     |head: &Head| head.constraint.as_ref().is_some_and(|own| own.shadow() < pass.now);
                 behind
                     && !self.heads.iter().any(is_overdue)
-                    // Other rules may choose other nodes for it now that some have gone to others.
+                    // Rules other than first fit may reserve different nodes for the head once other jobs have started.
                     && (first_fit || !self.heads.iter().any(on_nodes))
                     && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
             }

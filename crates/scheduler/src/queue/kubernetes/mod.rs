@@ -46,7 +46,7 @@ struct Admitted {
     bound: Vec<BoundPod>,
     /// The GPU counts of the most recently bound pods, which get their GPUs when the pass ends.
     fresh: Vec<u32>,
-    /// The last pass has decided that it starts.
+    /// Whether the last pass decided to start the job.
     starts: bool,
 }
 
@@ -134,7 +134,7 @@ impl Kubernetes {
             let attempts = cluster.pending_job(*id).zip(self.admitted.get(id));
             attempts.is_some_and(|(job, admitted)| job.attempt == admitted.attempt)
         };
-        // By number: the order decides which suspended job is resumed.
+        // Sort by job ID, because the order decides which suspended job is resumed.
         let gone: BTreeSet<JobId> =
             changes.ended.iter().chain(&changes.withdrawn).copied().filter(|id| !stays(id)).collect();
         for job in gone {

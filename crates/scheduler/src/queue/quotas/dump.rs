@@ -106,7 +106,7 @@ fn rounded_down(requests: Amounts) -> Resources {
     }
 }
 
-/// `size`, with no more of anything than `free` has.
+/// Caps each resource of `size` at the amount in `free`.
 pub(super) fn at_most(size: Resources, free: Resources) -> Resources {
     Resources {
         cpus: size.cpus.min(free.cpus),

@@ -85,7 +85,7 @@ fn next_cycle() -> Reason {
     }
 }
 
-/// Nothing can be scheduled while the queues are invalid.
+/// Gives pending jobs the error as their reason. Nothing can be scheduled while the queues are invalid.
 pub(super) fn invalid_queues(error: &QueueError, pass: &mut Pass<'_>) {
     let problem: Arc<str> = error.to_string().into();
     for job in pass.cluster.pending() {

@@ -64,7 +64,7 @@ fn note_grace(job: &mut Job, cluster: &Cluster) {
 #[derive(Clone, Debug)]
 pub(crate) struct Quotas {
     kind: Kind,
-    /// `None` until the first pass.
+    /// The scheduler's state, or why the queues are invalid. `None` until the first pass.
     state: Option<Result<State, QueueError>>,
     /// The queues and broken GPUs that `state` was built for.
     queues: Arc<Queues>,

@@ -37,7 +37,7 @@ pub(super) struct NodeAvailability {
     /// The bit set of nodes that fit at least one part at the cursor.
     open: Vec<u64>,
     parts: Vec<u32>,
-    /// The most that one node ever takes.
+    /// The most parts that any one node ever fits.
     most: u32,
     /// The jobs tested in this cycle, latest start first.
     tested: Vec<Tested>,

@@ -40,7 +40,7 @@ pub(super) fn remove_all(set: &mut [u64], others: &[u64]) -> u32 {
     left
 }
 
-/// Whether at least so many are in it.
+/// Whether the set has at least `least` members.
 pub(super) fn has_at_least(set: &[u64], least: u32) -> bool {
     let mut count = 0;
     least == 0

@@ -20,7 +20,7 @@ pub(super) struct Held {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Completing {
     running: BTreeMap<JobId, (SimTime, Placement)>,
-    /// In the order of time.
+    /// The resources that completing jobs hold, in time order.
     held: Vec<Held>,
 }
 

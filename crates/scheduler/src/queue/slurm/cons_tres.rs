@@ -49,7 +49,7 @@ pub(super) struct ConsTresSelector {
 }
 
 impl ConsTresSelector {
-    /// To be called in every pass.
+    /// Records what has changed in the cluster. Call it in every pass.
     pub(super) fn note_changes(&mut self, changes: &Changes) {
         self.ends.note_changes(changes);
         if changes.service {

@@ -44,7 +44,7 @@ pub(super) struct Ends {
 }
 
 impl Ends {
-    /// To be called in every pass.
+    /// Records which jobs have changed. Call it in every pass.
     pub(super) fn note_changes(&mut self, changes: &Changes) {
         self.changed.take_if(|changed| changes.service || changed.len() > self.all.len());
         if let Some(changed) = &mut self.changed {

@@ -29,11 +29,11 @@ type Size = (u32, u32, u64, bool, u32);
 #[derive(Debug, Default)]
 struct List {
     version: u64,
-    /// Earliest first.
+    /// The capacity gains, earliest first.
     gains: Vec<Gain>,
 }
 
-/// The lists of the sizes that were asked for, and a cursor in that of the job which is being planned.
+/// The cached capacity gains for each part size, with a cursor into the list for the job being planned.
 #[derive(Debug, Default)]
 pub(super) struct Gains {
     others: BTreeMap<Size, List>,
@@ -137,7 +137,7 @@ impl Gains {
 }
 
 impl List {
-    /// `takes` says how many parts, up to `most`, fit into what is free on a node.
+    /// Brings the gains up to date. `takes` says how many parts, up to `most`, fit into what is free on a node.
     fn update(
         &mut self,
         ends: &Ends,

@@ -33,7 +33,7 @@ impl Held {
         self.until.len() < before
     }
 
-    /// When the next one wakes up after `now`.
+    /// The next begin time of a job after `now`.
     pub(super) fn next_after(&self, now: SimTime) -> Option<SimTime> {
         self.by_time.iter().map(|(until, _)| *until).find(|until| *until > now)
     }

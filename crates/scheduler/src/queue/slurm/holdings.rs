@@ -107,7 +107,7 @@ impl Holdings {
         self.capacity.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Whether a node could take a part of the job, which needs that much, now.
+    /// Whether a node has room now for one part of the job, which needs `need`.
     pub(super) fn fits(&self, job: &Pending, node: NodeId, need: &Resources) -> bool {
         self.free(node).is_some_and(|free| {
             free.covers(need)

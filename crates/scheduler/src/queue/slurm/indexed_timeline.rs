@@ -138,7 +138,7 @@ impl IndexedTimeline {
     }
 }
 
-/// The time that a job would take, beginning in a segment.
+/// The interval in which a job would run, and the timeline segment in which it begins.
 struct Lapse {
     segment: usize,
     until: SimTime,

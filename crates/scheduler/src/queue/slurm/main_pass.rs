@@ -27,7 +27,7 @@ pub(super) enum Turn<'a, 'c> {
 /// What a main pass knows of the partitions.
 struct Progress<'a> {
     partitions: Partitions<'a>,
-    /// How many jobs of each it looked at.
+    /// How many jobs of each partition the pass has examined.
     looked: Vec<u32>,
     blocked: Vec<bool>,
     /// What may still be used of each node; `None` as long as nothing is blocked.

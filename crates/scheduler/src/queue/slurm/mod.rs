@@ -225,7 +225,7 @@ impl Slurm {
         next.filter(|next| *next < SimTime::MAX).chain(self.held.next_after(now)).min()
     }
 
-    /// Whether what this pass finds may be relied on until something happens.
+    /// Whether this pass's result stays valid until the next event.
     fn may_settle(&self, pass: &Pass<'_>) -> bool {
         !pass.explains
             && pass.is_without_effect()

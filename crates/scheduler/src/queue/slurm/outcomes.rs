@@ -87,7 +87,8 @@ fn outcome(
 struct Heads<'a> {
     partitions: Partitions<'a>,
     first: Vec<Option<JobId>>,
-    /// Those that can't start, with their partitions, in queue order. The main scheduler keeps later jobs off those partitions' nodes.
+    /// The partitions' first jobs that can't start, with their partitions, in queue order. The main scheduler keeps
+    /// later jobs off those partitions' nodes.
     blocked: Vec<(usize, JobId)>,
 }
 

@@ -184,7 +184,7 @@ impl SlurmParams {
     }
 }
 
-/// `None` for no timer.
+/// Converts an interval in seconds to a timer's period, or `None` if it means no timer.
 fn period(secs: i32) -> Option<SimDuration> {
     u64::try_from(secs).ok().filter(|&secs| secs > 0).map(SimDuration::from_secs)
 }

@@ -22,7 +22,7 @@ pub(super) struct Plain {
 }
 
 impl Plain {
-    /// `completing` have ended, but hold their nodes for a moment.
+    /// Creates a plan in which the `completing` jobs have ended, but still hold their nodes for a moment.
     pub(super) fn expecting(completing: &[Held]) -> Plain {
         let mut plain = Plain::default();
         plain.holdings.expect(NeededByAll::Nothing, completing);

@@ -28,11 +28,11 @@ pub(super) struct PlainSelector {
     unix_start: Option<u64>,
     /// What is free now; `None` for a node out of service.
     free: Vec<Option<Resources>>,
-    /// What each has when it is idle.
+    /// Each node's capacity when it is idle.
     capacity: Vec<Resources>,
     /// Completing jobs, which the plan still treats as running.
     unknown: Vec<JobEnd>,
-    /// In the order of time.
+    /// The expected job ends, in time order.
     jobs: Vec<JobEnd>,
     /// What is free at the time that is looked at.
     then: Vec<Option<Resources>>,

@@ -28,14 +28,14 @@ type Class = (Option<Arc<str>>, Option<Arc<str>>, Option<u64>);
 #[derive(Default)]
 struct Preemptable {
     jobs: BTreeSet<JobId>,
-    /// What they hold of each node.
+    /// The resources that the preemptable jobs hold on each node.
     held: BTreeMap<NodeId, Resources>,
     total: Resources,
 }
 
 pub(super) struct PreemptivePlan<'p> {
     preemptor: &'p mut Preemptor,
-    /// Only the classes that may preempt any job.
+    /// The preemptable jobs for each class of preemptor. Classes that can't preempt any job are left out.
     classes: BTreeMap<Class, Preemptable>,
     /// How many of the cycle's entries it takes to include every job that might preempt now.
     pub(super) reach: usize,
@@ -129,7 +129,7 @@ fn later_slot(pass: &Pass<'_>, job: &Pending, cap: &[Resources], others: &Preemp
 
 /// What a job could use if some others were gone.
 struct Room {
-    /// `None` for the nodes that it may not use.
+    /// The usable resources of each node, or `None` for a node that the job may not use.
     free: Vec<Option<Resources>>,
     /// How many of its parts fit in all.
     parts: u64,

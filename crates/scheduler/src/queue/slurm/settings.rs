@@ -151,13 +151,13 @@ pub(crate) struct Number<T> {
     key: &'static str,
     least: i64,
     most: i64,
-    /// -1 is allowed as well.
+    /// Whether -1 is allowed as well.
     off: bool,
     get: fn(&T) -> i64,
     put: fn(&mut T, i64),
 }
 
-/// A place for a number. With `off`, it is the seconds of a timer.
+/// Defines a numeric parameter and its field. With `off`, it is a timer in seconds that -1 disables.
 macro_rules! number {
     ($field:ident, $least:expr, $most:expr) => {
         number!($field, $least, $most, off: false)

@@ -16,7 +16,7 @@ pub(super) struct SlidingUnion {
 }
 
 impl SlidingUnion {
-    /// The next range may be anywhere, and the segments may have changed.
+    /// Clears the cached unions, so that the next range may be anywhere, and the segments may have changed.
     pub(super) const fn reset(&mut self) {
         self.front = 0..0;
     }

@@ -78,7 +78,7 @@ pub(super) struct Timer {
 }
 
 impl Timer {
-    /// Its first time is `origin`. `None` without a period.
+    /// Creates a timer that first fires at `origin`, or returns `None` without a period.
     pub(super) fn new(origin: SimTime, period: Option<SimDuration>) -> Option<Timer> {
         period.filter(|period| !period.is_zero()).map(|period| Timer { period, next: origin })
     }

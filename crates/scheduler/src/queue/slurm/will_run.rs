@@ -36,7 +36,7 @@ use crate::request::parts_on;
 /// An attempt costs about as much as reading this many rows of the table.
 const ATTEMPT_ROWS: u64 = 4;
 
-/// Slurm's plan.
+/// The `Timeline` that plans as Slurm's will-run test does.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WillRun {
     cons_tres: ConsTresSelector,
@@ -71,7 +71,7 @@ struct Window {
     enough: bool,
     /// When to try again: the first time a usable node is released, up to the end of the row after the job.
     later: Option<SimTime>,
-    /// When the row behind the job begins.
+    /// When the first row of the reservation table after the job's end begins.
     behind: Option<SimTime>,
 }
 
@@ -87,7 +87,7 @@ impl WillRun {
         self.plain.iter_mut().for_each(|plain| plain.expect(held));
     }
 
-    /// To be called in every pass.
+    /// Records what has changed in the cluster. Call it in every pass.
     pub(super) fn note_changes(&mut self, changes: &Changes) {
         self.cons_tres.note_changes(changes);
         if changes.service {

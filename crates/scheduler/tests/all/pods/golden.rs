@@ -22,7 +22,7 @@ const FILES: [(&str, &str); 5] = [
 
 struct Golden {
     nodes: Vec<PodNode>,
-    /// In the order in which they came.
+    /// The pods, in order of arrival.
     pods: Vec<PodRecord>,
     rows: BTreeMap<&'static str, Vec<Row>>,
 }
@@ -82,7 +82,7 @@ impl Golden {
         preferred
     }
 
-    /// The nodes in an order that explains all choices.
+    /// The nodes in a tie-breaking order that is consistent with every policy's published placements.
     fn order(&self) -> Vec<PodNode> {
         let preferred: BTreeSet<(u32, u32)> =
             FILES.iter().flat_map(|(policy, _)| self.follow(policy)).collect();

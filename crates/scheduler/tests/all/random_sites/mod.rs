@@ -151,7 +151,7 @@ fn licences() -> impl Strategy<Value = std::collections::BTreeMap<Arc<str>, u32>
     (2u32..6, 0u32..3).prop_map(|(a, b)| [("a".into(), a), ("b".into(), b)].into())
 }
 
-/// Up to two, one after the other, so that they can share nodes.
+/// Up to two advance reservations that don't overlap in time, so that they can share nodes.
 fn reservations(nodes: u32) -> impl Strategy<Value = Vec<AdvanceReservation>> {
     let row = (0u64..60, 1u64..60, some_nodes(nodes), prop::bool::weighted(0.8));
     prop::collection::vec(row, 0..=2).prop_map(|rows| {

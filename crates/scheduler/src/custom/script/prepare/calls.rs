@@ -8,7 +8,7 @@ use super::super::{advice, arrays, maps, strings};
 use super::variables::Kind;
 use super::{MISTAKES, Name, UNUSED_VALUE, Walk, is_closure};
 
-/// These look as if they changed their first argument, but they return a new value.
+/// The functions that look as if they changed their first argument, but return a new value instead.
 const COPIERS: [&str; 8] =
     ["filter", "extract", "order", "order_by", "order_by_key", "order_desc", "to_lower", "to_upper"];
 

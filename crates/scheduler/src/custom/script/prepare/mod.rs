@@ -25,10 +25,10 @@ type Name = ImmutableString;
 /// The most errors that are reported, and the most warnings.
 const MISTAKES: usize = 5;
 const UNUSED_VALUE: &str = "this value isn't used; if it is the result, add return or else";
-/// Goes around an expression that may be `()`, so that only there a missing key isn't an error.
+/// Rhai code that wraps an expression that may be `()`, so that a missing key inside it isn't an error.
 const MISSING_KEY_GUARD: &str =
     r#"try {} catch (e) { if type_of(e) != "map" || e.error != "ErrorPropertyNotFound" { throw; } }"#;
-/// Guards take up stack, so they only nest this deep.
+/// The maximum nesting depth of missing-key guards, which use stack space.
 const GUARD_DEPTH: usize = 3;
 
 /// A script that is ready to run.
@@ -57,7 +57,7 @@ struct Facts {
 
 #[derive(Default)]
 struct Walk<'a> {
-    /// In the order of the text.
+    /// The script's functions, in source order.
     functions: &'a [&'a Arc<ScriptFuncDef>],
     guard: Option<&'a Stmt>,
     /// Whether `global::` was replaced throughout the text, and so has to be restored in strings.

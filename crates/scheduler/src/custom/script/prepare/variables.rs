@@ -26,16 +26,16 @@ pub(super) struct Variable {
     last_read: usize,
     /// The last change, if nothing has read the variable since.
     unread_change: Option<Position>,
-    /// The variables that are captured by closures in this one.
+    /// The variables captured by the closures that this variable holds.
     holds: Vec<usize>,
-    /// The first of those that has changed since, and where.
+    /// The first variable in `holds` that has changed since it was captured, and where it changed.
     outdated: Option<(Name, Position)>,
 }
 
 pub(super) struct Closure {
-    /// The number of variables that were declared outside it.
+    /// The number of variables that were declared outside the closure.
     pub(super) outer: usize,
-    /// The positions of those that it uses.
+    /// The indexes of the outer variables that the closure uses.
     pub(super) captured: Vec<usize>,
 }
 
