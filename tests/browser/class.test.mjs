@@ -8,35 +8,12 @@ import { listUploads } from '../../web/shell/classroom/uploads.mjs';
 import { listZip } from '../../web/unzip/main.mjs';
 import { zip } from '../../xtask/publish/zip.mjs';
 import { useBrowser } from './harness/browser.mjs';
+import { user } from './harness/classroom.mjs';
 import { deferDrawing } from './harness/drawing.mjs';
 import { visitHost } from './harness/host.mjs';
 import { assertNoErrors, Visit, visitReady } from './harness/visit.mjs';
 
 useBrowser();
-
-/** The classroom's dialogs in one tab or frame. @param {Visit} visited */
-function user(visited) {
-  const { page, frame } = visited;
-  const tools = frame.locator('dialog, #bars');
-  const click = (/** @type {string} */ name) => tools.getByRole('button', { name, exact: true }).click();
-  return {
-    click,
-    field: (/** @type {string} */ label) => tools.getByLabel(label, { exact: true }),
-    sees: (/** @type {string} */ text) => tools.getByText(text).first().waitFor(),
-    copied: () => tools.locator('textarea[readonly]').inputValue(),
-    reach: (/** @type {string} */ step) => visited.until(step, ({ lab, opening }) => lab?.step === step && lab.ready && !opening),
-    /** @param {string} name */
-    async download(name) {
-      const [file] = await Promise.all([page.waitForEvent('download'), click(name)]);
-      return readFile(await file.path(), 'utf8');
-    },
-    /** @param {string} name @param {string} text */
-    async upload(name, text) {
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(name)]);
-      await chooser.setFiles({ name: 'upload.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
-    },
-  };
-}
 
 /** @param {Record<string, string>} files */
 const zipOf = (files) => zip(new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])), 'week');
@@ -73,7 +50,7 @@ async function recordAndAssign(visited) {
   await field('Question').fill('五个副本能容忍几个故障？');
   await fillAnswers(['三个', '两个']);
   await click('Save question');
-  await click('Translate buttons');
+  await click('Translate');
   await field('Test yourself').fill('自测');
   await click('Save phrases');
   await click('Preview');

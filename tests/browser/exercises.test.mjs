@@ -74,7 +74,7 @@ test('the rule passes the rounds on a phone, despite double-clicks and reloads',
   assertNoErrors(visited);
 });
 
-test('an incident keeps its cards and pins across a reload, until it is restarted', async (t) => {
+test('an incident keeps its cards, pins and answer across a reload, until it is restarted', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&incident=5983&paused=1' });
   await visited.until('the incident', ({ incident }) => incident?.ready);
   await visited.act({ enter: 'sinfo' });
@@ -84,18 +84,25 @@ test('an incident keeps its cards and pins across a reload, until it is restarte
   await pin.waitFor();
   await reload(visited);
   await pin.waitFor();
+  for (const lab of ['next', { set: [3, 1] }, 'next']) await visited.act({ lab });
+  await visited.until('the verdict', ({ incident }) => incident?.step === 'verdict');
+  await reload(visited);
+  await visited.until('the verdict again', ({ incident }) => incident?.step === 'verdict');
   await visited.act('same_start_again');
+  await visited.until('a new start', ({ incident }) => incident?.step === 'look');
   await pin.waitFor({ state: 'detached' });
   assertNoErrors(visited);
 });
 
-test('a demonstration returns to its phase after a reload', async (t) => {
+test('a phase of a demonstration can be clicked, linked and reloaded', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
-  await visited.press('Next');
-  await visited.press('Next');
-  await visited.frames(3);
-  const before = await visited.until('the third slide', ({ playing }) => !playing);
+  await visited.press(/^Go to phase 3/);
+  await visited.page.waitForURL(/&slide=\d/);
+  const before = await visited.until('the third phase', ({ playing }) => !playing);
   await reload(visited);
   await visited.until('the same slide', ({ digest, playing }) => digest === before.digest && !playing);
+  await visited.press(/^Go to phase 1/);
+  await visited.untilCaption(/is cut off/);
+  await visited.page.waitForURL(/present=partition$/);
   assertNoErrors(visited);
 });

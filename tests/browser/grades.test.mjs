@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
-import { visitQuickly } from './harness/course.mjs';
+import { LABS, visitQuickly } from './harness/course.mjs';
 import { visitHost } from './harness/host.mjs';
-import { CAPTION, reach } from './harness/labs.mjs';
+import { CAPTION, reach, WAYS } from './harness/labs.mjs';
+import { RELEASE } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -14,6 +15,9 @@ import { assertNoErrors } from './harness/visit.mjs';
 useBrowser();
 
 const readJson = async (/** @type {string} */ path) => JSON.parse(await readFile(new URL(path, import.meta.url), 'utf8'));
+
+/** The replicas and links on a board, which a double-click would turn back off. */
+const TOGGLE = /^(Kill .$|Cut the link)/;
 
 /** A student who double-clicks every button. @param {Visit} visited */
 function hastyStudent(visited) {
@@ -65,8 +69,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
     ['guess', 'They stop'], ['act', 'Kill the leader'], ['see', 'Next'], ['why', 'Test yourself'],
   ]) {
     await reloadAt('leader-lost', step);
-    // A replica on the board is a toggle, which a double-click would turn back off.
-    for (const name of buttons) await (/^Kill .$/.test(name) ? visited.press(name) : click(name));
+    for (const name of buttons) await (TOGGLE.test(name) ? visited.press(name) : click(name));
   }
   await answer('leader-lost.2');
   await click('Choose the next lab');
@@ -79,7 +82,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
     await visited.untilText(new RegExp(`Round ${round} of 3`), CAPTION);
     const [eviction, load] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
     await reloadAt('inference', 'rounds');
-    await sees('Graded: best try counts');
+    await sees('Graded: one try at each round');
     await visited.act({ lab: { board: { drag: [0, [eviction + load, 0]] } } });
     await click('Run it');
     await click(round === 1 ? 'Next round' : 'Test yourself');
@@ -104,6 +107,33 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   await sees('1 submission from 2 students');
   await sees('Wrong first try: killed C');
   assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 of 22 of 24 of 4', 's2Bo, with Ada2 of 22 of 24 of 4']);
+  assertNoErrors(visited);
+});
+
+test('the whole course survives a double-click on every button and a reload at every step', RELEASE, async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&nodes=8&paused=1' });
+  const { page } = visited;
+  const { click, sees, reloadAt, answer } = hastyStudent(visited);
+  const course = LABS.filter(({ chapter, elective }) => chapter && !elective);
+  assert.equal(course.length, 10);
+  await visited.act({ teach: 'assign' });
+  for (const { title } of course) await page.locator('#classroom').getByLabel(title, { exact: true }).check();
+  await page.locator('#classroom').getByLabel('Title', { exact: true }).fill('The course');
+  await click('Create link');
+  await page.goto(await page.locator('#classroom textarea').inputValue());
+  for (const { name, title, edition } of course) {
+    await click(`Start: ${title}`);
+    for (const [step, control] of WAYS[name]) {
+      await reloadAt(name, step);
+      if (control.length === 1) await visited.key(control);
+      else await (TOGGLE.test(control) ? visited.press(control) : click(control));
+    }
+    await answer(`${name}.${edition}`);
+    await reloadAt(name, 'answer');
+    await click(name === course.at(-1)?.name ? 'Show assignment' : 'Choose the next lab');
+  }
+  // That is every closing question, and the two boards that these ways solve.
+  await sees('Your score: 12 of 24');
   assertNoErrors(visited);
 });
 

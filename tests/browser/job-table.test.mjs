@@ -56,7 +56,8 @@ test('on a phone, an invalid cell keeps the schedule, an edit can be undone, and
   await visited.press('Undo');
   await untilWaits(visited, '0 35 0 55 0 45 22.5');
   await visited.press('Hand out');
-  const link = await page.locator('#share [readonly]').first().inputValue();
+  await page.getByRole('button', { name: 'Create link' }).click();
+  const link = await page.locator('#classroom [readonly]').first().inputValue();
   await page.keyboard.press('Escape');
   await page.goto(link);
   await page.getByRole('button', { name: /Job 3: 1 node for 20 minutes from 00:10/ }).waitFor();

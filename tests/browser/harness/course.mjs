@@ -16,7 +16,7 @@ const read = (name) => JSON.parse(readFileSync(new URL(`../../../traces/labs/${n
 /** @param {Answer} answer */
 const isRight = (answer) => answer.reply?.startsWith('Yes');
 
-/** @type {{ name: string, title: string, chapter?: string, edition?: number }[]} */
+/** @type {{ name: string, title: string, chapter?: string, edition?: number, elective?: boolean }[]} */
 export const LABS = read('index');
 const LAYOUTS = /** @type {const} */ (['desktop', 'phone', 'figure']);
 

@@ -1,0 +1,84 @@
+// A teacher edits a copy of a lab, adds an exercise and translates it, and a student earns its point.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { addStep, moveUp, removeQuestion, removeStep } from '../../web/shell/classroom/editor/steps.mjs';
+import { useBrowser } from './harness/browser.mjs';
+import { user } from './harness/classroom.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+const inRepository = (/** @type {string} */ path) => new URL(`../../${path}`, import.meta.url);
+
+test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns a point', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&lab=checkpoints.3', settings: {} });
+  const { page } = visited;
+  const { click, field, sees, copied, reach } = user(visited);
+  await reach('try');
+  await visited.press('Menu');
+  await visited.press('Copy and edit this lab');
+  await field('Title').fill('Fallos');
+  await click('Edit step 2');
+  await field('Button 1').fill('palabra '.repeat(51));
+  await click('Save step');
+  await sees('can\'t be saved');
+  await field('Button 1').fill('<b>Jugar');
+  await click('Save step');
+
+  await click('Add a Raft exercise');
+  await visited.untilCaption(/no leader yet/);
+  await visited.act({ raft: { start: '1 1; 1 1; 1' } });
+  await visited.untilText(/C: Follower, term 1/);
+  await click('Use this state');
+  await field('Moves allowed').fill('4');
+  await click('Save step');
+  await sees('Make C the leader within 4 moves');
+  await page.reload();
+  await click('Back to the editor');
+  await click('Translate');
+  await page.getByText('The assignment’s bar and dialogs').click();
+  for (const [english, spanish] of [['Start', 'Empezar'], ['Your score: {points} of {possible}', 'Nota: {points} de {possible}'], ['You earned this point.', 'Punto ganado.']]) {
+    await field(english).fill(spanish);
+  }
+  await click('Save phrases');
+  await click('Get file and link');
+  await click('Share as assignment');
+  await field('Title').fill('Semana 1');
+  await click('Create link');
+
+  await page.goto(await copied());
+  await sees('Nota: 0 de 3');
+  await click('Empezar: Fallos');
+  await reach('try');
+  for (const name of ['Skip the practice', '<b>Jugar', 'Skip the challenge', 'Replica C', 'Time out', 'Deliver all']) await visited.press(name);
+  await visited.untilText(/C didn't win the election/);
+  for (const name of ['Start over', 'Replica A', 'Time out', 'Deliver all', 'Replica C', 'Time out', 'Deliver all']) await visited.press(name);
+  await sees('Punto ganado.');
+  await click('Show assignment');
+  await sees('Nota: 1 de 3');
+  assertNoErrors(visited);
+});
+
+test('every path passes an added step, and removing it restores the lab', () => {
+  const text = '{"title": "T", "steps": [{"id": "a", "text": "A", "branches": [["x", "z"]], "buttons": [{"text": "B", "then": "z"}]}, {"id": "z", "text": "Z"}]}';
+  const lab = JSON.parse(text);
+  for (const words of ['one', 'two']) addStep(lab, { text: words });
+  moveUp(lab, 2);
+  assert.deepEqual([lab.steps[0].branches[0][1], lab.steps[0].buttons[0].then, lab.steps[1]], ['added-1', 'added-1', { text: 'two', id: 'added-1' }]);
+  removeStep(lab, 1);
+  removeStep(lab, 1);
+  assert.deepEqual(lab, JSON.parse(text));
+  removeStep(lab, 1);
+  removeQuestion(lab);
+  assert.equal(lab.steps[0].buttons[0].then, lab.steps[1].id);
+});
+
+test('every phrase that the dialogs use exists', () => {
+  const known = readFileSync(inRepository('crates/lessons/src/lab/phrases.rs'), 'utf8');
+  const names = readdirSync(inRepository('web/shell/classroom')).filter((name) => name.endsWith('.mjs'));
+  const keys = names.flatMap((name) => readFileSync(inRepository(`web/shell/classroom/${name}`), 'utf8').match(/(?<=phrase\(')\w+/g) ?? []);
+  assert.ok(keys.includes('your_score'));
+  assert.deepEqual(keys.filter((key) => !known.includes(`: "${key}",`)), []);
+});
